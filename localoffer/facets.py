@@ -5,14 +5,13 @@ import re
 from collections.abc import Iterable
 from datetime import date, time
 
-from search.document import DAYS
+from search.document import DAY_PARTS, DAYS, slots
 
 from .models import Answer, Carer, CostOption, Diagnosis, Payer, Plan, Schedule, Season, Service, ServiceAtLocation
 from .models.services import NO_DIAGNOSIS, WITHOUT_DIAGNOSIS
 from .occurrences import SchoolCalendar, weekdays
 from .patterns import is_to_come
 
-DAY_PARTS = (("morning", time.min, time(12)), ("afternoon", time(12), time(17)), ("evening", time(17), time.max))
 # "Free", "It is free for families"; not "Free for under-5s", which is only somebody's price.
 FREE = re.compile(
     r"^\W*(?:(?:it|this|the service|everything|coming) is )?free(?: of charge| for families| for everyone| to use)?\W*(?:$|[.!;:\n])",
@@ -24,8 +23,8 @@ GRANTED = (Answer.YES, Answer.PARTLY)
 
 
 def codes(service: Service, *, on: date, calendar: SchoolCalendar) -> dict[str, frozenset[str]]:
-    """The codes of `service` (fetched `with_parts`) for every facet where it has any; and of whether a carer
-    must stay and a plan is needed, which a question may say though no filter asks for them."""
+    """The codes of `service` (fetched `with_parts`) for every facet where it has any; and of what a question may
+    ask though no filter does (`ASKED_ALONE`)."""
     running = [each for each in schedules(service) if is_to_come(each, on)]
     found: dict[str, set[str]] = {
         "need": {NO_DIAGNOSIS} if service.diagnosis in WITHOUT_DIAGNOSIS else set(),
@@ -33,6 +32,7 @@ def codes(service: Service, *, on: date, calendar: SchoolCalendar) -> dict[str, 
         "kind": {service.kind},
         "day": days(running),
         "time": day_parts(running),
+        "slot": {code for each in running for code in slots(days([each]), day_parts([each]))},
         "season": seasons(running, calendar),
         "cost": costs(service, on),
         "access": {code for place in service.places.all() for fact in place.location.accessibility.all() if fact.point and fact.answer in GRANTED for code in fact.point.codes},
@@ -76,7 +76,7 @@ def day_parts(running: Iterable[Schedule]) -> set[str]:
         closes = schedule.closes_at or schedule.opens_at
         if closes < schedule.opens_at:
             closes = time.max
-        for name, start, end in DAY_PARTS:
+        for name, (start, end) in DAY_PARTS.items():
             if start <= schedule.opens_at < end or (schedule.opens_at < end and closes > start):
                 found.add(name)
     return found

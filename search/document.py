@@ -1,22 +1,32 @@
 """What search keeps of one thing that can be found: the only shape both engines index."""
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
-from datetime import date, datetime
+from datetime import date, datetime, time
+from itertools import product
 from types import MappingProxyType
 
 # The facets of interchange 3, in the order the page shows them.
 FACETS = (
     "need", "topic", "kind", "day", "time", "season", "cost", "access", "referral", "diagnosis", "delivery", "language",
 )  # fmt: skip
-# Of these a question may ask, and no filter offers them: whether a carer stays, and whether an EHC plan is needed.
-ASKED_ALONE = ("carer", "plan")
+# Of these a question may ask, and no filter offers them: whether a carer stays, whether an EHC plan is needed, and which part
+# of which day it is on (`slots`).
+ASKED_ALONE = ("carer", "plan", "slot")
 # For so many days ahead all dates of a document are known: whichever day or holiday is named, its next one is within them.
 HORIZON_DAYS = 400
 # The codes of `day`, from Monday on.
 DAYS = ("monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday")
+# The codes of `time`, each from when to when.
+DAY_PARTS = {"morning": (time.min, time(12)), "afternoon": (time(12), time(17)), "evening": (time(17), time.max)}
 # A facet whose codes add up ("step-free and a hoist"); codes of every other one are alternatives.
 FACETS_THAT_ADD_UP = frozenset({"access"})
+
+
+def slots(days: Iterable[str], parts: Iterable[str]) -> tuple[str, ...]:
+    """The codes of `slot` for these parts of these days. What is on Saturday afternoons and Monday mornings has a code of `day`
+    and one of `time` for "Saturday morning", and is not on then."""
+    return tuple(f"{day}-{part}" for day, part in product(days, parts))
 
 
 @dataclass(frozen=True, slots=True)

@@ -126,7 +126,7 @@ class _Question:
             return self._given_away(at)
         if usage.is_a_word(word) or usage.is_a_word(_without_ending(self.written[at])):
             return self._given_away(at) or self._homophone(at)
-        ways = {near: slips.cost(word, near) for near in self.targets.near(word)}
+        ways = {near: slips.cost(word, near) for near in (*self.targets.near(word), *self.targets.plurals(word))}
         # With more than half of its letters changed, any short name is some word.
         ways = {
             near: cost
@@ -224,6 +224,11 @@ class _Targets:
         alike = self.alike(word)
         held = _frequencies({words.stem(each) for each in alike})
         return [each for each in alike if words.stem(each) in held or each in self.names]
+
+    def plurals(self, word: str) -> list[str]:
+        """Those with an "s" at the end that are known only without it: "stuters" is "stutters" where "stutter" is a name."""
+        near = self.near(word[:-1]) if len(word) > LONG and re.search("[^s]s$", word) else []
+        return [f"{each}s" for each in near if usage.is_a_word(f"{each}s")]
 
     def parted(self, word: str) -> Iterator[tuple[str, float]]:
         """Two words that may have been run together ("supportgroup", "schoolntransport"), and what that slip costs."""

@@ -6,6 +6,7 @@ from datetime import date, timedelta
 
 from .document import DAYS
 
+MOST_DATES_NAMED = 3
 # What stands before and after the name of a facet's code that is not wanted. Any other name is quoted.
 _REFUSED = {
     "day": ("Not on ", "s"), "time": ("Not in the ", ""), "season": ("Not in ", ""), "kind": ("No ", ""), "need": ("Not ", ""),
@@ -17,6 +18,8 @@ _NAMES = frozenset({"day", "language"})
 _MORE_THAN_ITS_NAME = {"kind": re.compile(r"^An? "), "time": re.compile(r",.*")}
 # Neither "ADHD" nor "Down's syndrome".
 _COMMON = re.compile(r"[A-Z][a-z]+(?![\w'\u2019])")
+_A_DAYS_NAME = re.compile(r"\b(?:mon(?!th)|tue|wed|thu|fri|sat|sun)", re.IGNORECASE)
+_A_DAY_OF_THE_MONTH = re.compile(r"\d(?! weeks)")
 
 
 def not_wanted(facet: str, name: str) -> str:
@@ -41,13 +44,40 @@ def miles(value: float | None) -> str:
 
 def dated(name: str, code: str, dates: Sequence[tuple[date, date]]) -> str:
     """The `name` of a day of the week or a season with the `dates` that are meant, so that a family sees how it was understood:
-    "Saturday 9 January", "School holidays (26 March to 11 April)"."""
+    "Saturday 9 January", "Saturdays (2 to 30 January)", "School holidays (26 March to 11 April)"."""
     if not dates:
         return name
     if code not in DAYS:
-        return f"{name} ({_day(dates[0][0])} to {_day(dates[-1][1])})"
+        return f"{name} ({stretch(dates[0][0], dates[-1][1])})"
     days = (first + timedelta(step) for first, last in dates for step in range((last - first).days + 1))
-    return f"{name} {' or '.join(_day(day) for day in days if DAYS[day.weekday()] == code)}"
+    such = [day for day in days if DAYS[day.weekday()] == code]
+    if len(such) > MOST_DATES_NAMED:
+        return f"{name}s ({stretch(such[0], such[-1])})"
+    return f"{name} {' or '.join(map(_day, such))}"
+
+
+def several_days(typed: str, codes: Sequence[str], dates: Sequence[tuple[date, date]], *, refused: bool) -> str:
+    """One name for several days of the week that were `typed`: "Monday, Wednesday or Friday", "Weekdays", "Next week (4 to 10
+    January)", "15 to 19 February". A family's own words stay where they say more than the days."""
+    if dates:
+        whole = stretch(dates[0][0], dates[-1][1])
+        if _A_DAY_OF_THE_MONTH.search(typed) and len(dates) == 1:
+            return whole
+        return f"{several_days(typed, codes, (), refused=refused)} ({whole})"
+    if not _A_DAYS_NAME.search(typed):
+        return typed
+    *others, last = (f"{code.capitalize()}{'s' * refused}" for code in codes)
+    first = DAYS.index(codes[0])
+    in_a_row = tuple(codes) == (2 * DAYS)[first : first + len(codes)] and not refused
+    named = f"{others[0]} to {last}" if in_a_row else f"{', '.join(others)} or {last}"
+    return f"Not on {named}" if refused else named
+
+
+def stretch(first: date, last: date) -> str:
+    """`15 to 19 February`, `26 March to 11 April`; one day as such."""
+    if first == last:
+        return _day(first)
+    return f"{first.day if (first.year, first.month) == (last.year, last.month) else _day(first)} to {_day(last)}"
 
 
 def _day(day: date) -> str:

@@ -36,8 +36,9 @@ def hit(
     kind, title, url, summary, reach, confirmed_on, closed = single
     places, starts, card, alike = many
     place, coming = _where_and_when(places, starts, near, matters)
-    if not coming and matters.weekdays:
-        place, coming = _where_and_when(places, starts, near, Coming(matters.since))
+    while starts and not coming and (wider := matters.wider()):
+        matters = wider
+        place, coming = _where_and_when(places, starts, near, matters)
     label, card = (place["label"], card | place["card"]) if place else ("", card)
     confirmed = date.fromisoformat(confirmed_on) if confirmed_on else None
     fits, lacks = verdict

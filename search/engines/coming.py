@@ -1,20 +1,28 @@
-"""When something is next on, as far as it matters to whoever asks: on the days they asked for."""
+"""When something is next on, as far as it matters to whoever asks: on the days, and at the time of day, they asked for."""
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 from datetime import datetime, time
 
 from search import clock
-from search.document import DAYS
+from search.document import DAY_PARTS, DAYS
 from search.request import SearchRequest
 
 
 @dataclass(frozen=True, slots=True)
 class Coming:
-    """The moments from `since` on that fall on one of `weekdays` (0 is Monday); on any day where there are none."""
+    """The moments from `since` on that fall on one of `weekdays` (0 is Monday); on any day where there are none. Where there are
+    `parts` of the day, only the moments within one of them."""
 
     since: datetime
     weekdays: frozenset[int] = frozenset()
+    parts: frozenset[str] = frozenset()
+
+    def wider(self) -> "Coming | None":
+        """The same at any time of day, or else on any day; None where it is that already."""
+        if self.parts:
+            return Coming(self.since, self.weekdays)
+        return Coming(self.since) if self.weekdays else None
 
     def first(self, starts: Iterable[str]) -> datetime | None:
         """The first of `starts`, which are in order, that matters."""
@@ -24,18 +32,29 @@ class Coming:
         return None
 
     def _matters(self, moment: datetime) -> bool:
-        return moment >= self.since and (
-            not self.weekdays or moment.astimezone(clock.LONDON).weekday() in self.weekdays
-        )
+        if moment < self.since or not (self.weekdays or self.parts):
+            return moment >= self.since
+        local = moment.astimezone(clock.LONDON)
+        is_the_time = any(DAY_PARTS[part][0] <= local.time() < DAY_PARTS[part][1] for part in self.parts)
+        return (not self.weekdays or local.weekday() in self.weekdays) and (not self.parts or is_the_time)
 
 
 def coming(request: SearchRequest) -> Coming:
-    """What matters to `request`: from the first day that was asked for on, or from now; on the days of the week that were
-    chosen, or else wished for."""
+    """What matters to `request`: from the first day that was asked for on, or from now; on the days of the week and in the parts
+    of the day that suit. The soonest is that at any time of day: only starts are known, and what opens at nine may be open all
+    afternoon."""
     first_days = [first for preference in request.preferences for first, _ in preference.dates]
     since = clock.now()
     if first_days:
         since = max(since, datetime.combine(min(first_days), time(), clock.LONDON))
-    wished = [code for wish in request.preferences if wish.filter == "day" and not wish.refused for code in wish.codes]
-    days = request.filters.get("day") or wished
-    return Coming(since, frozenset(DAYS.index(day) for day in days if day in DAYS))
+    parts = frozenset() if request.sort == "soonest" else _suiting(request, "time", DAY_PARTS)
+    return Coming(since, frozenset(map(DAYS.index, _suiting(request, "day", DAYS))), parts)
+
+
+def _suiting(request: SearchRequest, facet: str, codes: Collection[str]) -> frozenset[str]:
+    """Those of a facet's `codes` that were chosen, or else wished for, less those refused; none where nothing is said of them."""
+    said = [wish for wish in (*request.preferences, *request.demands) if wish.filter == facet]
+    wished = [code for wish in said if not wish.refused for code in wish.codes]
+    refused = [code for wish in said if wish.refused for code in wish.codes]
+    suiting = request.filters.get(facet) or wished or (codes if refused else ())
+    return frozenset(suiting).intersection(codes).difference(refused)

@@ -8,18 +8,20 @@ import re
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
 
+from search.document import slots
 from search.request import Near, Preference
-from search.wording import dated, not_wanted
+from search.wording import dated, not_wanted, several_days
 from search.words import commonest, stem, stop_words, tokens
 
-from . import vocabulary
+from . import dates, vocabulary
 from .ages import ages, impossible
 from .costs import costs
-from .days import clock_times, days, impossible_dates
+from .days import When, days, together
 from .nearness import nearness
 from .parts import REFUSED, Knowledge, Note, Part, PlaceNamed
 from .reading import Reading, Span
 from .refusals import refusals, unwanted, with_need_not, with_no_good, with_not
+from .times import clock_times
 
 __all__ = ["NAMES_OF_OURS", "REFUSED", "Knowledge", "Note", "Part", "PlaceNamed", "Understood", "understand"]
 
@@ -183,6 +185,8 @@ class _Understanding:
         preferences = dict.fromkeys(part.preference for part in self.parts if part.preference)
         if self.explains:
             preferences[Preference("kind", EXPLAINING, weak=True)] = None
+        if when := slots(*(_wished(preferences, facet) for facet in ("day", "time"))):
+            preferences[Preference("slot", when, weak=True)] = None
         explained = {at for part in self.parts for at in range(part.span.first, part.span.end)}
         return Understood(
             words=" ".join(words),
@@ -203,7 +207,8 @@ class _Understanding:
         self._costs()
         for span in clock_times(self.reading):
             self.reading.take(span)
-        self._ages()
+        with self.reading.hiding(dates.IN_NUMBERS):
+            self._ages()
         self._days()
         self._short_forms()
         self._not_wanted()
@@ -407,7 +412,7 @@ class _Understanding:
         """All that says that somebody has not got a need ("he isnt autistic"); None where nothing does."""
         if self.reading.words[need.end : need.end + 1] and self.reading.words[need.end] in _NOT_YET:
             return None
-        if self.reading.words[need.first : need.end] == ["hearing"]:
+        if self.reading.words[need.first : need.end] in (["hearing"], ["hear"], ["seeing"], ["see"]):
             return None  # who is not hearing has the need
         if ruled_out := _RULED_OUT.match(self.reading.after(need.end)):
             return Span(need.first, need.end + ruled_out[0].count(" "))
@@ -447,15 +452,23 @@ class _Understanding:
         for _, span in list(self.reading.find(_OF_THE_FEAST)):
             self._count(span)
             self.reading.take(span)
-        for span in impossible_dates(self.reading, self.knowledge.today):
+        for span in dates.impossible(self.reading, self.knowledge.today):
             self.notes.append(Note("day", f"We could not use the date “{self.reading.typed(span)}”."))
-        for when in days(self.reading, today=self.knowledge.today, breaks=self.knowledge.breaks):
+        said = list(days(self.reading, today=self.knowledge.today, breaks=self.knowledge.breaks))
+        for when in said:
             if _SCHEME.fullmatch(" ".join(self.reading.words[when.span.first : when.span.end])):
                 self.asides.append(" ".join(self.reading.words[when.span.first : when.span.end]))
             elif not when.refused:
                 # A name may say it too: "Sunday gymnastics", "Easter camp".
                 self._count(when.span)
+        for when in together(filter(self._is_still_meant, said), self.reading):
             self._prefer(when.filter, when.codes, when.span, dates=when.dates, refused=when.refused)
+
+    def _is_still_meant(self, when: When) -> bool:
+        """What the family has switched off narrows nothing else."""
+        is_narrowing = when.refused or when.filter == "season"
+        prefix = REFUSED if when.refused else ""
+        return not is_narrowing or any(self._is_wanted(when.filter, prefix + code) for code in when.codes[:1])
 
     def _not_wanted(self) -> None:
         """What something is wanted instead of may be written about, but is not looked for."""
@@ -503,20 +516,21 @@ class _Understanding:
         preference = Preference(facet, wanted, words=words, dates=dates, refused=refused)
         if as_one:
             first, *also = (named[code] for code in wanted)
-            shown = name or self._as_typed(facet, wanted, span, refused=refused)
+            shown = name or self._as_typed(preference, span)
             self._add(facet, first, span, shown, preference=preference, also=tuple(also))
             return
         for code in wanted:
             shown = name or dated(self._name(facet, code, refused=refused), code, dates)
             self._add(facet, named[code], span, shown, preference=preference)
 
-    def _as_typed(self, facet: str, codes: tuple[str, ...], span: Span, *, refused: bool) -> str:
+    def _as_typed(self, wish: Preference, span: Span) -> str:
         """One name for several codes: the family's own words, unless one code is all there is."""
-        if len(codes) == 1:
-            return self._name(facet, codes[0], refused=refused)
+        if len(wish.codes) == 1:
+            return dated(self._name(wish.filter, wish.codes[0], refused=wish.refused), wish.codes[0], wish.dates)
         typed = self.reading.typed(span)
-        said = _OR.sub("not", typed) if refused else typed
-        return said[:1].upper() + said[1:]
+        said = _OR.sub("not", typed) if wish.refused else typed
+        said = said[:1].upper() + said[1:]
+        return several_days(said, wish.codes, wish.dates, refused=wish.refused) if wish.filter == "day" else said
 
     def _name(self, facet: str, code: str, *, refused: bool) -> str:
         name = NAMES_OF_OURS.get(facet, {}).get(code) or self.knowledge.name_of(facet, code)
@@ -615,6 +629,10 @@ class _Understanding:
             at = [at for at in self.reading.left() if stem(self.reading.words[at]) in stems]
             if at:
                 self._prefer("topic", meaning.codes, Span(at[0], at[-1] + 1))
+
+
+def _wished(preferences: Iterable[Preference], facet: str) -> list[str]:
+    return [code for wish in preferences if wish.filter == facet and not wish.refused for code in wish.codes]
 
 
 def _alternatives_together(parts: list[Part]) -> list[Part]:

@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from .reading import Reading, Span
+from .reading import MONTHS, Reading, Span
 from .refusals import is_wished, with_not
 
 OLDEST = 120
@@ -33,14 +33,12 @@ _UNIT = r"(?: ?(?:y o|y|yo|yr|yrs|years?)(?: olds?| of age)?|(?:y|yr)old)"
 _UNIT_OLD = r"(?: ?(?:y o|y|yo|yr|yrs)(?: olds?| of age)?| ?years? (?:olds?|of age)|(?:y|yr)old)"
 _NOT_AFTER = (
     r"(?! (?:hours?|hrs?|minutes?|mins?|am|pm|weeks?|days?|miles?|people|children|kids|boys|girls|sons|daughters|sessions?|"
-    r"times|pounds?|quid|p|places|percent|other|more|months?|mths?|years?|yrs?|lots|stone|of|"
-    r"jan(?:uary)?|feb(?:ruary)?|mar(?:ch)?|apr(?:il)?|may|june?|july?|aug(?:ust)?|sept?(?:ember)?|oct(?:ober)?|nov(?:ember)?|dec(?:ember)?)\b)"
+    r"times|pounds?|quid|p|places|percent|other|more|months?|mths?|years?|yrs?|lots|stone|of)\b)"
 )
 _NOT_BEFORE = (
     r"(?<!\bsection )(?<!\boption )(?<!\blevel )(?<!\bstage )(?<!\bstep )(?<!\bpart )(?<!\bbus )(?<!\bnumber )(?<!\bpost )"
     r"(?<!\bwas )(?<!\bwere )(?<!\bfrom )(?<!\bin )(?<!\btook )(?<!\btakes )(?<!\broom )(?<!\bno )(?<!\bthan )(?<!\bafter )(?<!\bat (?=\d\b))(?<!\bat (?=1[0-2]\b))(?<!\bover )(?<!\bunder )(?<!\btill )(?<!\btil )(?<!\buntil )(?<!\bby )(?<!\bentry )(?<!\btype )"
-    r"(?<!\bjanuary )(?<!\bfebruary )(?<!\bmarch )(?<!\bapril )(?<!\bjune )(?<!\bjuly )(?<!\baugust )(?<!\bseptember )"
-    r"(?<!\btrisomy )(?<!\b(?:jan|feb|mar|apr|jun|jul|aug|sep|oct|nov|dec) )(?<!\bsept )(?<!\boctober )(?<!\bnovember )(?<!\bdecember )(?<!\bgrade )(?<!\bhalf )(?<!\bseries )(?<!\bband )(?<!\bkey )(?<!\blaw )"
+    r"(?<!\btrisomy )(?<!\bgrade )(?<!\bhalf )(?<!\bseries )(?<!\bband )(?<!\bkey )(?<!\blaw )"
 )
 
 _RANGE = re.compile(
@@ -51,7 +49,7 @@ _SAID = re.compile(
     rf"|(?P<person>{_PERSON}{_IS}) (?P<old>{_N})(?: (?:and|or) (?P<old_too>{_N}))?{_UNIT}?{_NOT_AFTER}"
     rf"|(?:(?P<also>{_N}) (?:and|or) (?:a )?)?(?P<years>{_N}){_UNIT_OLD}(?! (?:ago|wait|waiting|list|\d))(?<!\byear)(?<!\byears)"
     rf"|(?:(?P<also_olds>{_N}) (?:and|or) (?:a )?)?(?P<olds>{_N}) year olds?"
-    rf"|(?P<digits>\d{{1,2}}) (?=(?:boy|girl|son|daughter|lad)\b))(?: in (?:january|february|march|april|may|june|july|august|september|october|november|december))?\b"
+    rf"|(?P<digits>\d{{1,2}}) (?=(?:boy|girl|son|daughter|lad)\b))(?: in (?:{'|'.join(MONTHS)}))?\b"
 )
 # "Not talking at 2", "still in nappies at 7": what a child does by an age. Anything else is done at that hour.
 _STILL = re.compile(

@@ -28,7 +28,7 @@ _UNDER = re.compile(
 )
 _CARER = re.compile(
     r"\b(?:(?:parents?|mums?|dads?|carers?|adults?|grown ups?|companions?|helpers?|pas?|i) (?:do|does|can|could)?n?o?t? ?(?:have to |need to )?(?:dont|doesnt|not|never|wont) (?:have to )?pay"
-    r"|(?:carers?|companions?|helpers?|adults?|parents?|pa)s? (?:goes?|go|get in|gets in|come|comes|enter|is|are)? ?(?:in )?free|free (?:for|entry for|ticket for|place for) (?:a |the |my )?(?:carers?|companions?|helpers?|pa|adults?|parents?)"
+    r"|(?:carers?|companions?|helpers?|adults?|parents?|pa)s? (?:goes?|go|going|get in|gets in|come|comes|enter|is|are)? ?(?:in )?free|free (?:for|entry for|ticket for|place for) (?:a |the |my )?(?:carers?|companions?|helpers?|pa|adults?|parents?)"
     r"|free carers?(?: ticket| place| entry)?s?|(?:carer|companion) tickets?)\b"
 )
 _FREE = re.compile(
@@ -37,7 +37,7 @@ _FREE = re.compile(
     r"(?! (?:school|transport|taxi|nursery|childcare|hours|time|bus|places? at nursery|from|prescription|travel|swim lessons? at school|sheet|fall|kick|meal|meals|spirit)\b)"
 )
 _CHEAP = re.compile(
-    r"\b(?:cheap(?:er|est)?|low cost|affordable|inexpensive|(?:not|isnt|not too|nothing too|not that) (?:too )?(?:expensive|dear|pricey)|(?:on|on a) (?:a )?budget|(?:doesnt|dont|wont|not) cost (?:too )?(?:much|a lot|the earth|a fortune|an arm and a leg)|(?:doesnt|wont) break the bank"
+    r"\b(?:cheap(?:er|est)?|low cost|affordable|inexpensive|(?:not|isnt|not too|nothing too|not that) (?:too )?(?:expensive|dear|pricey)|(?:on|on a) (?:a )?budget|(?:doesnt|dont|wont|not) cost (?:too )?(?:much|a lot|the earth|a fortune|a bomb|an arm and a leg)|(?:doesnt|wont) break the bank"
     r"|(?:havent|have not|havent got|dont have|not got|not) (?:got )?(?:much|a lot of|loads of|lots of) (?:money|cash)|(?:money|cash)(?:s| is)? (?:is )?(?:tight|short))\b"
 )
 

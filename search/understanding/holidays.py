@@ -34,29 +34,36 @@ def named_break(name: str, breaks: Sequence[SchoolBreak], today: date) -> Days |
     return None
 
 
-def bank_holiday(name: str, today: date) -> date | None:
-    """The next day of an English holiday by name: Good Friday, Easter Sunday, Boxing Day ..."""
-    for year in (today.year, today.year + 1):
-        days = {
-            "good friday": easter(year) - timedelta(2), "easter sunday": easter(year),
-            "easter saturday": easter(year) - timedelta(1), "easter monday": easter(year) + timedelta(1),
-            "pancake day": easter(year) - timedelta(47), "shrove tuesday": easter(year) - timedelta(47),
-            "christmas day": date(year, 12, 25), "christmas eve": date(year, 12, 24), "boxing day": date(year, 12, 26),
-            "new years eve": date(year, 12, 31), "new years day": date(year, 1, 1), "halloween": date(year, 10, 31),
-            "bonfire night": date(year, 11, 5), "valentines day": date(year, 2, 14), "mothers day": easter(year) - timedelta(21),
-            "fathers day": nth_weekday(year, 6, SUNDAY, 3), "may bank holiday": nth_weekday(year, 5, MONDAY, 1),
-            "spring bank holiday": nth_weekday(year, 5, MONDAY, -1), "august bank holiday": nth_weekday(year, 8, MONDAY, -1),
-        }  # fmt: skip
-        if name in days and days[name] >= today:
-            return days[name]
-    return None
+def named_day(name: str, today: date) -> date:
+    """The next (or present) day of one of NAMED_DAYS. Raises KeyError for any other name."""
+    this_year, next_year = (_named_days(year)[name] for year in (today.year, today.year + 1))
+    return this_year if this_year >= today else next_year
 
 
-BANK_HOLIDAYS = (
-    "good friday", "easter sunday", "easter saturday", "easter monday", "pancake day", "shrove tuesday", "christmas day",
-    "christmas eve", "boxing day", "new years eve", "new years day", "halloween", "bonfire night", "valentines day", "mothers day", "fathers day",
-    "may bank holiday", "spring bank holiday", "august bank holiday",
-)  # fmt: skip
+def _named_days(year: int) -> dict[str, date]:
+    """The days of an English year that have a name, by each that families use."""
+    sunday = easter(year)
+    days = {
+        "new years day": date(year, 1, 1),
+        "valentines day": date(year, 2, 14),
+        "pancake day, shrove tuesday": sunday - timedelta(47),
+        "mothers day, mothering sunday": sunday - timedelta(21),
+        "good friday": sunday - timedelta(2),
+        "easter saturday": sunday - timedelta(1),
+        "easter sunday": sunday,
+        "easter monday, easter bank holiday": sunday + timedelta(1),
+        "may day, may day bank holiday, may bank holiday, early may bank holiday, first may bank holiday": nth_weekday(year, 5, MONDAY, 1),
+        "spring bank holiday, whitsun bank holiday, late may bank holiday, second may bank holiday, end of may bank holiday": nth_weekday(year, 5, MONDAY, -1),
+        "fathers day": nth_weekday(year, 6, SUNDAY, 3),
+        "august bank holiday, summer bank holiday": nth_weekday(year, 8, MONDAY, -1),
+        "halloween": date(year, 10, 31),
+        "bonfire night": date(year, 11, 5),
+        "christmas eve, xmas eve": date(year, 12, 24),
+        "christmas day, xmas day": date(year, 12, 25),
+        "boxing day": date(year, 12, 26),
+        "new years eve": date(year, 12, 31),
+    }  # fmt: skip
+    return {name: day for names, day in days.items() for name in names.split(", ")}
 
 
 def easter(year: int) -> date:
@@ -83,3 +90,6 @@ def nth_weekday(year: int, month: int, weekday: int, nth: int) -> date:
     """The first to fourth such day of the week (0 is Monday) in a month; with -1 the last."""
     days = [week[weekday] for week in Calendar().monthdayscalendar(year, month) if week[weekday]]
     return date(year, month, days[nth - 1 if nth > 0 else nth])
+
+
+NAMED_DAYS = tuple(_named_days(2000))

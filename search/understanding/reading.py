@@ -9,6 +9,8 @@ from functools import cache
 from search.tables import rows
 from search.words import fold, plain, stem
 
+from . import weekdays
+
 MONTHS = (
     "january", "february", "march", "april", "may", "june", "july", "august", "september", "october", "november", "december",
 )  # fmt: skip
@@ -18,13 +20,17 @@ _TOKEN = re.compile(
 _DASH = re.compile(r"\s*[-\u2013]\s*")
 TAKEN = "\u00b7"
 _IN_FIGURES = re.compile(
-    r"(?<![\d/.£-])(?P<day>\d{1,2})(?P<by>[/.-])(?P<month>\d{1,2})(?:(?P=by)(?P<year>(?:20)?\d\d))?(?![\d/]|[.-]\d)"
+    r"(?:(?<![\d/.£-])|(?<=/\d-)|(?<=/\d\d-))(?P<day>\d{1,2})(?P<by>[/.-])(?P<month>\d{1,2})"
+    r"(?:(?P=by)(?P<year>(?:20)?\d\d))?(?![\d/]|[.-]\d(?!\d?/))"
 )
-_DAY = re.compile(r"(?:mon|tues?|wed(?:s|nes)?|thu(?:rs?)?|fri|sat(?:ur)?|sun)(?:day)?")
-_BEFORE_A_DATE = re.compile(rf"\b(?:on|{_DAY.pattern}),? (?:the )?$", re.IGNORECASE)
+_DAY = re.compile(weekdays.ONE)
+_ORDINAL = re.compile(r"\d{1,2}(?:st|nd|rd|th)?")
+# Days with dashes between them are a list where they are more than two: "mon-wed-fri".
+_LISTED_DAYS = re.compile(rf"\b{weekdays.ONE}(?:{_DASH.pattern}{weekdays.ONE}\b){{2,}}", re.IGNORECASE)
+_BEFORE_A_DATE = re.compile(rf"\b(?:on|{weekdays.ONE}),? (?:the )?$", re.IGNORECASE)
+_BEFORE_AGES = re.compile(r"\b(?:ages?|aged|boys|girls|kids|children|twins|years?|yr),? $", re.IGNORECASE)
+_AFTER_AGES = re.compile(r" ?(?:y|yo|yrs?|years?)\b", re.IGNORECASE)
 _LONGEST_BEFORE_A_DATE = len(" wednesday, the ")
-# Families rarely ask for two people of whom the first is older than that.
-_OLDEST_OF_TWO = 18
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,6 +51,7 @@ class Reading:
         self.text = text
         self.words: list[str] = []
         self._where: list[tuple[int, int]] = []
+        self._lists = [range(*found.span()) for found in _LISTED_DAYS.finditer(text)]
         at = 0
         for found in _IN_FIGURES.finditer(text):
             if day := _date_in_words(found):
@@ -64,12 +71,15 @@ class Reading:
             folded = _folded(found[0])
             if not folded:
                 continue
-            folded = texted().get(folded, folded)
-            if self.words and _is_to(self.words[-1], self.text[self._where[-1][1] : found.start()], folded):
-                self._add("to", self._where[-1][1], found.start())
-            self._add(folded, found.start(), found.end())
+            self._add(texted().get(folded, folded), found.start(), found.end())
 
     def _add(self, word: str, start: int, end: int) -> None:
+        """Adds a word, and before it "to" where a sign says so."""
+        gap = self._where[-1][1] if self.words else start
+        is_listed = any(gap in each for each in self._lists)
+        if gap < start and not is_listed and _is_to(self.words[-1], self.text[gap:start], word):
+            self.words.append("to")
+            self._where.append((gap, start))
         self.words.append(word)
         self._where.append((start, end))
 
@@ -163,9 +173,11 @@ def _date_in_words(found: re.Match[str]) -> tuple[str, ...]:
     if year:
         is_year = len(year) == 4 or ((by == "/" or month[0] == "0") and int(year) >= 20)
         return (*said, f"20{year[-2:]}") if is_year else ()
-    looks_so = "0" in (day[0], month[0]) or int(day) > _OLDEST_OF_TWO
-    is_led_to = _BEFORE_A_DATE.search(found.string[max(0, found.start() - _LONGEST_BEFORE_A_DATE) : found.start()])
-    return said if by == "/" and found[0] != "24/7" and (looks_so or is_led_to) else ()
+    before = found.string[max(0, found.start() - _LONGEST_BEFORE_A_DATE) : found.start()]
+    are_ages = _BEFORE_AGES.search(before) or _AFTER_AGES.match(found.string, found.end())
+    # Ages and fractions go upwards, and "2/1" is how many look after a child.
+    looks_so = "0" in (day[0], month[0]) or (int(day) > int(month) + 1 and not are_ages)
+    return said if by == "/" and found[0] != "24/7" and (looks_so or _BEFORE_A_DATE.search(before)) else ()
 
 
 def _folded(token: str) -> str:
@@ -179,8 +191,12 @@ def _folded(token: str) -> str:
 
 
 def _is_to(before: str, between: str, after: str) -> bool:
-    """Whether what stands between two numbers or days is read as "to": "5-7", "mon-fri", and "1:1" with a carer."""
+    """Whether what stands between two numbers, days or dates is read as "to": "5-7", "mon-fri", "15th-19th", and "1:1" with a carer."""
     if between.strip() == ":":
         return before in ("1", "2") and after == "1"
-    are_numbers = before[-1].isdecimal() and after[:1].isdecimal()
+    are_numbers = (before[-1].isdecimal() or _ORDINAL.fullmatch(before) or _is_month(before)) and after[0].isdecimal()
     return bool(_DASH.fullmatch(between) and (are_numbers or (_DAY.fullmatch(before) and _DAY.fullmatch(after))))
+
+
+def _is_month(word: str) -> bool:
+    return len(word) >= len("may") and any(month.startswith(word) for month in MONTHS)

@@ -15,10 +15,10 @@ from .reading import Reading, Span
 
 _FILLING = r"(?:(?:a|an|any|the|another|more|just|to|do|go|going|for|about|in|into|be) )*"
 _BUT = r"except(?: for)?|apart from|other than"
-# Whatever follows is not wanted.
+# Whatever follows is not wanted. What somebody does not want *to* do is what is hard: "she doesnt want to eat".
 _ALWAYS = re.compile(
     rf"\b(?:{_BUT}|anything but|thats not|that isnt|that is not|which isnt|"
-    rf"(?:i|we|he|she|they|really|just) (?:dont|doesnt|do not|does not|didnt) want|dont want) {_FILLING}$"
+    rf"(?:(?:i|we|he|she|they|really|just) (?:dont|doesnt|do not|does not|didnt)|dont) want(?! to )) {_FILLING}$"
 )
 # What follows is not wanted where it is something to do.
 _SOMETIMES = re.compile(

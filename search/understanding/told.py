@@ -10,7 +10,7 @@ from search.words import commonest, stem
 
 from . import vocabulary
 from .costs import price
-from .days import weekdays
+from .days import told_days
 from .reading import Reading, Span
 
 SENTENCES_READ = 12
@@ -35,7 +35,7 @@ def told(text: str, terms: Mapping[str, tuple[Term, ...]]) -> Mapping[str, froze
 def _of_sentence(reading: Reading, terms: Mapping[str, tuple[Term, ...]]) -> Iterator[tuple[str, tuple[str, ...]]]:
     if codes := price(reading):
         yield "cost", codes
-    if codes := weekdays(reading):
+    if codes := told_days(reading):
         yield "day", codes
     said = [found for facet, its in terms.items() for found in vocabulary.names(facet, its).find(reading)]
     said += [found for found in vocabulary.phrase_meanings().find(reading) if found.meaning.filter in TOLD_BY_PHRASES]

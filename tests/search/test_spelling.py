@@ -133,6 +133,21 @@ def test_the_correction_is_said_and_can_be_undone():
     assert (undone.corrected, undone.request.words) == (None, "dislexia tutor")
 
 
+@pytest.mark.usefixtures("directory")
+@pytest.mark.parametrize(
+    ("typed", "meant"), [("wensday", "wednesday"), ("saterday", "saturday"), ("teusday", "tuesday")]
+)
+def test_a_misspelt_day_is_mended_and_understood(typed, meant):
+    assert [part.key for part in read_parameters(QueryDict(f"q={typed}")).understood] == [f"day:{meant}"]
+
+
+def test_a_word_that_is_known_without_its_s_is_mended_with_it(directory):
+    SynonymGroup.objects.create(term="stammer", same="stutter")
+    publish(by=None)
+
+    assert corrected("son stuters") == "son stutters"
+
+
 def test_a_long_word_may_miss_more_letters(directory):
     directory.put("new", "Apprenticeships")
     outbox.note("shelf", "new")

@@ -60,7 +60,7 @@ def test_what_does_not_suit_is_refused_however_it_is_put(knowledge, typed, keys)
         ("saturday 10-12", ["Saturday"]),
         ("50p", ["Under £5"]),
         ("within 5km of cv6", ["Within 3.1 miles", "Near CV6"]),
-        ("mon-fri", ["Mon-fri"]),
+        ("mon-fri", ["Monday to Friday"]),
         ("day after tomorrow", ["Thursday 26 November"]),
         ("a week on saturday", ["Saturday 5 December"]),
         ("weekend after next", ["Saturday 5 December", "Sunday 6 December"]),

@@ -8,7 +8,7 @@ from hypothesis import strategies as st
 
 from search.understanding import understand
 from search.understanding.days import DAYS, days
-from search.understanding.holidays import bank_holiday
+from search.understanding.holidays import named_day
 from search.understanding.reading import Reading
 
 from .conftest import BREAKS, TODAY
@@ -44,8 +44,10 @@ def dates(text, today=TODAY):
         ("in the evening", [("time", ("evening",))]),
         ("after school", [("time", ("afternoon", "evening"))]),
         ("anything on tonight", [("day", ("tuesday",)), ("time", ("evening",))]),
-        ("friday night", [("time", ("evening",)), ("day", ("friday",))]),
-        ("saturday mornings", [("time", ("morning",)), ("day", ("saturday",))]),
+        ("friday night", [("day", ("friday",)), ("time", ("evening",))]),
+        ("saturday mornings", [("day", ("saturday",)), ("time", ("morning",))]),
+        ("not saturday mornings", [("not day", ("saturday",))]),
+        ("not sundays after school", [("not day", ("sunday",)), ("time", ("afternoon", "evening"))]),
         ("sat morning", [("day", ("saturday",)), ("time", ("morning",))]),
         ("not mornings", [("not time", ("morning",))]),
         ("after 6pm", [("time", ("evening",))]),
@@ -55,7 +57,12 @@ def dates(text, today=TODAY):
         ("half term", [("season", ("school_holidays",))]),
         ("easter football", [("season", ("school_holidays",))]),
         ("christmas holidays", [("season", ("school_holidays",))]),
-        ("wensday", [("day", ("wednesday",))]),
+        ("mon, wed and fri", [("day", ("monday", "wednesday", "friday"))]),
+        ("mon-wed-fri", [("day", ("monday", "wednesday", "friday"))]),
+        ("mon-wed", [("day", DAYS[:3])]),
+        ("monday till friday", [("day", DAYS[:5])]),
+        ("friday to monday", [("day", (*DAYS[4:], "monday"))]),
+        ("cant do mon tue wed", [("not day", DAYS[:3])]),
         ("was told theres a club on saturday", [("day", ("saturday",))]),
         ("went to one on saturdays", [("day", ("saturday",))]),
     ],
@@ -90,6 +97,8 @@ def test_other_words_are_no_time(typed):
         ("half term", [((date(2027, 2, 13), date(2027, 2, 21)),)]),
         ("easter", [((date(2027, 3, 26), date(2027, 4, 11)),)]),
         ("summer holidays", [((date(2027, 7, 22), date(2027, 9, 1)),)]),
+        ("late may bank holiday", [((date(2027, 5, 31), date(2027, 5, 31)),)]),
+        ("may bank holiday", [((date(2027, 5, 3), date(2027, 5, 3)),)]),
         ("boxing day", [((date(2026, 12, 26), date(2026, 12, 26)),)]),
     ],
 )
@@ -106,7 +115,7 @@ def test_a_day_that_has_no_date_is_any_such_day():
     [("good friday", 2027, date(2027, 3, 26)), ("easter monday", 2028, date(2028, 4, 17)), ("mothers day", 2027, date(2027, 3, 7)), ("fathers day", 2027, date(2027, 6, 20))],
 )  # fmt: skip
 def test_english_holidays_fall_on_their_days(name, year, day):
-    assert bank_holiday(name, date(year, 1, 1)) == day
+    assert named_day(name, date(year, 1, 1)) == day
 
 
 @given(st.text(), st.dates(min_value=date(2000, 1, 1), max_value=date(2100, 1, 1)))
@@ -135,6 +144,7 @@ def test_what_is_next_is_never_past(typed, today):
         ("club 14/2/27", date(2027, 2, 14)),
         ("club 2-1-2027", date(2027, 1, 2)),
         ("club 2.1.2027", date(2027, 1, 2)),
+        ("club 9/1", date(2027, 1, 9)),
         ("sat 2/1", date(2027, 1, 2)),
         ("club on the 3/12", date(2026, 12, 3)),
         ("club 14/02", date(2027, 2, 14)),
@@ -148,7 +158,19 @@ def test_dates_in_figures_are_read_day_first_and_are_nobodys_age(knowledge, type
 
 @pytest.mark.parametrize(
     "typed",
-    ["open 24/7", "5/6 year olds", "boys 7/8", "birthday 7/8 year olds", "club 8-10-12", "club 31/02/2027", "1/2 term"],
+    [
+        "open 24/7",
+        "5/6 year olds",
+        "boys 7/8",
+        "birthday 7/8 year olds",
+        "club 8-10-12",
+        "club 31/02/2027",
+        "1/2 term",
+        "kids 11/8",
+        "needs 2/1 support",
+        "she is 7 may be autistic",
+        "on the 2nd floor",
+    ],
 )
 def test_other_figures_are_no_dates(typed):
     assert not any(dates(typed))

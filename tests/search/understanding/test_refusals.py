@@ -45,6 +45,8 @@ def test_two_things_may_be_refused_at_once(knowledge):
         "he isnt toilet trained",
         "not coping at school",
         "hates haircuts",
+        "she doesnt want to eat",
+        "he doesnt want to go to school",
         "club for kids not in school",
         "swimming not too loud",
         "hasnt left the house except for hospital",
