@@ -42,9 +42,17 @@ def no_sideways_scroll(page: Page, width: int = 320) -> None:
         return document.documentElement.scrollWidth > limit ? wide.map((element) => element.outerHTML.slice(0, 120)) : [];
     }""")
     page.set_viewport_size(before or {"width": width, "height": 640})
-    # The menu's script hears of the new width with the next frame.
-    page.evaluate("() => new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)))")
+    _until_in_place(page)
     assert widest == []
+
+
+def _until_in_place(page: Page) -> None:
+    """Menus hear of a new width with the next frame, and Wagtail's then slides away."""
+    page.evaluate("""async () => {
+        await new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)));
+        const sliding = document.getAnimations().filter((each) => each instanceof CSSTransition);
+        await Promise.allSettled(sliding.map((each) => each.finished));
+    }""")
 
 
 # What Wagtail's admin moves sideways by itself: the way here, the tabs of a form, the map of its parts, its side panel.
@@ -56,6 +64,7 @@ def in_the_window(page: Page, within: str, *, but: str = ":not(*)") -> None:
     scrolled."""
     part = page.locator(within).first
     part.wait_for()
+    _until_in_place(page)
     beyond = part.evaluate(
         """(part, but) => [...part.querySelectorAll("select, input, textarea, button, a")]
         .filter((each) => each.checkVisibility() && !each.closest(but)
