@@ -30,10 +30,9 @@ class Alike:
         begins = np.concatenate([[0], np.cumsum(numbers)])
         return cls(row, key, shared[np.argsort(twin, kind="stable")], begins, numbers > 0)
 
-    def updated(self, changed: NDArray[np.int64], added: list[tuple[int, int]], size: int) -> "Alike":
-        """These with the pairs `added` in place of those that the `changed` rows had."""
+    def updated(self, changed: NDArray[np.int64], row: NDArray[np.int64], key: NDArray[np.int64], size: int) -> "Alike":
+        """These with the pairs of `row` and `key` in place of those that the `changed` rows had."""
         kept = ~np.isin(self.row, changed)
-        row, key = np.array(added, np.int64).reshape(-1, 2).T
         return self.of(np.concatenate([self.row[kept], row]), np.concatenate([self.key[kept], key]), size)
 
     def later(self, rows: NDArray[np.int64], score: NDArray[np.float64], tie: NDArray[np.int64]) -> NDArray[np.bool_]:

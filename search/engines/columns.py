@@ -3,11 +3,11 @@ old, where. A set of documents is a row of bits, so that filters are a few ands 
 
 import json
 import sqlite3
-from collections.abc import Iterable, Mapping
+from array import array
+from collections.abc import Iterable
 from dataclasses import dataclass, field
 from datetime import date, datetime, timedelta
 from functools import lru_cache
-from itertools import chain
 
 import numpy as np
 from numpy.typing import NDArray
@@ -84,12 +84,10 @@ class Columns:
         minimum, maximum = self._grown(self.minimum_age, size, -np.inf), self._grown(self.maximum_age, size, np.inf)
         confirmed = self._grown(self.confirmed, size)
         codes, told = ({facet: dict(known) for facet, known in held.items()} for held in (self.codes, self.told))
-        having: list[tuple[int, int]] = []
-        where: list[tuple[int, float, float]] = []
-        when: dict[int, NDArray[np.int64]] = {}
-        keys: list[tuple[int, int]] = []
         amount = len(self.bits)
-        tokens: dict[int, bytes] = {}
+        # Numbers in rows, each list one block of memory: the room of millions of small objects is never given back.
+        rows, lengths, having, keys, when = (array("q") for _ in range(5))
+        where, tokens = array("d"), bytearray()
         meanings = np.zeros((size, meaning.width()), np.int8)
         meanings[: len(self.meanings)] = self.meanings[:size]
         # One by one: all rows at once take many times the memory that is kept of them.
@@ -106,12 +104,15 @@ class Columns:
                 its_places,
                 its_starts,
                 confirmed_on,
-                alike,
+                its_keys,
                 gone,
                 its_tokens,
                 about,
             ) = change
-            tokens[row], meanings[row] = its_tokens, np.frombuffer(about, np.int8)
+            rows.append(row)
+            lengths.append(len(its_tokens))
+            tokens += its_tokens
+            meanings[row] = np.frombuffer(about, np.int8)
             places = json.loads(its_places)
             alive[row], decisions[row], closed[row] = not gone, kind == "decision", is_closed
             anywhere[row] = reach != "place" or not places
@@ -119,31 +120,32 @@ class Columns:
             confirmed[row] = date.fromisoformat(confirmed_on).toordinal() if confirmed_on else 0
             if gone:
                 continue
-            where += [(row, *place["at"]) for place in places]
-            when[row] = _days_and_moments(its_starts)
-            keys += [(row, key) for key in json.loads(alike)]
+            where.extend(number for place in places for number in (row, *place["at"]))
+            when.extend(number for start in json.loads(its_starts) for number in (row, *_day_and_moment(start)))
+            keys.extend(number for key in json.loads(its_keys) for number in (row, key))
             for held, its in ((codes, its_codes), (told, its_told)):
                 for facet, value in ((facet, value) for facet, values in json.loads(its).items() for value in values):
                     known = held.setdefault(facet, {})
                     if value not in known:
                         known[value] = amount
                         amount += 1
-                    having.append((known[value], row))
+                    having.extend((known[value], row))
 
-        changed = np.fromiter(tokens, np.int64)
+        changed = np.asarray(rows)
         matrix = np.zeros((amount, size), bool)
         matrix[: len(self.bits), : self.size] = unpacked(self.bits)
         matrix[:, changed] = False
-        if having:
-            matrix[tuple(np.array(having).T)] = True
-        place_row, place_at = self._places_with(changed, where)
-        occurrence_row, occurrence_day, occurrence_at = self._occurrences_with(changed, when)
+        matrix[tuple(_in_columns(having, 2))] = True
+        place_row, place_at = self._places_with(changed, *_in_columns(where, 3))
+        occurrence_row, occurrence_day, occurrence_at = self._occurrences_with(changed, *_in_columns(when, 3))
+        having_key, key = _in_columns(keys, 2)
+        alike = self.alike.updated(changed, having_key, key, size)
         return Columns(
             generation=generation, version=version, size=size, codes=codes, told=told, bits=packed(matrix), alive=packed(alive),
             decisions=packed(decisions), anywhere=anywhere, closed=closed, minimum_age=minimum, maximum_age=maximum,
             place_row=place_row, place_at=place_at, occurrence_row=occurrence_row, occurrence_day=occurrence_day,
-            occurrence_at=occurrence_at, confirmed=confirmed, alike=self.alike.updated(changed, keys, size),
-            meanings=meanings, postings=self.postings.updated(link, size, changed, tokens.values()),
+            occurrence_at=occurrence_at, confirmed=confirmed, alike=alike,
+            meanings=meanings, postings=self.postings.updated(link, size, changed, tokens, np.asarray(lengths)),
         )  # fmt: skip
 
     @property
@@ -251,38 +253,35 @@ class Columns:
         return self._standing[today]
 
     def _places_with(
-        self, changed: NDArray[np.int64], where: list[tuple[int, float, float]]
+        self, changed: NDArray[np.int64], row: NDArray, latitude: NDArray, longitude: NDArray
     ) -> tuple[NDArray[np.int64], NDArray[np.float64]]:
         kept = ~np.isin(self.place_row, changed)
-        added = np.array(where, np.float64).reshape(-1, 3)
-        rows = np.concatenate([self.place_row[kept], added[:, 0].astype(np.int64)])
-        at = np.concatenate([self.place_at[kept], on_sphere(added[:, 1], added[:, 2])])
+        rows = np.concatenate([self.place_row[kept], row.astype(np.int64)])
+        at = np.concatenate([self.place_at[kept], on_sphere(latitude, longitude)])
         order = np.argsort(rows, kind="stable")
         return rows[order], at[order]
 
     def _occurrences_with(
-        self, changed: NDArray[np.int64], when: Mapping[int, NDArray[np.int64]]
+        self, changed: NDArray[np.int64], rows: NDArray, days: NDArray, moments: NDArray
     ) -> tuple[NDArray[np.int32], NDArray[np.int32], NDArray[np.int64]]:
         kept = ~np.isin(self.occurrence_row, changed)
-        rows = np.repeat(np.fromiter(when, np.int32), [len(its) for its in when.values()])
-        days, moments = np.concatenate([np.zeros((0, 2), np.int64), *when.values()]).T
         return (
-            np.concatenate([self.occurrence_row[kept], rows]),
+            np.concatenate([self.occurrence_row[kept], rows], dtype=np.int32),
             np.concatenate([self.occurrence_day[kept], days], dtype=np.int32),
             np.concatenate([self.occurrence_at[kept], moments]),
         )
 
     @staticmethod
-    def _grown(array: NDArray, size: int, filler: float = 0) -> NDArray:
-        grown = np.full(size, filler, array.dtype)
-        kept = min(size, len(array))
-        grown[:kept] = array[:kept]
+    def _grown(column: NDArray, size: int, filler: float = 0) -> NDArray:
+        grown = np.full(size, filler, column.dtype)
+        kept = min(size, len(column))
+        grown[:kept] = column[:kept]
         return grown
 
 
-def _days_and_moments(starts: str) -> NDArray[np.int64]:
-    """Of starts as the index keeps them, the day and the moment: a row each."""
-    return np.fromiter(chain.from_iterable(map(_day_and_moment, json.loads(starts))), np.int64).reshape(-1, 2)
+def _in_columns(numbers: array, width: int) -> NDArray:
+    """Rows of so many numbers, which stand one after another, as an array for each column."""
+    return np.asarray(numbers).reshape(-1, width).T
 
 
 @lru_cache(maxsize=16_384)  # most things start on the hour or the half

@@ -88,15 +88,20 @@ class Postings:
         return cls({}, Run.empty(), Run.empty(), np.zeros(0, np.int32), np.zeros(64))
 
     def updated(
-        self, link: sqlite3.Connection, size: int, changed: NDArray[np.int64], kept: Iterable[bytes]
+        self,
+        link: sqlite3.Connection,
+        size: int,
+        changed: NDArray[np.int64],
+        kept: bytearray,
+        lengths: NDArray[np.int64],
     ) -> "Postings":
-        """These with the rows `changed` anew; `kept` is what the file keeps of each, nothing for what is gone."""
+        """These with the rows `changed` anew; `kept` is what the file keeps of them, one after another, and `lengths` how many
+        bytes of each: none for what is gone."""
         known = max(self.settled.tokens, self.lately.tokens)
         unknown = dict(link.execute("SELECT token, number FROM token WHERE number >= ?", (known,)))
         numbers = self.numbers | unknown if unknown else self.numbers
-        blobs = list(kept)
-        new = np.frombuffer(b"".join(blobs), KEPT)
-        new_rows = np.repeat(changed.astype(np.int32), [len(blob) // KEPT.itemsize for blob in blobs])
+        new = np.frombuffer(kept, KEPT)
+        new_rows = np.repeat(changed.astype(np.int32), lengths // KEPT.itemsize)
         length = np.zeros(size)
         length[: min(size, len(self.length))] = self.length[:size]
         length[changed] = 0
