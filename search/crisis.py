@@ -28,11 +28,10 @@ SHORTEST_PART = 3
 SMALL_WORDS = frozenset(words.plain("i im me my he us we it is am be do go no of on in at to up"))
 # Without its apostrophe "od'd" would be "odd".
 OVERDOSED = re.compile(r"\bo\.?d\.?['’‘`-]e?d\b", re.IGNORECASE)
-# Where the linear model scores nearer to 0 than this, the reader is asked as well; so much its score counts, and above so much
-# their sum is danger. Chosen on taught sentences that neither had seen (docs/search-engineering.md).
+# Where the linear model scores nearer to 0 than this, the reader is asked as well; so much its score counts beside the
+# other's. Chosen on sentences that neither had seen (docs/search-engineering.md).
 UNSURE = 2.0
-READER_COUNTS = 0.5
-THRESHOLD_OF_BOTH = -0.5
+READER_COUNTS = 0.25
 # What services for somebody in danger are called, by theme.
 HELP_WITH = {
     "suicide": ("crisis", "suicide", "mental health"),
@@ -162,7 +161,7 @@ def _sounds_like_danger(text: str) -> bool:
         alarm = danger.alarm(typed, stems)
         if abs(alarm) >= UNSURE:
             return alarm > 0
-        return alarm + READER_COUNTS * danger_reader.score(" ".join(typed)) > THRESHOLD_OF_BOTH
+        return alarm + READER_COUNTS * danger_reader.score(" ".join(typed)) > 0
     except Exception:
         logger.exception("A message could not be read for danger; it is judged by its words alone.")
         return danger.sounds_like_danger(typed, stems)
