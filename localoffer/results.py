@@ -92,6 +92,7 @@ class Card:
     why: tuple[str, ...] = ()
     lacks: tuple[str, ...] = ()
     is_public_holiday: bool = False  # when it is next on
+    has_begun: bool = False  # on the day that was asked for, so that its times say more than its next date
     like_it: tuple["Card", ...] = ()  # near duplicates, folded under this one
 
     @property
@@ -195,7 +196,14 @@ def _card(hit: Hit, asked: Asked, terms: Terms, held: Rules, today: date, calend
         why=reasons(hit, asked) if asked.query else (),
         lacks=lacking(hit, asked),
         is_public_holiday=hit.next is not None and calendar.is_public_holiday(timezone.localdate(hit.next)),
+        has_begun=_has_begun(hit, today),
     )
+
+
+def _has_begun(hit: Hit, today: date) -> bool:
+    """Whether it fits a wish for days that end today, and starts no more today."""
+    is_for_today = any(wish.dates and wish.dates[-1][1] == today for wish in hit.fits)
+    return is_for_today and hit.next is not None and timezone.localdate(hit.next) > today
 
 
 def _folded(cards: Iterable[Card], stands_first: Callable[[Card], bool]) -> tuple[Card, ...]:

@@ -25,6 +25,8 @@ HELP_NOW = ("help", "now")
 FARTHEST = 500
 CHOICES_READ = 50
 LAST_PAGE = 1_000_000
+# What is understood of these says nothing of what a question is about.
+CIRCUMSTANCES = frozenset({"day", "time", "near", "miles"})
 
 _AGE = re.compile(r"([0-9]{1,3}(?:\.[0-9]{1,6})?) ?(?:y|yrs?|years?(?: olds?)?)?", re.IGNORECASE)
 _MILES = re.compile(r"([0-9]{1,3}(?:\.[0-9]{1,6})?) ?(?:m|mi|miles?)?", re.IGNORECASE)
@@ -175,7 +177,7 @@ def _looked_for(understood: Understood, meant: str) -> SearchRequest:
     """What a question looks for, in every way it is said. Who names danger and asks for nothing else looks for help with
     it; whatever else was asked for is looked for as ever, and what helps stands higher."""
     asides = tuple(concept for text in understood.asides for concept in synonyms.concepts(text))
-    wanted = _without_refusals(meant, understood.parts)
+    wanted = _what_it_is_about(meant, understood.parts)
     request = SearchRequest(words=understood.words, hints=understood.hints, asides=asides, meant=wanted)
     danger = crisis.help_named(meant)
     asked, surely = understood.words, sayings.about(danger.names) if danger else ()
@@ -191,12 +193,13 @@ def _looked_for(understood: Understood, meant: str) -> SearchRequest:
     )
 
 
-def _without_refusals(text: str, parts: Iterable[Part]) -> str:
-    """What a question is about is told without what it refuses: "not football" is as near to football as "football" is."""
+def _what_it_is_about(text: str, parts: Iterable[Part]) -> str:
+    """A question without what it refuses, and without when and where it is wanted: "not football" is as near to football as
+    "football" is, and "whats on tonight" is not about sleep. Nothing where no more is said."""
     for part in parts:
-        if part.preference and part.preference.refused:
+        if part.filter in CIRCUMSTANCES or (part.preference and part.preference.refused):
             text = text.replace(part.text, "", 1)
-    return text
+    return text if words.telling(words.read(text)) else ""
 
 
 @cache
@@ -215,6 +218,7 @@ def _knowledge(without: tuple[str, ...]) -> Knowledge:
     """What understanding may know: of this directory, on this day."""
     return Knowledge(
         today=clock.today(),
+        time_of_day=clock.now().time(),
         terms={facet: registries.vocabulary(facet) for facet in FACETS} | {"need": _needs()},
         breaks=registries.school_breaks(),
         places=geography.places_in,

@@ -37,7 +37,7 @@ from .fitting import Fit, all_fitting, evidence, fits_of, kept, some_fitting
 from .matching import Sought, having_all
 
 # What is left of a score where only some of the words were found, among what lacks something.
-SOME_WORDS = 0.6
+SOME_WORDS = 0.8
 # Near duplicates are looked for, and meaning is compared, among the first so many, which are ordered together.
 TOGETHER = 200
 # Added to the tier of what lacks something, so that it stands below all that does not, closed or open.

@@ -19,8 +19,10 @@ from .columns import Bits, Columns, count, packed, unpacked
 # What is left of a result's worth for each preference that it is silent about, or contradicts.
 SILENT = 0.8
 CONTRARY = 0.35
-# A family may come on another day or pay a little more. It cannot use what is for another age, or what it has refused.
+# A family may come on another day or pay a little more. It can seldom use what is for another age, and does not want what it
+# has refused, however well that has the words.
 UNFIT = 0.15
+UNWANTED = 0.03
 # For each weak preference that it does not fit.
 WEAK = 0.85
 # What fitting it is worth where only its own sentences tell that it does.
@@ -113,7 +115,10 @@ def kept(fits: Sequence[Fit], rows: NDArray[np.int64]) -> NDArray[np.float64]:
 
 def contrary(preference: Preference) -> float:
     """What is left of the worth of what contradicts `preference`."""
-    return UNFIT if preference.ages or preference.refused else CONTRARY
+    # To ask to meet in person is to refuse the phone and the screen.
+    if preference.refused or preference.codes == ("in_person",):
+        return UNWANTED
+    return UNFIT if preference.ages else CONTRARY
 
 
 def _rarity(columns: Columns, those: Bits) -> float:

@@ -5,10 +5,10 @@ first: a place, a fixed phrase, a sum, an age, a day; then the names of the dire
 left are words to look for, less those that people only say around a question."""
 
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from search.document import slots
+from search.document import DAY_PARTS, slots
 from search.request import Near, Preference
 from search.wording import dated, not_wanted, several_days
 from search.words import commonest, stem, stop_words, tokens
@@ -185,7 +185,7 @@ class _Understanding:
         preferences = dict.fromkeys(part.preference for part in self.parts if part.preference)
         if self.explains:
             preferences[Preference("kind", EXPLAINING, weak=True)] = None
-        if when := slots(*(_wished(preferences, facet) for facet in ("day", "time"))):
+        if when := self._slots(list(preferences)):
             preferences[Preference("slot", when, weak=True)] = None
         explained = {at for part in self.parts for at in range(part.span.first, part.span.end)}
         return Understood(
@@ -199,6 +199,14 @@ class _Understanding:
             asks_where=self.asks_where and not self._is_told_where(),
             notes=tuple(self.notes),
         )
+
+    def _slots(self, wishes: Sequence[Preference]) -> tuple[str, ...]:
+        """The parts of the days that are wished for; of today, where none is, those that are not over."""
+        days_wished, parts = _wished(wishes, "day"), _wished(wishes, "time")
+        today, now = self.knowledge.today, self.knowledge.time_of_day
+        if not parts and any(wish.dates == ((today, today),) for wish in wishes):
+            parts = [part for part, (_, end) in DAY_PARTS.items() if now < end]
+        return slots(days_wished, parts)
 
     def _recognise(self) -> None:
         self._places()

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field
-from datetime import date
+from datetime import date, time
 from types import MappingProxyType
 
 from search.concepts import Concept, bare
@@ -63,6 +63,7 @@ class Knowledge:
     `concepts` gives them all the ways they are said; `is_a_saying` tells what the synonyms know as a whole, such as "left out"; `without` are the keys of parts that the family has switched off."""
 
     today: date
+    time_of_day: time = time.min
     terms: Mapping[str, tuple[Term, ...]] = field(default_factory=lambda: MappingProxyType({}))
     breaks: Sequence[SchoolBreak] = ()
     places: Callable[[Sequence[str]], Sequence[PlaceNamed]] = lambda words: ()

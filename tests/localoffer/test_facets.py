@@ -75,6 +75,12 @@ def test_times_of_day(opens: str, closes: str | None, parts: set[str]) -> None:
     )
 
 
+def test_each_day_keeps_its_own_time_of_day() -> None:
+    times = [{"byday": day, "freq": "WEEKLY", "opens_at": at} for day, at in (("SA", "14:00"), ("MO", "10:00"))]
+
+    assert codes_of(schedules=times)["slot"] == {"saturday-afternoon", "monday-morning"}
+
+
 def test_days_and_seasons_come_from_every_place_and_not_from_what_is_over() -> None:
     place = at_a_place()
     place[0]["schedules"] = [{"byday": "TU", "freq": "WEEKLY", "send": {"season": "term_time"}}]

@@ -10,6 +10,7 @@ import pytest
 import search.keeping
 from localoffer.importing import import_services
 from localoffer.models import Schedule
+from search import clock
 from search.document import DocumentPlace, Point, SearchDocument
 from search.engines import engine
 
@@ -173,6 +174,19 @@ def test_beside_the_next_date_stands_which_dates_are_cancelled_at_that_place(cli
     assert "Next: Friday 18 December, 10am" in from_home
     assert "Not on: Friday 27 November; Friday 4 December and other days." in from_home
     assert "Not on" not in from_far
+
+
+def test_what_has_begun_today_says_its_times_and_not_next_weeks_date(client, monkeypatch):
+    times = {"freq": "WEEKLY", "byday": "TU", "opens_at": "10:00", "closes_at": "16:00"}
+    import_services([a_service("Yoga", schedules=[{"id": key("tuesdays")} | times])], source="yoga")
+    search.keeping.rebuild()
+    noon = clock.now().replace(hour=12)
+    monkeypatch.setattr(clock, "now", lambda: noon)
+
+    card = text(page(client, q="yoga today").select_one(".card"))
+
+    assert "10am to 4pm" in card
+    assert "Next:" not in card
 
 
 def test_a_next_date_on_a_public_holiday_is_said_with_doubt(client):

@@ -230,6 +230,11 @@ def test_a_question_is_not_about_what_it_refuses():
     assert "football" not in read_parameters(QueryDict("q=sport+not+football")).request.meant
 
 
+@pytest.mark.django_db
+def test_when_something_is_wanted_is_not_what_it_is_about():
+    assert read_parameters(QueryDict("q=whats+on+tonight")).request.meant == ""
+
+
 @pytest.mark.parametrize("postcode", ["ZZ99 9ZZ", "cv99"])
 def test_a_postcode_or_district_that_there_is_not_is_named(postcode):
     assert postcode in read_parameters(QueryDict(f"q=swimming {postcode}")).near_problem

@@ -249,6 +249,33 @@ def test_who_asks_for_a_day_of_the_week_hears_when_it_is_next_on_then(index, ask
     assert [(hit.id, hit.next) for hit in hits] == [("b", saturday), ("a", next_saturday)]
 
 
+@pytest.mark.parametrize(
+    "wish",
+    [
+        Preference("day", ("sunday",), refused=True),
+        Preference("time", ("morning",), refused=True),
+        Preference("time", ("evening",)),
+    ],
+)
+def test_a_card_names_the_next_time_that_suits(index, wish):
+    sunday_morning, monday_evening = datetime(2040, 1, 8, 10, tzinfo=UTC), datetime(2040, 1, 9, 18, tzinfo=UTC)
+    index.put("test", [club(occurrences=(sunday_morning, monday_evening))])
+
+    [hit] = index.search(SearchRequest("club", preferences=(wish,))).hits
+
+    assert hit.next == monday_evening
+
+
+def test_what_is_never_on_at_that_time_says_when_it_is_on_that_day(index):
+    friday, saturday = datetime(2040, 1, 6, 10, tzinfo=UTC), datetime(2040, 1, 7, 10, tzinfo=UTC)
+    index.put("test", [club(occurrences=(friday, saturday))])
+    wishes = (Preference("day", ("saturday",)), Preference("time", ("evening",)))
+
+    [hit] = index.search(SearchRequest("club", preferences=wishes)).hits
+
+    assert hit.next == saturday
+
+
 def test_what_is_never_on_that_day_says_when_it_is(index):
     wednesday = datetime(2040, 7, 4, 10, tzinfo=UTC)
     index.put("test", [club(occurrences=(wednesday,))])

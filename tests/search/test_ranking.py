@@ -8,6 +8,7 @@ import pytest
 from search import clock, concepts, ranking, synonyms
 from search.document import DocumentPlace, Point, SearchDocument
 from search.request import Near, Preference, SearchRequest
+from search.understanding import Knowledge, understand
 
 HOME = Near(Point(52.40, -1.50), "CV1")
 CLUB = SearchDocument(id="club", kind="activity", url="/", title="Swimming club")
@@ -151,3 +152,24 @@ def test_what_is_on_another_day_stands_before_what_is_for_another_age(embedded):
     wishes = (Preference("age", ages=(9, 9)), Preference("day", ("saturday",)))
 
     assert first(embedded, too_old, on_sunday, preferences=wishes) == ["b", "a"]
+
+
+def test_what_is_on_saturday_mornings_stands_before_what_is_on_saturdays_and_in_the_morning(index):
+    both = {"day": frozenset({"saturday", "monday"}), "time": frozenset({"morning", "afternoon"})}
+    apart = replace(CLUB, id="a", codes=both | {"slot": frozenset({"saturday-afternoon", "monday-morning"})})
+    at_once = replace(CLUB, id="b", codes=both | {"slot": frozenset({"saturday-morning", "monday-afternoon"})})
+    wishes = understand("saturday mornings", Knowledge(clock.today())).preferences
+
+    assert first(index, apart, at_once, preferences=wishes) == ["b", "a"]
+
+
+@pytest.mark.parametrize("refusal", ["not online", "not sundays"])
+def test_what_was_refused_stands_below_what_is_for_another_age(embedded, refusal):
+    unwanted = replace(CLUB, id="a", codes={"delivery": frozenset({"online"}), "day": frozenset({"sunday"})})
+    for_adults = replace(CLUB, id="b", minimum_age=18, codes={"delivery": frozenset({"in_person"})})
+    others = (replace(CLUB, id=f"other {number}", title="Club") for number in range(9))
+    wishes = understand(f"{refusal}, age 7", Knowledge(clock.today())).preferences
+
+    order = first(embedded, unwanted, for_adults, *others, preferences=wishes)
+
+    assert order.index("b") < order.index("a")

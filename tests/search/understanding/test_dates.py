@@ -1,7 +1,7 @@
 """Days of the calendar, by themselves and narrowed by others, on Tuesday 24 November 2026."""
 
 from dataclasses import replace
-from datetime import date, timedelta
+from datetime import date, time, timedelta
 
 import pytest
 from hypothesis import given
@@ -70,6 +70,12 @@ def test_what_is_switched_off_narrows_nothing(knowledge):
 
     assert chips("saturdays in the easter holidays", any_season) == ["Saturday"]
     assert chips("weekend not sunday", any_day) == ["Saturday", "Sunday"]
+
+
+def test_what_is_over_for_today_is_wanted_less(knowledge):
+    *_, order = understand("swimming today", replace(knowledge, time_of_day=time(15))).preferences
+
+    assert (order.codes, order.weak) == (("tuesday-afternoon", "tuesday-evening"), True)
 
 
 def test_an_age_beside_a_date_stays_one(knowledge):
