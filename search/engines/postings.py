@@ -21,6 +21,7 @@ SATURATION, LENGTH_COUNTS = 1.2, 0.75
 LEAST_RARITY = 1e-6
 # What changed lately is put to the rest when it is more than this share of it.
 MOST_LATELY = 0.02
+AT_A_TIME = 100_000
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,6 +32,20 @@ class Held:
     rows: NDArray[np.int32]
     worth: NDArray[np.float16]  # exact for whole numbers up to 2,048, long after more occurrences add nothing
     named: NDArray[np.bool_]
+
+    @classmethod
+    def by_token(cls, kept: NDArray[np.void], rows: NDArray[np.int32]) -> "Held":
+        """Of what is `KEPT` in ascending `rows`, those of one token after another. A part at a time: what is reckoned with on
+        the way takes many times the memory of what comes of it."""
+        held = cls(np.empty_like(rows), np.empty(len(rows), np.float16), np.empty(len(rows), bool))
+        order = np.argsort(kept["token"], kind="stable")
+        for start in range(0, len(rows), AT_A_TIME):
+            part = slice(start, start + AT_A_TIME)
+            times = kept["times"][order[part]]
+            held.rows[part] = rows[order[part]]
+            held.worth[part] = times @ np.array(weights().texts, np.float32)
+            held.named[part] = times[:, :NAMING_TEXTS].any(axis=1)
+        return held
 
 
 @dataclass(frozen=True, slots=True)
@@ -106,13 +121,7 @@ class Postings:
         length[: min(size, len(self.length))] = self.length[:size]
         length[changed] = 0
         length += np.bincount(new_rows, new["times"].sum(axis=1, dtype=np.float64), minlength=size)
-        order = np.argsort(new["token"], kind="stable")  # the rows are in order as they come
-        new, new_rows = new[order], new_rows[order]
-        held = Held(
-            rows=new_rows,
-            worth=(new["times"] @ np.array(weights().texts, np.float32)).astype(np.float16),
-            named=np.asarray(new["times"][:, :NAMING_TEXTS].any(axis=1), np.bool_),
-        )
+        held = Held.by_token(new, new_rows)
         tokens = max(known, *(number + 1 for number in unknown.values())) if unknown else known
         run = Run(_sums(np.bincount(new["token"], minlength=tokens)), held)
         if not len(self.settled.held.rows):
