@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from functools import cache, lru_cache
 from itertools import pairwise
 
-from . import danger, danger_reader, spelling, usage, words
+from . import danger, danger_reader, slips, usage, words
 from .models import CrisisContact
 from .once import once_an_answer
 
@@ -266,7 +266,7 @@ def _meant(word: str) -> tuple[str, ...]:
     """The word, or the crisis word it is a slip of, or those that it runs together."""
     if len(word) < SHORTEST_SLIP or word in usage.english() or word in _vocabulary():
         return (word,)
-    near = [each for each in _vocabulary() if len(each) >= SHORTEST_SLIP and spelling.is_near(word, each)]
+    near = [each for each in _vocabulary() if len(each) >= SHORTEST_SLIP and slips.is_near(word, each)]
     if near:
         return (min(near, key=lambda each: (each[0] != word[0], abs(len(each) - len(word)), each)),)
     cuts = range(2, len(word) - 1)

@@ -5,6 +5,7 @@ import re
 from functools import lru_cache
 
 import jellyfish
+from rapidfuzz.distance import OSA
 
 DOUBLED, LEFT_OUT, SWAPPED, OTHER_VOWEL, NEXT_KEY, PUT_IN, OTHER_LETTER = 3.0, 4.5, 4.5, 4.5, 6.0, 7.5, 9.5
 # Few get the first letter wrong.
@@ -47,6 +48,13 @@ def heard(word: str) -> str:
 def sounds(word: str) -> set[str]:
     """Keys that `word` shares with the words that sound roughly like it."""
     return {jellyfish.metaphone(word), jellyfish.metaphone(heard(word))}
+
+
+def is_near(typed: str, meant: str) -> bool:
+    """Whether one word may well be the other with one letter wrong, or two where it sounds the same. Quick enough to hold
+    each word of a message against a thousand, which `cost` is not."""
+    apart = OSA.distance(typed, meant, score_cutoff=2)
+    return apart <= 1 or (apart == 2 and jellyfish.metaphone(typed) == jellyfish.metaphone(meant))
 
 
 def _by_letters(typed: str, meant: str) -> float:

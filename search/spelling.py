@@ -9,7 +9,6 @@ from dataclasses import dataclass
 from functools import cached_property, lru_cache
 from itertools import pairwise, starmap
 
-import jellyfish
 from rapidfuzz import process
 from rapidfuzz.distance import OSA
 
@@ -249,22 +248,6 @@ def _lexicon() -> Lexicon:
 @each_once_an_answer
 def _frequencies(stems: Collection[str]) -> dict[str, int]:
     return engine().frequencies(stems)
-
-
-def is_near(word: str, candidate: str) -> bool:
-    """Whether `word` may well be `candidate` with one letter wrong, or two where it sounds the same."""
-    return OSA.distance(word, candidate, score_cutoff=1) <= 1 or (
-        _sounds_like(word, candidate) and OSA.distance(word, candidate) <= 2
-    )
-
-
-def _sounds_like(word: str, candidate: str) -> bool:
-    return _sound(word) == _sound(candidate)
-
-
-@lru_cache(maxsize=4096)  # each word of a message is held against the same thousand words of danger
-def _sound(word: str) -> str:
-    return jellyfish.metaphone(word)
 
 
 @lru_cache(maxsize=2)

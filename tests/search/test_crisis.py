@@ -164,7 +164,7 @@ def test_a_doubtful_sentence_that_could_not_be_read_is_judged_by_its_words(monke
     assert crisis.themes("something happened")
 
 
-def test_how_a_word_sounds_is_worked_out_once_for_a_whole_message(monkeypatch):
+def test_how_a_word_sounds_is_not_worked_out_for_each_word_of_danger_that_it_is_held_against(monkeypatch):
     sounds, worked_out = jellyfish.metaphone, Counter()
 
     def metaphone(word):
@@ -174,8 +174,7 @@ def test_how_a_word_sounds_is_worked_out_once_for_a_whole_message(monkeypatch):
     monkeypatch.setattr(jellyfish, "metaphone", metaphone)
     crisis.themes("mulvantop gribbosnal trewlandik posnwarble")
 
-    assert worked_out["mulvantop"] == 1
-    assert set(worked_out.values()) == {1}
+    assert not worked_out
 
 
 def _lines(name):
