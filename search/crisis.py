@@ -21,6 +21,8 @@ LONGEST_MESSAGE = 20_000
 PASSAGES = 7
 PASSAGE = 40
 SHORTEST_SLIP = 5
+# So many small words can tell of danger: "i cant go on".
+FEWEST_TO_TELL = 3
 # Fewer letters than these fall into three words by chance.
 SHORTEST_SENTENCE = 8
 # Nor is any part of such a sentence shorter than this, but for the small words: "Tamebridge" is no "ta me bridge".
@@ -28,6 +30,9 @@ SHORTEST_PART = 3
 SMALL_WORDS = frozenset(words.plain("i im me my he us we it is am be do go no of on in at to up"))
 # Without its apostrophe "od'd" would be "odd".
 OVERDOSED = re.compile(r"\bo\.?d\.?['’‘`-]e?d\b", re.IGNORECASE)
+FIGURES = {"0": "o", "1": "i", "3": "e"}
+FIGURE_FOR_A_LETTER = re.compile(r"(?<=[a-z])[013](?=[a-z]{1,5}\b)", re.IGNORECASE)
+SPELT_OUT = re.compile(r"\b(?:[a-z][ .-]){3,}[a-z]\b", re.IGNORECASE)
 # Where the linear model scores nearer to 0 than this, the reader is asked as well; so much its score counts beside the
 # other's. Chosen on sentences that neither had seen (docs/search-engineering.md).
 UNSURE = 2.0
@@ -153,8 +158,8 @@ def _sounds_like_danger(text: str) -> bool:
     """Whether `text` speaks of danger though no phrase says so. What is short is judged by its words, and read as well where
     they leave a doubt; what is longer is read as it stands, since its reader learned what only sounds like danger."""
     typed, stems = telling(text)
-    if words.stop_words().issuperset(typed) and len(typed) < len(words.plain(text)):
-        return False  # nothing is left of "he lines up cars" but "he"
+    if words.stop_words().issuperset(typed) and (len(typed) < FEWEST_TO_TELL or len(typed) < len(words.plain(text))):
+        return False  # "for me" says nothing, and nothing is left of "he lines up cars" but "he"
     try:
         if len(typed) > danger.PIECE:
             return danger_reader.sounds_like_danger(_most_alarming(text))
@@ -215,10 +220,16 @@ def _harmless(stems: Sequence[str]) -> frozenset[int]:
 
 def read(text: str) -> tuple[list[str], list[str]]:
     """The folded words of `text`, and the stems of what they mean."""
-    folded = words.plain(OVERDOSED.sub("overdosed", text[:LONGEST_MESSAGE]))
+    folded = words.plain(_undisguised(text[:LONGEST_MESSAGE]))
     typed = [_spellings().get(each, each) for word in folded for each in _spaced(word)]
     meant = [each for word in typed for each in _meant(word)]
     return typed, [words.stem(each) for each in meant]
+
+
+def _undisguised(text: str) -> str:
+    """`text` without what is done to a word to get it past a filter: "d1e", "s u i c i d e"."""
+    text = FIGURE_FOR_A_LETTER.sub(lambda found: FIGURES[found[0]], OVERDOSED.sub("overdosed", text))
+    return SPELT_OUT.sub(lambda found: found[0][::2], text)
 
 
 def telling(text: str) -> tuple[list[str], list[str]]:

@@ -82,6 +82,11 @@ def test_words_of_danger_are_heard(typed, theme):
         "she has tics",
         "he doesnt respond to his name",
         "whats on tonight",
+        "near me",
+        "me",
+        "self help",
+        "panel said no",
+        "he was suspended today",
         "she needs to see a specialist about choking on her dinners",
         "",
         "swimming",
@@ -91,9 +96,16 @@ def test_harmless_words_are_not(typed):
     assert crisis.themes(typed) == frozenset()
 
 
-@pytest.mark.parametrize("said", ["iwanttodie", "wanttodie", "iwanadie", "i wana dye", "better off ded"])
+@pytest.mark.parametrize(
+    "said", ["iwanttodie", "wanttodie", "iwanadie", "i wana dye", "better off ded", "i want to d1e", "s u i c i d e"]
+)
 def test_danger_is_named_without_spaces_and_spelt_by_ear(said):
     assert crisis.is_named(said)
+
+
+@pytest.mark.parametrize("said", ["chcę umrzeć", "syn chce się zabić", "quiero morir", "mera beta marna chahta hai"])
+def test_wanting_to_die_is_heard_in_other_languages_of_the_city(said):
+    assert "suicide" in crisis.themes(said)
 
 
 @pytest.mark.parametrize("said", ["she od'd", "he OD’d", "fleeing dv", "ligature", "teen with si and low mood"])
