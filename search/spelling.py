@@ -32,6 +32,8 @@ OF_A_DOCUMENT = 1e-5
 UNKNOWN, A_LETTER, CAPITAL = 9.5, 1.55, 6.0
 # To leave out the space between two words.
 NO_SPACE = 3.0
+# Words that stand side by side so often in what families say go together.
+SIDE_BY_SIDE = 3
 # The keys that a thumb hits for the space bar.
 ABOVE_THE_SPACE = frozenset("cvbnm")
 # A word of the dictionary is a slip only in a question of so few words, where nothing makes up for it; for one that is
@@ -230,14 +232,28 @@ class _Targets:
         return [f"{each}s" for each in near if usage.is_a_word(f"{each}s")]
 
     def parted(self, word: str) -> Iterator[tuple[str, float]]:
-        """Two words that may have been run together ("supportgroup", "schoolntransport"), and what that slip costs."""
+        """Words that may have been run together ("supportgroup", "schoolntransport"), and what that slip costs. A very long
+        one may be three ("afterschoolclub"), or two of which one is misspelt ("speachtherapy")."""
         for cut in range(SHORTEST_PART, len(word) - SHORTEST_PART + 1):
-            if word[:cut] not in self.words:
-                continue
-            if word[cut:] in self.words:
-                yield f"{word[:cut]} {word[cut:]}", NO_SPACE
-            if word[cut] in ABOVE_THE_SPACE and word[cut + 1 :] in self.words:
-                yield f"{word[:cut]} {word[cut + 1 :]}", slips.NEXT_KEY
+            first, rest = word[:cut], word[cut:]
+            if first in self.words and rest in self.words:
+                yield f"{first} {rest}", NO_SPACE
+            if first in self.words and rest[0] in ABOVE_THE_SPACE and rest[1:] in self.words:
+                yield f"{first} {rest[1:]}", slips.NEXT_KEY
+            if len(word) > VERY_LONG and min(len(first), len(rest)) >= SHORTEST:
+                yield from self._parted_further(first, rest)
+
+    def _parted_further(self, first: str, rest: str) -> Iterator[tuple[str, float]]:
+        """Only into what is often said side by side: any long name is three short words, give or take a letter."""
+        ways: list[tuple[tuple[str, ...], float]] = []
+        if first in self.words:
+            ways += [((first, rest[:cut], rest[cut:]), NO_SPACE) for cut in range(SHORTEST_PART, len(rest))]
+            ways += [((first, near), slips.cost(rest, near)) for near in self.alike(rest)]
+        if rest in self.words:
+            ways += [((near, rest), slips.cost(first, near)) for near in self.alike(first)]
+        for said, cost in ways:
+            if all(usage.often(*pair) >= SIDE_BY_SIDE for pair in pairwise(said)):
+                yield " ".join(said), NO_SPACE + cost
 
 
 @once_an_answer

@@ -48,6 +48,8 @@ def corrected(text):
         ("autisum club", "autism club"),
         ("swiming", "swimming"),
         ("supportgroup", "support group"),
+        ("speachtherapy", "speech therapy"),
+        ("afterschoolclub", "after school club"),
         ("fysiotherapy", "physiotherapy"),
         ("ocupational", "occupational"),
         ("mediashun", "mediation"),
