@@ -7,7 +7,19 @@ from datetime import date, time
 
 from search.document import DAY_PARTS, DAYS, slots
 
-from .models import Answer, Carer, CostOption, Diagnosis, Payer, Plan, Schedule, Season, Service, ServiceAtLocation
+from .models import (
+    Answer,
+    Carer,
+    CostOption,
+    Diagnosis,
+    Frequency,
+    Payer,
+    Plan,
+    Schedule,
+    Season,
+    Service,
+    ServiceAtLocation,
+)
 from .models.services import NO_DIAGNOSIS, WITHOUT_DIAGNOSIS
 from .occurrences import SchoolCalendar, weekdays
 from .patterns import is_to_come
@@ -33,6 +45,7 @@ def codes(service: Service, *, on: date, calendar: SchoolCalendar) -> dict[str, 
         "day": days(running),
         "time": day_parts(running),
         "slot": {code for each in running for code in slots(days([each]), day_parts([each]))},
+        "rhythm": rhythms(running),
         "season": seasons(running, calendar),
         "cost": costs(service, on),
         "access": {code for place in service.places.all() for fact in place.location.accessibility.all() if fact.point and fact.answer in GRANTED for code in fact.point.codes},
@@ -80,6 +93,12 @@ def day_parts(running: Iterable[Schedule]) -> set[str]:
             if start <= schedule.opens_at < end or (schedule.opens_at < end and closes > start):
                 found.add(name)
     return found
+
+
+def rhythms(running: Iterable[Schedule]) -> set[str]:
+    """How often it is on, where that is every other week or every month."""
+    named = {(Frequency.WEEKLY.value, 2): "fortnightly", (Frequency.MONTHLY.value, 1): "monthly"}
+    return {named[each.freq, each.interval] for each in running if (each.freq, each.interval) in named}
 
 
 def seasons(running: Iterable[Schedule], calendar: SchoolCalendar) -> set[str]:

@@ -2,7 +2,7 @@
 stands there, a request comes out; what we could not use is said in words."""
 
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from functools import cache
 
@@ -98,6 +98,8 @@ def read_parameters(parameters: QueryDict) -> Asked:
     said = words.plain(query[: 2 * LONGEST_QUESTION])
     if len(said) > words.WORDS_ASKED:
         problems.append(Problem("q", f"That is a lot of words. We looked for the first {words.WORDS_ASKED}."))
+    elif len(query) > LONGEST_QUESTION:
+        problems.append(Problem("q", f"That is very long. We looked at the first {LONGEST_QUESTION:,} letters."))
     literal = parameters.get("literal") == "1"
     switched_off = parameters.getlist("without")[:CHOICES_READ]
     without = tuple(dict.fromkeys(_tidy(key, 80) for key in switched_off if key.strip()))
@@ -177,7 +179,7 @@ def _looked_for(understood: Understood, meant: str) -> SearchRequest:
     """What a question looks for, in every way it is said. Who names danger and asks for nothing else looks for help with
     it; whatever else was asked for is looked for as ever, and what helps stands higher."""
     asides = tuple(concept for text in understood.asides for concept in synonyms.concepts(text))
-    wanted = _what_it_is_about(meant, understood.parts)
+    wanted = _what_it_is_about(meant, understood)
     request = SearchRequest(words=understood.words, hints=understood.hints, asides=asides, meant=wanted)
     danger = crisis.help_named(meant)
     asked, surely = understood.words, sayings.about(danger.names) if danger else ()
@@ -193,11 +195,14 @@ def _looked_for(understood: Understood, meant: str) -> SearchRequest:
     )
 
 
-def _what_it_is_about(text: str, parts: Iterable[Part]) -> str:
+def _what_it_is_about(text: str, understood: Understood) -> str:
     """A question without what it refuses, and without when and where it is wanted: "not football" is as near to football as
     "football" is, and "whats on tonight" is not about sleep. Nothing where no more is said."""
-    for part in parts:
-        if part.filter in CIRCUMSTANCES or (part.preference and part.preference.refused):
+    for part in understood.parts:
+        wish = part.preference
+        # "Football with disabled parking" is about football.
+        is_a_condition = wish and wish.filter in ("access", "cost") and not wish.words and understood.words
+        if part.filter in CIRCUMSTANCES or is_a_condition or (wish and wish.refused):
             text = text.replace(part.text, "", 1)
     return text if words.telling(words.read(text)) else ""
 

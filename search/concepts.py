@@ -8,6 +8,8 @@ from . import words
 
 # Nothing is called by more words than these.
 LONGEST_NAME = 6
+# They say nothing of what is wanted, and "online counselling" is not what "not online counselling" says.
+_DENYING = frozenset({"no", "not", "without"})
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,7 +48,7 @@ def any_of(names: Iterable[str]) -> Concept:
 def verbatim(text: str) -> Way | None:
     """A question word for word, less the silent words around it; None where it is one word, or a tale."""
     said = words.read(text)
-    telling = [at for at, token in enumerate(said) if words.telling((token,))]
+    telling = [at for at, token in enumerate(said) if token in _DENYING or words.telling((token,))]
     if len(telling) < 2 or telling[-1] - telling[0] >= LONGEST_NAME:
         return None
     return Way(tuple(said[telling[0] : telling[-1] + 1]))

@@ -10,9 +10,9 @@ from types import MappingProxyType
 FACETS = (
     "need", "topic", "kind", "day", "time", "season", "cost", "access", "referral", "diagnosis", "delivery", "language",
 )  # fmt: skip
-# Of these a question may ask, and no filter offers them: whether a carer stays, whether an EHC plan is needed, and which part
-# of which day it is on (`slots`).
-ASKED_ALONE = ("carer", "plan", "slot")
+# Of these a question may ask, and no filter offers them: whether a carer stays, whether an EHC plan is needed, which part
+# of which day it is on (`slots`), and whether it is on "fortnightly" or "monthly".
+ASKED_ALONE = ("carer", "plan", "slot", "rhythm")
 # For so many days ahead all dates of a document are known: whichever day or holiday is named, its next one is within them.
 HORIZON_DAYS = 400
 # The codes of `day`, from Monday on.

@@ -102,6 +102,11 @@ class SearchRequest:
         order, their scores see to it; a wish, a distance or a date would put a mere mention first."""
         return bool(self.preferences) or self.sort in ("near", "soonest")
 
+    @property
+    def goes_by_distance(self) -> bool:
+        """Whether it is by its nearest place that a result stands where it does, or is one at all."""
+        return self.sort == "near" or self.miles is not None or any(wish.within for wish in self.preferences)
+
 
 class Hit(NamedTuple):
     """One result, as a tuple: twenty of them are made for each page, in a third of the time. `distance_miles` is to the nearest
@@ -150,7 +155,7 @@ class SearchResult:
     `total` and the counts are of what fits all preferences. When these are fewer than FILL_BELOW, the first
     page goes on with what fits most of them. `decisions` are the best
     few decisions with all the words, outside `total`; empty when decisions are among the results. `stood_in` says
-    that another engine than the site's own had to answer."""
+    that another engine than the site's own had to answer. `filling` are the ids of the hits that are not counted."""
 
     total: int
     page: int
@@ -159,3 +164,4 @@ class SearchResult:
     facets: Mapping[str, tuple[FacetCount, ...]] = field(default_factory=lambda: MappingProxyType({}))
     decisions: tuple[Hit, ...] = ()
     stood_in: bool = False
+    filling: frozenset[str] = frozenset()

@@ -6,9 +6,9 @@ from typing import Any
 
 import numpy as np
 
-from search.request import Hit, Near, Preference
+from search.request import Hit, Near, Preference, SearchRequest
 
-from .columns import on_sphere
+from .columns import miles_apart, on_sphere
 from .coming import Coming
 
 # The columns of a card (`index_file.as_row`): those with one value, and those with many, which are JSON.
@@ -25,20 +25,20 @@ def hit(
     single: Sequence[Any],
     many: Sequence[Any],
     *,
-    near: Near | None,
+    request: SearchRequest,
     matters: Coming,
-    miles: float | None,
     has_all_words: bool,
     verdict: Verdict,
 ) -> Hit:
-    """The document whose columns are `single` and, decoded, `many`, as it is shown to a family that is `near` and so many
-    `miles` away. What is never on when it `matters` says when else it is."""
+    """The document whose columns are `single` and, decoded, `many`, as it is shown to whoever asks `request`. What is never on
+    when it `matters` says when else it is."""
     kind, title, url, summary, reach, confirmed_on, closed = single
     places, starts, card, alike = many
-    place, coming = _where_and_when(places, starts, near, matters)
+    place, coming = _where_and_when(places, starts, request, matters)
     while starts and not coming and (wider := matters.wider()):
         matters = wider
-        place, coming = _where_and_when(places, starts, near, matters)
+        place, coming = _where_and_when(places, starts, request, matters)
+    miles = _miles(place, request.near) if place and request.near and reach == "place" else None
     label, card = (place["label"], card | place["card"]) if place else ("", card)
     confirmed = date.fromisoformat(confirmed_on) if confirmed_on else None
     fits, lacks = verdict
@@ -57,22 +57,19 @@ def verdict(preferences: Sequence[Preference], fitted: Sequence[bool]) -> Verdic
     return tuple(each for each, fits in both if fits), tuple(each for each, fits in both if not (fits or each.weak))
 
 
-def nearest(places: Sequence[Place], near: Near) -> tuple[Place, float]:
-    """The nearest of `places`, and the chord to it on a sphere of radius 1."""
-    at = on_sphere(*np.array([place["at"] for place in places], np.float64).T)
-    home = on_sphere(np.array([near.point.latitude]), np.array([near.point.longitude]))
-    chords = np.sqrt(((at - home) ** 2).sum(axis=1))
-    return places[int(chords.argmin())], float(chords.min())
+def _miles(place: Place, near: Near) -> float:
+    return float(miles_apart(on_sphere(*np.array([place["at"]], np.float64).T), near.point)[0])
 
 
 def _where_and_when(
-    places: Sequence[Place], starts: Sequence[str], near: Near | None, matters: Coming
+    places: Sequence[Place], starts: Sequence[str], request: SearchRequest, matters: Coming
 ) -> tuple[Place | None, datetime | None]:
-    """The place that a card names, and when it is next on there: the nearest; where nobody said where they are, the one
-    where it is next on, or the first."""
+    """The place that a card names, and when it is next on there: the nearest, and of those on the day that was asked for
+    unless distance decides; where nobody said where they are, the one where it is next on, or the first."""
     if not places:
         return None, matters.first(starts)
-    if near and len(places) > 1:
-        places = [nearest(places, near)[0]]
     each = [(place, matters.first(starts if (own := place["occurrences"]) is None else own)) for place in places]
-    return min(each, key=lambda its: (its[1] is None, its[1] or matters.since))
+    if len(each) == 1 or not (near := request.near):
+        return min(each, key=lambda its: (its[1] is None, its[1] or matters.since))
+    day_decides = bool(matters.weekdays or matters.parts) and not request.goes_by_distance
+    return min(each, key=lambda its: (day_decides and its[1] is None, _miles(its[0], near)))

@@ -35,7 +35,6 @@ from .base import IndexedDocument, Lexicon, Title
 from .cluster_client import SECONDS_TO_WRITE, Unreachable, telling_trouble
 from .cluster_index import DEEPEST, SCHEMA, fields_of, from_letters, key, mapping
 from .cluster_queries import Asked, Counted, but, every, left, named_as, near_in_meaning, unlike
-from .columns import EARTH_RADIUS_MILES
 from .coming import coming
 from .embedded import TOGETHER
 
@@ -104,6 +103,7 @@ class ClusterEngine:
                 on_page = rest[(page - 2) * PAGE_SIZE : (page - 1) * PAGE_SIZE]
             beside = found.decisions[:DECISIONS_BESIDE]
             hits = self._hits(asked, [each.key for each in (*on_page, *beside)])
+        filling = {each.key for each in on_page} - {each.key for each in found.results}
         return SearchResult(
             total=found.total,
             page=page,
@@ -111,6 +111,7 @@ class ClusterEngine:
             hits=tuple(hits[each.key] for each in on_page if each.key in hits),
             facets=found.facets,
             decisions=tuple(hits[each.key] for each in beside if each.key in hits),
+            filling=frozenset(hits[key].id for key in hits.keys() & filling),
         )
 
     def totals(self, requests: Sequence[SearchRequest]) -> list[int]:
@@ -212,7 +213,7 @@ class ClusterEngine:
             should=[Bool(filter=[each], _name=name) for name, each in told.items()],
             minimum_should_match=0,
         )
-        search = self._search(query, len(keys), []).source(["id", "anywhere", "shown"])
+        search = self._search(query, len(keys), []).source(["id", "shown"])
         found = search.execute().to_dict()["hits"]["hits"]
         return {each["_id"]: _hit(asked, each["_source"], set(each.get("matched_queries", ()))) for each in found}
 
@@ -554,21 +555,13 @@ def _facet_counts(answer: dict[str, Any]) -> dict[str, tuple[FacetCount, ...]]:
 
 
 def _hit(asked: Asked, kept: dict[str, Any], told: set[str]) -> Hit:
-    card, near = json.loads(kept["shown"]), asked.request.near
-    many = {name: json.loads(card[name]) for name in cards.MANY}
+    card = json.loads(kept["shown"])
     return cards.hit(
         kept["id"],
         [card[name] for name in cards.SINGLE],
-        list(many.values()),
-        near=near,
+        [json.loads(card[name]) for name in cards.MANY],
+        request=asked.request,
         matters=coming(asked.request),
-        miles=_miles(many["places"], near) if near and not kept["anywhere"] else None,
         has_all_words="full" in told,
         verdict=cards.verdict(asked.request.preferences, [f"fit {at}" in told for at in range(len(asked.fits))]),
     )
-
-
-def _miles(places: Sequence[cards.Place], near: Near) -> float:
-    """To the nearest place, as `Columns.distances` has it."""
-    _, chord = cards.nearest(places, near)
-    return float(2 * EARTH_RADIUS_MILES * np.arcsin(min(chord / 2, 1)))

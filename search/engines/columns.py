@@ -205,15 +205,11 @@ class Columns:
         return packed((self.minimum_age <= age) & (age <= self.maximum_age))
 
     def distances(self, point: Point) -> NDArray[np.float64]:
-        """Miles from `point` to each document's nearest place; infinite without one. The chord between two
-        points on the sphere gives the same great-circle distance as the haversine, without its sines."""
+        """Miles from `point` to each document's nearest place; infinite without one."""
         nearest = np.full(self.size, np.inf)
         if len(self.place_row):
-            apart = self.place_at - on_sphere(np.array([point.latitude]), np.array([point.longitude]))
-            chord = np.sqrt(np.einsum("ij,ij->i", apart, apart))
-            miles = 2 * EARTH_RADIUS_MILES * np.arcsin(np.minimum(chord / 2, 1))
             rows, starts = np.unique(self.place_row, return_index=True)
-            nearest[rows] = np.minimum.reduceat(miles, starts)
+            nearest[rows] = np.minimum.reduceat(miles_apart(self.place_at, point), starts)
         return nearest
 
     def seconds_until_next(self, matters: Coming) -> NDArray[np.float64]:
@@ -313,6 +309,15 @@ def row_bits(rows: NDArray[np.integer], size: int) -> Bits:
 
 def count(bits: Bits) -> int:
     return int(np.bitwise_count(bits).sum())
+
+
+def miles_apart(places: NDArray[np.float64], point: Point) -> NDArray[np.float64]:
+    """Miles from `point` to each of `places`, which are `on_sphere`. The chord between two points on the sphere gives the same
+    great-circle distance as the haversine, without its sines."""
+    apart = places - on_sphere(np.array([point.latitude]), np.array([point.longitude]))
+    chord = np.sqrt(np.einsum("ij,ij->i", apart, apart))
+    miles: NDArray[np.float64] = 2 * EARTH_RADIUS_MILES * np.arcsin(np.minimum(chord / 2, 1))
+    return miles
 
 
 def on_sphere(latitude: NDArray[np.float64], longitude: NDArray[np.float64]) -> NDArray[np.float64]:

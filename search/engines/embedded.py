@@ -100,7 +100,7 @@ class EmbeddedEngine:
             beside = rows_of(found.decisions_beside)
             if len(beside):
                 beside = _order(link, columns, SearchRequest(request.words), found, beside, None)[:DECISIONS_BESIDE]
-            hits = _hits(link, columns, request, found, np.concatenate([shown, beside]), miles)
+            hits = _hits(link, columns, request, found, np.concatenate([shown, beside]))
         return SearchResult(
             total=len(rows),
             page=page,
@@ -108,6 +108,7 @@ class EmbeddedEngine:
             hits=hits[: len(shown)],
             facets=found.facets,
             decisions=hits[len(shown) :],
+            filling=frozenset(hits[at].id for at in np.flatnonzero(~np.isin(shown, rows))) if inserted else frozenset(),
         )
 
     def totals(self, requests: Sequence[SearchRequest]) -> list[int]:
@@ -467,12 +468,7 @@ def _places_in_line(
 
 
 def _hits(
-    link: sqlite3.Connection,
-    columns: Columns,
-    request: SearchRequest,
-    found: _Found,
-    rows: NDArray[np.int64],
-    miles: NDArray[np.float64] | None,
+    link: sqlite3.Connection, columns: Columns, request: SearchRequest, found: _Found, rows: NDArray[np.int64]
 ) -> tuple[Hit, ...]:
     if not len(rows):
         return ()
@@ -480,19 +476,18 @@ def _hits(
     # All that is many is read in one go: that is quicker than each by itself.
     many = json.loads(f"[{','.join([card[-1] for card in read])}]")
     having = np.array([unpacked(bits)[rows] for bits in (found.full, *(each.fits for each in found.fits))]).T.tolist()
-    near, matters, preferences = request.near, coming(request), request.preferences
+    matters, preferences = coming(request), request.preferences
     return tuple(
         cards.hit(
             card[0],
             card[1:-1],
             its,
-            near=near,
+            request=request,
             matters=matters,
-            miles=None if miles is None or columns.anywhere[row] else float(miles[row]),
             has_all_words=has[0],
             verdict=cards.verdict(preferences, has[1:]),
         )
-        for row, card, its, has in zip(rows.tolist(), read, many, having, strict=True)
+        for card, its, has in zip(read, many, having, strict=True)
     )
 
 

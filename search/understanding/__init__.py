@@ -5,7 +5,7 @@ first: a place, a fixed phrase, a sum, an age, a day; then the names of the dire
 left are words to look for, less those that people only say around a question."""
 
 import re
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from search.document import DAY_PARTS, slots
@@ -16,7 +16,7 @@ from search.words import commonest, stem, stop_words, tokens
 from . import dates, vocabulary
 from .ages import ages, impossible
 from .costs import costs
-from .days import When, days, together
+from .days import When, days, rhythms, together
 from .nearness import nearness
 from .parts import REFUSED, Knowledge, Note, Part, PlaceNamed
 from .reading import Reading, Span
@@ -103,6 +103,8 @@ _TO_BE_GOT = re.compile(
 _GOT = re.compile(
     r" (?:hire|loan|repairs?|(?:is )?broken?|too small|class(?:es)?|courses?|lessons?|training|workshops?)\b"
 )
+# Which day it is, and no word of a name.
+_COUNTING = frozenset({"first", "second", "third", "fourth", "last", "next", "other", "every", "open", "now"})
 _SPOKEN = frozenset({"speaking", "speaker", "speakers", "spoken", "language"})
 _SPEAKS = frozenset({"speak", "speaks", "speaking", "talks"})
 _HAS = frozenset({"with", "has", "have", "got", "having"})
@@ -124,7 +126,7 @@ _WHO_HEAR = frozenset(
 _WHOM_A_THING_IS_FOR = frozenset({"girls", "boys"})
 _OWN = frozenset({"my", "our", "two", "three", "both", "the", "of", "other", "his", "her"})
 _ARTICLES = frozenset({"a", "an", "the", "my", "his", "her", "their", "our"})
-_WHERE_ONE_IS = frozenset({"to", "at", "from", "in", "after", "before", "of", "into"})
+_WHERE_ONE_IS = frozenset({"to", "at", "from", "in", "after", "before", "of", "into", "off"})
 # "Nursery funding" is no nursery, as "special school pupils" are no school.
 _WHAT_GOES_WITH_IT = frozenset({
     "kid", "kids", "pupil", "pupils", "child", "children", "student", "students", "boy", "girl", "teacher", "teachers",
@@ -187,6 +189,8 @@ class _Understanding:
             preferences[Preference("kind", EXPLAINING, weak=True)] = None
         if when := self._slots(list(preferences)):
             preferences[Preference("slot", when, weak=True)] = None
+        if how_often := rhythms(self.reading):
+            preferences[Preference("rhythm", how_often, weak=True)] = None
         explained = {at for part in self.parts for at in range(part.span.first, part.span.end)}
         return Understood(
             words=" ".join(words),
@@ -443,6 +447,10 @@ class _Understanding:
 
     def _costs(self) -> None:
         for cost in costs(self.reading):
+            if not cost.code:
+                typed = self.reading.typed(cost.span)
+                self.notes.append(Note("cost", f"We can only look for prices up to £10, so we left out “{typed}”."))
+                continue
             words = "free" if cost.code == "free" else ""
             self._prefer("cost", (cost.code,), cost.span, words=words, name=COST_NAMES[cost.code])
 
@@ -468,7 +476,7 @@ class _Understanding:
                 self.asides.append(" ".join(self.reading.words[when.span.first : when.span.end]))
             elif not when.refused:
                 # A name may say it too: "Sunday gymnastics", "Easter camp".
-                self._count(when.span)
+                self._count(when.span, but=_COUNTING)
         for when in together(filter(self._is_still_meant, said), self.reading):
             self._prefer(when.filter, when.codes, when.span, dates=when.dates, refused=when.refused)
 
@@ -563,13 +571,13 @@ class _Understanding:
             return words
         return [word for word in words if word not in stop_words()] or words
 
-    def _count(self, span: Span) -> None:
+    def _count(self, span: Span, *, but: Collection[str] = ()) -> None:
         """Words that count where they are found; a saying in all the ways it is said ("turns 18", "moving to adult services")."""
         said = self.reading.words[span.first : span.end]
         if len(said) > 1 and self.knowledge.is_a_saying(" ".join(said)):
             self.asides.append(" ".join(said))
         else:
-            self.hints += said
+            self.hints += [word for word in said if word not in but]
 
     def _words_left(self) -> list[str]:
         """What is left to look for. Where nothing telling is left and nothing is understood, all of it is."""

@@ -32,7 +32,7 @@ _UNIT = r"(?: ?(?:y o|y|yo|yr|yrs|years?)(?: olds?| of age)?|(?:y|yr)old)"
 # "For 2 years" is how long somebody waits.
 _UNIT_OLD = r"(?: ?(?:y o|y|yo|yr|yrs)(?: olds?| of age)?| ?years? (?:olds?|of age)|(?:y|yr)old)"
 _NOT_AFTER = (
-    r"(?! (?:hours?|hrs?|minutes?|mins?|am|pm|weeks?|days?|miles?|people|children|kids|boys|girls|sons|daughters|sessions?|"
+    r"(?! (?:hours?|hrs?|minutes?|mins?|am|pm|weeks?|days|day(?! (?:activit|cent|service|opportunit|trip|care))|miles?|people|children|kids|boys|girls|sons|daughters|sessions?|"
     r"times|pounds?|quid|p|places|percent|other|more|months?|mths?|years?|yrs?|lots|stone|of)\b)"
 )
 _NOT_BEFORE = (
@@ -85,8 +85,8 @@ _BARE = re.compile(
 )
 # "The understanding of a 5 year old", "more like 8": who is compared with is somebody else.
 _COMPARED = re.compile(
-    rf"\b(?:(?:understanding|mind|mental age|brain|level|abilit(?:y|ies)|behaviour|maturity|speech|size) of|"
-    rf"(?:more|reads?|acts?|behaves?|talks?|speaks?|thinks?|looks?|is|just|hes|shes) like|as (?:big|tall|strong) as) (?:a |an |about )?"
+    rf"\b(?:(?:understanding|mind|mental age|reading age|developmental age|brain|level|abilit(?:y|ies)|behaviour|maturity|speech|size) of|"
+    rf"(?:more|reads?|acts?|behaves?|talks?|speaks?|thinks?|looks?|is|just|but|hes|shes) like|as (?:big|tall|strong) as) (?:a |an |about )?"
     rf"(?P<age>{_N}(?:{_UNIT})?)\b"
 )
 _LENGTH = rf"{_N} ?(?:years?|yrs?|months?|mths?)"

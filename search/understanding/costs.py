@@ -21,7 +21,7 @@ _SUMS = {
     "few": 3,
     "a": 1,
 }
-_SUM = r"(?:£\d+(?:\.\d+)?|\d+(?:\.\d+)? ?(?:pounds?|quid|squid|gbp)|\b[2-9][059] ?(?:p|pence)|a (?:couple of |few )?quid|(?:five|ten|two|three|four|eight|twenty) (?:pounds?|quid)|(?:a )?(?:fiver|tenner))"
+_SUM = r"(?:£\d+(?:\.\d+)?|\d+(?:\.\d+)? ?(?:pounds?|quid|squid|gbp)|\b[2-9][059] ?(?:p|pence)|(?:a |(?:a )?couple of |(?:a )?few )quid|(?:five|ten|two|three|four|eight|twenty) (?:pounds?|quid)|(?:a )?(?:fiver|tenner))"
 _UNDER = re.compile(
     rf"(?:\b(?:(?:(?:dont|doesnt|cant|not|no|never) (?:(?:want|afford|able|looking) )?(?:to )?(?:(?:spend|pay|cost|be) )?)?(?:more than|over)|"
     rf"under|less than|below|up to|max|no more than|at most|for about|for|about|around|only) )?(?P<sum>{_SUM})(?: or (?:less|under)| max(?:imum)?| a (?:week|time|session|go)| each)?(?!\w)"
@@ -54,7 +54,7 @@ _PRICE = re.compile(r"£(\d+(?:\.\d+)?)(?= (?:a|an|per|each|for) |$)")
 
 @dataclass(frozen=True, slots=True)
 class Cost:
-    """A code of the facet cost, and whatever else also is as cheap as that."""
+    """A code of the facet cost, and whatever else also is as cheap as that; none for a limit that is above all of ours."""
 
     span: Span
     code: str
@@ -68,7 +68,8 @@ def costs(reading: Reading) -> Iterator[Cost]:
                 yield Cost(span, code)
     for found, span in reading.find(_UNDER):
         reading.take(span)
-        if code := _code(found["sum"]):
+        code = _code(found["sum"])
+        if code or found[0] != found["sum"]:  # a sum by itself may be a benefit or a debt
             yield Cost(span, code)
 
 

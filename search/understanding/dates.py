@@ -62,7 +62,7 @@ _RELATIVE = re.compile(
 )
 # "March" and "may" are words of their own.
 _IN_A_MONTH = re.compile(
-    rf"\b(?:(?:in|during|throughout|early|mid|late|(?<=start )of|(?<=beginning )of|(?<=middle )of|(?<=end )of|(?<=week )of|(?<=day )of)"
+    rf"(?<!half term )(?<!halfterm )\b(?:(?:in|during|throughout|early|mid|late|(?<=start )of|(?<=beginning )of|(?<=middle )of|(?<=end )of|(?<=week )of|(?<=day )of)"
     rf"|(?:for|this|next)(?! ma(?:y|rch)\b)) (?P<month>{_MONTH})(?: (?:and|or) (?P<other>{_MONTH}))?(?! (?:half ?term|hol|break|bank))"
 )
 # What picks a part of a month or a holiday, up to where that is named.

@@ -19,9 +19,11 @@ from .weekdays import WEEKDAYS, WEEKEND
 
 _MONTH_NAMED = "|".join(MONTHS)
 _PART = r"(?:mornings?|afternoons?|evenings?|nights?|am|pm|lunch ?times?|tea ?times?|after school|daytime)"
+# Who is busy then cannot come then.
+_BUSY = r"(?:(?:busy|(?:at|with|goes to) (?:his|her|their) (?:dad|mum|nan|grandma)s?) (?:on |at |every )?)"
 _NOT = (
     r"(?:not (?:on |at |in |a |the |during )*|no |except (?:for |on )?|but not (?:on |at |in )?|apart from |other than |excluding |never (?:on )?|"
-    r"(?:cant|cannot|can not|wont|couldnt) (?:do|make|manage|come|go|get there|make it)(?: on| in| at)? (?:the )?|(?:any ?(?:day|time)|every ?day) (?:but|bar) |neither |isnt on (?:a )?|avoid )"
+    rf"(?:cant|cannot|can not|wont|couldnt) (?:do|make|manage|come|go|get there|make it)(?: on| in| at)? (?:the )?|(?:any ?(?:day|time)|every ?day) (?:but|bar) |{_BUSY}|neither |isnt on (?:a )?|avoid )"
 )
 _LEAD = r"(?:(?:on|every|each|any|for|at) )?(?:(?:other|second|third|fourth|first|last|alternate|fortnightly(?: on)?|monthly(?: on)?|weekly(?: on)?|2nd|3rd|1st|4th) )?(?:a )?"
 _REFUSED_DAYS = re.compile(
@@ -50,6 +52,13 @@ _HAPPENED = re.compile(
     # Who goes on after "this morning" tells what it was like, unless what follows is where or for whom.
     rf"|\b(?P<earlier>this morning) (?!{TAKEN}|(?:near|in|around|for)\b)"
 )
+# Who works then wants care for these days. Whatever else is wanted, it is not known for which.
+_WORKING = re.compile(
+    rf"\b(?:i|we)(?: both)? work (?P<days>(?:on |at |every )?{weekdays.ONE_OR_MORE}\b{weekdays.MORE})"
+)
+_CARE = re.compile(
+    r"\b(?:look(?:s|ing)? after|\w*care|\w*mind(?:er)?|\w*sit(?:ter|ting)?|nursery|respite|playscheme)\b"
+)
 # "Sat" is no day after "he" or before "down", nor "sun" after "the"; "SATs" are no Saturdays before "exam".
 _DAYS = re.compile(
     rf"{_PLAIN.pattern}|\b(?:(?:on|every|each) (?:a )?{weekdays.ALSO_A_WORD}|sats|suns)\b{weekdays.MORE}(?! (?:exams?|tests?|papers?|revision)\b)"
@@ -65,15 +74,22 @@ _WEEKENDS = re.compile(
 )
 _PLAIN_WEEKENDS = re.compile(r"\bweek ?ends\b")
 _PART_OF_TODAY = re.compile(r"\b(?:tonight|this (?P<part>morning|afternoon|evening))\b")
+_NOW = re.compile(r"\bopen (?:right )?now\b|(?:(?<=whats on )|(?<=is on ))(?:right )?now\b")
+# "Every second Tuesday" is every other one to some, and the second of each month to others.
+_RHYTHMS = {
+    "fortnightly": re.compile(rf"\b(?:fortnightly|every (?:two|2) weeks|(?:every (?:other|second|2nd)|alternate) (?:week|{weekdays.ONE_OR_MORE}))\b"),
+    "monthly": re.compile(rf"\b(?:monthly|once a month|(?:first|second|third|fourth|last|1st|2nd|3rd|4th) {weekdays.ONE}\b(?= (?:of|in) (?:the|each|every) month)|every (?:first|second|third|fourth|last|2nd) {weekdays.ONE})\b"),
+}  # fmt: skip
 _NOT_HOLIDAYS = re.compile(
     r"\b(?:(?:not|only not) (?:in |during )?(?:the )?(?:school )?holidays?|term ?times?(?: only)?|in term|during term(?: time)?|school term)\b"
 )
 _NOT_TERM = re.compile(r"\bnot (?:in |during )?(?:the )?(?:school )?term(?: ?times?)?\b(?! only\b)")
-_SEASON = r"(?:easter|christmas|xmas|summer|whitsun|whit|spring|autumn|october|february|feb|may|winter)"
+_SEASON = r"(?:easter|christmas|xmas|summer|whitsun|whit|spring|autumn|october|oct|february|feb|may|june|winter)"
 # A holiday one goes on is something to look for, not a time.
 _HOLIDAY = re.compile(
     r"\b(?<!family )(?<!accessible )(?<!disabled )(?<!caravan )(?<!our )(?<!on )(?:(?:in|over|during|for|this|next|the|at) )*"
     rf"(?:(?P<name>{_SEASON}) )?(?P<what>half ?terms?|(?:school )?(?:holidays|hols|vacations?)|(?:six|6) weeks? holidays?)\b"
+    r"(?:(?:(?<=term)|(?<=terms)) (?:in )?(?P<after>october|oct|february|feb|may|june)\b)?"
     rf"|\b(?:(?:in|over|during|for|this|next|the) )*(?P<named>{_SEASON}) (?:school )?(?:holiday|break|hols?)\b"
     r"|\b(?:(?:in|over|during|this|for) )?(?:the )?(?P<alone>easter|whitsun|xmas|christmas)\b"
     r"|\b(?P<summer>this summer|over (?:the )?summer|in (?:the )?summer|summer (?=club|camp|scheme|playscheme|activit|school))"
@@ -86,7 +102,7 @@ _HOLIDAY_NAMES = {
     "six": "summer", "6": "summer",
 }  # fmt: skip
 _HALF_TERMS = {
-    "october": "october half term", "autumn": "october half term", "february": "february half term", "feb": "february half term",
+    "october": "october half term", "oct": "october half term", "june": "may half term", "autumn": "october half term", "february": "february half term", "feb": "february half term",
     "spring": "february half term", "may": "may half term", "summer": "may half term", "whitsun": "may half term", "whit": "may half term",
 }  # fmt: skip
 
@@ -107,6 +123,9 @@ def days(reading: Reading, *, today: date, breaks: Sequence[SchoolBreak]) -> Ite
     """Every day, part of day, date and holiday in what is left of the question; what was read is taken."""
     for found, _ in reading.find(_HAPPENED):
         reading.take(reading.span_of(found, found.lastgroup or 0))
+    if not _CARE.search(" ".join(reading.words)):
+        for found, _ in reading.find(_WORKING):
+            reading.take(reading.span_of(found, "days"))
     yield from _taken(reading, _refused(reading))
     yield from _taken(reading, _dates(reading, today))
     yield from _taken(reading, _holidays(reading, today, breaks))
@@ -137,6 +156,12 @@ def together(said: Iterable[When], reading: Reading) -> list[When]:
         elif when not in stretches:
             narrowed.append(_only_on(when, set(when.codes) - unsuited) or when)
     return narrowed
+
+
+def rhythms(reading: Reading) -> tuple[str, ...]:
+    """The codes of `rhythm` that a question names, whether or not its words are taken: how often something is on."""
+    said = " ".join(reading.words)
+    return tuple(code for code, pattern in _RHYTHMS.items() if pattern.search(said))
 
 
 def told_days(reading: Reading) -> tuple[str, ...]:
@@ -201,6 +226,8 @@ def _dates(reading: Reading, today: date) -> Iterator[When]:
     for found, span in reading.find(_PART_OF_TODAY):
         yield _on(span, ((today, today),))
         yield When("time", span, (found["part"] or "evening",))
+    for _, span in reading.find(_NOW):
+        yield _on(span, ((today, today),))
     for span, its in dates(reading, today):
         yield _on(span, its)
 
@@ -228,12 +255,14 @@ def _holiday_name(found: re.Match[str]) -> str:
         return ""
     what = found["what"] or ""
     if what.startswith("half"):
-        return _HALF_TERMS.get(found["name"] or "", "half term")
+        return _HALF_TERMS.get(found["name"] or found["after"] or "", "half term")
     if what.startswith(("six", "6")):
         return "summer"
     said = found["name"] or found["named"] or ""
     name = _HOLIDAY_NAMES.get(said, said)
-    return _HALF_TERMS.get(name, name) if name in ("october", "february", "feb", "may", "autumn") else name
+    return (
+        _HALF_TERMS.get(name, name) if name in ("october", "oct", "february", "feb", "may", "june", "autumn") else name
+    )
 
 
 def _weekends(reading: Reading) -> Iterator[When]:

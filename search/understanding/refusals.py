@@ -38,7 +38,7 @@ _ONLY_THAT = re.compile(
 )
 # Said after it.
 _NO_GOOD = re.compile(
-    r"(?: (?:is|are|was|just|really|but|and|he|she|they))* (?:no good|no use|"
+    r"(?: (?:is|are|was|just|really|but|and|he|she|they))* (?:no good|no use|(?<=is )bad|(?<=are )bad|(?:(?<=is )|(?<=are ))out(?! (?:of|in|on|at|with|all)\b)|"
     r"(?:dont|doesnt|wont|do not|does not) (?:work|suit)(?: for)?(?: us| me)?|(?:didnt like|didnt enjoy|hated) it)\b(?! at\b)"
 )
 # What need not be is neither wished nor refused.

@@ -22,7 +22,7 @@ _HOURS_OF_A_DAY = re.compile(rf"\b{weekdays.ONE} (?P<hours>(?:9|10|11) to (?:12|
 _PARTS = (
     (("afternoon", "evening"), re.compile(r"\b(?:straight |just |right )?after ?school(?! club and)\b|\b(?<!at )tea ?time\b|\bafter (?:they |he |she )?(?:finish(?:es)?|gets out of|come out of) school\b|\bafter (?:(?:3|4)(?:\.[0-5]\d)?|half 3|three|four)(?: ?pm)?\b")),
     (("morning",), re.compile(r"\bbefore ?school\b")),
-    (("evening",), re.compile(r"\b(?:in |on |of |at |during )?(?:the |an |a )?evenings?\b|\bafter (?:work|tea|dinner|(?:5|6|7)(?:\.[0-5]\d)?|five|six)(?: ?pm)?\b|(?:(?<=day )|(?<=\u00b7 ))(?:night|eve)s?\b|\bnight (?=club)|(?<!\.)\b(?:[5-9]|10)(?:\.[0-5]\d| ?30)? ?pm\b")),
+    (("evening",), re.compile(r"\b(?:in |on |of |at |during )?(?:the |an |a )?evenings?\b|\bafter (?:work|tea|dinner|(?:5|6|7)(?:\.[0-5]\d)?|five|six)(?: ?pm)?\b|(?:(?<=day )|(?<=\u00b7 ))(?:night|eve)s?\b(?! (?:out|away)\b)|\bnight (?=club)|(?<!\.)\b(?:[5-9]|10)(?:\.[0-5]\d| ?30)? ?pm\b")),
     (("morning",), re.compile(r"(?<!every )(?<!coffee )\b(?:in |on |of |during )?(?:the |a )?mornings?\b|\bbefore (?:lunch|noon|midday)\b|(?<!\.)\b(?:7|8|9|10|11)(?:\.[0-5]\d)? ?am\b|(?:(?<=day )|(?<=\u00b7 ))am\b(?! (?:i|a|\w+ing)\b)")),
     (("afternoon",), re.compile(r"\b(?:in |on |of |during )?(?:the |an )?afternoons?\b|(?<!\.)\b(?:12|1|2|3|4)(?:\.[0-5]\d| ?30)? ?pm\b|\blunch ?times?\b|(?:(?<=day )|(?<=\u00b7 ))pm\b")),
     (("morning", "afternoon"), re.compile(r"\b(?:in |during )the day(?: ?time)?\b|\bdaytimes?\b|\b(?:during|in) school (?:hours|time|day)\b|\bwhile (?:he|she|they|(?:the |my )?(?:kids|children))(?: is|s|re| are)? at school\b")),

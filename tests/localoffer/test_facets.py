@@ -81,6 +81,18 @@ def test_each_day_keeps_its_own_time_of_day() -> None:
     assert codes_of(schedules=times)["slot"] == {"saturday-afternoon", "monday-morning"}
 
 
+@pytest.mark.parametrize(
+    ("times", "rhythm"),
+    [
+        ({"freq": "WEEKLY", "byday": "TU", "interval": 2, "dtstart": "2026-11-03"}, {"fortnightly"}),
+        ({"freq": "MONTHLY", "byday": "2TU"}, {"monthly"}),
+        ({"freq": "WEEKLY", "byday": "TU"}, None),
+    ],
+)
+def test_how_often_it_is_on(times: dict[str, Any], rhythm: set[str] | None) -> None:
+    assert codes_of(schedules=[times]).get("rhythm") == rhythm
+
+
 def test_days_and_seasons_come_from_every_place_and_not_from_what_is_over() -> None:
     place = at_a_place()
     place[0]["schedules"] = [{"byday": "TU", "freq": "WEEKLY", "send": {"season": "term_time"}}]

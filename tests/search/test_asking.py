@@ -231,6 +231,24 @@ def test_a_question_is_not_about_what_it_refuses():
 
 
 @pytest.mark.django_db
+def test_what_is_refused_is_not_what_the_question_says_word_for_word():
+    assert read_parameters(QueryDict("q=not+online+counselling")).request.verbatim.tokens[0] == "not"
+
+
+@pytest.mark.django_db
+def test_what_a_thing_has_to_have_is_not_what_the_question_is_about():
+    assert read_parameters(QueryDict("q=football+under+a+fiver")).request.meant.strip() == "football"
+
+
+@pytest.mark.django_db
+@pytest.mark.parametrize(("typed", "said"), [("a" * 10_000, "very long"), ("riding £20 max", "prices up to £10")])
+def test_what_was_left_out_of_a_question_is_said(typed, said):
+    [problem] = read_parameters(QueryDict(f"q={typed}")).problems
+
+    assert said in problem.text
+
+
+@pytest.mark.django_db
 def test_when_something_is_wanted_is_not_what_it_is_about():
     assert read_parameters(QueryDict("q=whats+on+tonight")).request.meant == ""
 

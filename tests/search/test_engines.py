@@ -299,6 +299,27 @@ def test_a_hit_names_one_place_and_what_holds_there(index):
     assert (from_nowhere.place, from_nowhere.next) == ("Nuneaton", sooner)
 
 
+@pytest.mark.parametrize(("sort", "names_the_far_one"), [("best", True), ("near", False)])
+def test_a_card_names_the_place_where_it_is_on_that_day_unless_distance_decides(index, sort, names_the_far_one):
+    monday, saturday = datetime(2040, 1, 2, 10, tzinfo=UTC), datetime(2040, 1, 7, 10, tzinfo=UTC)
+    near, far = DocumentPlace(HOME.point, "CV1", (monday,)), replace(FAR_AWAY[0], occurrences=(saturday,))
+    index.put("test", [club(places=(near, far), occurrences=(monday, saturday))])
+    wish = Preference("day", ("saturday",))
+
+    [hit] = index.search(SearchRequest("club", near=HOME, preferences=(wish,), sort=sort)).hits
+
+    assert (hit.next == saturday, hit.place == far.label, hit.distance_miles > 1) == (names_the_far_one,) * 3
+
+
+def test_what_only_fills_the_page_is_told_from_what_is_counted(index):
+    free = {"cost": frozenset({"free"})}
+    index.put("test", [club("a", title="Chess", codes=free), club("b", title="Drums", codes=free)])
+
+    found = index.search(SearchRequest("chess", preferences=(Preference("cost", ("free",)),)))
+
+    assert (found.total, [hit.id for hit in found.hits], found.filling) == (1, ["a", "b"], {"b"})
+
+
 def test_a_place_where_nothing_is_on_borrows_no_date_of_another(index):
     sooner = datetime(2040, 1, 1, 10, tzinfo=UTC)
     places = (replace(NEXT_DOOR[0], occurrences=()), replace(FAR_AWAY[0], occurrences=(sooner,)))

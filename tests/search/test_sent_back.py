@@ -148,6 +148,14 @@ def test_a_part_that_stands_for_several_codes_gives_each_and_is_taken_away_whole
     assert "understood" not in found([("q", "drums weekdays"), ("without", "day:monday")])
 
 
+def test_what_fits_every_part_and_is_not_counted_lacks_the_words(directory):
+    shape = found([("q", "chess on saturdays")])
+
+    assert shape["total"] == 0
+    assert shape["results"]
+    assert {tuple(each["lacks"]) for each in shape["results"]} == {("words",)}
+
+
 def test_a_result_says_what_it_lacks_where_parts_are_all_that_was_asked(directory, shelf):
     shelf.clear()
     shelf.put("monday", "Drums", codes={"day": frozenset({"monday"}), "cost": frozenset({"free"})})

@@ -114,3 +114,11 @@ def test_no_text_breaks_it_and_ranges_are_in_order(text):
     for found in ages(Reading(text)):
         assert 0 <= found.lowest <= found.highest
         assert found.name
+
+
+@pytest.mark.parametrize(
+    ("typed", "age"),
+    [("14 with reading age of 7", 14), ("hes 15 but like a 5 year old", 15), ("he is 19 day activities", 19)],
+)
+def test_how_old_somebody_seems_is_not_their_age(typed, age):
+    assert [each.lowest for each in ages(Reading(typed))] == [age]

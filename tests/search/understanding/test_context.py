@@ -36,7 +36,7 @@ def test_the_words_of_what_is_no_wish_are_still_looked_for_after_a_short_form_wa
         ("mornings dont work", ["time:not-morning"]),
         ("autism ruled out", ["need:not-autism"]),
         ("tried football didnt like it", ["words:not-football"]),
-        ("i work saturdays need swimming for him", ["day:saturday"]),
+        ("i work saturdays need swimming for him", []),
         ("i work saturdays who can look after him", ["day:saturday"]),
     ],
 )

@@ -10,7 +10,7 @@ from search.understanding.reading import Reading
 
 
 def read(text):
-    return [each.code for each in costs(Reading(text))]
+    return [each.code for each in costs(Reading(text)) if each.code]
 
 
 @pytest.mark.parametrize(

@@ -8,6 +8,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from search.document import DAYS
+from search.request import Preference
 from search.understanding import understand
 from search.understanding.dates import days_of
 
@@ -52,6 +53,14 @@ def wished(typed, knowledge):
         ("saturdays or half term", ["Saturday", "School holidays (13 to 21 February)"]),
         ("weekend not sunday", ["Saturday", "Not on Sundays"]),
         ("cant do mon tue wed", ["Not on Mondays, Tuesdays or Wednesdays"]),
+        ("oct half term", ["School holidays (23 to 31 October)"]),
+        ("half term in october", ["School holidays (23 to 31 October)"]),
+        ("open now", ["Tuesday 24 November"]),
+        ("saturdays are out", ["Not on Saturdays"]),
+        ("but saturday is bad", ["Not on Saturdays"]),
+        ("busy on mondays", ["Not on Mondays"]),
+        ("hes at his dads on sundays", ["Not on Sundays"]),
+        ("i work saturdays", []),
         ("mon-fri", ["Monday to Friday"]),
     ],
 )  # fmt: skip
@@ -76,6 +85,21 @@ def test_what_is_over_for_today_is_wanted_less(knowledge):
     *_, order = understand("swimming today", replace(knowledge, time_of_day=time(15))).preferences
 
     assert (order.codes, order.weak) == (("tuesday-afternoon", "tuesday-evening"), True)
+
+
+@pytest.mark.parametrize(
+    ("typed", "how_often"),
+    [
+        ("every second tuesday", ("fortnightly", "monthly")),
+        ("every other tuesday", ("fortnightly",)),
+        ("first tuesday of the month", ("monthly",)),
+    ],
+)
+def test_what_is_on_as_often_as_was_asked_is_wanted_more(knowledge, typed, how_often):
+    found = understand(typed, knowledge)
+
+    assert Preference("rhythm", how_often, weak=True) in found.preferences
+    assert "second" not in found.hints
 
 
 def test_an_age_beside_a_date_stays_one(knowledge):
