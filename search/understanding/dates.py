@@ -17,6 +17,8 @@ Dates = tuple[tuple[date, date], ...]
 Found = Iterator[tuple[Span, Dates]]
 
 DAY, WEEK = timedelta(1), timedelta(7)
+# No stretch is longer, whatever years are said.
+LONGEST = timedelta(364)
 # What is on every month may leave one out, in the holidays.
 MONTHS_LOOKED_AT = 3
 # The beginning, the middle and the end of a month or a holiday are each so much of it.
@@ -154,12 +156,12 @@ def _numbered(found: re.Match[str], today: date) -> Dates:
     is_stretch = bool(found["week"] or found["between"]) or joined not in ("and", "or")
     # A stretch that has begun is this one still, so it is its end that has to be ahead.
     last = _calendar_day(last_said, month_of_both, today - (WEEK - DAY) if found["week"] else today)
-    first = last and _calendar_day(first_said, month_of_both, last - timedelta(364) if is_stretch else today)
+    first = last and _calendar_day(first_said, month_of_both, last - LONGEST if is_stretch else today)
     if not (first and last):
         return ()
     if found["week"]:
         return ((first, first + WEEK - DAY),)
-    return ((min(first, last), last),) if is_stretch else _each(*sorted({first, last}))
+    return ((min(max(first, last - LONGEST), last), last),) if is_stretch else _each(*sorted({first, last}))
 
 
 def _calendar_day(said: str, month_otherwise: str, since: date) -> date | None:

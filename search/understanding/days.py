@@ -140,12 +140,7 @@ def together(said: Iterable[When], reading: Reading) -> list[When]:
     said = list(said)
     unsuited = {code for when in said if when.filter == "day" and when.refused for code in when.codes}
     any_week = [when for when in said if when.filter == "day" and not (when.refused or when.dates)]
-    stretches = [
-        when
-        for when in said
-        if len(days_of(when.dates)) >= len(DAYS) or (when.filter == "day" and len(when.codes) > len(WEEKEND))
-        if when.dates and any_week and not _is_instead(reading, when, any_week)
-    ]
+    stretches = [when for when in said if any_week and _is_a_stretch(when) and not _is_instead(reading, when, any_week)]
     within = tuple(pair for when in stretches for pair in when.dates)
     narrowed = []
     for when in said:
@@ -173,8 +168,13 @@ def told_days(reading: Reading) -> tuple[str, ...]:
     return tuple(dict.fromkeys(day for days_named in named for day in days_named))
 
 
+def _is_a_stretch(when: When) -> bool:
+    """Whether its dates fall on more days of the week than a weekend has, so that some of these can be picked."""
+    return len(weekdays_of(when.dates)) > len(WEEKEND)
+
+
 def _is_instead(reading: Reading, when: When, others: Sequence[When]) -> bool:
-    """Whether "or" stands between it and one of the `others`: "Saturdays or half term" are both welcome."""
+    """Whether "or" or "and" stands between it and one of the `others`: "Saturdays or half term" are both welcome."""
     gaps = ((min(when.span.end, other.span.end), max(when.span.first, other.span.first)) for other in others)
     return any(reading.words[first:end][:1] in (["or"], ["and"]) for first, end in gaps)
 

@@ -102,6 +102,10 @@ def test_what_is_on_as_often_as_was_asked_is_wanted_more(knowledge, typed, how_o
     assert "second" not in found.hints
 
 
+def test_no_stretch_is_longer_than_a_year(knowledge):
+    assert len(wished("1 jan 2000 to 1 jan 2099", knowledge)) == 365
+
+
 def test_an_age_beside_a_date_stays_one(knowledge):
     assert chips("boy 7 swimming 9 jan", knowledge) == ["Age 7", "Saturday 9 January"]
 
