@@ -241,7 +241,9 @@ def _heading(asked: Asked, answer: Answer) -> str:
     see who picks up the phone: it names neither a postcode nor what somebody in danger wrote."""
     if answer.urgent:
         return "Search"
-    said = Truncator(without_postcodes(asked.query)).words(WORDS_OF_HEADING)
+    said = Truncator(without_postcodes(asked.corrected.text if asked.corrected else asked.query)).words(
+        WORDS_OF_HEADING
+    )
     return said or "Everything in the Local Offer"
 
 

@@ -19,10 +19,11 @@ def like(
     without: str = "",
 ) -> tuple[Hit, ...]:
     """The best few open documents that pass `filters`: those first that share most of `codes` (facet -> codes, any
-    of which will do), then those that share words with `title`, less the farther from `near`. `without` is the id
+    of which will do), then those that share words with `title` or are about the same, less the farther from `near`. `without` is the id
     of the thing itself. Documents that share none of the codes are left out."""
     preferences = tuple(Preference(facet, tuple(chosen)) for facet, chosen in codes.items() if chosen)
-    found = engine().search(SearchRequest(hints=title, preferences=preferences, filters=filters, near=near)).hits
+    request = SearchRequest(hints=title, meant=title, preferences=preferences, filters=filters, near=near)
+    found = engine().search(request).hits
     return tuple(hit for hit in found if hit.id != without and not hit.closed and (hit.fits or not preferences))[:SHOWN]
 
 

@@ -9,8 +9,8 @@ MOST_WORDS = 3
 
 
 def reasons(hit: Hit, asked: Asked) -> tuple[str, ...]:
-    """What of the question this result has: its words, or those of them that its title or summary says in any way, the parts that it fits,
-    how far it is."""
+    """What of the question this result has: the words that its title or summary says in any way, those that it only mentions, the parts
+    that it fits, how far it is."""
     far = filter(None, [miles(hit.distance_miles)])
     return tuple(dict.fromkeys((*_words(hit, asked), *_parts(hit, asked), *far)))
 
@@ -23,11 +23,13 @@ def lacking(hit: Hit, asked: Asked) -> tuple[str, ...]:
 def _words(hit: Hit, asked: Asked) -> list[str]:
     said = set(words.tokens(f"{hit.title} {hit.summary}"))
     for concept in asked.request.concepts:
-        if hit.matched_all_words or any(said.issuperset(way.tokens) for way in concept.ways):
+        if any(said.issuperset(way.tokens) for way in concept.ways):
             said.update(concept.ways[0].tokens)
     typed = words.plain(asked.request.words)
-    telling = [word for word in typed if word not in words.stop_words() and words.stem(word) in said]
-    return list(dict.fromkeys(telling))[:MOST_WORDS]
+    telling = [word for word in dict.fromkeys(typed) if word not in words.stop_words()]
+    shown = [word for word in telling if words.stem(word) in said][:MOST_WORDS]
+    mentioned = [word for word in telling if hit.matched_all_words and word not in shown][: MOST_WORDS - len(shown)]
+    return [*shown, f"mentions {' '.join(mentioned)}"] if mentioned else shown
 
 
 def _parts(hit: Hit, asked: Asked) -> list[str]:

@@ -48,11 +48,11 @@ def dated(name: str, code: str, dates: Sequence[tuple[date, date]]) -> str:
     if not dates:
         return name
     if code not in DAYS:
-        return f"{name} ({stretch(dates[0][0], dates[-1][1])})"
+        return f"{name} ({_stretch(dates[0][0], dates[-1][1])})"
     days = (first + timedelta(step) for first, last in dates for step in range((last - first).days + 1))
     such = [day for day in days if DAYS[day.weekday()] == code]
     if len(such) > MOST_DATES_NAMED:
-        return f"{name}s ({stretch(such[0], such[-1])})"
+        return f"{name}s ({_stretch(such[0], such[-1])})"
     return f"{name} {' or '.join(map(_day, such))}"
 
 
@@ -60,7 +60,7 @@ def several_days(typed: str, codes: Sequence[str], dates: Sequence[tuple[date, d
     """One name for several days of the week that were `typed`: "Monday, Wednesday or Friday", "Weekdays", "Next week (4 to 10
     January)", "15 to 19 February". A family's own words stay where they say more than the days."""
     if dates:
-        whole = stretch(dates[0][0], dates[-1][1])
+        whole = _stretch(dates[0][0], dates[-1][1])
         if _A_DAY_OF_THE_MONTH.search(typed) and len(dates) == 1:
             return whole
         return f"{several_days(typed, codes, (), refused=refused)} ({whole})"
@@ -73,7 +73,7 @@ def several_days(typed: str, codes: Sequence[str], dates: Sequence[tuple[date, d
     return f"Not on {named}" if refused else named
 
 
-def stretch(first: date, last: date) -> str:
+def _stretch(first: date, last: date) -> str:
     """`15 to 19 February`, `26 March to 11 April`; one day as such."""
     if first == last:
         return _day(first)

@@ -71,5 +71,5 @@ def _where_and_when(
     each = [(place, matters.first(starts if (own := place["occurrences"]) is None else own)) for place in places]
     if len(each) == 1 or not (near := request.near):
         return min(each, key=lambda its: (its[1] is None, its[1] or matters.since))
-    day_decides = bool(matters.weekdays or matters.parts) and not request.goes_by_distance
+    day_decides = matters.is_narrow and not request.goes_by_distance
     return min(each, key=lambda its: (day_decides and its[1] is None, _miles(its[0], near)))

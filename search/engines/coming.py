@@ -1,8 +1,8 @@
 """When something is next on, as far as it matters to whoever asks: on the days, and at the time of day, they asked for."""
 
 from collections.abc import Collection, Iterable
-from dataclasses import dataclass
-from datetime import datetime, time
+from dataclasses import dataclass, replace
+from datetime import date, datetime, time
 
 from search import clock
 from search.document import DAY_PARTS, DAYS
@@ -12,16 +12,24 @@ from search.request import SearchRequest
 @dataclass(frozen=True, slots=True)
 class Coming:
     """The moments from `since` on that fall on one of `weekdays` (0 is Monday); on any day where there are none. Where there are
-    `parts` of the day, only the moments within one of them."""
+    `parts` of the day, only the moments within one of them; and none after the `last` day."""
 
     since: datetime
     weekdays: frozenset[int] = frozenset()
     parts: frozenset[str] = frozenset()
+    last: date | None = None
+
+    @property
+    def is_narrow(self) -> bool:
+        """Whether any moment to come does not matter."""
+        return bool(self.weekdays or self.parts or self.last)
 
     def wider(self) -> "Coming | None":
-        """The same at any time of day, or else on any day; None where it is that already."""
+        """The same at any time of day, or else in any week, or else on any day; None where it is that already."""
         if self.parts:
-            return Coming(self.since, self.weekdays)
+            return replace(self, parts=frozenset())
+        if self.last:
+            return replace(self, last=None)
         return Coming(self.since) if self.weekdays else None
 
     def first(self, starts: Iterable[str]) -> datetime | None:
@@ -32,10 +40,12 @@ class Coming:
         return None
 
     def _matters(self, moment: datetime) -> bool:
-        if moment < self.since or not (self.weekdays or self.parts):
+        if moment < self.since or not self.is_narrow:
             return moment >= self.since
         local = moment.astimezone(clock.LONDON)
         is_the_time = any(DAY_PARTS[part][0] <= local.time() < DAY_PARTS[part][1] for part in self.parts)
+        if self.last and local.date() > self.last:
+            return False
         return (not self.weekdays or local.weekday() in self.weekdays) and (not self.parts or is_the_time)
 
 
@@ -43,12 +53,12 @@ def coming(request: SearchRequest) -> Coming:
     """What matters to `request`: from the first day that was asked for on, or from now; on the days of the week and in the parts
     of the day that suit. The soonest is that at any time of day: only starts are known, and what opens at nine may be open all
     afternoon."""
-    first_days = [first for preference in request.preferences for first, _ in preference.dates]
+    days = [day for preference in request.preferences for stretch in preference.dates for day in stretch]
     since = clock.now()
-    if first_days:
-        since = max(since, datetime.combine(min(first_days), time(), clock.LONDON))
+    if days:
+        since = max(since, datetime.combine(min(days), time(), clock.LONDON))
     parts = frozenset() if request.sort == "soonest" else _suiting(request, "time", DAY_PARTS)
-    return Coming(since, frozenset(map(DAYS.index, _suiting(request, "day", DAYS))), parts)
+    return Coming(since, frozenset(map(DAYS.index, _suiting(request, "day", DAYS))), parts, max(days, default=None))
 
 
 def _suiting(request: SearchRequest, facet: str, codes: Collection[str]) -> frozenset[str]:

@@ -48,7 +48,9 @@ _OR = re.compile(r"^(?:or|nor|and)\b", re.IGNORECASE)
 _INSTEAD = re.compile(
     r"\b(?:instead of|rather than|as an alternative to|in place of) (?:a |an |the |going to )?(?:special |mainstream )?\w+"
 )
-_HAS_NOT = re.compile(r"\b(?:isnt|is not|not|hasnt got|has not got|doesnt have|does not have) (?:a |an |any )?$")
+_HAS_NOT = re.compile(
+    r"\b(?:isnt|is not|not|hasnt got|has not got|doesnt have|does not have) (?:for )?(?:a |an |any )?$"
+)
 # A helpline is open today, and is not "on".
 _WHATS_ON = re.compile(r"\b(?:whats|what is|wats|wots)\b")
 _ON = re.compile(r" on\b(?! (?:offer|a|an|his|her|my|the (?!\d|week))\b)")
@@ -371,6 +373,10 @@ class _Understanding:
     def _mean(self, span: Span, meaning: vocabulary.Meaning) -> None:
         codes = self._known(meaning.filter, meaning.codes)
         if not codes or not self.reading.is_free(span) or self._is_to_be_got(span, meaning):
+            return
+        # "A non autistic brother" may want a group for brothers of autistic children, or any other.
+        if self.reading.words[span.first - 1 : span.first] == ["non"]:
+            self.reading.take(Span(span.first - 1, span.end))
             return
         if whole := self._refusing(meaning.filter, span):
             # Who needs no hoist has nothing against one.

@@ -347,6 +347,13 @@ def understood(soup):
     return " ".join(text(chip) for chip in soup.select("[aria-labelledby=understood] .chip"))
 
 
+def test_what_has_a_word_only_far_down_its_page_says_that_it_mentions_it(client):
+    import_services([a_service("Minibus", description="Door to door.", fees="Half price to the zoo.")], source="bus")
+    search.keeping.rebuild()
+
+    assert "Why it is here: mentions zoo" in text(page(client, q="zoo").select_one(".card"))
+
+
 def test_a_result_says_why_it_is_here_and_what_it_lacks(client):
     soup = page(client, q="swimming on saturday")
 

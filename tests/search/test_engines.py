@@ -311,6 +311,17 @@ def test_a_card_names_the_place_where_it_is_on_that_day_unless_distance_decides(
     assert (hit.next == saturday, hit.place == far.label, hit.distance_miles > 1) == (names_the_far_one,) * 3
 
 
+def test_a_card_names_the_place_where_it_is_on_that_very_date(index):
+    this_week, next_week = datetime(2040, 1, 7, 10, tzinfo=UTC), datetime(2040, 1, 14, 10, tzinfo=UTC)
+    places = DocumentPlace(HOME.point, "CV1", (next_week,)), replace(FAR_AWAY[0], occurrences=(this_week,))
+    index.put("test", [club(places=places, occurrences=(this_week, next_week))])
+    wish = Preference("day", ("saturday",), dates=((this_week.date(),) * 2,))
+
+    [hit] = index.search(SearchRequest("club", near=HOME, preferences=(wish,))).hits
+
+    assert hit.next == this_week
+
+
 def test_what_only_fills_the_page_is_told_from_what_is_counted(index):
     free = {"cost": frozenset({"free"})}
     index.put("test", [club("a", title="Chess", codes=free), club("b", title="Drums", codes=free)])

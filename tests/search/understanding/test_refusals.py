@@ -109,6 +109,8 @@ def test_a_day_is_refused_with_the_part_of_a_day_before_it(knowledge):
         ("drama not for babies, he is 7", {"age:7"}),
         ("drama not for babies or toddlers", set()),
         ("drama not free", set()),
+        ("drama not for autism", {"need:not-autism"}),
+        ("drama non autistic", set()),
         ("drama not half term", set()),
         ("drama not in the summer holidays", set()),
         ("drama not this saturday", set()),

@@ -115,6 +115,7 @@ def test_a_postcode_that_is_none_is_said_and_not_looked_for(knowledge):
     ("typed", "meaning"),
     [
         ("asc assessment", "autism"),
+        ("asc support for my son", "autism"),
         ("asc budget for my son 19", "adult social care"),
         ("cp physio", "cerebral palsy"),
         ("cp plan social worker", "child protection"),
