@@ -1,6 +1,6 @@
 """The contract of every engine: one request in, one result out. No Django here."""
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from datetime import date, datetime
 from types import MappingProxyType
@@ -59,6 +59,11 @@ class Preference:
         if self.refused:
             return {*self.codes} <= {*demand.codes} and {*self.concepts} <= {*demand.concepts}
         return not self.words
+
+
+def codes_of(preferences: Iterable[Preference], facet: str, *, refused: bool = False) -> list[str]:
+    """The codes of `facet` that the preferences wish for, or those that they have `refused`."""
+    return [code for wish in preferences if wish.filter == facet and wish.refused == refused for code in wish.codes]
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,7 +6,7 @@ from datetime import date, datetime, time
 
 from search import clock
 from search.document import DAY_PARTS, DAYS
-from search.request import SearchRequest
+from search.request import SearchRequest, codes_of
 
 
 @dataclass(frozen=True, slots=True)
@@ -63,8 +63,7 @@ def coming(request: SearchRequest) -> Coming:
 
 def _suiting(request: SearchRequest, facet: str, codes: Collection[str]) -> frozenset[str]:
     """Those of a facet's `codes` that were chosen, or else wished for, less those refused; none where nothing is said of them."""
-    said = [wish for wish in (*request.preferences, *request.demands) if wish.filter == facet]
-    wished = [code for wish in said if not wish.refused for code in wish.codes]
-    refused = [code for wish in said if wish.refused for code in wish.codes]
+    said = (*request.preferences, *request.demands)
+    wished, refused = codes_of(said, facet), codes_of(said, facet, refused=True)
     suiting = request.filters.get(facet) or wished or (codes if refused else ())
     return frozenset(suiting).intersection(codes).difference(refused)

@@ -9,7 +9,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from search.document import DAY_PARTS, slots
-from search.request import Near, Preference
+from search.request import Near, Preference, codes_of
 from search.wording import dated, not_wanted, several_days
 from search.words import commonest, stem, stop_words, tokens
 
@@ -208,7 +208,7 @@ class _Understanding:
 
     def _slots(self, wishes: Sequence[Preference]) -> tuple[str, ...]:
         """The parts of the days that are wished for; of today, where none is, those that are not over."""
-        days_wished, parts = _wished(wishes, "day"), _wished(wishes, "time")
+        days_wished, parts = codes_of(wishes, "day"), codes_of(wishes, "time")
         today, now = self.knowledge.today, self.knowledge.time_of_day
         if not parts and any(wish.dates == ((today, today),) for wish in wishes):
             parts = [part for part, (_, end) in DAY_PARTS.items() if now < end]
@@ -651,10 +651,6 @@ class _Understanding:
             at = [at for at in self.reading.left() if stem(self.reading.words[at]) in stems]
             if at:
                 self._prefer("topic", meaning.codes, Span(at[0], at[-1] + 1))
-
-
-def _wished(preferences: Iterable[Preference], facet: str) -> list[str]:
-    return [code for wish in preferences if wish.filter == facet and not wish.refused for code in wish.codes]
 
 
 def _alternatives_together(parts: list[Part]) -> list[Part]:
