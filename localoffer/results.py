@@ -107,6 +107,7 @@ class Results:
     query: str
     heading: str
     total: int
+    is_filled: bool  # with what comes close, and is not counted
     page: int
     pages: int
     near: str
@@ -154,6 +155,7 @@ def results(asked: Asked, answer: Answer, *, today: date, calendar: SchoolCalend
         query=asked.query,
         heading=_heading(asked, answer),
         total=result.total,
+        is_filled=bool(result.filling),
         page=result.page,
         pages=result.pages,
         near=asked.near,

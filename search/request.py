@@ -153,12 +153,11 @@ class FacetCount:
 class SearchResult:
     """What an engine answers: `total` counts every result, `hits` holds one page of them.
 
-    Results have all the words. Where fewer than FILL_BELOW of everything has them all, or where
-    nothing that passes the filters does, those with some of the words fill up and are counted too.
-    So a facet's count is the total that choosing this code would give: with the preferences that it leaves.
+    Results fit all preferences and have all the words; where nothing in the whole directory has them all, they say one of them in
+    what they are called or about. So a facet's count is the total that choosing this code would give: with the preferences that it leaves.
 
-    `total` and the counts are of what fits all preferences. When these are fewer than FILL_BELOW, the first
-    page goes on with what fits most of them. `decisions` are the best
+    When fewer than FILL_BELOW have everything, the first page goes on with what has some of the words, or fits some of the
+    preferences. `decisions` are the best
     few decisions with all the words, outside `total`; empty when decisions are among the results. `stood_in` says
     that another engine than the site's own had to answer. `filling` are the ids of the hits that are not counted."""
 

@@ -133,9 +133,7 @@ class ClusterEngine:
     def _found(self, asked: Asked, counted: Counted) -> "_Found":
         """Everything a page is made of, in one trip."""
         request, results, fill = asked.request, asked.results(counted), asked.fill(counted)
-        some_lack = bool(asked.concepts) and (
-            request.puts_mentions_last or asked.base(counted, asked.wanted) is asked.some
-        )
+        some_lack = bool(asked.concepts) and (request.puts_mentions_last or asked.base(counted) is not asked.full)
         is_plain = request.sort in ("az", "soonest") or not (asked.is_scored or request.near)
         by_distance = not is_plain and bool(request.near) and (request.sort == "near" or not asked.is_scored)
         takes_turns = by_distance and request.sort != "near"

@@ -148,6 +148,7 @@ class Asked:
         self.hints = words.asked(request.hints)
         self.full = every(*(_having(concept, TEXT) for concept in self.concepts))
         self.some = some(*(_having(concept, TEXT) for concept in self.concepts))
+        self.naming_some = some(*(_having(concept, NAMED) for concept in self.concepts))
         self.naming_all = every(*(_having(concept, NAMED) for concept in self.concepts))
         self.asides = (*request.asides, *([Concept((request.verbatim,))] if request.verbatim else []))
         named = (some(self.naming_all, self.saying_it),) if self.concepts and request.puts_mentions_last else ()
@@ -159,17 +160,15 @@ class Asked:
     def is_scored(self) -> bool:
         return bool(self.concepts or self.hints or self.asides or self.fits)
 
+    @property
+    def _may_be_filled(self) -> bool:
+        return bool(self.fits or self.request.themes or len(self.concepts) > 1)
+
     # Which documents
 
     def to_count(self) -> list[Query]:
         """All whose number decides what answers, or says how rare something is."""
-        queries: list[Query] = []
-        if len(self.concepts) > 1:
-            for wanted in (self.wanted, *(_all_fitting(left) for left in self._left().values())):
-                queries += [every(self.full, self.scope, wanted), every(self.full, self.fitting, wanted)]
-        if self.fits or self.request.themes:
-            queries += [every(base, self.fitting, self.wanted) for base in (self.full, self.some)]
-            queries.append(every(self.whole, self.fitting))
+        queries = [*self.to_count_results(), every(self.whole, self.fitting)] if self._may_be_filled else []
         for fit in self.fits:
             queries += filter(None, (fit.fits, fit.made_for_it))
         queries += [_token(token, TEXT) for token in self.hints]
@@ -184,30 +183,26 @@ class Asked:
         having_all = every(self.full, self.fitting, self.wanted)
         if len(self.concepts) < 2:
             return [having_all]
-        return [having_all, every(self.some, self.fitting, self.wanted), every(self.full, self.scope, self.wanted)]
+        return [having_all, every(self.naming_some, self.fitting, self.wanted), every(self.full, self.scope)]
 
-    def base(self, counted: Counted, wanted: Query) -> Query:
-        """Those with all the words, or where these are too few those with some."""
-        if len(self.concepts) < 2:
-            return self.full
-        few = counted[every(self.full, self.scope, wanted)] < FILL_BELOW
-        return self.some if few or not counted[every(self.full, self.fitting, wanted)] else self.full
+    def base(self, counted: Counted) -> Query:
+        """Those with all the words, or where nothing has them all, those that are about one."""
+        return self.full if len(self.concepts) < 2 or counted[every(self.full, self.scope)] else self.naming_some
 
     def results(self, counted: Counted) -> Query:
-        return every(self.base(counted, self.wanted), self.fitting, self.wanted)
+        return every(self.base(counted), self.fitting, self.wanted)
 
     def fill(self, counted: Counted) -> Query | None:
         """What goes on below the results for lack of better."""
-        if not (self.fits or self.request.themes):
+        if not self._may_be_filled:
             return None
         results = self.results(counted)
         enough = every(self.whole, self.fitting) if self.request.sort == "best" else results
         if counted[enough] >= FILL_BELOW:
             return None
         fitting_something = [fit.fits for fit in self.fits if not fit.preference.weak]
-        having_words = [self.base(counted, self.wanted)] if self.concepts else []
         having_a_theme = [_having(theme, TEXT) for theme in self.request.themes]
-        return every(some(*having_words, *fitting_something, *having_a_theme), self.scope, self.fitting, but(results))
+        return every(some(self.some, *fitting_something, *having_a_theme), self.scope, self.fitting, but(results))
 
     def others(self, counted: Counted) -> Query:
         """What passes the filters, and neither answers nor fills."""
@@ -222,10 +217,9 @@ class Asked:
             among[facet] = results
             if facet in self.having and facet not in FACETS_THAT_ADD_UP:
                 others = [query for other, query in self.having.items() if other != facet]
-                among[facet] = every(self.base(counted, self.wanted), self.limits, self.wanted, *others)
+                among[facet] = every(self.base(counted), self.limits, self.wanted, *others)
             elif facet in left:
-                wanted = _all_fitting(left[facet])
-                among[facet] = every(self.base(counted, wanted), self.fitting, wanted)
+                among[facet] = every(self.base(counted), self.fitting, _all_fitting(left[facet]))
         return among
 
     def _left(self) -> dict[str, list[Fit]]:

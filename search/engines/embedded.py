@@ -274,15 +274,9 @@ class _Asked:
         self.fits = [each.also(self.sought.saying_it) for each in fits_to(request.preferences)]
         self.wanted = all_fitting(columns, self.fits)
         self.full = self.sought.with_all()
-        self.base = self.having_enough_words(self.wanted)
+        # Whatever is wished or chosen: to ask for less never finds less.
+        self.base = self.full if (self.full & self.scope).any() else self.sought.with_some(naming=True)
         self.results = self.base & self.fitting & self.wanted
-
-    def having_enough_words(self, wanted: Bits) -> Bits:
-        """Those with all the words, or where these are too few those with some."""
-        if self.sought.number < 2:
-            return self.full
-        few = count(self.full & self.scope & wanted) < FILL_BELOW or not (self.full & self.fitting & wanted).any()
-        return self.sought.with_some() if few else self.full
 
 
 def _find(link: sqlite3.Connection, columns: Columns, request: SearchRequest) -> _Found:
@@ -293,10 +287,9 @@ def _find(link: sqlite3.Connection, columns: Columns, request: SearchRequest) ->
     # What has a word in its long text alone and merely fits is no reason to leave out what is about the words.
     whole = asked.full & asked.wanted & (sought.about_all() if request.puts_mentions_last else asked.full)
     enough = results & whole if request.sort == "best" else results
-    if (request.preferences or request.themes) and count(enough) < FILL_BELOW:
+    if (fits or request.themes or sought.number > 1) and count(enough) < FILL_BELOW:
         # What has none of the words may still be what was meant, when it fits something.
-        having_words = asked.base if sought.number else fill
-        fill = having_words | some_fitting(columns, fits) | sought.with_a_theme()
+        fill = sought.with_some() | some_fitting(columns, fits) | sought.with_a_theme()
         fill = fill & asked.scope & asked.fitting & ~results
     beside = asked.full & columns.alive & columns.decisions
     if not sought.number or asked.with_decisions or "kind" in asked.filters:
@@ -319,8 +312,7 @@ def _facets(columns: Columns, asked: _Asked) -> dict[str, tuple[FacetCount, ...]
             other_choices = (bits for other, bits in asked.having.items() if other != facet)
             among = _all_of(asked.base & asked.limits & asked.wanted, other_choices)
         elif facet in FACETS and len(left) < len(asked.fits):
-            left_wanted = all_fitting(columns, left)
-            among = asked.having_enough_words(left_wanted) & asked.fitting & left_wanted
+            among = asked.base & asked.fitting & all_fitting(columns, left)
         else:
             continue
         counts |= columns.counts(among, facets=[facet])

@@ -360,7 +360,7 @@ def test_a_result_says_why_it_is_here_and_what_it_lacks(client):
     said = {text(card.select_one(".card__title")): text(card) for card in soup.select(".card")}
     assert "Why it is here: swimming, Saturday" in said["Saturday swimming"]
     assert "It may not fit: Saturday" in said["Swimming teachers"]
-    group = soup.find("h2", string="These come close")
+    group = soup.find("h2", string="More that may help")
     assert "Swimming teachers" in text(group.find_next("ul"))
 
 
@@ -464,15 +464,24 @@ def test_without_a_place_nothing_stands_apart(client):
 def test_those_with_some_of_the_words_come_under_a_line_that_says_so(client):
     soup = page(client, q="swimming lessons", literal="1")
 
-    line = soup.find("h2", string="These match some of your words")
+    line = soup.find("h2", string="More that may help")
     assert titles(soup)[0] == "Swimming teachers"
     assert "Saturday swimming" in text(line.find_next("ul"))
 
 
-def test_where_nothing_has_all_of_it_the_heading_says_so(client):
-    heading = text(page(client, q="badge lessons", literal="1").h1)
+@pytest.mark.parametrize(
+    ("asked", "heading", "first_line"),
+    [
+        ("swimming teachers", "1 result, and more that come close", "More that may help"),
+        ("swimming lessons on sunday", "0 results, but some come close", "These come closest"),
+    ],
+)
+def test_the_heading_counts_what_programs_are_told_and_says_when_more_is_shown(client, asked, heading, first_line):
+    soup, total = page(client, q=asked), client.get(JSON, {"q": asked}).json()["total"]
 
-    assert "badge lessons: nothing has all of this, but 2 come close" in heading
+    assert f"{asked}: {heading}" in text(soup.h1)
+    assert heading.startswith(f"{total} result")
+    assert text(soup.select_one(".results-group")) == first_line
 
 
 def test_nearest_is_offered_only_with_a_place(client):

@@ -12,7 +12,7 @@ from math import asin, cos, log, radians, sin, sqrt
 from search import clock, twins, words
 from search.document import FACETS, Point, SearchDocument
 from search.ranking import weights
-from search.request import FILL_BELOW, Preference, SearchRequest
+from search.request import Preference, SearchRequest
 
 WEIGHTS = (8, 5, 3, 1)
 
@@ -84,9 +84,8 @@ def results(documents: Iterable[SearchDocument], request: SearchRequest, leaving
     asked = words.asked(request.words)
     having = {document.id: set(chain(*texts(document))) for document in documents}
     full = [document for document in documents if having[document.id].issuperset(asked)]
-    enough = len(in_scope(full, request)) >= FILL_BELOW
-    if asked and not (enough and any(fits(document, request) for document in in_scope(full, request))):
-        full = [document for document in documents if not having[document.id].isdisjoint(asked)]
+    if not in_scope(full, request):
+        full = [document for document in documents if not set(chain(*texts(document)[:3])).isdisjoint(asked)]
     return [document for document in in_scope(full, request) if fits(document, request, leaving_out)]
 
 

@@ -1,5 +1,6 @@
 """Whatever the documents and whatever is asked: the engine answers as if it had looked at every one."""
 
+from dataclasses import replace
 from datetime import datetime, time, timedelta
 from functools import partial
 from itertools import pairwise
@@ -85,21 +86,25 @@ def test_totals_counts_and_order_equal_brute_force(emptied):
         engine.put("test", held[15:])
 
         for request in asked:
-            _equals_brute_force(engine.search(request), held, request)
+            _equals_brute_force(engine.search(request), held, request, engine.search(replace(request, page=1)).filling)
         assert engine.totals(asked) == [len(brute_force.results(held, request)) for request in asked]
 
     whatever_is_held()
 
 
-def _equals_brute_force(answer: SearchResult, held: list[SearchDocument], request: SearchRequest) -> None:
+def _equals_brute_force(answer: SearchResult, held: list[SearchDocument], request: SearchRequest, filling) -> None:
     expected = brute_force.results(held, request)
     counted = {facet: {each.value: each.count for each in counts} for facet, counts in answer.facets.items()}
 
     assert answer.total == len(expected)
     assert counted == brute_force.facets(held, request)
-    assert answer.pages == max(1, -(-len(expected) // PAGE_SIZE))
     assert answer.page == min(request.page, answer.pages)
-    _is_in_order(answer, held, expected, request)
+    if not filling:
+        assert answer.pages == max(1, -(-len(expected) // PAGE_SIZE))
+        _is_in_order(answer, held, expected, request)
+    for document in (document for document in held if document.id in filling):
+        assert brute_force.fits(document, request)
+        assert not brute_force.has_all_words(document, request)
 
 
 def _is_in_order(answer, held, expected, request):

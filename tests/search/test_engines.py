@@ -60,7 +60,32 @@ def test_those_with_some_of_the_words_fill_up_and_come_last(index):
     answer = index.search(SearchRequest("swimming wheelchair"))
 
     assert [(hit.id, hit.matched_all_words) for hit in answer.hits] == [("all", True), ("some", False)]
-    assert answer.total == 2
+    assert (answer.total, answer.filling) == (1, {"some"})
+
+
+def test_where_nothing_has_all_the_words_what_is_about_one_of_them_is_counted(index):
+    index.put("test", [club("about", title="Cooking"), club("mentions", body="Parking is free.")])
+
+    answer = index.search(SearchRequest("gluten free cooking"))
+
+    assert ([hit.id for hit in answer.hits], answer.total, answer.filling) == (["about", "mentions"], 1, {"mentions"})
+
+
+def test_to_ask_for_more_never_finds_more(index):
+    free = {"cost": frozenset({"free"})}
+    index.put(
+        "test", [club("all", title="Sensory swimming"), *(club(name, title="Swimming", codes=free) for name in "ab")]
+    )
+
+    totals = index.totals(
+        [
+            SearchRequest("sensory swimming"),
+            SearchRequest("sensory swimming", preferences=(Preference("cost", ("free",)),)),
+            SearchRequest("sensory swimming", filters={"cost": ("free",)}),
+        ]
+    )
+
+    assert totals == [1, 0, 0]
 
 
 def test_enough_with_all_the_words_need_no_filling(index):

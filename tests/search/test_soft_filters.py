@@ -8,7 +8,6 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from search import words
 from search.concepts import bare
 from search.document import FACETS, DocumentPlace, Point, SearchDocument
 from search.request import FILL_BELOW, PAGE_SIZE, Near, Preference, SearchRequest
@@ -141,14 +140,7 @@ def _equals_brute_force(answer, held, request):
 def _counted(held, request):
     needed = [preference for preference in request.preferences if not preference.weak]
     whole = {document.id for document in held if all(brute_force.fits_wish(document, each, request) for each in needed)}
-    words_all = [document for document in held if brute_force.has_all_words(document, request)]
-    chosen = [document for document in words_all if brute_force.fits(document, request) and document.id in whole]
-    enough = len([document for document in words_all if document.id in whole]) >= FILL_BELOW
-    asked = words.asked(request.words)
-    if len(asked) > 1 and not (enough and chosen):
-        some = [d for d in held if not set(words.tokens(d.title)).isdisjoint(asked)]
-        chosen = [document for document in some if brute_force.fits(document, request) and document.id in whole]
-    return chosen
+    return [document for document in brute_force.results(held, request) if document.id in whole]
 
 
 def _is_shown_once_on_some_page(first, engine, request):
