@@ -3,6 +3,7 @@
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from datetime import date, datetime
 from functools import cache
+from itertools import groupby
 from uuid import UUID
 
 from wagtail.models import PageQuerySet
@@ -154,6 +155,7 @@ def document_of(service: Service, calendar: SchoolCalendar, terms: NamedTerms) -
     service, today = masked(service), clock.today()
     known = codes(service, on=today, calendar=calendar)
     places = tuple(_places(service, today, calendar))
+    sessions = _sessions(service, schedules(service), today, calendar)
     return SearchDocument(
         id=str(service.id),
         kind=service.kind,
@@ -170,7 +172,8 @@ def document_of(service: Service, calendar: SchoolCalendar, terms: NamedTerms) -
         reach=service.reach,
         minimum_age=service.minimum_age,
         maximum_age=service.widest_age,
-        occurrences=_starts(service, schedules(service), today, calendar),
+        occurrences=tuple(sessions),
+        ends={start: end for start, end in sessions.items() if end},
         confirmed_on=service.checked_on,
         closed=service.is_closed,
         card={**card(service, on=today), **({} if places or service.reaches_anywhere else {"far": FAR})},
@@ -257,22 +260,25 @@ def _places(service: Service, today: date, calendar: SchoolCalendar) -> Iterator
     several = len(service.places.all()) > 1
     for (point, label), places in held.items():
         if several:
-            starts = _starts(service, schedules(service, places), today, calendar)
+            starts = tuple(_sessions(service, schedules(service, places), today, calendar))
             yield DocumentPlace(point, label, starts, card_at(service, places, on=today))
         else:
             yield DocumentPlace(point, label)
 
 
-def _starts(
+def _sessions(
     service: Service, timetable: Collection[Schedule], today: date, calendar: SchoolCalendar
-) -> tuple[datetime, ...]:
-    """The starts to come of a timetable, none while it is closed or said to have ended."""
+) -> dict[datetime, datetime | None]:
+    """The starts to come of a timetable, in order, each with its end; none while it is closed or said to have ended."""
     if service.is_closed or service.has_ended:
-        return ()
-    starts = [session.starts for session in occurrences(timetable, on=today, calendar=calendar, days=HORIZON_DAYS)]
-    # What is on many times a day is known by the first of each later day.
-    first_of_day = {start.date(): start for start in reversed(starts[MOST_OCCURRENCES:])}
-    return (*starts[:MOST_OCCURRENCES], *sorted(first_of_day.values()))
+        return {}
+    coming = occurrences(timetable, on=today, calendar=calendar, days=HORIZON_DAYS)
+    sessions = {each.starts: each.ends for each in coming[:MOST_OCCURRENCES]}
+    # What is on many times a day is known of each later day as one session, from the first to the last.
+    for _, of_a_day in groupby(coming[MOST_OCCURRENCES:], key=lambda each: each.starts.date()):
+        its = list(of_a_day)
+        sessions[its[0].starts] = its[-1].ends
+    return sessions
 
 
 # Guides

@@ -57,7 +57,7 @@ class SearchDocument:
     in the order title, other_names, terms, body. `codes` holds stable codes per facet; a missing
     facet means "not known", never "no". `told` holds those that its own sentences tell, of facets where nobody set any:
     they fit a wish, and are no filter. `occurrences` are the starts of dated events and sessions
-    within the horizon. `card` holds ready words for the results page (cost, ages, when, waiting). `signs` are
+    within the horizon, and `ends` says by their start when they are over, where that is known. `card` holds ready words for the results page (cost, ages, when, waiting). `signs` are
     its postcodes, phone numbers and web addresses, by which another listing of the same thing is known.
     """
 
@@ -76,6 +76,7 @@ class SearchDocument:
     minimum_age: float | None = None
     maximum_age: float | None = None
     occurrences: tuple[datetime, ...] = ()
+    ends: Mapping[datetime, datetime] = field(default_factory=lambda: MappingProxyType({}))
     confirmed_on: date | None = None
     closed: bool = False
     card: Mapping[str, str] = field(default_factory=lambda: MappingProxyType({}))

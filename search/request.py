@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
-from datetime import date, datetime
+from datetime import date, datetime, time
 from types import MappingProxyType
 from typing import NamedTuple
 
@@ -30,8 +30,9 @@ class Preference:
     `codes`: it has one of these codes of the facet `filter`, or says all of `words` in its title, other names
     or terms. `refused`: it has a code of the facet besides these, or none at all ("not Sundays");
     where there are `concepts`, it names none of them in its title, other names or terms ("not swimming").
-    `ages`: it is for somebody between these two, both included. `dates`: a dated occurrence starts between
-    two days of one of the pairs, both included; `codes` count too for what has no dates at all.
+    `ages`: it is for somebody between these two, both included. `dates`: a dated occurrence that is not over starts between
+    two days of one of the pairs, both included, and where there are `hours` reaches into one of these, each from when to when. `codes`
+    count too for what has no dates at all, and those of "time" for what has none on these days.
 
     `within`: it is so many miles from the request's place, or reaches the family anywhere.
 
@@ -42,6 +43,7 @@ class Preference:
     words: str = ""
     ages: tuple[float, float] | None = None
     dates: tuple[tuple[date, date], ...] = ()
+    hours: tuple[tuple[time, time], ...] = ()
     within: float | None = None
     refused: bool = False
     concepts: tuple[Concept, ...] = ()

@@ -18,6 +18,7 @@ from elasticsearch_dsl import (
     Integer,
     Keyword,
     Long,
+    LongRange,
     MetaField,
     Object,
     Text,
@@ -32,7 +33,7 @@ from . import cards, index_file
 from .fitting import TOLD_BY_WHEN
 
 # Raise this when the fields below change; the tokens have a number of their own.
-SCHEMA = 5
+SCHEMA = 6
 LONGEST_SORTED = 500
 # The letter that stands for 0 in what a document is about: of those below and above it none means anything else.
 ZERO = 0x180
@@ -70,6 +71,7 @@ class IndexedListing(Document):
     anywhere = Boolean()
     days = Integer()
     moments = Long()
+    sessions = LongRange()
     closed = Boolean()
     confirmed = Integer()
     alike = Long()
@@ -110,6 +112,8 @@ def fields_of(source: str, document: SearchDocument) -> dict[str, Any]:
     tokens = [" ".join(map(words.stem, text)) for text in written]
     title, other_names, terms, body = written
     codes = json.loads(row["codes"])
+    moments = [int(datetime.fromisoformat(moment).timestamp()) for moment in json.loads(row["occurrences"])]
+    minutes = json.loads(row["minutes"])
     return {
         "id": document.id,
         "source": source,
@@ -130,7 +134,8 @@ def fields_of(source: str, document: SearchDocument) -> dict[str, Any]:
         else [{"lat": place.point.latitude, "lon": place.point.longitude} for place in document.places],
         "anywhere": document.reaches_anywhere,
         "days": sorted({_local_day(moment) for moment in json.loads(row["occurrences"])}),
-        "moments": [int(datetime.fromisoformat(moment).timestamp()) for moment in json.loads(row["occurrences"])],
+        "moments": moments,
+        "sessions": [{"gte": start, "lt": start + 60 * its} for start, its in zip(moments, minutes, strict=True)],
         "closed": document.closed,
         "confirmed": document.confirmed_on.toordinal() if document.confirmed_on else None,
         "alike": json.loads(row["alike"]),

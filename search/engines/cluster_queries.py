@@ -5,7 +5,7 @@ import json
 import math
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace
-from datetime import timedelta
+from datetime import date, timedelta
 from itertools import pairwise
 from typing import Any
 
@@ -20,6 +20,7 @@ from search.request import FILL_BELOW, Near, Preference, SearchRequest
 
 from .cluster_index import ZERO
 from .columns import EARTH_RADIUS_MILES
+from .coming import windows
 from .embedded import SOME_WORDS
 from .fitting import (
     FITTING,
@@ -299,8 +300,9 @@ def _fit(preference: Preference, near: Near | None) -> Fit:
         return Fit(preference, some(silent, _another_than(facet, preference.codes)), MatchNone())
     does = any_of(preference.filter, preference.codes)
     if preference.dates:
-        spans = [Range(days={"gte": first.toordinal(), "lte": last.toordinal()}) for first, last in preference.dates]
-        does = some(every(does, but(Exists(field="days"))), *spans)
+        dated = _starting_within(preference.dates) if preference.filter == "time" else Exists(field="days")
+        during = [Range(sessions={"gte": opens, "lt": closes}) for opens, closes in windows(preference)]
+        does = some(every(does, but(dated)), *during)
     if asked := words.asked(preference.words):
         does = some(does, every(*(_token(token, NAMED) for token in asked)))
     if general := GENERAL_CODES.get(preference.filter):
@@ -309,6 +311,10 @@ def _fit(preference: Preference, near: Near | None) -> Fit:
         silent = every()
     told = Q("terms", **{f"told.{preference.filter}": list(preference.codes)})
     return Fit(preference, some(does, told), silent, every(told, but(does)))
+
+
+def _starting_within(spans: Iterable[tuple[date, date]]) -> Query:
+    return some(*(Range(days={"gte": first.toordinal(), "lte": last.toordinal()}) for first, last in spans))
 
 
 def _another_than(facet: str, codes: Iterable[str]) -> Query:
@@ -402,9 +408,9 @@ def near_in_meaning(among: Query, meant: meaning.Direction) -> Query:
 def _standing() -> list[dict[str, Any]]:
     """What each is worth beside its words: more when it is on soon or was confirmed lately."""
     today = clock.today()
-    day, until = today.toordinal(), (today + timedelta(days=SOON_DAYS)).toordinal()
+    day = today.toordinal()
     return [
-        _times(weights().soon, Range(days={"gte": day, "lte": until})),
+        _times(weights().soon, _starting_within([(today, today + timedelta(days=SOON_DAYS))])),
         _times(weights().fresh, Range(confirmed={"gt": day - FRESH_DAYS})),
         _times(weights().overdue, Range(confirmed={"lte": day - OVERDUE_DAYS})),
     ]

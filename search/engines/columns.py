@@ -18,14 +18,14 @@ from search.ranking import FRESH_DAYS, OVERDUE_DAYS, SOON_DAYS, weights
 from search.request import FacetCount
 
 from .alike import Alike
-from .coming import Coming
+from .coming import Coming, Window
 from .postings import Postings
 
 Bits = NDArray[np.uint64]
 EARTH_RADIUS_MILES = 3958.7613
 
 _CHANGED = """
-SELECT row, kind, reach, minimum_age, maximum_age, closed, codes, told, places, occurrences, confirmed_on,
+SELECT row, kind, reach, minimum_age, maximum_age, closed, codes, told, places, occurrences, minutes, confirmed_on,
     alike, gone, tokens, meaning
 FROM document WHERE changed > ? ORDER BY row
 """
@@ -53,6 +53,7 @@ class Columns:
     occurrence_row: NDArray[np.int32]
     occurrence_day: NDArray[np.int32]  # the local day it starts on, as an ordinal
     occurrence_at: NDArray[np.int64]  # the moment it starts, in seconds since 1970
+    occurrence_for: NDArray[np.int16]  # how many minutes it lasts
     confirmed: NDArray[np.int64]  # the day it was confirmed, as an ordinal; 0 when nobody did
     alike: Alike
     meanings: meaning.Kept  # what each is about, one row each
@@ -68,7 +69,8 @@ class Columns:
             anywhere=np.zeros(64, bool), closed=np.zeros(64, bool), minimum_age=np.full(64, -np.inf),
             maximum_age=np.full(64, np.inf), place_row=np.zeros(0, np.int64), place_at=np.zeros((0, 3)),
             occurrence_row=np.zeros(0, np.int32), occurrence_day=np.zeros(0, np.int32),
-            occurrence_at=np.zeros(0, np.int64), confirmed=np.zeros(64, np.int64), alike=Alike.of(np.zeros(0, np.int64), np.zeros(0, np.int64), 64),
+            occurrence_at=np.zeros(0, np.int64), occurrence_for=np.zeros(0, np.int16),
+            confirmed=np.zeros(64, np.int64), alike=Alike.of(np.zeros(0, np.int64), np.zeros(0, np.int64), 64),
             meanings=np.zeros((64, meaning.width()), np.int8), postings=Postings.empty(),
         )  # fmt: skip
 
@@ -103,6 +105,7 @@ class Columns:
                 its_told,
                 its_places,
                 its_starts,
+                its_minutes,
                 confirmed_on,
                 its_keys,
                 gone,
@@ -121,7 +124,8 @@ class Columns:
             if gone:
                 continue
             where.extend(number for place in places for number in (row, *place["at"]))
-            when.extend(number for start in json.loads(its_starts) for number in (row, *_day_and_moment(start)))
+            for start, minutes in zip(json.loads(its_starts), json.loads(its_minutes), strict=True):
+                when.extend((row, *_day_and_moment(start), minutes))
             keys.extend(number for key in json.loads(its_keys) for number in (row, key))
             for held, its in ((codes, its_codes), (told, its_told)):
                 for facet, value in ((facet, value) for facet, values in json.loads(its).items() for value in values):
@@ -137,14 +141,16 @@ class Columns:
         matrix[:, changed] = False
         matrix[tuple(_in_columns(having, 2))] = True
         place_row, place_at = self._places_with(changed, *_in_columns(where, 3))
-        occurrence_row, occurrence_day, occurrence_at = self._occurrences_with(changed, *_in_columns(when, 3))
+        occurrence_row, occurrence_day, occurrence_at, occurrence_for = self._occurrences_with(
+            changed, *_in_columns(when, 4)
+        )
         having_key, key = _in_columns(keys, 2)
         alike = self.alike.updated(changed, having_key, key, size)
         return Columns(
             generation=generation, version=version, size=size, codes=codes, told=told, bits=packed(matrix), alive=packed(alive),
             decisions=packed(decisions), anywhere=anywhere, closed=closed, minimum_age=minimum, maximum_age=maximum,
             place_row=place_row, place_at=place_at, occurrence_row=occurrence_row, occurrence_day=occurrence_day,
-            occurrence_at=occurrence_at, confirmed=confirmed, alike=alike,
+            occurrence_at=occurrence_at, occurrence_for=occurrence_for, confirmed=confirmed, alike=alike,
             meanings=meanings, postings=self.postings.updated(link, size, changed, tokens, np.asarray(lengths)),
         )  # fmt: skip
 
@@ -189,6 +195,16 @@ class Columns:
         for first, last in spans:
             within |= (self.occurrence_day >= first.toordinal()) & (self.occurrence_day <= last.toordinal())
         return row_bits(self.occurrence_row[within], self.size)
+
+    def on_during(self, windows: Iterable[Window]) -> Bits:
+        """Which documents have an occurrence that reaches into one of the windows."""
+        during, ends = (
+            np.zeros(len(self.occurrence_at), bool),
+            self.occurrence_at + 60 * self.occurrence_for.astype(np.int64),
+        )
+        for opens, closes in windows:
+            during |= (self.occurrence_at < closes) & (ends > opens)
+        return row_bits(self.occurrence_row[during], self.size)
 
     def counts(self, among: Bits, facets: Iterable[str] = FACETS) -> dict[str, tuple[FacetCount, ...]]:
         """How many of `among` have each code of those `facets` that any document has, most first; codes that none of them
@@ -258,13 +274,14 @@ class Columns:
         return rows[order], at[order]
 
     def _occurrences_with(
-        self, changed: NDArray[np.int64], rows: NDArray, days: NDArray, moments: NDArray
-    ) -> tuple[NDArray[np.int32], NDArray[np.int32], NDArray[np.int64]]:
+        self, changed: NDArray[np.int64], rows: NDArray, days: NDArray, moments: NDArray, minutes: NDArray
+    ) -> tuple[NDArray[np.int32], NDArray[np.int32], NDArray[np.int64], NDArray[np.int16]]:
         kept = ~np.isin(self.occurrence_row, changed)
         return (
             np.concatenate([self.occurrence_row[kept], rows], dtype=np.int32),
             np.concatenate([self.occurrence_day[kept], days], dtype=np.int32),
             np.concatenate([self.occurrence_at[kept], moments]),
+            np.concatenate([self.occurrence_for[kept], minutes], dtype=np.int16),
         )
 
     @staticmethod

@@ -2,11 +2,14 @@
 
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass, replace
-from datetime import date, datetime, time
+from datetime import date, datetime, time, timedelta
 
 from search import clock
 from search.document import DAY_PARTS, DAYS
-from search.request import SearchRequest, codes_of
+from search.request import Preference, SearchRequest, codes_of
+
+# From which moment until which, in seconds since 1970.
+Window = tuple[int, int]
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,14 +54,28 @@ class Coming:
 
 def coming(request: SearchRequest) -> Coming:
     """What matters to `request`: from the first day that was asked for on, or from now; on the days of the week and in the parts
-    of the day that suit. The soonest is that at any time of day: only starts are known, and what opens at nine may be open all
-    afternoon."""
+    of the day that suit. The soonest is that at any time of day: what opens at nine may be open all afternoon."""
     days = [day for preference in request.preferences for stretch in preference.dates for day in stretch]
     since = clock.now()
     if days:
         since = max(since, datetime.combine(min(days), time(), clock.LONDON))
     parts = frozenset() if request.sort == "soonest" else _suiting(request, "time", DAY_PARTS)
     return Coming(since, frozenset(map(DAYS.index, _suiting(request, "day", DAYS))), parts, max(days, default=None))
+
+
+def windows(wish: Preference) -> list[Window]:
+    """When something has to be on to fit the dates of `wish`, and its hours where it has any; without what is past."""
+
+    def at(day: date, hour: time = time.min) -> int:
+        return round(datetime.combine(day, hour, clock.LONDON).timestamp())
+
+    if wish.hours:
+        days = [first + timedelta(step) for first, last in wish.dates for step in range((last - first).days + 1)]
+        asked = [(at(day, opens), at(day, closes)) for day in days for opens, closes in wish.hours]
+    else:
+        asked = [(at(first), at(last, time.max)) for first, last in wish.dates]
+    now = int(clock.now().timestamp())
+    return [(max(opens, now), closes) for opens, closes in asked if closes > now]
 
 
 def _suiting(request: SearchRequest, facet: str, codes: Collection[str]) -> frozenset[str]:

@@ -15,6 +15,7 @@ from search.document import FACETS_THAT_ADD_UP
 from search.request import Preference
 
 from .columns import Bits, Columns, count, packed, unpacked
+from .coming import windows
 
 # What is left of a result's worth for each preference that it is silent about, or contradicts.
 SILENT = 0.8
@@ -143,7 +144,8 @@ def _fit(columns: Columns, preference: Preference, said: Said, named: Named, wit
         return Fit(preference, does, nobody, nobody)
     does = columns.having(preference.filter, preference.codes, all_of_them=False) if preference.codes else nobody
     if preference.dates:
-        does = (does & ~columns.dated()) | columns.starting_within(preference.dates)
+        dated = columns.starting_within(preference.dates) if preference.filter == "time" else columns.dated()
+        does = (does & ~dated) | columns.on_during(windows(preference))
     if preference.words:
         does = does | said(preference.words)
     if general := GENERAL_CODES.get(preference.filter):

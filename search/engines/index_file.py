@@ -13,7 +13,7 @@ import time
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass, field
-from datetime import datetime
+from datetime import datetime, timedelta
 from pathlib import Path
 from typing import Any
 
@@ -23,8 +23,10 @@ from search.document import SearchDocument
 from . import postings
 
 # Raise this when the tables or the tokens of words change: an older file is emptied and has to be rebuilt.
-SCHEMA = 15
+SCHEMA = 16
 SECONDS_TO_WAIT = 20
+# So long lasts an occurrence of which nobody said when it ends.
+UNSAID_LENGTH = timedelta(hours=1)
 # A little longer than the outbox keeps its notes.
 SECONDS_SETTLED = 5 * 24 * 60 * 60
 
@@ -37,7 +39,8 @@ CREATE TABLE document (
     row INTEGER PRIMARY KEY, id TEXT NOT NULL UNIQUE, source TEXT NOT NULL, fingerprint TEXT NOT NULL,
     kind TEXT NOT NULL, url TEXT NOT NULL, title TEXT NOT NULL, sort_title TEXT NOT NULL, summary TEXT NOT NULL,
     reach TEXT NOT NULL, minimum_age REAL, maximum_age REAL, closed INTEGER NOT NULL, confirmed_on TEXT,
-    codes TEXT NOT NULL, told TEXT NOT NULL, places TEXT NOT NULL, occurrences TEXT NOT NULL, card TEXT NOT NULL, alike TEXT NOT NULL,
+    codes TEXT NOT NULL, told TEXT NOT NULL, places TEXT NOT NULL, occurrences TEXT NOT NULL, minutes TEXT NOT NULL,
+    card TEXT NOT NULL, alike TEXT NOT NULL,
     changed INTEGER NOT NULL, gone INTEGER NOT NULL, tokens BLOB NOT NULL, meaning BLOB NOT NULL
 );
 CREATE TABLE token (number INTEGER PRIMARY KEY, token TEXT NOT NULL UNIQUE);
@@ -50,8 +53,8 @@ CREATE TABLE word (number INTEGER PRIMARY KEY, word TEXT NOT NULL UNIQUE, token 
 """
 _COLUMNS = (
     "id", "source", "fingerprint", "kind", "url", "title", "sort_title", "summary", "reach", "minimum_age",
-    "maximum_age", "closed", "confirmed_on", "codes", "told", "places", "occurrences", "card", "alike", "changed", "gone", "tokens",
-    "meaning",
+    "maximum_age", "closed", "confirmed_on", "codes", "told", "places", "occurrences", "minutes", "card", "alike", "changed",
+    "gone", "tokens", "meaning",
 )  # fmt: skip
 _UPSERT = (
     f"INSERT INTO document ({', '.join(_COLUMNS)}) VALUES ({', '.join('?' * len(_COLUMNS))})"  # noqa: S608 our own names
@@ -270,6 +273,7 @@ def _shown_and_counted(document: SearchDocument) -> tuple[object, ...]:
         json.dumps(told),
         json.dumps(places),
         json.dumps(_moments(document.occurrences)),
+        json.dumps([_minutes(start, document.ends.get(start)) for start in sorted(document.occurrences, key=_aware)]),
         json.dumps(dict(sorted(document.card.items()))),
         json.dumps(twins.keys(document)),
     )
@@ -282,6 +286,14 @@ def _lists(codes: Mapping[str, frozenset[str]]) -> dict[str, list[str]]:
 
 def _moments(occurrences: Iterable[datetime]) -> list[str]:
     return [moment.isoformat() for moment in sorted(map(_aware, occurrences))]
+
+
+def _minutes(start: datetime, end: datetime | None) -> int:
+    """How long an occurrence lasts on the day it starts: a night away that begins on Friday is not on on Saturday."""
+    start = _aware(start).astimezone(clock.LONDON)
+    midnight = datetime.combine(start.date() + timedelta(days=1), datetime.min.time(), clock.LONDON)
+    over = min(_aware(end) if end else start + UNSAID_LENGTH, midnight)
+    return max(1, int(over.timestamp() - start.timestamp()) // 60)
 
 
 def _aware(moment: datetime) -> datetime:

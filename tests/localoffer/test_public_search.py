@@ -176,6 +176,40 @@ def test_beside_the_next_date_stands_which_dates_are_cancelled_at_that_place(cli
     assert "Not on" not in from_far
 
 
+@pytest.mark.parametrize(
+    ("asked", "counted"),
+    [
+        ("yoga today", {"Yoga at noon", "Yoga at dusk"}),
+        ("yoga open now", {"Yoga at noon"}),
+        ("yoga this afternoon", {"Yoga at noon", "Yoga at dusk"}),
+        ("yoga tonight", {"Yoga at dusk"}),
+        ("yoga this morning", set()),
+    ],
+)
+def test_what_is_over_or_at_another_hour_is_not_counted(client, monkeypatch, asked, counted):
+    def yoga(when, *times):
+        weekly = [
+            {"freq": "WEEKLY", "byday": day, "opens_at": opens, "closes_at": closes} for day, opens, closes in times
+        ]
+        return a_service(f"Yoga at {when}", schedules=[each | {"id": key(when + each["byday"])} for each in weekly])
+
+    on_other_evenings = ("WE", "18:00", "19:00")
+    classes = [
+        yoga("dawn", ("TU", "07:00", "11:00"), on_other_evenings),
+        yoga("noon", ("TU", "11:00", "13:00"), on_other_evenings),
+        yoga("dusk", ("TU", "16:00", "18:00")),
+    ]
+    import_services(classes, source="yoga")
+    search.keeping.rebuild()
+    noon = clock.now().replace(hour=12)
+    monkeypatch.setattr(clock, "now", lambda: noon)
+
+    answer = client.get(JSON, {"q": asked}).json()
+
+    assert {each["title"] for each in answer["results"] if "lacks" not in each} == counted
+    assert answer["total"] == len(counted)
+
+
 def test_what_has_begun_today_says_its_times_and_not_next_weeks_date(client, monkeypatch):
     times = {"freq": "WEEKLY", "byday": "TU", "opens_at": "10:00", "closes_at": "16:00"}
     import_services([a_service("Yoga", schedules=[{"id": key("tuesdays")} | times])], source="yoga")

@@ -5,7 +5,7 @@ from calendar import day_name
 from collections import Counter
 from collections.abc import Iterable
 from dataclasses import replace
-from datetime import date
+from datetime import date, datetime, time, timedelta
 from itertools import chain
 from math import asin, cos, log, radians, sin, sqrt
 
@@ -73,10 +73,19 @@ def fits_wish(document: SearchDocument, preference: Preference, request: SearchR
         return not having or bool(having.difference(preference.codes))
     does = not (having | document.told.get(preference.filter, frozenset())).isdisjoint(preference.codes)
     if preference.dates:
-        days = [moment.date() for moment in document.occurrences]
-        is_on_then = any(first <= day <= last for day in days for first, last in preference.dates)
-        does = (does and not days) or is_on_then
+        starts = [start.astimezone(clock.LONDON) for start in document.occurrences]
+        then = [start for start in starts if any(first <= start.date() <= last for first, last in preference.dates)]
+        is_dated = bool(then if preference.filter == "time" else starts)
+        does = (does and not is_dated) or any(is_on(document, start, preference) for start in then)
     return does or (bool(preference.words) and named.issuperset(words.asked(preference.words)))
+
+
+def is_on(document: SearchDocument, start: datetime, preference: Preference) -> bool:
+    """Whether any minute of the occurrence that is still to come, on the day it starts, is within the hours that are wished for."""
+    length = document.ends.get(start, start + timedelta(hours=1)) - start
+    minutes = [start + timedelta(minutes=step) for step in range(length // timedelta(minutes=1))]
+    left = [minute.time() for minute in minutes if minute >= clock.now() and minute.date() == start.date()]
+    return any(opens <= each < closes for each in left for opens, closes in preference.hours or [(time.min, time.max)])
 
 
 def results(documents: Iterable[SearchDocument], request: SearchRequest, leaving_out: str = "") -> list[SearchDocument]:

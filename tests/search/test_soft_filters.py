@@ -2,14 +2,14 @@
 lacks; what is asked for by a parameter is hard."""
 
 from dataclasses import replace
-from datetime import UTC, date, datetime
+from datetime import UTC, date, datetime, timedelta
 
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
 from search.concepts import bare
-from search.document import FACETS, DocumentPlace, Point, SearchDocument
+from search.document import DAY_PARTS, FACETS, DocumentPlace, Point, SearchDocument
 from search.request import FILL_BELOW, PAGE_SIZE, Near, Preference, SearchRequest
 
 from . import brute_force
@@ -17,6 +17,7 @@ from . import brute_force
 CODES = {
     "need": ["autism", "adhd"],
     "day": ["monday", "saturday"],
+    "time": ["morning", "evening"],
     "cost": ["free"],
     "season": ["term_time", "school_holidays"],
 }
@@ -51,6 +52,7 @@ def documents(draw):
             closed=draw(st.booleans()),
             places=tuple(DocumentPlace(place) for place in draw(st.lists(st.sampled_from(PLACES), max_size=2))),
             occurrences=tuple(draw(st.lists(st.sampled_from(MOMENTS), max_size=2, unique=True))),
+            ends={start: start + timedelta(hours=draw(st.sampled_from([2, 9]))) for start in MOMENTS[:2]},
         )
         for number, title in enumerate(draw(st.lists(st.sampled_from(TITLES), max_size=40)))
     ]
@@ -74,6 +76,11 @@ preferences = st.one_of(
         dates=st.sampled_from([(date(2040, 1, 7), date(2040, 1, 8)), (date(2040, 7, 1), date(2040, 7, 31))]).map(
             lambda span: (span,)
         ),
+    ),
+    st.sampled_from(list(DAY_PARTS)).map(
+        lambda part: Preference(
+            "time", (part,), dates=((date(2040, 1, 7), date(2040, 1, 10)),), hours=(DAY_PARTS[part],)
+        )
     ),
     st.builds(
         lambda low, more: Preference("age", ages=(float(low), float(low + more))), st.integers(0, 20), st.integers(0, 5)

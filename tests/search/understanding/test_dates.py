@@ -55,7 +55,7 @@ def wished(typed, knowledge):
         ("cant do mon tue wed", ["Not on Mondays, Tuesdays or Wednesdays"]),
         ("oct half term", ["School holidays (23 to 31 October)"]),
         ("half term in october", ["School holidays (23 to 31 October)"]),
-        ("open now", ["Tuesday 24 November"]),
+        ("open now", ["Open now"]),
         ("saturdays are out", ["Not on Saturdays"]),
         ("but saturday is bad", ["Not on Saturdays"]),
         ("busy on mondays", ["Not on Mondays"]),
@@ -81,10 +81,10 @@ def test_what_is_switched_off_narrows_nothing(knowledge):
     assert chips("weekend not sunday", any_day) == ["Saturday", "Sunday"]
 
 
-def test_what_is_over_for_today_is_wanted_less(knowledge):
-    *_, order = understand("swimming today", replace(knowledge, time_of_day=time(15))).preferences
+def test_now_ends_with_the_day(knowledge):
+    [now] = understand("open now", replace(knowledge, time_of_day=time(23, 55))).preferences
 
-    assert (order.codes, order.weak) == (("tuesday-afternoon", "tuesday-evening"), True)
+    assert now.hours == ((time(23, 55), time.max),)
 
 
 @pytest.mark.parametrize(

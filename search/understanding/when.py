@@ -1,0 +1,89 @@
+"""When it is wanted: days, dates and parts of a day as wishes."""
+
+import re
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import datetime, time, timedelta
+
+from search.document import DAY_PARTS, slots
+from search.request import Preference, codes_of
+
+from . import dates
+from .days import When, days, rhythms, together
+from .parts import REFUSED, Knowledge, Note, Part
+from .reading import Reading
+from .so_far import SoFar
+
+# Of more days a part of the day is asked by its code alone: each day is a clause more for a cluster.
+MOST_DAYS_BY_THE_HOUR = 7
+# What opens within minutes is open by the time somebody has called.
+AS_GOOD_AS_NOW = timedelta(minutes=10)
+
+_NOW = re.compile(r"\bnow$", re.IGNORECASE)
+# A show at Christmas is no wish for the holidays.
+_OF_THE_FEAST = re.compile(
+    r"\b(?:christmas|xmas|easter|halloween|bonfire|diwali|eid|santa) (?=(?:show|shows|panto|pantomime|party|parties|lights?|grotto|"
+    r"fair|market|carols?|concert|dinner|lunch|play|egg|trail|disco|light|night|presents?|performance)\b)"
+)
+# What is on in the holidays alone, and is looked for by that name.
+_SCHEME = re.compile(r"play ?schemes?")
+# Which day it is, and no word of a name.
+_COUNTING = frozenset({"first", "second", "third", "fourth", "last", "next", "other", "every", "open", "now"})
+
+
+def read_days(so_far: SoFar) -> None:
+    """Understands all that says when, and notes the dates that no calendar has."""
+    for _, span in list(so_far.reading.find(_OF_THE_FEAST)):
+        so_far.count(span)
+        so_far.reading.take(span)
+    for span in dates.impossible(so_far.reading, so_far.knowledge.today):
+        so_far.notes.append(Note("day", f"We could not use the date “{so_far.reading.typed(span)}”."))
+    said = list(days(so_far.reading, today=so_far.knowledge.today, breaks=so_far.knowledge.breaks))
+    for when in said:
+        if _SCHEME.fullmatch(" ".join(so_far.reading.words[when.span.first : when.span.end])):
+            so_far.asides.append(" ".join(so_far.reading.words[when.span.first : when.span.end]))
+        elif not when.refused:
+            # A name may say it too: "Sunday gymnastics", "Easter camp".
+            so_far.count(when.span, but=_COUNTING)
+    for when in together((when for when in said if _is_still_meant(so_far, when)), so_far.reading):
+        so_far.prefer(when.filter, when.codes, when.span, dates=when.dates, refused=when.refused)
+
+
+def with_hours(parts: list[Part], so_far: SoFar) -> list[Part]:
+    """The parts, of which those that name a time of day on a few dates are held against the sessions of these: what is on this
+    morning and on other evenings is not on tonight."""
+    wishes = [part.preference for part in parts if part.preference and not part.preference.refused]
+    on = next((wish.dates for wish in wishes if wish.filter == "day"), ())
+    if not 0 < len(dates.days_of(on)) <= MOST_DAYS_BY_THE_HOUR:
+        return parts
+
+    def timed(part: Part) -> Part:
+        wish = part.preference
+        if wish and wish.filter == "time" and not wish.refused:
+            return replace(
+                part, preference=replace(wish, dates=on, hours=tuple(DAY_PARTS[code] for code in wish.codes))
+            )
+        if wish and wish.filter == "day" and len(dates.days_of(wish.dates)) == 1 and _NOW.search(part.text):
+            return replace(part, name="Open now", preference=replace(wish, hours=(_moment(so_far.knowledge),)))
+        return part
+
+    return list(map(timed, parts))
+
+
+def leanings(wishes: Sequence[Preference], reading: Reading) -> list[Preference]:
+    """What only orders: to be on in the very part of the very day that `wishes` name, and as often as was said."""
+    said = {"slot": slots(codes_of(wishes, "day"), codes_of(wishes, "time")), "rhythm": rhythms(reading)}
+    return [Preference(facet, codes, weak=True) for facet, codes in said.items() if codes]
+
+
+def _moment(knowledge: Knowledge) -> tuple[time, time]:
+    """From when to when is "now"."""
+    soon = datetime.combine(knowledge.today, knowledge.time_of_day) + AS_GOOD_AS_NOW
+    return knowledge.time_of_day, soon.time() if soon.date() == knowledge.today else time.max
+
+
+def _is_still_meant(so_far: SoFar, when: When) -> bool:
+    """What the family has switched off narrows nothing else."""
+    is_narrowing = when.refused or when.filter == "season"
+    prefix = REFUSED if when.refused else ""
+    return not is_narrowing or any(so_far.is_wanted(when.filter, prefix + code) for code in when.codes[:1])
