@@ -16,7 +16,8 @@ from .document import FACETS, FACETS_THAT_ADD_UP
 from .geography import find_place
 from .registries import Term
 from .request import SORTS, Near, Preference, SearchRequest
-from .understanding import REFUSED, Knowledge, Part, Understood, understand, vocabulary
+from .understanding import MEANING, REFUSED, Knowledge, Part, Understood, understand, vocabulary
+from .understanding.decisions import asks_about_decisions
 
 # So many letters of a question are understood, looked for and held by the links of its page. All of it is listened to for
 # danger. What is heard there also one page further on is said by a parameter.
@@ -134,7 +135,7 @@ def read_parameters(parameters: QueryDict) -> Asked:
         demands=hard.demands,
         sort=_sort(typed["sort"], near or typed["near"], problems),
         page=_page(typed["page"], problems),
-        with_decisions=words.asks_about_decisions(looked_at),
+        with_decisions=asks_about_decisions(meant),
     )
     return Asked(
         request=request,
@@ -197,13 +198,15 @@ def _looked_for(understood: Understood, meant: str) -> SearchRequest:
 
 def _what_it_is_about(text: str, understood: Understood) -> str:
     """A question without what it refuses, and without when and where it is wanted: "not football" is as near to football as
-    "football" is, and "whats on tonight" is not about sleep. Nothing where no more is said."""
+    "football" is, and "whats on tonight" is not about sleep. Short forms are spelt out. Nothing where no more is said."""
     for part in understood.parts:
         wish = part.preference
         # "Football with disabled parking" is about football.
         is_a_condition = wish and wish.filter in ("access", "cost") and not wish.words and understood.words
         if part.filter in CIRCUMSTANCES or is_a_condition or (wish and wish.refused):
             text = text.replace(part.text, "", 1)
+        elif part.filter == MEANING:
+            text = re.sub(rf"\b{re.escape(part.text)}\b", part.value, text, count=1)
     return text if words.telling(words.read(text)) else ""
 
 

@@ -25,7 +25,7 @@ from .request import Near
 from .tables import lines, rows
 from .understanding.parts import PlaceNamed
 from .understanding.reading import Span
-from .words import DATA, plain
+from .words import DATA, plain, stop_words
 
 ATTRIBUTION = (
     "Contains OS data © Crown copyright and database right. Contains Royal Mail data © Royal Mail copyright and "
@@ -137,7 +137,8 @@ def places_in(typed: Sequence[str]) -> list[PlaceNamed]:
     units = {
         span: "".join(parts.groups())
         for span, name in named.items()
-        if span.end - span.first <= 2 and (parts := _POSTCODE.fullmatch(name.replace(" ", "").upper()))
+        if (span.end - span.first <= 2 or _is_spelt_out(typed[span.first : span.end]))
+        and (parts := _POSTCODE.fullmatch(name.replace(" ", "").upper()))
     }
     known = KnownPlace.objects.in_bulk(set(named.values()))
     postcodes = Postcode.objects.in_bulk(set(units.values()))
@@ -156,7 +157,14 @@ def places_in(typed: Sequence[str]) -> list[PlaceNamed]:
             found.append(PlaceNamed(span, None, certain=_letters(unit) in _postcode_areas()))
         elif _OUTCODE.fullmatch(code := name.upper()) and _letters(code) in area().postcodes and len(code) > 2:
             found.append(PlaceNamed(span, None, certain=True))
+        elif code in _districts() and len(_letters(code)) == 2:  # "y7" and "b12" are none
+            found.append(PlaceNamed(span, None, certain=False))
     return found
+
+
+def _is_spelt_out(said: Sequence[str]) -> bool:
+    """Whether the end of a postcode may be typed in two here: "cv6 1 aa". In "cv6 7 to 9" it is not."""
+    return len(said) == 3 and len(said[1]) == 1 and said[2] not in stop_words() and said[2] not in ("yr", "hr")
 
 
 def _name(said: Sequence[str]) -> str:

@@ -64,11 +64,6 @@ def telling(typed: Sequence[str]) -> tuple[str, ...]:
     return tuple(token for token in typed if token not in _silent_tokens())
 
 
-def asks_about_decisions(text: str) -> bool:
-    """Whether a question is about plans, boards or decisions, so that decisions may join its ranking."""
-    return not set(read(text)).isdisjoint(_decision_tokens())
-
-
 @lru_cache(maxsize=65_536)
 def stem(word: str) -> str:
     """The token of a folded word: its Snowball English stem, or that of the word that it counts as where the
@@ -104,8 +99,3 @@ def _forms() -> dict[str, str]:
 @cache
 def _silent_tokens() -> frozenset[str]:
     return frozenset(stem(word) for word in stop_words())
-
-
-@cache
-def _decision_tokens() -> frozenset[str]:
-    return frozenset(tokens((DATA / "decision_words.txt").read_text()))

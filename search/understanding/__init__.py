@@ -9,14 +9,15 @@ from dataclasses import dataclass, replace
 from search.request import Near, Preference
 
 from . import dates, rest, vocabulary, what, when, where
-from .ages import ages, impossible
+from .ages import ages, births, impossible
 from .costs import costs
 from .parts import REFUSED, Knowledge, Note, Part, PlaceNamed
 from .reading import Reading
 from .so_far import NAMES_OF_OURS, SoFar
 from .times import clock_times
+from .what import MEANING
 
-__all__ = ["NAMES_OF_OURS", "REFUSED", "Knowledge", "Note", "Part", "PlaceNamed", "Understood", "understand"]
+__all__ = ["MEANING", "NAMES_OF_OURS", "REFUSED", "Knowledge", "Note", "Part", "PlaceNamed", "Understood", "understand"]
 
 EXPLAINING = ("guide", "apply", "contact", "decision")
 COST_NAMES = {"free": "Free", "under_5": "Under £5", "under_10": "Under £10", "carer_free": "A carer comes free"}
@@ -76,8 +77,7 @@ def _recognise(so_far: SoFar) -> None:
     _read_costs(so_far)
     for span in clock_times(so_far.reading):
         so_far.reading.take(span)
-    with so_far.reading.hiding(dates.IN_NUMBERS):
-        _read_ages(so_far)
+    _read_ages(so_far)
     when.read_days(so_far)
     what.read_short_forms(so_far)
     what.read_refusals(so_far)
@@ -98,9 +98,12 @@ def _read_costs(so_far: SoFar) -> None:
 
 
 def _read_ages(so_far: SoFar) -> None:
-    for typed, _ in impossible(so_far.reading):
-        so_far.notes.append(Note("age", f"We could not use the age “{typed}”."))
-    for found in ages(so_far.reading):
+    reading = so_far.reading
+    said = list(births(reading, so_far.knowledge.today))
+    with reading.hiding(dates.IN_NUMBERS):
+        so_far.notes += [Note("age", f"We could not use the age “{typed}”.") for typed, _ in impossible(reading)]
+        said += ages(reading)
+    for found in said:
         if found.counted:
             so_far.count(found.span)
         if so_far.is_wanted("age", found.value):

@@ -4,10 +4,11 @@ School years are those of England: Year 1 is the school year in which a child tu
 
 import re
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from datetime import date
 
 from .reading import MONTHS, Reading, Span
-from .refusals import is_wished, with_not
+from .refusals import with_need_not, with_not
 
 OLDEST = 120
 # A bare number is an age only as far as a Local Offer goes.
@@ -97,6 +98,10 @@ _NOT_THE_CHILDS = re.compile(
     rf"|\b(?:ehcp|plan|report|assessment) is (?:over |nearly )?(?P<thing>{_LENGTH} old)\b"
     rf"|\b(?:im|i am) (?:a )?(?P<parent>{_N}{_UNIT}?)(?: (?:and|a))* (?:(?:single|young|new) (?:mum|dad|parent)|(?:mum|dad) (?:of|to))\b"
 )
+_BORN = re.compile(
+    r"\b(?:born|dob|d o b|date of birth)(?: (?:is|on|in|the))*(?: (?P<day>\d{1,2})(?:st|nd|rd|th)?(?: of)?)?"
+    rf"(?: (?P<month>{'|'.join(month[:3] for month in MONTHS)})[a-z]*)? (?P<year>20\d\d)\b"
+)
 _WRONG = re.compile(r"\bage[ds]? (\d+)\b|\b(\d{3,}) ?(?:yo|years? olds?|yrs? old)\b")
 _PLURALS = {"fives": 5, "threes": 3, "twos": 2, "eights": 8, "elevens": 11, "sixteens": 16, "eighteens": 18}
 _STAGES = {1: (5, 7), 2: (7, 11), 3: (11, 14), 4: (14, 16), 5: (16, 19)}
@@ -126,25 +131,43 @@ class Ages:
 
 
 def ages(reading: Reading) -> Iterator[Ages]:
-    """Every age in what is left of the question, but for those refused ("not for babies"); what was read is taken."""
-    for other, _ in reading.find(_COMPARED):
-        reading.take(reading.span_of(other, "age"))
-    for other, _ in reading.find(_NOT_THE_CHILDS):
-        reading.take(reading.span_of(other, other.lastgroup or 0))
+    """Every age in what is left of the question, of those refused ("not for babies") what they leave; what was read is taken."""
+    _take_other_numbers(reading)
     said: list[Span] = []
+    refused: list[Ages] = []
     for reader in (_stages_of_life, _whole_years, _school_years, _months, _limits, _turning, _still, _ranges, _said):
         for found in reader(reading):
-            if is_wished(reading, found.span):
+            refusal, waived = with_not(reading, found.span), with_need_not(reading, found.span)
+            reading.take(refusal or waived or found.span)
+            if refusal:
+                refused.append(replace(found, span=refusal))
+            elif not waived:
                 said.append(found.span)
                 yield found
+    if not said:
+        yield from _left_by(refused)
     for found in list(_bare(reading)):
-        if refused := with_not(reading, found.span):
-            reading.take(refused)
+        if refusal := with_not(reading, found.span):
+            reading.take(refusal)
         elif not said or _goes_on(reading, said, found.span):
             reading.take(found.span)
             if said:
                 said.append(found.span)
             yield found
+
+
+def births(reading: Reading, today: date) -> Iterator[Ages]:
+    """How old `today` are those of whom it is said when they were born: one of two ages where only the year is. What was read is taken."""
+    for found, span in reading.find(_BORN):
+        reading.take(span)
+        years = today.year - int(found["year"])
+        if found["month"]:
+            month = 1 + [name[:3] for name in MONTHS].index(found["month"])
+            lowest = highest = years - ((today.month, today.day) < (month, int(found["day"] or 1)))
+        else:
+            lowest, highest = max(years - 1, 0), years
+        if highest >= 0:
+            yield Ages(span, lowest, highest)
 
 
 def impossible(reading: Reading) -> Iterator[tuple[str, Span]]:
@@ -164,6 +187,21 @@ STAGES_OF_LIFE: tuple[tuple[str, float, float], ...] = (
 _LIFE = [(re.compile(rf"\b(?:{pattern})\b"), low, high) for pattern, low, high in STAGES_OF_LIFE]
 # "Baby clinic" and "baby sitter" are things, not somebody's age.
 _THINGS = re.compile(r"\bbaby (?:clinic|sitt)|\bteenage pregnan")
+
+
+def _take_other_numbers(reading: Reading) -> None:
+    for pattern in (_COMPARED, _NOT_THE_CHILDS):
+        for other, _ in reading.find(pattern):
+            reading.take(reading.span_of(other, other.lastgroup or 0))
+
+
+def _left_by(refused: list[Ages]) -> Iterator[Ages]:
+    """The ages above the youngest that were `refused`, or else below the oldest. To refuse some in between says too little."""
+    if young := [each for each in refused if each.lowest <= 1 and each.highest < OLDEST_UNSAID]:
+        whole = Span(min(each.span.first for each in young), max(each.span.end for each in young))
+        yield Ages(whole, int(max(each.highest for each in young)) + 1, OLDEST_UNSAID)
+    elif old := next((each for each in refused if each.highest >= OLDEST_UNSAID and each.lowest >= 1), None):
+        yield Ages(old.span, 0, old.lowest - 1)
 
 
 def _stages_of_life(reading: Reading) -> Iterator[Ages]:

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 
 from .reading import Reading, Span
 from .refusals import is_wished
+from .tales import is_only_told
 
 _SUMS = {
     "fiver": 5,
@@ -69,7 +70,8 @@ def costs(reading: Reading) -> Iterator[Cost]:
     for found, span in reading.find(_UNDER):
         reading.take(span)
         code = _code(found["sum"])
-        if code or found[0] != found["sum"]:  # a sum by itself may be a benefit or a debt
+        # A sum by itself may be a benefit or a debt.
+        if (code or found[0] != found["sum"]) and not is_only_told(reading, span):
             yield Cost(span, code)
 
 

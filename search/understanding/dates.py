@@ -1,14 +1,14 @@
 """Days of the calendar as families name them: "this Saturday", "15-19 feb", "next week", "the first weekend in March"."""
 
 import re
-from calendar import FRIDAY, SATURDAY, monthrange
+from calendar import FRIDAY, MONDAY, SATURDAY, monthrange
 from collections.abc import Iterator
 from datetime import date, timedelta
 
 from search.document import DAYS
 
 from . import weekdays
-from .holidays import NAMED_DAYS, named_day, nth_weekday
+from .holidays import NAMED_DAYS, bank_holidays, named_day, nth_weekday
 from .reading import MONTHS, Reading, Span
 from .weekdays import ONE, UNTIL
 
@@ -49,6 +49,9 @@ _OF_NO_MONTH = re.compile(
 _NAMED = re.compile(
     rf"\b(?:on )?(?:the )?(?P<name>{'|'.join(sorted(NAMED_DAYS, key=len, reverse=True))})(?: monday)?\b"
 )
+_BANK_HOLIDAY = re.compile(
+    r"\b(?:(?:on|over|for|the|this|next) )*bank hol(?:iday)?(?P<all>s)?(?: (?P<part>monday|week ?end)(?P<each>s)?)?\b"
+)
 _NEW_YEAR = re.compile(r"\bbetween (?:christmas|xmas) and (?:the )?new years?\b")
 _MONTHLY = re.compile(
     rf"\b(?:(?:on|every|the) )*(?P<nth>{_NTH}) (?P<day>{ONE}) (?:of|in) (?:(?:the|each|every) )?month\b"
@@ -62,10 +65,11 @@ _RELATIVE = re.compile(
     r"\b(?:(?P<today>today)|(?P<after>(?:the )?day after )?(?:tomorrow|tomoz|tmrw)|(?P<which>this|next) (?P<unit>week(?! ?end)|month)"
     rf"|(?:the )?week after next|(?<=on )in (?:a fortnight|(?P<weeks>{'|'.join(_COUNTS)}) weeks?)(?: time)?)\b"
 )
-# "March" and "may" are words of their own.
+# "March" and "may" are words of their own, and "april" and "june" names.
 _IN_A_MONTH = re.compile(
     rf"(?<!half term )(?<!halfterm )\b(?:(?:in|during|throughout|early|mid|late|(?<=start )of|(?<=beginning )of|(?<=middle )of|(?<=end )of|(?<=week )of|(?<=day )of)"
     rf"|(?:for|this|next)(?! ma(?:y|rch)\b)) (?P<month>{_MONTH})(?: (?:and|or) (?P<other>{_MONTH}))?(?! (?:half ?term|hol|break|bank))"
+    r"|(?<!half term )(?<!halfterm )(?<!in )(?<!last )(?<!since )(?<!till )(?<!until )\b(?P<alone>january|february|july|august|september|october|november|december)$"
 )
 # What picks a part of a month or a holiday, up to where that is named.
 _PART_OF = re.compile(
@@ -83,7 +87,7 @@ def dates(reading: Reading, today: date) -> Found:
 
 
 def impossible(reading: Reading, today: date) -> Iterator[Span]:
-    """Days that no calendar has ("31 february"); they are taken."""
+    """Days that no calendar has ("31 february"), or that are past; they are taken."""
     for found, span in reading.find(IN_NUMBERS):
         if not _numbered(found, today):
             reading.take(span)
@@ -130,6 +134,11 @@ def _by_name(reading: Reading, today: date) -> Found:
         yield span, ((date(today.year, 12, 27), date(today.year, 12, 31)),)
     for found, span in reading.find(_NAMED):
         yield span, _each(named_day(found["name"], today))
+    for found, span in reading.find(_BANK_HOLIDAY):
+        such = [day for day in bank_holidays(today) if not found["part"] or day.weekday() == MONDAY]
+        before = 2 * DAY if "week" in found[0] else timedelta()
+        each = tuple((max(day - before, today), day) for day in such)
+        yield span, each if found["all"] or found["each"] else each[:1]
 
 
 def _counted(reading: Reading, today: date) -> Found:
@@ -149,7 +158,7 @@ def _in_numbers(reading: Reading, today: date) -> Found:
 
 
 def _numbered(found: re.Match[str], today: date) -> Dates:
-    """The days that a match of IN_NUMBERS names; none where the calendar has none such."""
+    """The days that a match of IN_NUMBERS names; none where the calendar has none such, or they are past."""
     first_said, *rest = _JOINED.split(found["dates"])
     joined, last_said = rest or ("", first_said)
     month_of_both = re.findall(_MONTH, found["dates"])[0]
@@ -157,7 +166,7 @@ def _numbered(found: re.Match[str], today: date) -> Dates:
     # A stretch that has begun is this one still, so it is its end that has to be ahead.
     last = _calendar_day(last_said, month_of_both, today - (WEEK - DAY) if found["week"] else today)
     first = last and _calendar_day(first_said, month_of_both, last - LONGEST if is_stretch else today)
-    if not (first and last):
+    if not (first and last) or last + (WEEK if found["week"] else DAY) <= today:
         return ()
     if found["week"]:
         return ((first, first + WEEK - DAY),)

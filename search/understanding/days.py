@@ -57,9 +57,9 @@ _WORKING = re.compile(
     rf"\b(?:i|we)(?: both)? work (?P<days>(?:on |at |every )?{weekdays.ONE_OR_MORE}\b{weekdays.MORE})"
 )
 _CARE = re.compile(
-    r"\b(?:look(?:s|ing)? after|\w*care|\w*mind(?:er)?|\w*sit(?:ter|ting)?|nursery|respite|playscheme)\b"
+    r"\b(?:look(?:s|ing)? after|(?:child|day)?care|(?:child)?mind(?:er)?|(?:baby)?sit(?:ter|ting)?|nursery|respite|playscheme)\b"
 )
-# "Sat" is no day after "he" or before "down", nor "sun" after "the"; "SATs" are no Saturdays before "exam".
+# "Sat" is no day after "he" or before "down", nor "sun" after "the", nor "wed" before "like"; "SATs" are no Saturdays before "exam".
 _DAYS = re.compile(
     rf"{_PLAIN.pattern}|\b(?:(?:on|every|each) (?:a )?{weekdays.ALSO_A_WORD}|sats|suns)\b{weekdays.MORE}(?! (?:exams?|tests?|papers?|revision)\b)"
     rf"|\b{weekdays.ALSO_A_WORD}\b{weekdays.MORE}(?= {_PART}\b)"
@@ -67,6 +67,7 @@ _DAYS = re.compile(
     rf"\b(?:sat|sun|wed)\b{weekdays.MORE}"
     r"(?! (?:in|on|down|still|up|there|at|next|by|with|through|exams?|tests?|papers?|revision|cream|hat|hats|safe|safety|"
     r"burn|screen|lotion|light|allergy|exposure|sensitive)\b)"
+    r"(?!(?<=wed) (?:be|been|like|love|have|had|need|want|prefer|rather|all|both|just|really|never|get|go|pay)\b)"
 )
 _WEEKENDS = re.compile(
     r"\b(?:(?:at|on|over|for|during) )?(?:the )?(?:every |any )?(?:(?P<end>week ?ends?)|week ?days?)\b(?! off\b)"
@@ -96,7 +97,6 @@ _HOLIDAY = re.compile(
     r"|\b(?P<club>(?:school )?holiday (?=club|camp|scheme|playscheme|play scheme|activit|childcare|care|provision|course|session|fun))"
     r"|\b(?P<schemes>playschemes?|play schemes?|haf(?: club)?)\b"
 )
-_BANK_ANY = re.compile(r"\b(?:on )?bank holidays?(?: mondays?)?\b")
 _HOLIDAY_NAMES = {
     "xmas": "christmas", "winter": "christmas", "whitsun": "may half term", "whit": "may half term", "spring": "easter",
     "six": "summer", "6": "summer",
@@ -138,6 +138,7 @@ def together(said: Iterable[When], reading: Reading) -> list[When]:
     """What was `said`, each narrowed by the others: days of the week by the weeks, months and holidays they are wanted in
     ("Saturday next week"), and all days by those that do not suit ("weekdays except Monday")."""
     said = list(said)
+    said = [when for when in said if not _only_names_the_feast(when, said, reading)]
     unsuited = {code for when in said if when.filter == "day" and when.refused for code in when.codes}
     any_week = [when for when in said if when.filter == "day" and not (when.refused or when.dates)]
     stretches = [when for when in said if any_week and _is_a_stretch(when) and not _is_instead(reading, when, any_week)]
@@ -166,6 +167,14 @@ def told_days(reading: Reading) -> tuple[str, ...]:
     named = [weekdays.named(found["days"]) for found in _PLAIN.finditer(reading.line)]
     named += [WEEKEND for _ in _PLAIN_WEEKENDS.finditer(reading.line)]
     return tuple(dict.fromkeys(day for days_named in named for day in days_named))
+
+
+def _only_names_the_feast(when: When, said: Sequence[When], reading: Reading) -> bool:
+    """Whether it is a holiday in which none of the dates fall that are asked for: "christmas events this weekend", in term."""
+    dated = [other for other in said if other.filter == "day" and other.dates]
+    if not (when.filter == "season" and when.dates and dated) or _is_instead(reading, when, dated):
+        return False
+    return set(days_of(when.dates)).isdisjoint(day for other in dated for day in days_of(other.dates))
 
 
 def _is_a_stretch(when: When) -> bool:
@@ -237,8 +246,6 @@ def _holidays(reading: Reading, today: date, breaks: Sequence[SchoolBreak]) -> I
         yield When("season", span, ("school_holidays",))
     for _, span in reading.find(_NOT_HOLIDAYS):
         yield When("season", span, ("term_time",))
-    for _, span in reading.find(_BANK_ANY):
-        yield When("season", span, ("school_holidays",))
     for found, span in reading.find(_HOLIDAY):
         name = _holiday_name(found)
         whole = named_break(name, breaks, today) if name else None

@@ -1,7 +1,7 @@
 """School holidays by the names families use, worked out from the school's terms, and the days of English
 holidays that have a name."""
 
-from calendar import MONDAY, SUNDAY, Calendar
+from calendar import MONDAY, SATURDAY, SUNDAY, Calendar
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
@@ -15,6 +15,9 @@ _MONTHS = {
 }  # fmt: skip
 # Longer than this is a holiday between terms.
 HALF_TERM = 12
+_BANK_HOLIDAYS = (
+    "new years day", "good friday", "easter monday", "may day", "spring bank holiday", "august bank holiday", "christmas day", "boxing day",
+)  # fmt: skip
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,6 +41,18 @@ def named_day(name: str, today: date) -> date:
     """The next (or present) day of one of NAMED_DAYS. Raises KeyError for any other name."""
     this_year, next_year = (_named_days(year)[name] for year in (today.year, today.year + 1))
     return this_year if this_year >= today else next_year
+
+
+def bank_holidays(today: date) -> list[date]:
+    """Those of England within a year from `today` on, in order. One that falls on a weekend is kept on the next working day
+    (Banking and Financial Dealings Act 1971, schedule 1, and the yearly proclamations)."""
+    days: list[date] = []
+    for year in (today.year, today.year + 1):
+        for day in map(_named_days(year).__getitem__, _BANK_HOLIDAYS):
+            while day.weekday() >= SATURDAY or day in days:
+                day += timedelta(1)
+            days.append(day)
+    return [day for day in days if day >= today][: len(_BANK_HOLIDAYS)]
 
 
 def _named_days(year: int) -> dict[str, date]:

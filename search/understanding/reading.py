@@ -5,6 +5,7 @@ from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass
 from functools import cache
+from itertools import pairwise
 
 from search.tables import rows
 from search.words import fold, plain, stem
@@ -18,6 +19,8 @@ _TOKEN = re.compile(
     r"\d{1,2}:[0-5]\d(?!\d)|£ ?\d+(?:\.\d+)?|\d+(?:\.\d+)?\+|\d+\.\d+|[^\W_]+(?:['\u2018\u2019\u02bc`´][^\W_]+)*"
 )
 _DASH = re.compile(r"\s*[-\u2013]\s*")
+_WE_WOULD = re.compile(r"we\Wd", re.IGNORECASE)  # is no Wednesday
+_STOP = re.compile(r"[.,;!?]")
 TAKEN = "\u00b7"
 _IN_FIGURES = re.compile(
     r"(?:(?<![\d/.£-])|(?<=/\d-)|(?<=/\d\d-))(?P<day>\d{1,2})(?P<by>[/.-])(?P<month>\d{1,2})"
@@ -68,7 +71,7 @@ class Reading:
     def _read(self, start: int, end: int) -> None:
         """Adds the words that stand in the text from `start` to `end`."""
         for found in _TOKEN.finditer(self.text, start, end):
-            folded = _folded(found[0])
+            folded = "we" if _WE_WOULD.fullmatch(found[0]) else _folded(found[0])
             if not folded:
                 continue
             self._add(texted().get(folded, folded), found.start(), found.end())
@@ -121,6 +124,15 @@ class Reading:
     def after(self, at: int) -> str:
         """The words from the one at `at` on, each with a space before it: for patterns that begin there."""
         return "".join(f" {word}" for word in self.words[at:])
+
+    def clause(self, span: Span) -> Span:
+        """The words from the stop or comma before `span` to the one after it."""
+        gaps = (self.text[before[1] : after[0]] for before, after in pairwise(self._where))
+        begins = [at for at, gap in enumerate(gaps, start=1) if _STOP.search(gap)]
+        return Span(
+            max((at for at in begins if at <= span.first), default=0),
+            min((at for at in begins if at >= span.end), default=len(self.words)),
+        )
 
     def typed(self, span: Span) -> str:
         """What stood there, as it was typed."""

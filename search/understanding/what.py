@@ -10,6 +10,7 @@ from .parts import REFUSED
 from .reading import Reading, Span
 from .refusals import refusals, unwanted, with_need_not, with_no_good, with_not
 from .so_far import SoFar
+from .tales import is_only_told
 
 # A short form's meaning is no filter: this names it among the parts.
 MEANING = "meaning"
@@ -181,7 +182,7 @@ def _mean(so_far: SoFar, span: Span, meaning: vocabulary.Meaning) -> None:
         return
     if meaning.filter == "need" and _WONDERING.search(so_far.reading.before(span.first)):
         so_far.asides.append("assessment")
-    if meaning.codes == ("home_visit",) and _IS_AT_HOME.search(so_far.reading.before(span.first)):
+    if _only_tells_how(so_far.reading, span, meaning):
         return
     said = " ".join(_telling(so_far, span))
     if meaning.counted and meaning.filter in NAMES_OF_THINGS:
@@ -192,6 +193,13 @@ def _mean(so_far: SoFar, span: Span, meaning: vocabulary.Meaning) -> None:
     whole = _with_speaking(so_far.reading, span) if meaning.filter == "language" else span
     so_far.prefer(meaning.filter, codes, whole, words=said if meaning.counted else "")
     so_far.reading.take(whole)
+
+
+def _only_tells_how(reading: Reading, span: Span, meaning: vocabulary.Meaning) -> bool:
+    """Whether it tells how or where something happened, and asks for no help in that way."""
+    if meaning.codes == ("home_visit",) and _IS_AT_HOME.search(reading.before(span.first)):
+        return True
+    return meaning.filter in ("delivery", "carer") and is_only_told(reading, span)
 
 
 def _refusing(reading: Reading, facet: str, span: Span) -> Span | None:

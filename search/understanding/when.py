@@ -13,6 +13,7 @@ from .days import When, days, rhythms, together
 from .parts import REFUSED, Knowledge, Note, Part
 from .reading import Reading
 from .so_far import SoFar
+from .tales import is_only_told
 
 # Of more days a part of the day is asked by its code alone: each day is a clause more for a cluster.
 MOST_DAYS_BY_THE_HOUR = 7
@@ -39,6 +40,7 @@ def read_days(so_far: SoFar) -> None:
     for span in dates.impossible(so_far.reading, so_far.knowledge.today):
         so_far.notes.append(Note("day", f"We could not use the date “{so_far.reading.typed(span)}”."))
     said = list(days(so_far.reading, today=so_far.knowledge.today, breaks=so_far.knowledge.breaks))
+    said = [when for when in said if when.refused or not is_only_told(so_far.reading, when.span)]
     for when in said:
         if _SCHEME.fullmatch(" ".join(so_far.reading.words[when.span.first : when.span.end])):
             so_far.asides.append(" ".join(so_far.reading.words[when.span.first : when.span.end]))

@@ -34,6 +34,7 @@ def read_places(so_far: SoFar) -> None:
             continue
         if not is_measured_from and (refused := with_not(so_far.reading, span)):
             so_far.reading.take(refused)
+            so_far.notes.append(Note("near", f"We cannot leave out “{typed}”. Tell us where you want to be near."))
             continue
         if named.near is None:
             so_far.reading.take(span)

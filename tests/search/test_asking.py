@@ -251,6 +251,7 @@ def test_what_was_left_out_of_a_question_is_said(typed, said):
 @pytest.mark.django_db
 def test_when_something_is_wanted_is_not_what_it_is_about():
     assert read_parameters(QueryDict("q=whats+on+tonight")).request.meant == ""
+    assert read_parameters(QueryDict("q=SI+therapy")).request.meant == "sensory integration therapy"
 
 
 @pytest.mark.parametrize("postcode", ["ZZ99 9ZZ", "cv99"])

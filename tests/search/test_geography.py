@@ -55,6 +55,17 @@ def test_an_age_beside_a_district_is_no_part_of_its_postcode(age):
     assert [each.near and each.near.label for each in named] == ["CV6"]
 
 
+@pytest.mark.parametrize(
+    ("typed", "label"), [("cv1 5 rr", "CV1 5RR"), ("near the hospital", "University Hospital Coventry")]
+)
+def test_a_place_is_known_as_families_type_it(typed, label):
+    assert geography.places_in(typed.split())[0].near.label == label
+
+
+def test_a_district_far_away_is_a_place_that_we_do_not_know():
+    assert [(named.near, named.certain) for named in geography.places_in(["de24"])] == [(None, False)]
+
+
 def test_every_named_place_stands_where_a_postcode_is():
     assert [line["name"] for line in named_places() if not find_place(line["name"])] == []
 

@@ -72,7 +72,6 @@ def test_no_text_raises(text):
         assert token.isalnum()
         assert len(token) <= words.LONGEST_TOKEN
     assert set(words.asked(text)) <= set(words.tokens(text))
-    words.asks_about_decisions(text)
 
 
 @given(st.text(max_size=30))
@@ -97,17 +96,3 @@ def test_threads_do_not_disturb_each_others_stems():
         thread.join()
 
     assert not wrong
-
-
-@pytest.mark.parametrize(
-    ("question", "about_decisions"),
-    [
-        ("who decides the send strategy", True),
-        ("scrutiny board", True),
-        ("ehc plan", False),
-        ("short breaks", False),
-        ("adoption support", False),
-    ],
-)
-def test_only_questions_about_boards_and_decisions_call_for_decisions(question, about_decisions):
-    assert words.asks_about_decisions(question) == about_decisions

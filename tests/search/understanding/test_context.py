@@ -16,11 +16,30 @@ def chips(typed, knowledge):
         "only eats 4 things", "she is 2 years behind in reading", "been on the list 18 months", "his ehcp is 3 years old",
         "good morning i need help", "parents evening went badly", "annual review tomorrow", "interested in rugby",
         "moved from tile hill", "surely thats not allowed", "not in a wheelchair", "doesnt need a hoist",
-        "doesnt have to be free", "not just term time", "doesnt have to be saturday",
+        "doesnt have to be free", "not just term time", "doesnt have to be saturday", "we'd like swimming",
+        "i work saturdays and he scares me", "need a break from ds", "im scared of him", "we'd waited years", "too big to lift", "bouncing calms him",
+        "husband signed something", "he only drops off in the car",
     ],
 )  # fmt: skip
 def test_what_only_has_the_words_of_a_wish_is_none(knowledge, typed):
     assert chips(typed, knowledge) == []
+
+
+@pytest.mark.parametrize(
+    ("typed", "keys"),
+    [
+        ("the hoist packed up on friday with him in it. who do i ring", ["access:hoist"]),
+        ("she was fine until christmas, then stopped eating", []),
+        ("he falls apart at home, school see nothing", []),
+        ("a man gave him a tenner to hold a parcel, is that county lines", []),
+        ("he is 7, saturdays are best", ["age:7", "day:saturday"]),
+        ("he is so bored, is there anything he might enjoy on saturday", ["day:saturday"]),
+        ("drums please, we can only do saturdays", ["day:saturday"]),
+        ("he has drums on his mind saturday", ["day:saturday"]),
+    ],
+)  # fmt: skip
+def test_a_clause_that_only_tells_holds_no_wish_for_a_time_a_sum_or_a_way(knowledge, typed, keys):
+    assert [part.key for part in understand(typed, knowledge).parts] == keys
 
 
 def test_the_words_of_what_is_no_wish_are_still_looked_for_after_a_short_form_was_spelt_out(knowledge):
@@ -67,6 +86,15 @@ def test_what_does_not_suit_is_refused_however_it_is_put(knowledge, typed, keys)
         ("saturday the 9th", ["Saturday 9 January"]),
         ("jan 16", ["Saturday 16 January"]),
         ("may bank holiday", ["Monday 3 May"]),
+        ("next bank holiday", ["Friday 25 December"]),
+        ("bank holiday monday", ["Monday 28 December"]),
+        ("bank holiday weekend", ["Bank holiday weekend (26 to 28 December)"]),
+        ("christmas this saturday", ["Saturday 28 November"]),
+        ("august", ["August (1 to 31 August)"]),
+        ("dob 03/04/2019", ["Age 7"]),
+        ("born december 2019", ["Age 6"]),
+        ("born in 2019", ["Age 6 to 7"]),
+        ("on 03/04/2019", []),
         ("last friday of the month", ["Friday 27 November or 25 December or 29 January"]),
         ("at easter", ["School holidays (26 March to 11 April)"]),
     ],

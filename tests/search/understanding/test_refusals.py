@@ -104,10 +104,12 @@ def test_a_day_is_refused_with_the_part_of_a_day_before_it(knowledge):
 @pytest.mark.parametrize(
     ("typed", "understood"),
     [
-        ("drama not for babies", set()),
-        ("drama not for under 5s", set()),
+        ("drama not for babies", {"age:2-25"}),
+        ("drama not for under 5s", {"age:5-25"}),
         ("drama not for babies, he is 7", {"age:7"}),
-        ("drama not for babies or toddlers", set()),
+        ("drama not for babies or toddlers", {"age:4-25"}),
+        ("drama not for young adults", {"age:0-17"}),
+        ("drama not for teenagers", set()),
         ("drama not free", set()),
         ("drama not for autism", {"need:not-autism"}),
         ("drama non autistic", set()),
