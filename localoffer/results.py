@@ -118,7 +118,7 @@ class Results:
     sorts: tuple[Step, ...]
     distances: tuple[tuple[str, str], ...]
     hidden: tuple[tuple[str, str], ...]
-    corrected: str
+    corrected: tuple[tuple[str, bool], ...]  # each word of the question as we read it, and whether it was mended
     understood: tuple[Step, ...]
     exactly: str
     see_also: tuple[Step, ...]
@@ -166,7 +166,7 @@ def results(asked: Asked, answer: Answer, *, today: date, calendar: SchoolCalend
         sorts=_sorts(question, asked),
         distances=_distances(asked),
         hidden=question.hidden("q", "near", "miles", "age") + _about(asked),
-        corrected=asked.corrected.text if asked.corrected else "",
+        corrected=_corrected(asked),
         understood=tuple(Step(part.name, Question(asked.less(part)).href) for part in _parts(asked)),
         exactly=question.changed("literal", "1").without("without").href,
         see_also=tuple(Step(term, Question((("q", term),)).href) for term in asked.related),
@@ -231,6 +231,11 @@ def _about(asked: Asked) -> tuple[tuple[str, str], ...]:
     """What tells, once the form is sent, whether how to read the question is still about the same one."""
     is_told = asked.literal or asked.without or asked.request.in_danger
     return (("about", asked.query[:LONGEST_QUESTION]),) if is_told else ()
+
+
+def _corrected(asked: Asked) -> tuple[tuple[str, bool], ...]:
+    typed = set(asked.query.split())
+    return tuple((word, word not in typed) for word in asked.corrected.text.split()) if asked.corrected else ()
 
 
 def _parts(asked: Asked) -> Iterable[Part]:

@@ -2,7 +2,7 @@
 stands there, a request comes out; what we could not use is said in words."""
 
 import re
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cache
 
@@ -16,7 +16,7 @@ from .document import FACETS, FACETS_THAT_ADD_UP
 from .geography import find_place
 from .registries import Term
 from .request import SORTS, Near, Preference, SearchRequest
-from .understanding import MEANING, REFUSED, Knowledge, Part, Understood, understand, vocabulary
+from .understanding import HAPPENING, MEANING, REFUSED, Knowledge, Part, Understood, understand, vocabulary
 from .understanding.decisions import asks_about_decisions
 
 # So many letters of a question are understood, looked for and held by the links of its page. All of it is listened to for
@@ -138,7 +138,7 @@ def read_parameters(parameters: QueryDict) -> Asked:
         with_decisions=asks_about_decisions(meant),
     )
     return Asked(
-        request=request,
+        request=_nearest_first(request, parts) if near else request,
         query=query,
         near=typed["near"],
         miles=typed["miles"],
@@ -194,6 +194,17 @@ def _looked_for(understood: Understood, meant: str) -> SearchRequest:
         concepts=synonyms.concepts(asked),
         themes=(*surely, *sayings.themes(wanted, understood.unexplained)),
     )
+
+
+def _nearest_first(request: SearchRequest, parts: Sequence[Part]) -> SearchRequest:
+    """Who asks for no more than something to do near a place wants what is nearest, whether or not it is called an activity.
+    Any other request stays as it is."""
+    forms = [part for part in parts if part.preference and part.preference.codes == HAPPENING]
+    if request.concepts or request.asides or not forms:
+        return request
+    said = {word for part in forms for word in words.plain(part.text)}
+    hints = " ".join(word for word in request.hints.split() if word not in said)
+    return replace(request, hints=hints, meant=hints, themes=(), verbatim=None)
 
 
 def _what_it_is_about(text: str, understood: Understood) -> str:

@@ -15,9 +15,20 @@ from .parts import REFUSED, Knowledge, Note, Part, PlaceNamed
 from .reading import Reading
 from .so_far import NAMES_OF_OURS, SoFar
 from .times import clock_times
-from .what import MEANING
+from .what import HAPPENING, MEANING
 
-__all__ = ["MEANING", "NAMES_OF_OURS", "REFUSED", "Knowledge", "Note", "Part", "PlaceNamed", "Understood", "understand"]
+__all__ = [
+    "HAPPENING",
+    "MEANING",
+    "NAMES_OF_OURS",
+    "REFUSED",
+    "Knowledge",
+    "Note",
+    "Part",
+    "PlaceNamed",
+    "Understood",
+    "understand",
+]
 
 EXPLAINING = ("guide", "apply", "contact", "decision")
 COST_NAMES = {"free": "Free", "under_5": "Under £5", "under_10": "Under £10", "carer_free": "A carer comes free"}

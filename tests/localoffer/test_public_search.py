@@ -210,6 +210,19 @@ def test_what_is_over_or_at_another_hour_is_not_counted(client, monkeypatch, ask
     assert answer["total"] == len(counted)
 
 
+def test_of_things_to_do_near_a_place_the_nearest_stands_first_whatever_it_is_called(client):
+    def hall(name, latitude):
+        there = [at("CV6 1AA", latitude, -1.508, f"Hall for {name}")]
+        return a_service(name, service_at_locations=there, send={"kind": "activity"})
+
+    import_services([hall("Fun activities and things to do", 52.46), hall("Drums", 52.428)], source="halls")
+    search.keeping.rebuild()
+
+    shown = titles(page(client, q="things to do near cv6 1aa"))
+
+    assert shown.index("Drums") < shown.index("Fun activities and things to do")
+
+
 def test_what_has_begun_today_says_its_times_and_not_next_weeks_date(client, monkeypatch):
     times = {"freq": "WEEKLY", "byday": "TU", "opens_at": "10:00", "closes_at": "16:00"}
     import_services([a_service("Yoga", schedules=[{"id": key("tuesdays")} | times])], source="yoga")
@@ -331,7 +344,8 @@ def test_a_slip_of_the_pen_is_mended_said_and_can_be_undone(client):
     soup = page(client, q="dislexia tutor")
 
     assert titles(soup)[0].startswith("Dyslexia tutor")
-    assert "Showing results for dyslexia tutor . Search instead for dislexia tutor" in text(soup.main)
+    assert "Showing results for dyslexia tutor. Search instead for dislexia tutor" in text(soup.main)
+    assert [text(word) for word in soup.select(".results-corrected strong")] == ["dyslexia"]
     undone = page(client, soup.find("a", string="Search instead for dislexia tutor")["href"])
     assert "Showing results for" not in text(undone.main)
 
@@ -513,7 +527,7 @@ def test_those_with_some_of_the_words_come_under_a_line_that_says_so(client):
 def test_the_heading_counts_what_programs_are_told_and_says_when_more_is_shown(client, asked, heading, first_line):
     soup, total = page(client, q=asked), client.get(JSON, {"q": asked}).json()["total"]
 
-    assert f"{asked}: {heading}" in text(soup.h1)
+    assert soup.h1.get_text().startswith(f"{asked}: {heading}")
     assert heading.startswith(f"{total} result")
     assert text(soup.select_one(".results-group")) == first_line
 
