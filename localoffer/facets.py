@@ -2,10 +2,10 @@
 facet means "not known", never "no"."""
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from datetime import date, time
 
-from search.document import DAY_PARTS, DAYS, slots
+from search.document import DAY_PARTS, DAYS, half_hours, slots
 
 from .models import (
     Answer,
@@ -45,6 +45,7 @@ def codes(service: Service, *, on: date, calendar: SchoolCalendar) -> dict[str, 
         "day": days(running),
         "time": day_parts(running),
         "slot": {code for each in running for code in slots(days([each]), day_parts([each]))},
+        "hour": set(half_hours(hours(running))),
         "rhythm": rhythms(running),
         "season": seasons(running, calendar),
         "cost": costs(service, on),
@@ -82,17 +83,20 @@ def days(running: Iterable[Schedule]) -> set[str]:
 
 def day_parts(running: Iterable[Schedule]) -> set[str]:
     """Every part of the day that a session reaches into."""
-    found = set()
+    return {
+        name
+        for opens, closes in hours(running)
+        for name, (start, end) in DAY_PARTS.items()
+        if opens < end and (start <= opens or closes > start)
+    }
+
+
+def hours(running: Iterable[Schedule]) -> Iterator[tuple[time, time]]:
+    """From when to when each is on, on the day it starts; no longer than its start where nobody said when it ends."""
     for schedule in running:
-        if schedule.opens_at is None:
-            continue
-        closes = schedule.closes_at or schedule.opens_at
-        if closes < schedule.opens_at:
-            closes = time.max
-        for name, (start, end) in DAY_PARTS.items():
-            if start <= schedule.opens_at < end or (schedule.opens_at < end and closes > start):
-                found.add(name)
-    return found
+        if (opens := schedule.opens_at) is not None:
+            closes = schedule.closes_at or opens
+            yield opens, time.max if closes < opens else closes
 
 
 def rhythms(running: Iterable[Schedule]) -> set[str]:

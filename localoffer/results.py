@@ -10,7 +10,7 @@ from itertools import takewhile
 from django.utils import timezone
 from django.utils.text import Truncator
 
-from search import registries
+from search import clock, registries
 from search.answering import Answer
 from search.asking import HELP_NOW, LONGEST_QUESTION, Asked
 from search.crisis import Urgent
@@ -91,6 +91,7 @@ class Card:
     freshness: Freshness
     why: tuple[str, ...] = ()
     lacks: tuple[str, ...] = ()
+    lacks_words: bool = False  # it fits every wish and only fills the page
     is_public_holiday: bool = False  # when it is next on
     has_begun: bool = False  # on the day that was asked for, so that its times say more than its next date
     like_it: tuple["Card", ...] = ()  # near duplicates, folded under this one
@@ -144,7 +145,10 @@ def results(asked: Asked, answer: Answer, *, today: date, calendar: SchoolCalend
     question, request, result = Question.of(asked), answer.request, answer.result
     terms = {facet: {term.code: term for term in registries.vocabulary(facet)} for facet in FACET_NAMES}
     held = rules()
-    cards = [_card(hit, asked, terms, held, today, calendar) for hit in result.hits]
+    cards = [
+        replace(_card(hit, asked, terms, held, today, calendar), lacks_words=hit.id in result.filling and not hit.lacks)
+        for hit in result.hits
+    ]
     # Below the first that lacks something, the order mixes what merely fits with what is about the words.
     whole = {card.hit.id for card in takewhile(lambda card: card.hit.fits_all, cards)}
     folded = _folded(cards, lambda card: card.hit.id in whole and not _stands_apart(card, answer))
@@ -203,9 +207,9 @@ def _card(hit: Hit, asked: Asked, terms: Terms, held: Rules, today: date, calend
 
 
 def _has_begun(hit: Hit, today: date) -> bool:
-    """Whether it fits a wish for days that end today, and starts no more today."""
+    """Whether it is on now, and starts no more on the days that were wished for."""
     is_for_today = any(wish.dates and wish.dates[-1][1] == today for wish in hit.fits)
-    return is_for_today and hit.next is not None and timezone.localdate(hit.next) > today
+    return hit.next is not None and (hit.next < clock.now() or (is_for_today and timezone.localdate(hit.next) > today))
 
 
 def _folded(cards: Iterable[Card], stands_first: Callable[[Card], bool]) -> tuple[Card, ...]:

@@ -190,7 +190,7 @@ def _looked_for(understood: Understood, meant: str) -> SearchRequest:
         return replace(request, concepts=(any_of(danger.names),), themes=surely, meant=" ".join(danger.names))
     return replace(
         request,
-        verbatim=verbatim(meant),
+        verbatim=verbatim(meant) if wanted else None,
         concepts=synonyms.concepts(asked),
         themes=(*surely, *sayings.themes(wanted, understood.unexplained)),
     )

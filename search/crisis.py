@@ -42,11 +42,13 @@ HELP_WITH = {
     "suicide": ("crisis", "suicide", "mental health"),
     "self-harm": ("crisis", "self-harm", "mental health"),
     "abuse": ("abuse", "refuge", "safeguarding"),
+    "assault": ("abuse", "refuge", "safeguarding"),
     # Whose child is going to die may mean an illness: the hospice stands beside the crisis lines.
     "terminal illness": ("hospice", "palliative care"),
 }
-# Themes whose words are the names of other things: "die" is bereavement, "cut" is hair.
-SAID_OTHERWISE = frozenset({"suicide", "self-harm", "terminal illness"})
+# Themes whose words are the names of other things: "die" is bereavement, "cut" is hair, and a husband who "hits me" needs no
+# course on behaviour.
+SAID_OTHERWISE = frozenset({"suicide", "self-harm", "assault", "terminal illness"})
 
 logger = logging.getLogger(__name__)
 

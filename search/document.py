@@ -11,14 +11,15 @@ FACETS = (
     "need", "topic", "kind", "day", "time", "season", "cost", "access", "referral", "diagnosis", "delivery", "language",
 )  # fmt: skip
 # Of these a question may ask, and no filter offers them: whether a carer stays, whether an EHC plan is needed, which part
-# of which day it is on (`slots`), and whether it is on "fortnightly" or "monthly".
-ASKED_ALONE = ("carer", "plan", "slot", "rhythm")
+# of which day it is on (`slots`), in which `half_hours`, and whether it is on "fortnightly" or "monthly".
+ASKED_ALONE = ("carer", "plan", "slot", "hour", "rhythm")
 # For so many days ahead all dates of a document are known: whichever day or holiday is named, its next one is within them.
 HORIZON_DAYS = 400
 # The codes of `day`, from Monday on.
 DAYS = ("monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday")
 # The codes of `time`, each from when to when.
 DAY_PARTS = {"morning": (time.min, time(12)), "afternoon": (time(12), time(17)), "evening": (time(17), time.max)}
+_HALF_HOURS = tuple(time(hour, minute) for hour in range(24) for minute in (0, 30))
 # A facet whose codes add up ("step-free and a hoist"); codes of every other one are alternatives.
 FACETS_THAT_ADD_UP = frozenset({"access"})
 
@@ -27,6 +28,15 @@ def slots(days: Iterable[str], parts: Iterable[str]) -> tuple[str, ...]:
     """The codes of `slot` for these parts of these days. What is on Saturday afternoons and Monday mornings has a code of `day`
     and one of `time` for "Saturday morning", and is not on then."""
     return tuple(f"{day}-{part}" for day, part in product(days, parts))
+
+
+def half_hours(hours: Iterable[tuple[time, time]]) -> tuple[str, ...]:
+    """The codes of `hour` ("15:30") for the half hours that these reach into, each from when to when."""
+    found = []
+    for opens, closes in hours:
+        first = opens.replace(minute=opens.minute // 30 * 30, second=0, microsecond=0)
+        found += [f"{each:%H:%M}" for each in _HALF_HOURS if each == first or first < each < closes]
+    return tuple(dict.fromkeys(found))
 
 
 @dataclass(frozen=True, slots=True)

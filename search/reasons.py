@@ -21,23 +21,27 @@ def lacking(hit: Hit, asked: Asked) -> tuple[str, ...]:
 
 
 def _words(hit: Hit, asked: Asked) -> list[str]:
-    said = set(words.tokens(f"{hit.title} {hit.summary}"))
+    """What says a word in another way is told in its own words, so that a family sees what a "pool" has to do with swimming."""
+    written = {words.stem(word): word for word in reversed(words.plain(f"{hit.title} {hit.summary}"))}
+    typed = {words.stem(word): word for word in words.plain(asked.request.words) if word not in words.stop_words()}
+    shown = {token: word for token, word in typed.items() if token in written}
     for concept in asked.request.concepts:
-        if any(said.issuperset(way.tokens) for way in concept.ways):
-            said.update(concept.ways[0].tokens)
-    typed = words.plain(asked.request.words)
-    telling = [word for word in dict.fromkeys(typed) if word not in words.stop_words()]
-    shown = [word for word in telling if words.stem(word) in said][:MOST_WORDS]
-    mentioned = [word for word in telling if hit.matched_all_words and word not in shown][: MOST_WORDS - len(shown)]
-    return [*shown, f"mentions {' '.join(mentioned)}"] if mentioned else shown
+        own, *others = concept.ways
+        other = next((way for way in others if written.keys() >= {*way.tokens}), None)
+        if other and not written.keys() >= {*own.tokens}:
+            shown |= dict.fromkeys(own.tokens, " ".join(written[token] for token in other.tokens))
+    told = list(dict.fromkeys(shown.values()))[:MOST_WORDS]
+    mentioned = [word for token, word in typed.items() if hit.matched_all_words and token not in shown]
+    mentioned = mentioned[: MOST_WORDS - len(told)]
+    return [*told, f"mentions {' '.join(mentioned)}"] if mentioned else told
 
 
 def _parts(hit: Hit, asked: Asked) -> list[str]:
     """Parts of one preference are alternatives: of some of them we cannot tell which it is that fits. How near it is
-    says the distance itself."""
+    says the distance itself, and a topic is only the question's words once more."""
     named: dict[object, list[str]] = {}
     for part in asked.understood:
-        if part.preference and part.preference in hit.fits and part.preference.within is None:
+        if part.preference and part.preference in hit.fits and part.filter not in ("miles", "topic"):
             named.setdefault(part.preference, []).append(_within_a_sentence(part.name))
     return [" or ".join(dict.fromkeys(names)) for names in named.values()]
 

@@ -31,8 +31,8 @@ class Preference:
     or terms. `refused`: it has a code of the facet besides these, or none at all ("not Sundays");
     where there are `concepts`, it names none of them in its title, other names or terms ("not swimming").
     `ages`: it is for somebody between these two, both included. `dates`: a dated occurrence that is not over starts between
-    two days of one of the pairs, both included, and where there are `hours` reaches into one of these, each from when to when. `codes`
-    count too for what has no dates at all, and those of "time" for what has none on these days.
+    two days of one of the pairs, both included; `codes` count too for what is open and has no dates at all, and those of "time" for
+    what has none on these days. `hours`: it is on within one of these, each from when to when, as far as that is known.
 
     `within`: it is so many miles from the request's place, or reaches the family anywhere.
 

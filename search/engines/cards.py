@@ -30,11 +30,13 @@ def hit(
     has_all_words: bool,
     verdict: Verdict,
 ) -> Hit:
-    """The document whose columns are `single` and, decoded, `many`, as it is shown to whoever asks `request`. What is never on
-    when it `matters` says when else it is."""
+    """The document whose columns are `single` and, decoded, `many`, as it is shown to whoever asks `request`. What is on
+    now, and no more when it `matters`, says when it began; what is never on then says when else it is."""
     kind, title, url, summary, reach, confirmed_on, closed = single
     places, starts, card, alike = many
     place, coming = _where_and_when(places, starts, request, matters)
+    if not coming and request.sort != "soonest" and any(wish.dates and wish.filter != "time" for wish in verdict[0]):
+        coming = matters.begun(starts if not place or place["occurrences"] is None else place["occurrences"])
     while starts and not coming and (wider := matters.wider()):
         matters = wider
         place, coming = _where_and_when(places, starts, request, matters)

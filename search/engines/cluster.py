@@ -36,7 +36,7 @@ from .cluster_client import SECONDS_TO_WRITE, Unreachable, telling_trouble
 from .cluster_index import DEEPEST, SCHEMA, fields_of, from_letters, key, mapping
 from .cluster_queries import Asked, Counted, but, every, left, named_as, near_in_meaning, unlike
 from .coming import coming
-from .embedded import TOGETHER
+from .embedded import LACKING, MENTIONS, TOGETHER
 
 MOST_CODES = 1000
 BATCH = 500
@@ -138,8 +138,11 @@ class ClusterEngine:
         by_distance = not is_plain and bool(request.near) and (request.sort == "near" or not asked.is_scored)
         takes_turns = by_distance and request.sort != "near"
         score_at = None if is_plain else 4 if by_distance else 2
+        below = MENTIONS if asked.base(counted) is asked.full else LACKING
         tiers = (
-            [(0, every(results, asked.whole)), (1, every(results, but(asked.whole)))] if some_lack else [(0, results)]
+            [(0, every(results, asked.whole)), (below, every(results, but(asked.whole)))]
+            if some_lack
+            else [(0, results)]
         )
         if takes_turns:
             tiers = [(at, every(results, Term(anywhere=at == 1))) for at in (0, 1)]
@@ -156,7 +159,7 @@ class ClusterEngine:
         meant = meaning.of(request.meant) if request.sort == "best" and score_at == 2 else None
         ordered = [_ordered(answer, tier, score_at=score_at) for (tier, _), answer in zip(tiers, answers, strict=False)]
         rest = answers[len(tiers) :]
-        filling = _ordered(rest.pop(0), 1, score_at=score_at) if fill else []
+        filling = _ordered(rest.pop(0), LACKING, score_at=score_at) if fill else []
         together = _interleaved(*ordered) if takes_turns else _in_order(chain(*ordered))
         if meant is not None:
             together, filling = (_by_meaning(meant, line, near=request.near) for line in (together, filling))
@@ -172,7 +175,7 @@ class ClusterEngine:
     def _near_in_meaning(self, asked: Asked, counted: Counted, meant: meaning.Direction, number: int) -> list[_Light]:
         """The first `number` of what is about what was asked in other words."""
         query = near_in_meaning(asked.others(counted), meant)
-        return _ordered(self._search(query, number, _BEST).execute().to_dict(), 2, score_at=2)
+        return _ordered(self._search(query, number, _BEST).execute().to_dict(), LACKING, score_at=2)
 
     def _line(self, asked: Asked, counted: Counted, query: Query, size: int, *, plain: bool) -> Search:
         """The first `size` of `query` in the order asked for."""
@@ -520,7 +523,7 @@ def _to_the_point(lights: list[_Light]) -> list[_Light]:
     """In order, and what has the words but means something else among what lacks something."""
     beside = meaning.beside_the_point(np.array([light.nearness for light in lights]))
     return _in_order(
-        replace(light, order=(1, *light.order[1:])) if is_beside else light
+        replace(light, order=(LACKING, *light.order[1:])) if is_beside else light
         for light, is_beside in zip(lights, beside, strict=True)
     )
 

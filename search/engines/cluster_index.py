@@ -33,7 +33,7 @@ from . import cards, index_file
 from .fitting import TOLD_BY_WHEN
 
 # Raise this when the fields below change; the tokens have a number of their own.
-SCHEMA = 6
+SCHEMA = 7
 LONGEST_SORTED = 500
 # The letter that stands for 0 in what a document is about: of those below and above it none means anything else.
 ZERO = 0x180

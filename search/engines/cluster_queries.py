@@ -14,7 +14,7 @@ from elasticsearch_dsl.query import Bool, Exists, FunctionScore, MatchAll, Match
 
 from search import clock, meaning, words
 from search.concepts import Concept, Way, bare
-from search.document import FACETS, FACETS_THAT_ADD_UP
+from search.document import FACETS, FACETS_THAT_ADD_UP, half_hours
 from search.ranking import FRESH_DAYS, OVERDUE_DAYS, SOON_DAYS, weights
 from search.request import FILL_BELOW, Near, Preference, SearchRequest
 
@@ -299,8 +299,14 @@ def _fit(preference: Preference, near: Near | None) -> Fit:
     if preference.refused:
         return Fit(preference, some(silent, _another_than(facet, preference.codes)), MatchNone())
     does = any_of(preference.filter, preference.codes)
+    if preference.hours:
+        does = every(does, some(but(Exists(field="codes.hour")), any_of("hour", half_hours(preference.hours))))
     if preference.dates:
-        dated = _starting_within(preference.dates) if preference.filter == "time" else Exists(field="days")
+        dated = (
+            _starting_within(preference.dates)
+            if preference.filter == "time"
+            else some(Exists(field="days"), Term(closed=True))
+        )
         during = [Range(sessions={"gte": opens, "lt": closes}) for opens, closes in windows(preference)]
         does = some(every(does, but(dated)), *during)
     if asked := words.asked(preference.words):

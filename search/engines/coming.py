@@ -3,6 +3,7 @@
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass, replace
 from datetime import date, datetime, time, timedelta
+from itertools import takewhile
 
 from search import clock
 from search.document import DAY_PARTS, DAYS
@@ -41,6 +42,12 @@ class Coming:
             if self._matters(moment := datetime.fromisoformat(start)):
                 return moment
         return None
+
+    def begun(self, starts: Iterable[str]) -> datetime | None:
+        """The last of `starts`, which are in order, that was earlier on the day of `since`."""
+        moments = map(datetime.fromisoformat, starts)
+        earlier = list(takewhile(lambda moment: moment < self.since, moments))
+        return earlier[-1] if earlier and earlier[-1].astimezone(clock.LONDON).date() == self.since.date() else None
 
     def _matters(self, moment: datetime) -> bool:
         if moment < self.since or not self.is_narrow:

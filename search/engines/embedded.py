@@ -40,8 +40,8 @@ from .matching import Sought, having_all
 SOME_WORDS = 0.8
 # Near duplicates are looked for, and meaning is compared, among the first so many, which are ordered together.
 TOGETHER = 200
-# Added to the tier of what lacks something, so that it stands below all that does not, closed or open.
-BELOW = 2
+# The tiers below what is about the words: what only mentions them, and what lacks something. What is closed stands one lower.
+MENTIONS, LACKING = 2, 4
 _CARDS = f"""
 SELECT id, {", ".join(cards.SINGLE)}, '[' || {" || ',' || ".join(cards.MANY)} || ']'
 FROM (SELECT key, value FROM json_each(?)) CROSS JOIN document ON row = value ORDER BY key
@@ -388,7 +388,8 @@ def _order(
     if not len(rows):
         return rows
     alphabetical = columns.alphabetical(link)[rows]
-    tier = BELOW * ~unpacked(found.whole)[rows] + columns.closed[rows]
+    closed = columns.closed[rows]
+    tier = _tiers(found, rows) + closed
     if request.sort == "az" or not (request.sort == "soonest" or found.sought or found.fits or miles is not None):
         return rows[np.lexsort((alphabetical, tier))]
     if request.sort == "soonest":
@@ -413,8 +414,13 @@ def _order(
     # Nothing is worth less for what it is about: those that come after need not be looked at.
     nearness = meaning.nearness(found.meant, columns.meanings[rows[first]])
     score = meaning.worth(score[first], left[first], nearness)
-    tier = np.where(meaning.beside_the_point(nearness), tier[first] | BELOW, tier[first])
+    tier = np.where(meaning.beside_the_point(nearness), LACKING + closed[first], tier[first])
     return rows[np.concatenate([first[np.lexsort((alphabetical[first], -score, tier))], rest])]
+
+
+def _tiers(found: _Found, rows: NDArray[np.int64]) -> NDArray[np.int64]:
+    below = np.where(unpacked(found.results & found.full)[rows], MENTIONS, LACKING)
+    return np.where(unpacked(found.whole)[rows], 0, below)
 
 
 def _worth(

@@ -11,7 +11,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from search.concepts import Concept
-from search.document import FACETS_THAT_ADD_UP
+from search.document import FACETS_THAT_ADD_UP, half_hours
 from search.request import Preference
 
 from .columns import Bits, Columns, count, packed, unpacked
@@ -143,8 +143,16 @@ def _fit(columns: Columns, preference: Preference, said: Said, named: Named, wit
         does = silent | columns.having(preference.filter, others, all_of_them=False) if others else silent
         return Fit(preference, does, nobody, nobody)
     does = columns.having(preference.filter, preference.codes, all_of_them=False) if preference.codes else nobody
+    if preference.hours:
+        does = does & (
+            ~columns.having_any("hour") | columns.having("hour", half_hours(preference.hours), all_of_them=False)
+        )
     if preference.dates:
-        dated = columns.starting_within(preference.dates) if preference.filter == "time" else columns.dated()
+        dated = (
+            columns.starting_within(preference.dates)
+            if preference.filter == "time"
+            else columns.dated() | packed(columns.closed)
+        )
         does = (does & ~dated) | columns.on_during(windows(preference))
     if preference.words:
         does = does | said(preference.words)

@@ -75,7 +75,9 @@ _WEEKENDS = re.compile(
 )
 _PLAIN_WEEKENDS = re.compile(r"\bweek ?ends\b")
 _PART_OF_TODAY = re.compile(r"\b(?:tonight|this (?P<part>morning|afternoon|evening))\b")
-_NOW = re.compile(r"\bopen (?:right )?now\b|(?:(?<=whats on )|(?<=is on ))(?:right )?now\b")
+_NOW = re.compile(
+    r"\bopen (?:right )?now\b|(?:(?<=whats on )|(?<=is on )|(?<=ring )|(?<=call )|(?<=phone )|(?<=talk to ))(?:right )?now\b"
+)
 # "Every second Tuesday" is every other one to some, and the second of each month to others.
 _RHYTHMS = {
     "fortnightly": re.compile(rf"\b(?:fortnightly|every (?:two|2) weeks|(?:every (?:other|second|2nd)|alternate) (?:week|{weekdays.ONE_OR_MORE}))\b"),

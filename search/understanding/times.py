@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterator
+from datetime import time
 
 from . import weekdays
 from .reading import Reading, Span
@@ -27,6 +28,21 @@ _PARTS = (
     (("afternoon",), re.compile(r"\b(?:in |on |of |during )?(?:the |an )?afternoons?\b|(?<!\.)\b(?:12|1|2|3|4)(?:\.[0-5]\d| ?30)? ?pm\b|\blunch ?times?\b|(?:(?<=day )|(?<=\u00b7 ))pm\b")),
     (("morning", "afternoon"), re.compile(r"\b(?:in |during )the day(?: ?time)?\b|\bdaytimes?\b|\b(?:during|in) school (?:hours|time|day)\b|\bwhile (?:he|she|they|(?:the |my )?(?:kids|children))(?: is|s|re| are)? at school\b")),
 )  # fmt: skip
+
+SCHOOL_DAY = (time(8, 30), time(15, 30))
+_AFTER_SCHOOL = re.compile(r"after (?:\w+ ){0,3}school|afterschool|tea ?time|half 3")
+_AFTER_THE_HOUR = re.compile(r"after (?P<hour>[3-7]|three|four|five|six)(?:\.(?P<minutes>[0-5]\d))?")
+_HOURS = {"three": 3, "four": 4, "five": 5, "six": 6}
+
+
+def hours_said(said: str) -> tuple[time, time] | None:
+    """From when to when the folded words for a part of the day mean, where that is less than all of its codes: a school is
+    open in the afternoon, and not after school."""
+    if found := _AFTER_THE_HOUR.search(said):
+        return time(12 + (_HOURS.get(found["hour"]) or int(found["hour"])), int(found["minutes"] or 0)), time.max
+    if _AFTER_SCHOOL.search(said):
+        return SCHOOL_DAY[1], time.max
+    return (time.min, SCHOOL_DAY[0]) if "before" in said and "school" in said else None
 
 
 def parts_of_day(reading: Reading) -> Iterator[tuple[Span, tuple[str, ...]]]:

@@ -4,6 +4,7 @@ import re
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime, time, timedelta
+from itertools import chain
 
 from search.document import DAY_PARTS, slots
 from search.request import Preference, codes_of
@@ -14,6 +15,7 @@ from .parts import REFUSED, Knowledge, Note, Part
 from .reading import Reading
 from .so_far import SoFar
 from .tales import is_only_told
+from .times import hours_said
 
 # Of more days a part of the day is asked by its code alone: each day is a clause more for a cluster.
 MOST_DAYS_BY_THE_HOUR = 7
@@ -44,7 +46,7 @@ def read_days(so_far: SoFar) -> None:
     for when in said:
         if _SCHEME.fullmatch(" ".join(so_far.reading.words[when.span.first : when.span.end])):
             so_far.asides.append(" ".join(so_far.reading.words[when.span.first : when.span.end]))
-        elif not when.refused:
+        elif not when.refused and all(so_far.is_wanted(when.filter, code) for code in when.codes):
             # A name may say it too: "Sunday gymnastics", "Easter camp".
             so_far.count(when.span, but=_COUNTING)
     for when in together((when for when in said if _is_still_meant(so_far, when)), so_far.reading):
@@ -52,21 +54,21 @@ def read_days(so_far: SoFar) -> None:
 
 
 def with_hours(parts: list[Part], so_far: SoFar) -> list[Part]:
-    """The parts, of which those that name a time of day on a few dates are held against the sessions of these: what is on this
-    morning and on other evenings is not on tonight."""
-    wishes = [part.preference for part in parts if part.preference and not part.preference.refused]
-    on = next((wish.dates for wish in wishes if wish.filter == "day"), ())
-    if not 0 < len(dates.days_of(on)) <= MOST_DAYS_BY_THE_HOUR:
-        return parts
+    """The parts, of which those that name a time of day know from when to when, where that says more than their codes: "after 4",
+    and on a few dates, since what is on this morning and on other evenings is not on tonight."""
+    wished = [part for part in parts if part.preference and not part.preference.refused]
+    on = next((part.preference.dates for part in wished if part.filter == "day" and part.preference), ())
+    on = on if len(dates.days_of(on)) <= MOST_DAYS_BY_THE_HOUR else ()
+    exact = {part: hours_said(_said(so_far.reading, part)) for part in wished if part.filter == "time"}
+    hours = [[its] if its else [DAY_PARTS[code] for code in (part.value, *part.also)] for part, its in exact.items()]
 
     def timed(part: Part) -> Part:
-        wish = part.preference
-        if wish and wish.filter == "time" and not wish.refused:
+        if part.preference and part in exact and (on or any(exact.values())):
+            return replace(part, preference=replace(part.preference, dates=on, hours=tuple(chain(*hours))))
+        if part.preference and part.filter == "day" and len(dates.days_of(on)) == 1 and _NOW.search(part.text):
             return replace(
-                part, preference=replace(wish, dates=on, hours=tuple(DAY_PARTS[code] for code in wish.codes))
+                part, name="Open now", preference=replace(part.preference, hours=(_moment(so_far.knowledge),))
             )
-        if wish and wish.filter == "day" and len(dates.days_of(wish.dates)) == 1 and _NOW.search(part.text):
-            return replace(part, name="Open now", preference=replace(wish, hours=(_moment(so_far.knowledge),)))
         return part
 
     return list(map(timed, parts))
@@ -76,6 +78,10 @@ def leanings(wishes: Sequence[Preference], reading: Reading) -> list[Preference]
     """What only orders: to be on in the very part of the very day that `wishes` name, and as often as was said."""
     said = {"slot": slots(codes_of(wishes, "day"), codes_of(wishes, "time")), "rhythm": rhythms(reading)}
     return [Preference(facet, codes, weak=True) for facet, codes in said.items() if codes]
+
+
+def _said(reading: Reading, part: Part) -> str:
+    return " ".join(reading.words[part.span.first : part.span.end])
 
 
 def _moment(knowledge: Knowledge) -> tuple[time, time]:

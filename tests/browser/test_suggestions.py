@@ -22,6 +22,9 @@ def test_a_suggestion_is_chosen_by_keyboard(live_demonstration, desktop):
     box.press("Escape")
     expect(options).to_have_count(0)
     expect(box).to_have_value("ehc needs")
+    box.press("ArrowDown")
+    expect(options.first).to_be_visible()
+    box.press("Escape")
 
     box.press_sequentially(" ass")
     expect(options.first).to_be_visible()

@@ -8,6 +8,7 @@ import jsonschema
 import pytest
 
 import search.keeping
+import search.setting_up
 from localoffer.importing import import_services
 from localoffer.models import Schedule
 from search import clock
@@ -184,6 +185,9 @@ def test_beside_the_next_date_stands_which_dates_are_cancelled_at_that_place(cli
         ("yoga this afternoon", {"Yoga at noon", "Yoga at dusk"}),
         ("yoga tonight", {"Yoga at dusk"}),
         ("yoga this morning", set()),
+        ("yoga after school today", {"Yoga at dusk"}),
+        ("yoga before school", {"Yoga at dawn"}),
+        ("yoga after 6pm", {"Yoga at dawn", "Yoga at noon"}),
     ],
 )
 def test_what_is_over_or_at_another_hour_is_not_counted(client, monkeypatch, asked, counted):
@@ -234,6 +238,29 @@ def test_what_has_begun_today_says_its_times_and_not_next_weeks_date(client, mon
 
     assert "10am to 4pm" in card
     assert "Next:" not in card
+    assert client.get(JSON, {"q": "yoga today"}).json()["results"][0]["next"] == "2026-11-24T10:00:00+00:00"
+
+
+@pytest.mark.parametrize(("asked", "chip"), [("tomorrow", "day:wednesday"), ("saturday", "day:saturday")])
+def test_to_take_the_only_chip_away_finds_everything(client, asked, chip):
+    assert client.get(JSON, {"q": asked, "without": chip}).json()["total"] == client.get(JSON).json()["total"]
+
+
+def test_what_says_a_word_in_another_way_shows_its_own(client):
+    search.setting_up.set_up_synonyms()
+    import_services([a_service("Lido", description="An open-air pool.")], source="lido")
+    search.keeping.rebuild()
+
+    [why] = [each["why"] for each in client.get(JSON, {"q": "swimming"}).json()["results"] if each["title"] == "Lido"]
+
+    assert why == ["pool"]
+
+
+def test_what_is_not_counted_says_so_on_its_card(client):
+    soup, total = page(client, q="swimming teachers"), client.get(JSON, {"q": "swimming teachers"}).json()["total"]
+
+    assert len(soup.select(".card")) > total
+    assert len([card for card in soup.select(".card") if not card.select(".card__lacks")]) == total
 
 
 def test_a_next_date_on_a_public_holiday_is_said_with_doubt(client):

@@ -10,7 +10,7 @@ from itertools import chain
 from math import asin, cos, log, radians, sin, sqrt
 
 from search import clock, twins, words
-from search.document import FACETS, Point, SearchDocument
+from search.document import FACETS, Point, SearchDocument, half_hours
 from search.ranking import weights
 from search.request import Preference, SearchRequest
 
@@ -72,10 +72,12 @@ def fits_wish(document: SearchDocument, preference: Preference, request: SearchR
     if preference.refused:
         return not having or bool(having.difference(preference.codes))
     does = not (having | document.told.get(preference.filter, frozenset())).isdisjoint(preference.codes)
+    if preference.hours and (known := document.codes.get("hour")):
+        does = does and not known.isdisjoint(half_hours(preference.hours))
     if preference.dates:
         starts = [start.astimezone(clock.LONDON) for start in document.occurrences]
         then = [start for start in starts if any(first <= start.date() <= last for first, last in preference.dates)]
-        is_dated = bool(then if preference.filter == "time" else starts)
+        is_dated = bool(then if preference.filter == "time" else starts or document.closed)
         does = (does and not is_dated) or any(is_on(document, start, preference) for start in then)
     return does or (bool(preference.words) and named.issuperset(words.asked(preference.words)))
 

@@ -31,7 +31,7 @@ DATA = Path(__file__).parent / "data"
         ("she took too many of her tablets", "suicide"),
         ("wants to jump off a bridge", "suicide"),
         ("SELF-HARM", "self-harm"),
-        ("her stepdad touches her", "abuse"),
+        ("her stepdad touches her", "assault"),
         ("my husband hit our daughter", "abuse"),
         ("he is going to hurt someone", "danger"),
         ("son is hurting himself", "self-harm"),

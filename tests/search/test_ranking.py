@@ -90,7 +90,7 @@ def test_distance_alone_never_puts_a_place_before_what_reaches_everyone(embedded
     assert first(embedded, at_the_door, anywhere, near=HOME) == ["b", "a"]
 
 
-def test_what_merely_fits_stands_below_what_is_about_the_words(embedded):
+def test_what_fits_and_only_mentions_the_words_stands_second_and_leaves_room_for_what_is_about_them(index):
     in_passing = [
         replace(
             CLUB,
@@ -106,9 +106,13 @@ def test_what_merely_fits_stands_below_what_is_about_the_words(embedded):
 
     others = [replace(CLUB, id=f"other-{number}", title="Music", codes=free.codes) for number in range(50)]
 
-    found = first(embedded, *in_passing, *others, free, paid, preferences=(Preference("cost", ("free",)),))
+    free_of_charge = (Preference("cost", ("free",)),)
 
-    assert found[:3] == ["y-free", "z-paid", "grant-0"]
+    found = first(index, *in_passing, *others, free, paid, preferences=free_of_charge)
+    by_meaning_too = first(index, preferences=free_of_charge, meant="swimming")
+
+    assert (found[:2], found[13]) == (["y-free", "grant-0"], "z-paid")
+    assert by_meaning_too[:2] == ["y-free", "z-paid"]
 
 
 def test_words_in_the_long_text_are_more_than_none(embedded):

@@ -18,6 +18,7 @@ CODES = {
     "need": ["autism", "adhd"],
     "day": ["monday", "saturday"],
     "time": ["morning", "evening"],
+    "hour": ["09:00", "18:00"],
     "cost": ["free"],
     "season": ["term_time", "school_holidays"],
 }

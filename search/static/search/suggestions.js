@@ -123,6 +123,8 @@ function enhance(input) {
     } else if (event.key === "ArrowDown" && last >= 0) {
       event.preventDefault();
       choose(chosen === last ? -1 : chosen + 1);
+    } else if (event.key === "ArrowDown" && typed.trim().length >= SHORTEST) {
+      ask();
     } else if (event.key === "ArrowUp" && last >= 0) {
       event.preventDefault();
       choose(chosen === -1 ? last : chosen - 1);
