@@ -77,7 +77,7 @@ def unmet_needs(*, facet: str, by: str, only: Mapping[str, str]) -> Table:
     lines = tuple(
         Line(names[code], tuple(HELD_BACK if h else int(n) for n, h in zip(shown[row], hidden[row], strict=True)))
         for row, code in enumerate(codes)
-        if not row or shown[row].any()
+        if not row or shown[row, ALL] or hidden[row, ALL]
     )
     first, *others = lines
     return Table((*offered[by].values(), "All"), (first, *sorted(others, key=_most)))

@@ -20,15 +20,28 @@ def test_no_small_number_is_told(counts):
     secret = held_back(whole)
 
     assert secret[(whole > 0) & (whole < SMALLEST_TOLD)].all()
-    assert not secret[whole == 0].any()
 
 
 @given(cubes)
-def test_no_line_lacks_a_single_number_which_the_others_would_give_away(counts):
+def test_no_part_of_what_is_held_back_is_told(counts):
     secret = held_back(with_margins(counts))
 
+    assert (secret >= secret[:1]).all()
     for axis in range(1, secret.ndim):
-        assert not (secret.sum(axis=axis) == 1).any()
+        assert (secret >= secret.take([-1], axis)).all()
+
+
+def gives_away(whole, secret, axis):
+    """Whether a line whose sum is told lacks a single number that is not 0, or a small number of people."""
+    lacking, is_told = (whole * secret).sum(axis=axis), ~secret.take(-1, axis)
+    return (is_told & (lacking > 0) & ((secret.sum(axis=axis) == 1) | (lacking < SMALLEST_TOLD))).any()
+
+
+@given(cubes)
+def test_no_line_lacks_so_little_that_the_others_give_it_away(counts):
+    whole = with_margins(counts)
+
+    assert not any(gives_away(whole, held_back(whole), axis) for axis in range(1, whole.ndim))
 
 
 def test_the_smallest_of_the_others_is_held_back_beside_a_single_small_one():
@@ -44,8 +57,9 @@ def test_large_numbers_are_all_told():
 
 @given(cubes)
 def test_neither_a_year_nor_a_month_of_it_gives_the_other_away(counts):
-    secret = held_back(with_margins(counts), last_is_within=True)
+    whole = with_margins(counts)
 
-    within_each_year, over_all_years = secret.sum(axis=-1), secret[..., -1].sum(axis=-1)
-    assert not (within_each_year == 1).any()
-    assert not (over_all_years == 1).any()
+    secret = held_back(whole, last_is_within=True)
+
+    assert not gives_away(whole, secret, -1)
+    assert not gives_away(whole[..., -1], secret[..., -1], -1)

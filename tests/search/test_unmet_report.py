@@ -122,6 +122,18 @@ def test_narrowing_a_table_gives_away_no_more():
     assert set(narrowed) == {HELD_BACK}
 
 
+def test_one_family_cannot_be_worked_out_from_the_needs_of_others_or_from_zeros():
+    counted(40, AUTISM, area="CV1")
+    counted(13, AUTISM, area="CV4")
+    counted(1, ("need", "adhd"), area="CV7")
+
+    by_area = unmet_needs(facet="need", by="area", only={})
+    where_it_lives = unmet_needs(facet="need", by="age_band", only={"area": "CV7"})
+
+    assert [line.numbers[:3] for line in by_area.lines[:2]] == [(40, HELD_BACK, HELD_BACK)] * 2
+    assert [set(line.numbers) for line in where_it_lives.lines] == [{HELD_BACK}] * 3
+
+
 def reader(django_user_model):
     user = django_user_model.objects.create_user("planner@example.org", password="a long enough one")
     permissions = Permission.objects.filter(codename__in=["view_unmetneed", "access_admin"])
@@ -140,7 +152,7 @@ def test_the_report_can_be_read_and_taken_away(client, django_user_model):
 
     assert "Autism" in page
     assert rows[0] == ["Need", "CV2", "CV6", "All"]
-    assert ["ADHD", HELD_BACK, "0", HELD_BACK] in rows
+    assert ["ADHD", HELD_BACK, HELD_BACK, HELD_BACK] in rows
     assert client.get(REPORT, {"export": "xlsx"}).status_code == 200
 
 
