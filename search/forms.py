@@ -15,6 +15,7 @@ class PublishForm(forms.Form):
     reason = forms.CharField(
         label="Why", max_length=200, required=False, help_text="For whoever looks at the versions later."
     )
+    previewed = forms.CharField(required=False, widget=forms.HiddenInput)
 
 
 class UnmetNeedForm(forms.Form):

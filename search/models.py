@@ -179,6 +179,8 @@ class SynonymGroup(models.Model):
         """Every line has to hold a word that can be searched for."""
         if not plain(self.term):
             raise ValidationError({"term": "This holds no word."})
+        if SynonymGroup.objects.filter(term__iexact=self.term).exclude(pk=self.pk).exclude(term=self.term).exists():
+            raise ValidationError({"term": "There is a group for this word already. Add to that one."})
         for name in ("same", "narrower", "related"):
             empty = [line for line in lines(getattr(self, name)) if not plain(line)]
             if empty:

@@ -6,7 +6,7 @@ from django.contrib.auth.base_user import AbstractBaseUser
 from django.db import transaction
 
 from .models import SynonymGroup, SynonymVersion
-from .synonym_drafts import changes, drafted, published
+from .synonym_drafts import changes, drafted, fingerprint, published
 from .synonyms import Group
 
 
@@ -15,15 +15,17 @@ def refusals_to_publish(drafts: Sequence[Group]) -> list[str]:
     return [] if changes(published(), drafts) else ["Nothing has changed since the last version."]
 
 
-def publish(*, by: AbstractBaseUser | None, reason: str = "") -> SynonymVersion:
+def publish(*, by: AbstractBaseUser | None, reason: str = "", previewed: str = "") -> SynonymVersion:
     """Makes the drafted groups the ones that searches use, from the next search on. Raises ValueError with
-    what stands against it."""
+    what stands against it, also when they are no longer those whose fingerprint was `previewed`."""
     with transaction.atomic():
         # Whoever publishes at the same time waits here, and then finds nothing to publish.
         newest = SynonymVersion.objects.select_for_update().first()
         drafts = drafted()
         if refusals := refusals_to_publish(drafts):
             raise ValueError(" ".join(refusals))
+        if previewed and previewed != fingerprint(drafts):
+            raise ValueError("Somebody changed the draft while you looked at it. Check this new preview, then publish.")
         return SynonymVersion.objects.create(
             number=newest.number + 1 if newest else 1,
             groups=[group.as_json() for group in drafts],

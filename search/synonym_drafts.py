@@ -1,5 +1,7 @@
 """What the drafted synonyms would change, before they are published: which groups, and which questions."""
 
+import hashlib
+import json
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from urllib.parse import urlencode
@@ -71,6 +73,11 @@ def drafted() -> list[Group]:
         Group(group.term, tuple(lines(group.same)), tuple(lines(group.narrower)), tuple(lines(group.related)))
         for group in SynonymGroup.objects.all()
     ]
+
+
+def fingerprint(groups: Iterable[Group]) -> str:
+    """Tells one state of the groups from another."""
+    return hashlib.sha256(json.dumps([group.as_json() for group in groups]).encode()).hexdigest()
 
 
 def published() -> list[Group]:

@@ -21,7 +21,7 @@ from wagtail.admin.widgets.button import HeaderButton
 from .forms import PublishForm
 from .models import PracticeQuestion, SynonymGroup, SynonymVersion, lines
 from .publishing import bring_back, publish, refusals_to_publish
-from .synonym_drafts import drafted, preview
+from .synonym_drafts import drafted, fingerprint, preview
 
 MAY_PUBLISH = "search.change_synonymgroup"
 
@@ -37,9 +37,9 @@ class SynonymIndexView(generic.IndexView):
     """The list of groups, with the way to what has been drafted."""
 
     @cached_property
-    def header_more_buttons(self) -> list[Any]:
+    def header_buttons(self) -> list[Any]:
         publishing = HeaderButton("Preview and publish", reverse("synonym_publishing:index"), icon_name="upload")
-        return [*super().header_more_buttons, publishing]
+        return [*super().header_buttons, publishing]
 
 
 class SynonymGroupViewSet(ModelViewSet):
@@ -92,6 +92,9 @@ class PublishingView(_SynonymScreen, FormView):
     template_name = "search/admin/publishing.html"
     page_title = "Publish synonyms"
 
+    def get_initial(self) -> dict[str, Any]:
+        return {"previewed": fingerprint(drafted())}
+
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         refusals = refusals_to_publish(drafted())
         return super().get_context_data(
@@ -101,7 +104,7 @@ class PublishingView(_SynonymScreen, FormView):
     def form_valid(self, form: PublishForm) -> HttpResponse:
         assert self.request.user.is_authenticated  # dispatch lets nobody else in
         try:
-            version = publish(by=self.request.user, reason=form.cleaned_data["reason"])
+            version = publish(by=self.request.user, **form.cleaned_data)
         except ValueError as refusal:
             messages.error(self.request, str(refusal))
         else:
@@ -118,7 +121,8 @@ class VersionsView(_SynonymScreen, ListView):
     paginate_by = 50
 
     def post(self, request: HttpRequest) -> HttpResponse:
-        version = get_object_or_404(SynonymVersion, pk=request.POST.get("version"))
+        chosen = request.POST.get("version", "")
+        version = get_object_or_404(SynonymVersion, pk=chosen if chosen.isdecimal() else None)
         bring_back(version=version)
         messages.success(request, f"{version} is the draft again. Nothing changes for families until you publish it.")
         return redirect("synonym_publishing:index")

@@ -42,6 +42,19 @@ def test_an_editor_adds_a_group_sees_what_it_changes_and_publishes_it(client):
 
 
 @pytest.mark.usefixtures("published")
+def test_what_was_changed_after_the_preview_is_not_published_unseen(client):
+    editor = signed_in(client, "Editor")
+    editor.post(reverse("synonyms:add"), {"term": "hydrotherapy", "same": "warm water"})
+    previewed = editor.get(reverse(PUBLISHING)).context_data["form"].initial
+    editor.post(reverse("synonyms:add"), {"term": "hamster", "same": "swimming"})
+
+    refused = editor.post(reverse(PUBLISHING), previewed, follow=True)
+
+    assert b"Somebody changed the draft" in refused.content
+    assert SynonymVersion.objects.count() == 1
+
+
+@pytest.mark.usefixtures("published")
 def test_a_line_without_a_word_is_refused(client):
     editor = signed_in(client, "Editor")
 

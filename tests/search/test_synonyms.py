@@ -5,7 +5,7 @@ from django.http import QueryDict
 from hypothesis import given
 from hypothesis import strategies as st
 
-from search import publishing, setting_up, synonym_drafts, synonyms, words
+from search import publishing, setting_up, synonym_drafts, synonyms, tables, words
 from search.asking import read_parameters
 from search.document import SearchDocument
 from search.models import PracticeQuestion, SynonymGroup, SynonymVersion
@@ -250,3 +250,12 @@ def test_setting_up_publishes_the_synonyms_once(db):
     assert SynonymVersion.objects.get().number == 1
     assert synonyms.related("dla") == ("personal independence payment",)
     assert ways(synonyms.in_use(), "SALT")[0][:2] == ["salt", "speech and languag therapi"]
+
+
+def test_nothing_that_is_only_related_means_the_same_on_a_new_site(db):
+    setting_up.set_up_synonyms()
+    pairs = [
+        (row["display_term"], row["also_said"]) for row in tables.rows("synonyms.csv") if row["relation"] == "related"
+    ]
+
+    assert [pair for pair in pairs if tuple(words.tokens(pair[1])) in synonyms.in_use().others(pair[0])] == []
