@@ -145,6 +145,8 @@ else:
     # answer it in milliseconds.
     DATABASES["default"].setdefault("OPTIONS", {}).setdefault("options", "-c jit=off")
 SEARCH_URL = env.list("SEARCH_URL", default=[])
+if not all(url.startswith(("http://", "https://")) for url in SEARCH_URL):
+    raise ImproperlyConfigured("Each address of SEARCH_URL has to begin with http:// or https://.")
 # Two sites may share a cluster, and all web machines of one site share its index.
 SEARCH_INDEX = env("SEARCH_INDEX", default="") or re.sub(r"[^a-z0-9.]+", "-", f"signpost-{_site.netloc}".lower())
 SEARCH_API_KEY = env("SEARCH_API_KEY", default="")

@@ -45,6 +45,7 @@ FACET_NAMES = {
 }
 FACETS_OPEN_AT_FIRST = 1
 WORDS_OF_HEADING = 9
+WIDEST_SHOWN = 2
 DISTANCES = (1, 2, 3, 5, 10, 20)
 SORT_NAMES = {"best": "best match", "near": "nearest", "soonest": "soonest", "az": "A to Z"}
 
@@ -133,6 +134,7 @@ class Results:
     partly: tuple[Card, ...]
     decisions: tuple[Card, ...]
     wider: tuple[Step, ...]
+    widest: tuple[Step, ...]  # the first few of them that find anything, where nothing was found
     needs: tuple[Entry, ...]  # to begin anew with, where nothing was found
     start_again: str
     could_not_find: str  # what the form says when this was not it; nothing that was typed
@@ -155,6 +157,8 @@ def results(asked: Asked, answer: Answer, *, today: date, calendar: SchoolCalend
     apart = [card for card in folded if card.hit.id in whole and _stands_apart(card, answer)]
     anywhere = tuple(card for card in apart if "far" not in card.hit.card)
     chosen = _chosen(question, asked, terms)
+    with_less = relaxations(asked, result)
+    wider = _wider(question, asked, with_less, terms)
     return Results(
         query=asked.query,
         heading=_heading(asked, answer),
@@ -185,7 +189,8 @@ def results(asked: Asked, answer: Answer, *, today: date, calendar: SchoolCalend
         unplaced=tuple(card for card in apart if "far" in card.hit.card),
         partly=tuple(card for card in folded if card.hit.id not in whole),
         decisions=tuple(_card(hit, asked, terms, held, today, calendar) for hit in result.decisions),
-        wider=_wider(question, asked, relaxations(asked, result), terms),
+        wider=wider,
+        widest=() if result.total else wider[: min(len(with_less), WIDEST_SHOWN)],
         needs=() if result.total else first_needs(),
         start_again=Question().href,
         could_not_find="" if answer.urgent else sealed(come_down(asked)),
@@ -334,19 +339,14 @@ def _choices(question: Question, answer: Answer, facet: str, terms: Terms) -> It
 
 
 def _wider(question: Question, asked: Asked, found: tuple[Relaxation, ...], terms: Terms) -> tuple[Step, ...]:
-    """Searches that ask for less, for when too little was found; with how much each of `found` would find."""
-    totals = {Question(each.parameters).href: each.total for each in found}
-    steps = [Step(f"Without “{part.name}”", Question(asked.less(part)).href) for part in _parts(asked)]
-    steps = [step for step in steps if step.href in totals]
-    steps += _narrower_taken_away(question, asked, terms)
-    offered = {step.href for step in steps}
+    """Searches that ask for less, for when too little was found; those `found` first, with how much each would find."""
+    chosen = {step.href: step.text for step in _narrower_taken_away(question, asked, terms)}
+    counted = []
     for each in found:
         href = Question(each.parameters).href
-        if href not in offered:
-            steps.insert(0, Step("Without " + " and ".join(f"“{name}”" for name in each.names), href))
-    return tuple(
-        Step(f"{step.text}: {totals[step.href]}" if step.href in totals else step.text, step.href) for step in steps
-    )
+        text = chosen.pop(href, "Without " + " and ".join(f"“{name}”" for name in each.names))
+        counted.append(Step(f"{text}: {each.total}", href))
+    return (*counted, *(Step(text, href) for href, text in chosen.items()))
 
 
 def _narrower_taken_away(question: Question, asked: Asked, terms: Terms) -> list[Step]:

@@ -3,8 +3,10 @@
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
+from django.conf import settings
+
 from . import crisis, outbox
-from .engines import engine
+from .engines import embedded_engine, engine
 from .request import Hit, SearchRequest, SearchResult
 
 # So many pages are gone through at most where all that fits is asked for.
@@ -19,18 +21,21 @@ class Answer:
     request: SearchRequest
     result: SearchResult
     urgent: crisis.Urgent | None = None
+    is_incomplete: bool = False  # the index was lost, and is being filled again
 
     @property
     def notices(self) -> tuple[str, ...]:
         """What whoever reads the results has to know of them."""
-        return (STOOD_IN,) if self.result.stood_in else ()
+        return (STOOD_IN,) if self.result.stood_in or self.is_incomplete else ()
 
 
 def answer(request: SearchRequest) -> Answer:
     """The answer to `request`, after whatever an earlier failure left unindexed."""
     outbox.drain_if_needed()
     urgent = crisis.help_now() if request.in_danger else crisis.urgent(request.question or request.words)
-    return Answer(request, engine().search(request), urgent)
+    result = engine().search(request)
+    is_incomplete = settings.SEARCH_RENEWS_ITSELF and not settings.SEARCH_URL and not embedded_engine().renewed_on()
+    return Answer(request, result, urgent, is_incomplete)
 
 
 def all_that_fits(first: Answer) -> Iterator[Hit]:

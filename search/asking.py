@@ -8,7 +8,7 @@ from functools import cache
 
 from django.http import QueryDict
 
-from . import clock, crisis, geography, registries, sayings, spelling, synonyms, words
+from . import clock, crisis, geography, meaning, registries, sayings, spelling, synonyms, words
 from .area import area, place_words
 from .concepts import any_of, verbatim
 from .demanding import OLDEST, PARAMETERS, Demand, demands, not_understood, refusals, together
@@ -209,7 +209,10 @@ def _nearest_first(request: SearchRequest, parts: Sequence[Part]) -> SearchReque
 
 def _what_it_is_about(text: str, understood: Understood) -> str:
     """A question without what it refuses, and without when and where it is wanted: "not football" is as near to football as
-    "football" is, and "whats on tonight" is not about sleep. Short forms are spelt out. Nothing where no more is said."""
+    "football" is, and "whats on tonight" is not about sleep. Short forms are spelt out. Nothing where no more is said,
+    or where all that is looked for is a name: "falconry age 5" is not about being five."""
+    if not understood.asides and _is_a_name(understood.words):
+        return ""
     for part in understood.parts:
         wish = part.preference
         # "Football with disabled parking" is about football.
@@ -219,6 +222,11 @@ def _what_it_is_about(text: str, understood: Understood) -> str:
         elif part.filter == MEANING:
             text = re.sub(rf"\b{re.escape(part.text)}\b", part.value, text, count=1)
     return text if words.telling(words.read(text)) else ""
+
+
+def _is_a_name(text: str) -> bool:
+    """Whether it has words, of which neither the table of meanings nor the synonyms know any."""
+    return bool(text) and meaning.direction(text) is None and all(each.is_bare for each in synonyms.concepts(text))
 
 
 @cache

@@ -3,7 +3,7 @@
 import csv
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
-from math import log2
+from math import isfinite, log2, nan
 from pathlib import Path
 from statistics import fmean
 from urllib.parse import urlencode
@@ -12,6 +12,7 @@ from django.http import QueryDict
 
 from .answering import answer
 from .asking import read_parameters
+from .engines import engine
 
 FIRST = 3
 DEPTH = 10
@@ -69,7 +70,7 @@ def read_judgements(path: Path) -> tuple[list[Judged], list[str]]:
     without a relevant answer are none. Raises ValueError when the columns are not there."""
     judged: dict[str, dict[str, float]] = {}
     refused = []
-    with path.open(newline="", encoding="utf-8-sig") as file:
+    with path.open(newline="", encoding="utf-8-sig", errors="replace") as file:
         rows = csv.DictReader(file)
         if missing := COLUMNS - {name.strip().lower() for name in rows.fieldnames or ()}:
             raise ValueError(f"{path.name} has no column {', '.join(sorted(missing))}")
@@ -80,6 +81,8 @@ def read_judgements(path: Path) -> tuple[list[Judged], list[str]]:
             try:
                 relevance = float(values["relevance"])
             except ValueError:
+                relevance = nan
+            if not isfinite(relevance):
                 refused.append(f"refused row {number}: relevance: “{values['relevance']}” is not a number")
                 continue
             if not values["query"] or not values["id"]:
@@ -87,6 +90,13 @@ def read_judgements(path: Path) -> tuple[list[Judged], list[str]]:
             elif relevance > 0:
                 judged.setdefault(values["query"], {})[values["id"]] = relevance
     return [Judged(query, relevance) for query, relevance in judged.items()], refused
+
+
+def not_in_the_index(questions: Iterable[Judged]) -> list[str]:
+    """The ids of right answers that no search could find: the file may be of another directory."""
+    return sorted(
+        {each for question in questions for each in question.relevance} - {each.id for each in engine().held()}
+    )
 
 
 def evaluate(questions: Iterable[Judged], progress: Callable[[int], object] = lambda step: None) -> Evaluation:

@@ -73,7 +73,7 @@ def _today() -> str:
 
 
 def bring_up_to_date(progress: Progress = lambda step: None) -> Kept:
-    """Whatever it takes for index and records to agree: a rebuild of an empty copy, else what differs."""
+    """Whatever it takes for index and records to agree: a rebuild of a copy that is empty or damaged, else what differs."""
     kept = [_brought_up_to_date(copy, progress) for copy in copies()]
     return _together(kept, drain(also_failed=True).failures)
 
@@ -89,7 +89,7 @@ def check(progress: Progress = lambda step: None) -> list[Difference]:
 def _differences(copy: Copy, progress: Progress) -> Iterator[Difference]:
     try:
         faults = copy.engine.faults()
-        yield from _compared(copy, progress)
+        yield from () if faults else _compared(copy, progress)
     except Unreachable as trouble:
         yield Difference(copy.name, "", f"is of no help: {trouble}")
         return
@@ -150,10 +150,10 @@ def _rebuild(copy: Copy, progress: Progress) -> Kept:
 
 def _brought_up_to_date(copy: Copy, progress: Progress) -> Kept:
     try:
-        is_empty = next(copy.engine.held(), None) is None
+        is_useless = bool(copy.engine.faults()) or next(copy.engine.held(), None) is None
     except Unreachable as trouble:
         return Kept(0, ((copy.name, "", str(trouble)),))
-    return _rebuild(copy, progress) if is_empty else _renew(copy, progress)
+    return _rebuild(copy, progress) if is_useless else _renew(copy, progress)
 
 
 def _renew(copy: Copy, progress: Progress, *, once_a_day: bool = False) -> Kept:

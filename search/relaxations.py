@@ -1,6 +1,6 @@
 """What would be found if a little less were asked for."""
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
 from dataclasses import dataclass
 from itertools import combinations, islice
 from urllib.parse import urlencode
@@ -10,7 +10,7 @@ from django.http import QueryDict
 from . import registries
 from .asking import Asked, read_parameters
 from .engines import engine
-from .request import FILL_BELOW, SearchResult
+from .request import FILL_BELOW, Preference, SearchResult
 from .words import plain
 
 Parameters = tuple[tuple[str, str], ...]
@@ -75,8 +75,13 @@ def _without(parts: Iterable[_Part], parameters: Parameters) -> Parameters:
 
 def _parts(asked: Asked) -> Iterator[_Part]:
     """All that can be left out, what was understood first."""
-    for key, part in {part.key: part for part in asked.understood if part.preference}.items():
-        yield _Part(part.filter, part.name, _switching_off(key))
+    # Of alternatives ("Saturday or Sunday") one less finds less.
+    by_wish: dict[Preference, dict[str, str]] = {}
+    for part in asked.understood:
+        if part.preference:
+            by_wish.setdefault(part.preference, {})[part.key] = part.name
+    for wish, names in by_wish.items():
+        yield _Part(wish.filter, " or ".join(names.values()), _switching_off(names))
     request = asked.request
     if request.age is not None:
         yield _Part("age", f"Age {request.age:g}", _dropping("age"))
@@ -103,8 +108,8 @@ def _saying(text: str) -> Callable[[Parameters], Parameters]:
     return lambda parameters: tuple((name, text if name == "q" else value) for name, value in parameters)
 
 
-def _switching_off(key: str) -> Callable[[Parameters], Parameters]:
-    return lambda parameters: (*parameters, ("without", key))
+def _switching_off(keys: Collection[str]) -> Callable[[Parameters], Parameters]:
+    return lambda parameters: (*parameters, *(("without", key) for key in keys))
 
 
 def _dropping(name: str, value: str | None = None) -> Callable[[Parameters], Parameters]:

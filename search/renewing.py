@@ -9,7 +9,7 @@ from django.db import connections
 
 from . import keeping
 
-SECONDS_BETWEEN_LOOKS = 60
+SECONDS_BETWEEN_LOOKS = 10
 
 logger = logging.getLogger(__name__)
 

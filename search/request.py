@@ -13,6 +13,7 @@ PAGE_SIZE = 20
 SORTS = ("best", "near", "soonest", "az")
 FILL_BELOW = 10
 DECISIONS_BESIDE = 5
+WORDS_OF_A_NAME, WORDS_OF_A_TALE = 2, 8
 
 
 @dataclass(frozen=True, slots=True)
@@ -108,6 +109,11 @@ class SearchRequest:
         """Whether what has a word in its long text alone stands below what is about the words. Where words decide the
         order, their scores see to it; a wish, a distance or a date would put a mere mention first."""
         return bool(self.preferences) or self.sort in ("near", "soonest")
+
+    @property
+    def names_a_thing(self) -> bool:
+        """Whether its words are so few that they are the name of what is wanted: a tale has many that say little."""
+        return 0 < len(self.concepts) <= WORDS_OF_A_NAME and len(self.question.split()) < WORDS_OF_A_TALE
 
     @property
     def goes_by_distance(self) -> bool:

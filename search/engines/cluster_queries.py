@@ -21,7 +21,7 @@ from search.request import FILL_BELOW, Near, Preference, SearchRequest
 from .cluster_index import ZERO
 from .columns import EARTH_RADIUS_MILES
 from .coming import windows
-from .embedded import SOME_WORDS
+from .embedded import NO_WORDS, SOME_WORDS
 from .fitting import (
     FITTING,
     GENERAL_CODES,
@@ -260,6 +260,8 @@ class Asked:
                 functions.append(_times(contrary(fit.preference), every(but(fit.fits), but(fit.silent))))
         if self.fits and self.concepts:
             functions.append(_times(SOME_WORDS, but(self.full)))
+        if self.fits and self.request.names_a_thing:
+            functions.append(_times(NO_WORDS, but(self.some)))
         return functions
 
 

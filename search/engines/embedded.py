@@ -2,13 +2,16 @@
 of it comes from one file beside the database. Several processes may search while one writes."""
 
 import json
+import logging
 import os
 import sqlite3
 import threading
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
+from functools import wraps
 from pathlib import Path
+from typing import Concatenate, ParamSpec, TypeVar
 
 import numpy as np
 from numpy.typing import NDArray
@@ -38,6 +41,8 @@ from .matching import Sought, having_all
 
 # What is left of a score where only some of the words were found, among what lacks something.
 SOME_WORDS = 0.8
+# And where none was, though they name the thing that is wanted.
+NO_WORDS = 0.4
 # Near duplicates are looked for, and meaning is compared, among the first so many, which are ordered together.
 TOGETHER = 200
 # The tiers below what is about the words: what only mentions them, and what lacks something. What is closed stands one lower.
@@ -49,10 +54,15 @@ FROM (SELECT key, value FROM json_each(?)) CROSS JOIN document ON row = value OR
 _FREQUENCIES = """
 SELECT value, (SELECT doc FROM vocabulary WHERE term = value) FROM json_each(?)
 """
+_WORDLESS = "SELECT id FROM document WHERE NOT gone AND row NOT IN (SELECT id FROM text_docsize) ORDER BY id"
 _TITLES = """
 SELECT document.title, kind, url FROM name JOIN document ON document.row = name.rowid
 WHERE name MATCH ? AND NOT closed AND kind <> 'decision' ORDER BY length(document.title), document.title LIMIT ?
 """
+
+logger = logging.getLogger(__name__)
+Given = ParamSpec("Given")
+Read = TypeVar("Read")
 
 
 @dataclass(frozen=True, slots=True)
@@ -71,6 +81,27 @@ class _Found:
     decisions_beside: Bits
 
 
+def _anew_if_damaged(
+    read: Callable[Concatenate["EmbeddedEngine", Given], Read],
+) -> Callable[Concatenate["EmbeddedEngine", Given], Read]:
+    """The index is only a copy: a file that is damaged gives way to an empty one, which is filled again like any that was
+    never compared with the records (`search.renewing`). No page is lost for it, least of all one with help in danger."""
+
+    @wraps(read)
+    def reading(engine: "EmbeddedEngine", /, *given: Given.args, **named: Given.kwargs) -> Read:
+        file = index_file.identity(engine.path)
+        try:
+            return read(engine, *given, **named)
+        except sqlite3.DatabaseError as trouble:
+            if not index_file.is_damage(trouble):
+                raise
+            logger.error("The search index is damaged (%s), and is made anew.", trouble.sqlite_errorname)
+            index_file.throw_away(engine.path, file)
+            return read(engine, *given, **named)
+
+    return reading
+
+
 class EmbeddedEngine:
     """An `Engine` over the index file at `path`."""
 
@@ -83,6 +114,7 @@ class EmbeddedEngine:
         self._lexicon: tuple[tuple[int | None, int | None], Lexicon] = (None, None), Lexicon(frozenset(), frozenset())
         self._known: tuple[int | None, index_file.Known] = (None, index_file.Known())  # by its generation
 
+    @_anew_if_damaged
     def search(self, request: SearchRequest) -> SearchResult:
         with self._snapshot() as (link, columns):
             found = _find(link, columns, request)
@@ -111,6 +143,7 @@ class EmbeddedEngine:
             filling=frozenset(hits[at].id for at in np.flatnonzero(~np.isin(shown, rows))) if inserted else frozenset(),
         )
 
+    @_anew_if_damaged
     def totals(self, requests: Sequence[SearchRequest]) -> list[int]:
         with self._snapshot() as (link, columns):
             return [count(_Asked(link, columns, request).results) for request in requests]
@@ -142,10 +175,12 @@ class EmbeddedEngine:
     def replace_all(self, documents: Iterable[tuple[str, SearchDocument]]) -> int:
         return index_file.swap_in(self.path, documents)
 
+    @_anew_if_damaged
     def generation(self) -> int:
         """Which index it is: another one after each `replace_all`."""
         return index_file.generation_and_version(self._link())[0]
 
+    @_anew_if_damaged
     def settled(self) -> set[str]:
         """The notes of the outbox that it has dealt with."""
         return index_file.settled(self._link())
@@ -155,6 +190,7 @@ class EmbeddedEngine:
         with index_file.writing(link):
             index_file.settle(link, notes)
 
+    @_anew_if_damaged
     def renewed_on(self) -> str:
         """The day that was last given to `renewed`; empty for an index made since."""
         return self._link().execute("SELECT renewed_on FROM state").fetchone()[0]
@@ -168,9 +204,11 @@ class EmbeddedEngine:
         rows = self._link().execute("SELECT id, source, fingerprint FROM document WHERE NOT gone ORDER BY source, id")
         yield from (IndexedDocument(*row) for row in rows)
 
+    @_anew_if_damaged
     def version(self) -> tuple[int, int]:
         return index_file.generation_and_version(self._link())
 
+    @_anew_if_damaged
     def lexicon(self) -> Lexicon:
         link = self._link()
         generation, _ = index_file.generation_and_version(link)
@@ -181,26 +219,29 @@ class EmbeddedEngine:
             self._lexicon = now, Lexicon(frozenset(word for word, _ in rows), named)
         return self._lexicon[1]
 
+    @_anew_if_damaged
     def frequencies(self, tokens: Iterable[str]) -> dict[str, int]:
         rows = self._link().execute(_FREQUENCIES, (json.dumps(list(tokens)),))
         return {token: number for token, number in rows if number}
 
+    @_anew_if_damaged
     def titles(self, words: Sequence[str], limit: int) -> list[Title]:
         *whole, beginning = words
         query = " AND ".join([*(f'"{word}"' for word in whole), f'"{beginning}"*'])
         return [Title(*row) for row in self._link().execute(_TITLES, (query, limit))]
 
     def faults(self) -> list[str]:
-        link = self._link()
-        faults = [text for (text,) in link.execute("PRAGMA quick_check") if text != "ok"]
+        faults: list[str] = []
         try:
+            link = self._link()
+            faults += [f"{document_id}: its words are not in the index" for (document_id,) in link.execute(_WORDLESS)]
+            faults += [text for (text,) in link.execute("PRAGMA quick_check") if text != "ok"]
             link.execute("INSERT INTO text (text) VALUES ('integrity-check')")
-        except sqlite3.DatabaseError as broken:
-            faults.append(f"the words of the index: {broken}")
-        lacking = link.execute(
-            "SELECT id FROM document WHERE NOT gone AND row NOT IN (SELECT id FROM text_docsize) ORDER BY id"
-        )
-        return faults + [f"{document_id}: its words are not in the index" for (document_id,) in lacking]
+        except sqlite3.DatabaseError as trouble:
+            if not index_file.is_damage(trouble):
+                raise
+            faults.append(f"is damaged: {trouble}")
+        return faults
 
     @contextmanager
     def _snapshot(self) -> Iterator[tuple[sqlite3.Connection, Columns]]:
@@ -210,7 +251,7 @@ class EmbeddedEngine:
         try:
             yield link, self._columns_of(link)
         finally:
-            link.execute("ROLLBACK")
+            link.rollback()
 
     def _columns_of(self, link: sqlite3.Connection) -> Columns:
         now = index_file.generation_and_version(link)
@@ -228,16 +269,10 @@ class EmbeddedEngine:
 
     def _link(self) -> sqlite3.Connection:
         """This thread's connection, opened anew when the file is another one or the process forked."""
-        try:
-            status = self.path.stat()
-            identity = (os.getpid(), status.st_dev, status.st_ino)
-        except FileNotFoundError:
-            identity = None
-        if identity is None or getattr(self._threads, "identity", None) != identity:
-            link = index_file.connect(self.path)
-            status = self.path.stat()
-            self._threads.link = link
-            self._threads.identity = (os.getpid(), status.st_dev, status.st_ino)
+        file = index_file.identity(self.path)
+        if file is None or getattr(self._threads, "identity", None) != (os.getpid(), file):
+            self._threads.link = index_file.connect(self.path)
+            self._threads.identity = (os.getpid(), index_file.identity(self.path))
         return self._threads.link
 
 
@@ -395,7 +430,7 @@ def _order(
     if request.sort == "soonest":
         return rows[_first(tier, columns.seconds_until_next(coming(request))[rows], alphabetical, wanted)]
 
-    score, left = _worth(columns, found, rows, alphabetical)
+    score, left = _worth(columns, request, found, rows, alphabetical)
     if miles is not None:
         anywhere = columns.anywhere[rows]
         far = np.where(anywhere, 0, miles[rows])
@@ -424,7 +459,7 @@ def _tiers(found: _Found, rows: NDArray[np.int64]) -> NDArray[np.int64]:
 
 
 def _worth(
-    columns: Columns, found: _Found, rows: NDArray[np.int64], tie: NDArray[np.int64]
+    columns: Columns, request: SearchRequest, found: _Found, rows: NDArray[np.int64], tie: NDArray[np.int64]
 ) -> tuple[NDArray[np.float64], NDArray[np.float64]]:
     """What each of `rows` is worth wherever it is, and the share that is left of anything else said for it."""
     sought, standing = found.sought, columns.standing(clock.today())[rows]
@@ -432,6 +467,8 @@ def _worth(
     if found.fits:
         score += evidence(columns, found.fits, rows)
         left = standing * kept(found.fits, rows) * np.where(unpacked(found.full)[rows], 1, SOME_WORDS)
+        if request.names_a_thing:
+            left = left * np.where(unpacked(sought.with_some())[rows], 1, NO_WORDS)
     score *= left
     if sought.themes:
         score += sought.theme_scores(rows) * standing

@@ -85,6 +85,26 @@ def connect(path: Path) -> sqlite3.Connection:
     return link
 
 
+def identity(path: Path) -> tuple[int, int] | None:
+    """Which file stands at `path`, whatever it is called; None where none does."""
+    try:
+        status = path.stat()
+    except FileNotFoundError:
+        return None
+    return status.st_dev, status.st_ino
+
+
+def is_damage(trouble: sqlite3.DatabaseError) -> bool:
+    """Whether it is the file that is wrong, and not that it is locked or the disk is full."""
+    return getattr(trouble, "sqlite_errorname", "").startswith(("SQLITE_CORRUPT", "SQLITE_NOTADB"))
+
+
+def throw_away(path: Path, file: tuple[int, int] | None) -> None:
+    """Removes the index at `path` if it still is that `file`: another process may have begun a new one."""
+    if identity(path) == file:
+        _unlink(path)
+
+
 @contextmanager
 def writing(link: sqlite3.Connection) -> Iterator[None]:
     """One write transaction; a second writer waits for the first."""
@@ -321,12 +341,13 @@ def _connect_or_start_anew(path: Path) -> sqlite3.Connection:
     try:
         return connect(path)
     except sqlite3.DatabaseError as broken:
-        if isinstance(broken, sqlite3.OperationalError):
+        if not is_damage(broken):
             raise
         _unlink(path)
         return connect(path)
 
 
 def _unlink(path: Path) -> None:
-    for ending in ("", "-wal", "-shm"):
+    # The file last: whoever finds it gone begins a new one, which must not meet the old one's log.
+    for ending in ("-wal", "-shm", ""):
         Path(f"{path}{ending}").unlink(missing_ok=True)

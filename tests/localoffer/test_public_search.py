@@ -256,6 +256,12 @@ def test_what_says_a_word_in_another_way_shows_its_own(client):
     assert why == ["pool"]
 
 
+def test_where_nothing_fits_what_a_wish_less_finds_stands_above_what_comes_close(client):
+    soup = page(client, q="swimming teachers this weekend")
+
+    assert "Without “Saturday 28 November or Sunday 29 November”: 1" in text(soup.select_one("#results > p"))
+
+
 def test_what_is_not_counted_says_so_on_its_card(client):
     soup, total = page(client, q="swimming teachers"), client.get(JSON, {"q": "swimming teachers"}).json()["total"]
 

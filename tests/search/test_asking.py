@@ -131,7 +131,7 @@ def test_a_page_that_is_none_is_the_first(page):
 
 def test_of_a_repeated_single_parameter_the_last_counts():
     assert read("q=one&q=zither&age=3&age=4").request == asking.SearchRequest(
-        words="zither", concepts=bare("zither"), question="zither", meant="zither", age=4
+        words="zither", concepts=bare("zither"), question="zither", age=4
     )
 
 

@@ -1,14 +1,19 @@
 """The index can be made anew, caught up, and held against the records, as often as one likes."""
 
+import sqlite3
 import threading
 import time
+from contextlib import closing
 from dataclasses import replace
 from datetime import date
 
 import pytest
 from django.core.management import call_command
+from django.http import QueryDict
 
-from search import keeping, outbox, registries
+from search import keeping, outbox, registries, renewing
+from search.answering import answer
+from search.asking import read_parameters
 from search.copies import OfThisMachine
 from search.engines import engine
 from search.models import Note
@@ -172,6 +177,39 @@ def test_a_source_that_fails_leaves_the_old_index(committed, shelf):
     assert titles() == ["Sleep well"]
 
 
+@pytest.fixture(params=[0, 8192], ids=["from its first byte", "in the middle"])
+def damaged(request, committed, shelf):
+    shelf.put("sleep", "Sleep well")
+    keeping.rebuild()
+    with closing(sqlite3.connect(engine().path)) as link:
+        link.execute("PRAGMA wal_checkpoint(TRUNCATE)")
+    whole = engine().path.read_bytes()
+    # Another file in its place: this process has read nothing of it yet.
+    engine().path.with_suffix(".damaged").write_bytes(whole[: request.param].ljust(len(whole), b"x"))
+    engine().path.with_suffix(".damaged").replace(engine().path)
+
+
+def test_a_damaged_index_loses_no_page_and_no_help_in_danger_and_is_filled_again(damaged, settings):
+    settings.SEARCH_RENEWS_ITSELF = True
+
+    meanwhile = answer(read_parameters(QueryDict("q=he+wants+to+kill+himself")).request)
+    renewing.renew_if_due()
+
+    assert meanwhile.urgent
+    assert meanwhile.notices
+    assert titles() == ["Sleep well"]
+    assert not answer(SearchRequest()).notices
+
+
+def test_check_says_what_mends_a_damaged_index_and_setting_up_does_it(damaged, capsys):
+    code, said = run(capsys, "check")
+    keeping.bring_up_to_date()
+
+    assert code == 1
+    assert "`search rebuild`" in said[-2]
+    assert titles() == ["Sleep well"]
+
+
 def test_check_names_each_difference(committed, shelf):
     for each in ("same", "older", "missing", "extra"):
         shelf.put(each, "Title")
@@ -238,7 +276,14 @@ def test_check_ends_with_one_when_something_differs(committed, shelf, capsys):
 
     code, lines = run(capsys, "check")
 
-    assert (code, lines) == (1, ["shelf sleep is not in the index", "Index and records differ in 1 document."])
+    assert (code, lines) == (
+        1,
+        [
+            "shelf sleep is not in the index",
+            "To mend it, run `search rebuild`.",
+            "Index and records differ in 1 document.",
+        ],
+    )
 
 
 def test_refused_documents_are_named_and_end_with_one(committed, shelf, capsys):

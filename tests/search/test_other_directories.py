@@ -67,9 +67,15 @@ FLOORS = {
         "questions_sideways_held_back.csv": 0.72,
     },
     "ninth_directory": {"questions_open.csv": 0.96, "questions_held_back.csv": 0.92},
+    "tenth_directory": {
+        "questions_open.csv": 0.96,
+        "questions_held_back.csv": 0.93,
+        "questions_stranger.csv": 0.94,
+        "questions_stranger_held_back.csv": 0.96,
+    },
 }
-# The newest is asked with every run of the tests, the others with the long proofs.
-NEWEST = "ninth_directory"
+# One is asked with every run of the tests, the others with the long proofs.
+ALWAYS = "ninth_directory"
 
 
 @pytest.fixture
@@ -107,7 +113,7 @@ def decisions(path: Path) -> list[SearchDocument]:
 
 @pytest.mark.parametrize(
     "directory",
-    [pytest.param(name, marks=[] if name == NEWEST else pytest.mark.prove) for name in FLOORS],
+    [pytest.param(name, marks=[] if name == ALWAYS else pytest.mark.prove) for name in FLOORS],
     indirect=True,
 )
 def test_a_right_thing_stands_in_the_first_three(directory, record_property):

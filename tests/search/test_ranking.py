@@ -4,8 +4,10 @@ from dataclasses import replace
 from datetime import datetime, time, timedelta
 
 import pytest
+from django.http import QueryDict
 
 from search import clock, concepts, ranking, synonyms
+from search.asking import read_parameters
 from search.document import DocumentPlace, Point, SearchDocument
 from search.request import Near, Preference, SearchRequest
 from search.understanding import Knowledge, understand
@@ -177,3 +179,20 @@ def test_what_was_refused_stands_below_what_is_for_another_age(embedded, refusal
     order = first(embedded, unwanted, for_adults, *others, preferences=wishes)
 
     assert order.index("b") < order.index("a")
+
+
+@pytest.mark.parametrize("wish", ["sunday", "age 5"])
+def test_the_one_thing_that_is_called_so_stands_first_though_it_lacks_a_wish(index, db, wish):
+    falconry = replace(
+        CLUB, id="birds", title="Quillfeather falconry", minimum_age=8, codes={"day": frozenset({"saturday"})}
+    )
+    sundays = [
+        replace(CLUB, id=name, title=name, codes={"day": frozenset({"sunday"})})
+        for name in ("Museum", "Play for under 5s")
+    ]
+    others = [replace(CLUB, id=f"other-{number}", title="Music", minimum_age=number % 10) for number in range(100)]
+    index.put("test", [falconry, *sundays, *others])
+
+    found = index.search(read_parameters(QueryDict(f"q=falconry+{wish}")).request)
+
+    assert found.hits[0].id == "birds"

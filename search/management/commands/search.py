@@ -46,6 +46,8 @@ class Command(BaseCommand):
         differences = keeping.check(bar.update)
         for each in differences:
             self.stdout.write(" ".join(filter(None, (each.source, each.id, each.what))))
+        if differences:
+            self.stdout.write("To mend it, run `search rebuild`.")
         self.stdout.write(
             f"Index and records differ in {_documents(len(differences))}."
             if differences
@@ -64,6 +66,8 @@ class Command(BaseCommand):
         if not judged:
             self.stdout.write("Nothing was done: the file holds no question with a right answer.")
             return 2
+        if unknown := evaluation.not_in_the_index(judged):
+            self.stdout.write(f"{len(unknown)} of the right answers are not in the index, such as {unknown[0]}.")
         bar.total, bar.unit = len(judged), " questions"
         result = evaluation.evaluate(judged, bar.update)
         for score in result.scores if missed else ():
