@@ -55,7 +55,7 @@ _SAID = re.compile(
 # "Not talking at 2", "still in nappies at 7": what a child does by an age. Anything else is done at that hour.
 _STILL = re.compile(
     r"\b(?:still|not|isnt|cant|doesnt|wont|no) (?:[a-z]+ ){0,3}?(?:talk(?:s|ing)?|speak(?:s|ing)?|words|speech|walk(?:s|ing)?|crawl(?:s|ing)?|"
-    r"sit(?:s|ting)? up|trained|nappy|nappies|pads|pull ups|read(?:s|ing)?|writ(?:e|es|ing)) at (?P<age>\d{1,2})(?! ?(?:am|pm|o ?clock)\b)\b"
+    r"sit(?:s|ting)? up|wet(?:s|ting)? (?:the bed|himself|herself)|trained|nappy|nappies|pads|pull ups|read(?:s|ing)?|writ(?:e|es|ing)) at (?P<age>\d{1,2})(?! ?(?:am|pm|o ?clock)\b)\b"
 )
 _TURNING = re.compile(
     rf"\b(?:turning|turns|about to (?:be|turn)|nearly|almost|coming up to|going to be|soon to be|will (?:soon )?be|is soon|approaching) (?P<age>{_N})\b{_NOT_AFTER}"

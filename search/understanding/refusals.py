@@ -46,6 +46,7 @@ _NEED_NOT = re.compile(
     r"\b(?:(?:dont|doesnt|do not|does not|no longer) (?:have to be|needs? to be|needs?|uses?)|neednt be|no need for|"
     r"not (?:just|only|necessarily)) (?:(?:a|an|the|on|in|at|for) )*$"
 )
+_NOT_NEEDED = re.compile(r"(?: is)?(?P<not> not| isnt)? (?:needed|required|necessary|essential)\b")
 _JOINED = re.compile(r"(?:or|nor|and) (?:a |an |any |the |no |not )?$")
 
 # What stands between "not" and what it refuses, and what makes "not" mean something else ("why not", "or not").
@@ -103,9 +104,15 @@ def with_no_good(reading: Reading, wish: Span) -> Span | None:
 
 
 def with_need_not(reading: Reading, wish: Span) -> Span | None:
-    """What reads like a wish with what says that it need not be ("doesnt have to be free"); None where nothing does."""
-    found = _NEED_NOT.search(reading.before(wish.first))
-    return Span(wish.first - found[0].count(" "), wish.end) if found else None
+    """What reads like a wish with what says that it need not be ("doesnt have to be free", "no hoist needed"); None where nothing does."""
+    before = reading.before(wish.first)
+    if found := _NOT_NEEDED.match(reading.after(wish.end)):
+        is_led_to = before.endswith(" no ") or before == "no "
+        if is_led_to or found["not"]:
+            return Span(wish.first - is_led_to, wish.end + found[0].count(" "))
+    # The verb may be the wish's own first word: "doesnt [use a wheelchair]".
+    found = _NEED_NOT.search(before) or _NEED_NOT.search(reading.before(wish.first + 1))
+    return Span(before[: found.start()].count(" "), wish.end) if found else None
 
 
 def unwanted(reading: Reading, way: Span) -> Span | None:

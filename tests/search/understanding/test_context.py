@@ -18,7 +18,7 @@ def chips(typed, knowledge):
         "moved from tile hill", "surely thats not allowed", "not in a wheelchair", "doesnt need a hoist",
         "doesnt have to be free", "not just term time", "doesnt have to be saturday", "we'd like swimming",
         "i work saturdays and he scares me", "need a break from ds", "im scared of him", "we'd waited years", "too big to lift", "bouncing calms him",
-        "husband signed something", "he only drops off in the car",
+        "husband signed something", "no hoist needed", "hoist not needed", "he doesnt use a wheelchair", "he only drops off in the car",
     ],
 )  # fmt: skip
 def test_what_only_has_the_words_of_a_wish_is_none(knowledge, typed):
