@@ -176,15 +176,21 @@ class SynonymGroup(models.Model):
         return self.term
 
     def clean(self) -> None:
-        """Every line has to hold a word that can be searched for."""
+        """Every line has to hold one thing that can be searched for, and there has to be a line."""
         if not plain(self.term):
             raise ValidationError({"term": "This holds no word."})
         if SynonymGroup.objects.filter(term__iexact=self.term).exclude(pk=self.pk).exclude(term=self.term).exists():
             raise ValidationError({"term": "There is a group for this word already. Add to that one."})
-        for name in ("same", "narrower", "related"):
-            empty = [line for line in lines(getattr(self, name)) if not plain(line)]
-            if empty:
-                raise ValidationError({name: f"“{empty[0]}” holds no word."})
+        said = [(name, line) for name in ("same", "narrower", "related") for line in lines(getattr(self, name))]
+        if not said:
+            raise ValidationError({"same": "Write at least one other word that families use for it."})
+        for name, line in said:
+            if not plain(line):
+                raise ValidationError({name: f"“{line}” holds no word."})
+            if "," in line:
+                raise ValidationError(
+                    {name: f"Put each of “{line}” on a line of its own. Where it is one name, leave the comma out."}
+                )
 
 
 class SynonymVersion(models.Model):

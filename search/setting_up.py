@@ -39,9 +39,10 @@ def set_up_synonyms() -> None:
     said: dict[str, dict[str, list[str]]] = {}
     for row in rows("synonyms.csv"):
         said.setdefault(row["display_term"], {}).setdefault(row["relation"], []).append(row["also_said"])
+    as_written = {term.casefold(): term for term in said}
     for relation, file_name in (("same", "everyday_words.csv"), ("narrower", "narrower_words.csv")):
         for term, *others in csv.reader(lines(file_name)):
-            known = said.setdefault(term, {}).setdefault(relation, [])
+            known = said.setdefault(as_written.get(term.casefold(), term), {}).setdefault(relation, [])
             known += [other for other in others if other not in known]
     SynonymGroup.objects.bulk_create(
         SynonymGroup(term=term, **{relation: "\n".join(texts) for relation, texts in group.items()})

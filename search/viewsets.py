@@ -42,11 +42,25 @@ class SynonymIndexView(generic.IndexView):
         return [*super().header_buttons, publishing]
 
 
+class _SaysItIsADraft:
+    success_message = "“%(object)s” is saved as a draft. Nothing changes for families until you preview and publish."
+
+
+class SynonymAddView(_SaysItIsADraft, generic.CreateView):
+    pass
+
+
+class SynonymEditView(_SaysItIsADraft, generic.EditView):
+    pass
+
+
 class SynonymGroupViewSet(ModelViewSet):
     model = SynonymGroup
     icon = "comment"
     menu_label = "Synonyms"
     index_view_class = SynonymIndexView
+    add_view_class = SynonymAddView
+    edit_view_class = SynonymEditView
     copy_view_enabled = False
     list_display = [
         "term",

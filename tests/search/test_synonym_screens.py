@@ -55,12 +55,38 @@ def test_what_was_changed_after_the_preview_is_not_published_unseen(client):
 
 
 @pytest.mark.usefixtures("published")
-def test_a_line_without_a_word_is_refused(client):
+@pytest.mark.parametrize(
+    ("term", "same", "told"),
+    [
+        ("hydrotherapy", "warm\n???", "holds no word"),
+        ("hydrotherapy", "warm water, warm pool", "on a line of its own"),
+        ("hydrotherapy", "", "at least one other word"),
+        ("SWIMMING", "dip", "There is a group for this word already"),
+    ],
+)
+def test_a_group_that_would_not_do_what_the_editor_means_is_refused(client, term, same, told):
     editor = signed_in(client, "Editor")
 
-    answer = editor.post(reverse("synonyms:add"), {"term": "hydrotherapy", "same": "warm\n???"})
+    answer = editor.post(reverse("synonyms:add"), {"term": term, "same": same})
 
-    assert "holds no word" in answer.content.decode()
+    assert told in answer.content.decode()
+
+
+@pytest.mark.usefixtures("published")
+def test_every_group_of_a_new_site_can_be_saved_as_it_is():
+    for group in SynonymGroup.objects.all():
+        group.full_clean()
+
+
+@pytest.mark.usefixtures("published")
+def test_who_saves_a_group_is_told_that_it_is_only_a_draft(client):
+    editor = signed_in(client, "Editor")
+
+    added = editor.post(reverse("synonyms:add"), {"term": "hydrotherapy", "same": "warm water"}, follow=True)
+    its = reverse("synonyms:edit", args=[SynonymGroup.objects.get(term="hydrotherapy").pk])
+    changed = editor.post(its, {"term": "hydrotherapy", "same": "warm pool"}, follow=True)
+
+    assert all("“hydrotherapy” is saved as a draft" in page.content.decode() for page in (added, changed))
 
 
 @pytest.mark.usefixtures("published")
