@@ -62,6 +62,16 @@ def test_all_mail_leaves_from_the_councils_own_address(tmp_path):
     assert said.stdout.split() == ["local-offer@council.example"] * 2
 
 
+def test_an_address_of_the_search_cluster_without_its_scheme_is_refused_at_the_start(tmp_path):
+    given = {**os.environ, "DATA_DIR": str(tmp_path), "SEARCH_URL": "search.council.example:9200"}
+
+    said = subprocess.run(
+        [sys.executable, "-c", "import cms.settings"], env=given, cwd=ROOT, capture_output=True, text=True, check=False
+    )
+
+    assert "SEARCH_URL has to begin with http:// or https://" in said.stderr
+
+
 def test_whoever_sets_up_a_public_site_is_told_what_keeps_it_from_starting(settings, monkeypatch, capsys):
     settings.IS_HTTPS = True
     monkeypatch.setattr("cms.management.commands.set_up.set_up", lambda report: setting_up.set_up_crisis_contacts())

@@ -83,3 +83,13 @@ def test_a_file_that_holds_no_question_does_nothing(tmp_path, shelf, text, capsy
 
     assert ended.value.code == 2
     assert capsys.readouterr().out.startswith("Nothing was done")
+
+
+@pytest.mark.django_db
+def test_right_answers_that_the_index_does_not_hold_are_named(tmp_path, shelf, capsys):
+    path = tmp_path / "of_another_directory.csv"
+    path.write_text("query,relevance,id\nsleep,1,elsewhere\n")
+
+    call_command("search", "evaluate", str(path))
+
+    assert "1 of the right answers are not in the index, such as elsewhere." in capsys.readouterr().out
