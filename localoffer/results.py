@@ -92,7 +92,6 @@ class Card:
     freshness: Freshness
     why: tuple[str, ...] = ()
     lacks: tuple[str, ...] = ()
-    lacks_words: bool = False  # it fits every wish and only fills the page
     is_public_holiday: bool = False  # when it is next on
     has_begun: bool = False  # on the day that was asked for, so that its times say more than its next date
     like_it: tuple["Card", ...] = ()  # near duplicates, folded under this one
@@ -147,10 +146,7 @@ def results(asked: Asked, answer: Answer, *, today: date, calendar: SchoolCalend
     question, request, result = Question.of(asked), answer.request, answer.result
     terms = {facet: {term.code: term for term in registries.vocabulary(facet)} for facet in FACET_NAMES}
     held = rules()
-    cards = [
-        replace(_card(hit, asked, terms, held, today, calendar), lacks_words=hit.id in result.filling and not hit.lacks)
-        for hit in result.hits
-    ]
+    cards = [_card(hit, asked, terms, held, today, calendar) for hit in result.hits]
     # Below the first that lacks something, the order mixes what merely fits with what is about the words.
     whole = {card.hit.id for card in takewhile(lambda card: card.hit.fits_all, cards)}
     folded = _folded(cards, lambda card: card.hit.id in whole and not _stands_apart(card, answer))
@@ -163,7 +159,7 @@ def results(asked: Asked, answer: Answer, *, today: date, calendar: SchoolCalend
         query=asked.query,
         heading=_heading(asked, answer),
         total=result.total,
-        is_filled=bool(result.filling),
+        is_filled=any(hit.only_fills for hit in result.hits),
         page=result.page,
         pages=result.pages,
         near=asked.near,

@@ -3,10 +3,9 @@
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
-from django.conf import settings
-
-from . import crisis, outbox
-from .engines import embedded_engine, engine
+from . import crisis, outbox, renewing
+from .engines import engine
+from .naming import named_first
 from .request import Hit, SearchRequest, SearchResult
 
 # So many pages are gone through at most where all that fits is asked for.
@@ -33,9 +32,7 @@ def answer(request: SearchRequest) -> Answer:
     """The answer to `request`, after whatever an earlier failure left unindexed."""
     outbox.drain_if_needed()
     urgent = crisis.help_now() if request.in_danger else crisis.urgent(request.question or request.words)
-    result = engine().search(request)
-    is_incomplete = settings.SEARCH_RENEWS_ITSELF and not settings.SEARCH_URL and not embedded_engine().renewed_on()
-    return Answer(request, result, urgent, is_incomplete)
+    return Answer(request, named_first(engine().search(request), request), urgent, renewing.is_filling_the_index())
 
 
 def all_that_fits(first: Answer) -> Iterator[Hit]:

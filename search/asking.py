@@ -154,8 +154,10 @@ def read_parameters(parameters: QueryDict) -> Asked:
 
 
 def corrected(text: str) -> spelling.Corrected | None:
-    """`text` with its slips mended, but for the words that we understand whatever the index holds; None without any."""
-    return spelling.corrected(text, also_known=_known_words())
+    """`text` with its slips mended, but for the words that we understand whatever the index holds; None without any,
+    and where mending would take away a danger that it names."""
+    mended = spelling.corrected(text, also_known=_known_words())
+    return None if mended and crisis.is_named(text) and not crisis.is_named(mended.text) else mended
 
 
 def of_this_question(parameters: QueryDict) -> QueryDict:

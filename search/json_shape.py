@@ -39,7 +39,7 @@ def as_json(asked: Asked, answer: Answer, *, page: str = "") -> dict[str, Any]:
         "urgent": answer.urgent
         and {"title": answer.urgent.title, "contacts": [_contact(each) for each in answer.urgent.contacts]},
         "problems": [*(problem.text for problem in asked.problems), *answer.notices],
-        "results": [hit_as_json(hit, asked, only_fills=hit.id in result.filling) for hit in result.hits],
+        "results": [hit_as_json(hit, asked) for hit in result.hits],
         "decisions": [hit_as_json(hit, asked) for hit in result.decisions],
         "facets": _facets(result.facets),
         "relaxations": [
@@ -60,10 +60,10 @@ def suggestions_as_json(typed: str, found: Iterable[Suggestion]) -> dict[str, An
     }
 
 
-def hit_as_json(hit: Hit, asked: Asked, *, only_fills: bool = False) -> dict[str, Any]:
+def hit_as_json(hit: Hit, asked: Asked) -> dict[str, Any]:
     """One result: `lacks` names the filters understood that it does not fit, `why` what it has of the question. What fits them all
-    and `only_fills` the page lacks the words: so whatever lacks nothing is counted in `total`."""
-    lacks = list(dict.fromkeys(preference.filter for preference in hit.lacks))
+    and only fills the page lacks the words: so whatever lacks nothing is counted in `total`."""
+    lacks = [WORDS] if hit.lacks_only_words else list(dict.fromkeys(preference.filter for preference in hit.lacks))
     shape = {
         "kind": hit.kind,
         "id": hit.id,
@@ -74,7 +74,7 @@ def hit_as_json(hit: Hit, asked: Asked, *, only_fills: bool = False) -> dict[str
         "reach": hit.reach,
         "next": hit.next and hit.next.isoformat(),
         "confirmed_on": hit.confirmed_on and hit.confirmed_on.isoformat(),
-        "lacks": lacks or ([WORDS] if only_fills else []),
+        "lacks": lacks,
         "why": list(reasons(hit, asked)),
     }
     return {key: value for key, value in shape.items() if value not in (None, "", [])}

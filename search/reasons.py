@@ -38,11 +38,15 @@ def _words(hit: Hit, asked: Asked) -> list[str]:
 
 def _parts(hit: Hit, asked: Asked) -> list[str]:
     """Parts of one preference are alternatives: of some of them we cannot tell which it is that fits. How near it is
-    says the distance itself, and a topic is only the question's words once more."""
+    says the distance itself, a topic is only the question's words once more, and not everything of its kind is a "youth club"."""
     named: dict[object, list[str]] = {}
+    written = set(words.tokens(f"{hit.title} {hit.summary}"))
     for part in asked.understood:
-        if part.preference and part.preference in hit.fits and part.filter not in ("miles", "topic"):
-            named.setdefault(part.preference, []).append(_within_a_sentence(part.name))
+        wish = part.preference
+        if not wish or wish not in hit.fits or part.filter in ("miles", "topic"):
+            continue
+        if part.filter != "kind" or written.issuperset(words.asked(wish.words)):
+            named.setdefault(wish, []).append(_within_a_sentence(part.name))
     return [" or ".join(dict.fromkeys(names)) for names in named.values()]
 
 

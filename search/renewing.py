@@ -5,9 +5,11 @@ import logging
 import threading
 from functools import cache
 
+from django.conf import settings
 from django.db import connections
 
 from . import keeping
+from .engines import embedded_engine
 
 SECONDS_BETWEEN_LOOKS = 10
 
@@ -35,6 +37,11 @@ def renew_if_due() -> None:
             keeping.sync()
     except Exception:
         logger.exception("The search index could not be renewed.")
+
+
+def is_filling_the_index() -> bool:
+    """Whether the index that answers was lost, and is not whole again yet."""
+    return settings.SEARCH_RENEWS_ITSELF and not settings.SEARCH_URL and not embedded_engine().renewed_on()
 
 
 def _until(ended: threading.Event) -> None:

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
-from datetime import date, datetime, time
+from datetime import date, datetime, time, timedelta
 from types import MappingProxyType
 from typing import NamedTuple
 
@@ -14,6 +14,14 @@ SORTS = ("best", "near", "soonest", "az")
 FILL_BELOW = 10
 DECISIONS_BESIDE = 5
 WORDS_OF_A_NAME, WORDS_OF_A_TALE = 2, 8
+
+# Stretches of days, each from its first to its last, both included.
+Dates = tuple[tuple[date, date], ...]
+
+
+def days_of(any_of: Dates) -> list[date]:
+    """Every day of the stretches."""
+    return [first + timedelta(step) for first, last in any_of for step in range((last - first).days + 1)]
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,7 +51,7 @@ class Preference:
     codes: tuple[str, ...] = ()
     words: str = ""
     ages: tuple[float, float] | None = None
-    dates: tuple[tuple[date, date], ...] = ()
+    dates: Dates = ()
     hours: tuple[tuple[time, time], ...] = ()
     within: float | None = None
     refused: bool = False
@@ -124,8 +132,8 @@ class SearchRequest:
 class Hit(NamedTuple):
     """One result, as a tuple: twenty of them are made for each page, in a third of the time. `distance_miles` is to the nearest
     place, when the family said where it is and the distance matters (not for what reaches it anywhere); `next` is the next
-    dated occurrence; `matched_all_words` is false for those that only fill. `fits` and `lacks` are the preferences it has and
-    has not. Near duplicates share a number of `alike`."""
+    dated occurrence; `fits` and `lacks` are the preferences it has and has not. What `only_fills` the page is not counted in its
+    total. Near duplicates share a number of `alike`."""
 
     id: str
     kind: str
@@ -143,10 +151,16 @@ class Hit(NamedTuple):
     lacks: tuple[Preference, ...] = ()
     card: Mapping[str, str] = MappingProxyType({})
     alike: tuple[int, ...] = ()
+    only_fills: bool = False
 
     @property
     def fits_all(self) -> bool:
         return self.matched_all_words and not self.lacks
+
+    @property
+    def lacks_only_words(self) -> bool:
+        """Whether it fits every preference, and is no result for all that."""
+        return self.only_fills and not self.lacks
 
 
 @dataclass(frozen=True, slots=True)
@@ -167,7 +181,7 @@ class SearchResult:
     When fewer than FILL_BELOW have everything, the first page goes on with what has some of the words, or fits some of the
     preferences. `decisions` are the best
     few decisions with all the words, outside `total`; empty when decisions are among the results. `stood_in` says
-    that another engine than the site's own had to answer. `filling` are the ids of the hits that are not counted."""
+    that another engine than the site's own had to answer."""
 
     total: int
     page: int
@@ -176,4 +190,3 @@ class SearchResult:
     facets: Mapping[str, tuple[FacetCount, ...]] = field(default_factory=lambda: MappingProxyType({}))
     decisions: tuple[Hit, ...] = ()
     stood_in: bool = False
-    filling: frozenset[str] = frozenset()

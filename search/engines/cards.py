@@ -28,6 +28,7 @@ def hit(
     request: SearchRequest,
     matters: Coming,
     has_all_words: bool,
+    only_fills: bool,
     verdict: Verdict,
 ) -> Hit:
     """The document whose columns are `single` and, decoded, `many`, as it is shown to whoever asks `request`. What is on
@@ -47,7 +48,7 @@ def hit(
     # By position: by name, twenty of them take a tenth of a whole search.
     return Hit(
         document_id, kind, title, url, summary, reach, label, miles, coming, confirmed, bool(closed), has_all_words,
-        fits, lacks, card, tuple(alike),
+        fits, lacks, card, tuple(alike), only_fills,
     )  # fmt: skip
 
 

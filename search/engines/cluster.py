@@ -3,7 +3,7 @@ scores; the order among what it gives is made here, so that both engines page, f
 
 import json
 import time
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Container, Iterable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, replace
 from itertools import chain
@@ -102,8 +102,8 @@ class ClusterEngine:
                 rest = [each for each in found.results if each.key not in on_first]
                 on_page = rest[(page - 2) * PAGE_SIZE : (page - 1) * PAGE_SIZE]
             beside = found.decisions[:DECISIONS_BESIDE]
-            hits = self._hits(asked, [each.key for each in (*on_page, *beside)])
-        filling = {each.key for each in on_page} - {each.key for each in found.results}
+            filling = {each.key for each in on_page} - {each.key for each in found.results}
+            hits = self._hits(asked, [each.key for each in (*on_page, *beside)], filling)
         return SearchResult(
             total=found.total,
             page=page,
@@ -111,7 +111,6 @@ class ClusterEngine:
             hits=tuple(hits[each.key] for each in on_page if each.key in hits),
             facets=found.facets,
             decisions=tuple(hits[each.key] for each in beside if each.key in hits),
-            filling=frozenset(hits[key].id for key in hits.keys() & filling),
         )
 
     def totals(self, requests: Sequence[SearchRequest]) -> list[int]:
@@ -204,8 +203,8 @@ class ClusterEngine:
             buckets[named_as(query)].bucket(facet, A("terms", field=f"codes.{facet}", size=MOST_CODES))
         return search
 
-    def _hits(self, asked: Asked, keys: Sequence[str]) -> dict[str, Hit]:
-        """The documents as a results page shows them, with what of the question each has."""
+    def _hits(self, asked: Asked, keys: Sequence[str], filling: Container[str]) -> dict[str, Hit]:
+        """The documents as a results page shows them, with what of the question each has; those that are `filling` say so."""
         if not keys:
             return {}
         told = {"full": asked.full} | {f"fit {at}": fit.fits for at, fit in enumerate(asked.fits)}
@@ -216,7 +215,7 @@ class ClusterEngine:
         )
         search = self._search(query, len(keys), []).source(["id", "shown"])
         found = search.execute().to_dict()["hits"]["hits"]
-        return {each["_id"]: _hit(asked, each["_source"], set(each.get("matched_queries", ()))) for each in found}
+        return {each["_id"]: _hit(asked, each, only_fills=each["_id"] in filling) for each in found}
 
     def _search(self, query: Query | None = None, size: int = 0, order: Sequence[Any] | None = None) -> Search:
         search = Search(using=self.client, index=self.alias).query(query or MatchAll())
@@ -555,7 +554,8 @@ def _facet_counts(answer: dict[str, Any]) -> dict[str, tuple[FacetCount, ...]]:
     return {facet: counted[facet] for facet in FACETS if facet in counted}
 
 
-def _hit(asked: Asked, kept: dict[str, Any], told: set[str]) -> Hit:
+def _hit(asked: Asked, found: dict[str, Any], *, only_fills: bool) -> Hit:
+    kept, told = found["_source"], set(found.get("matched_queries", ()))
     card = json.loads(kept["shown"])
     return cards.hit(
         kept["id"],
@@ -564,5 +564,6 @@ def _hit(asked: Asked, kept: dict[str, Any], told: set[str]) -> Hit:
         request=asked.request,
         matters=coming(asked.request),
         has_all_words="full" in told,
+        only_fills=only_fills,
         verdict=cards.verdict(asked.request.preferences, [f"fit {at}" in told for at in range(len(asked.fits))]),
     )

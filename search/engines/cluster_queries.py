@@ -350,7 +350,7 @@ def _saying(way: Way, where: str) -> Query:
 
 
 def _having(concept: Concept, where: str) -> Query:
-    return some(*(_saying(way, where) for way in concept.ways))
+    return some(*(_saying(way, NAMED if way.has_to_name else where) for way in concept.ways))
 
 
 def _scored(concept: Concept, counted: Counted, factor: float) -> Query:

@@ -2,12 +2,12 @@
 
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass, replace
-from datetime import date, datetime, time, timedelta
+from datetime import date, datetime, time
 from itertools import takewhile
 
 from search import clock
 from search.document import DAY_PARTS, DAYS
-from search.request import Preference, SearchRequest, codes_of
+from search.request import Preference, SearchRequest, codes_of, days_of
 
 # From which moment until which, in seconds since 1970.
 Window = tuple[int, int]
@@ -77,8 +77,7 @@ def windows(wish: Preference) -> list[Window]:
         return round(datetime.combine(day, hour, clock.LONDON).timestamp())
 
     if wish.hours:
-        days = [first + timedelta(step) for first, last in wish.dates for step in range((last - first).days + 1)]
-        asked = [(at(day, opens), at(day, closes)) for day in days for opens, closes in wish.hours]
+        asked = [(at(day, opens), at(day, closes)) for day in days_of(wish.dates) for opens, closes in wish.hours]
     else:
         asked = [(at(first), at(last, time.max)) for first, last in wish.dates]
     now = int(clock.now().timestamp())

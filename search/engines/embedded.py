@@ -140,7 +140,6 @@ class EmbeddedEngine:
             hits=hits[: len(shown)],
             facets=found.facets,
             decisions=hits[len(shown) :],
-            filling=frozenset(hits[at].id for at in np.flatnonzero(~np.isin(shown, rows))) if inserted else frozenset(),
         )
 
     @_anew_if_damaged
@@ -510,7 +509,8 @@ def _hits(
     read = link.execute(_CARDS, (str(rows.tolist()),)).fetchall()
     # All that is many is read in one go: that is quicker than each by itself.
     many = json.loads(f"[{','.join([card[-1] for card in read])}]")
-    having = np.array([unpacked(bits)[rows] for bits in (found.full, *(each.fits for each in found.fits))]).T.tolist()
+    told = (found.full, found.results | found.decisions_beside, *(each.fits for each in found.fits))
+    having = np.array([unpacked(bits)[rows] for bits in told]).T.tolist()
     matters, preferences = coming(request), request.preferences
     return tuple(
         cards.hit(
@@ -520,7 +520,8 @@ def _hits(
             request=request,
             matters=matters,
             has_all_words=has[0],
-            verdict=cards.verdict(preferences, has[1:]),
+            only_fills=not has[1],
+            verdict=cards.verdict(preferences, has[2:]),
         )
         for card, its, has in zip(read, many, having, strict=True)
     )

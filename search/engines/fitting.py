@@ -22,7 +22,7 @@ SILENT = 0.8
 CONTRARY = 0.35
 # A family may come on another day or pay a little more. It can seldom use what is for another age, and does not want what it
 # has refused, however well that has the words.
-UNFIT = 0.15
+UNFIT = 0.07
 UNWANTED = 0.03
 # For each weak preference that it does not fit.
 WEAK = 0.85

@@ -145,7 +145,7 @@ class Sought:
         return of_all[rows]
 
     def _having_concept(self, concept: Concept, naming: bool = False) -> Bits:
-        return reduce(np.bitwise_or, [self._having_way(way, naming) for way in concept.ways])
+        return reduce(np.bitwise_or, [self._having_way(way, naming or way.has_to_name) for way in concept.ways])
 
     def _having_way(self, way: Way, naming: bool = False) -> Bits:
         if (way, naming) not in self._having:

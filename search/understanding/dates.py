@@ -6,14 +6,13 @@ from collections.abc import Iterator
 from datetime import date, timedelta
 
 from search.document import DAYS
+from search.request import Dates, days_of
 
 from . import weekdays
 from .holidays import NAMED_DAYS, bank_holidays, named_day, nth_weekday
 from .reading import MONTHS, Reading, Span
 from .weekdays import ONE, UNTIL
 
-# Stretches of days, each from its first to its last, both included.
-Dates = tuple[tuple[date, date], ...]
 Found = Iterator[tuple[Span, Dates]]
 
 DAY, WEEK = timedelta(1), timedelta(7)
@@ -104,11 +103,6 @@ def part_of(reading: Reading, span: Span, first: date, last: date, today: date) 
         if picked:
             return whole, ((picked[0], picked[-1]),)
     return span, ((first, last),)
-
-
-def days_of(any_of: Dates) -> list[date]:
-    """Every day of the stretches."""
-    return [first + step * DAY for first, last in any_of for step in range((last - first).days + 1)]
 
 
 def weekdays_of(any_of: Dates) -> tuple[str, ...]:

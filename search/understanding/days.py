@@ -8,9 +8,10 @@ from datetime import date
 
 from search.document import DAYS
 from search.registries import SchoolBreak
+from search.request import Dates, days_of
 
 from . import weekdays
-from .dates import Dates, dates, days_of, part_of, weekdays_of
+from .dates import dates, part_of, weekdays_of
 from .holidays import named_break
 from .reading import MONTHS, TAKEN, Reading, Span
 from .refusals import with_need_not, with_no_good, with_not

@@ -7,7 +7,7 @@ from datetime import datetime, time, timedelta
 from itertools import chain
 
 from search.document import DAY_PARTS, slots
-from search.request import Preference, codes_of
+from search.request import Preference, codes_of, days_of
 
 from . import dates
 from .days import When, days, rhythms, together
@@ -58,14 +58,14 @@ def with_hours(parts: list[Part], so_far: SoFar) -> list[Part]:
     and on a few dates, since what is on this morning and on other evenings is not on tonight."""
     wished = [part for part in parts if part.preference and not part.preference.refused]
     on = next((part.preference.dates for part in wished if part.filter == "day" and part.preference), ())
-    on = on if len(dates.days_of(on)) <= MOST_DAYS_BY_THE_HOUR else ()
+    on = on if len(days_of(on)) <= MOST_DAYS_BY_THE_HOUR else ()
     exact = {part: hours_said(_said(so_far.reading, part)) for part in wished if part.filter == "time"}
     hours = [[its] if its else [DAY_PARTS[code] for code in (part.value, *part.also)] for part, its in exact.items()]
 
     def timed(part: Part) -> Part:
         if part.preference and part in exact and (on or any(exact.values())):
             return replace(part, preference=replace(part.preference, dates=on, hours=tuple(chain(*hours))))
-        if part.preference and part.filter == "day" and len(dates.days_of(on)) == 1 and _NOW.search(part.text):
+        if part.preference and part.filter == "day" and len(days_of(on)) == 1 and _NOW.search(part.text):
             return replace(
                 part, name="Open now", preference=replace(part.preference, hours=(_moment(so_far.knowledge),))
             )

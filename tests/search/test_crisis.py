@@ -52,6 +52,10 @@ DATA = Path(__file__).parent / "data"
         ("child line", "danger"),
         ("whats the number for child line please", "danger"),
         ("took an over dose", "suicide"),
+        ("mój syn chce się zabić", "suicide"),
+        ("fiul meu vrea să moară", "suicide"),
+        ("mera beta marna chahta hai", "suicide"),
+        ("mąż mnie bije", "assault"),
     ],
 )
 def test_words_of_danger_are_heard(typed, theme):

@@ -86,7 +86,8 @@ def test_totals_counts_and_order_equal_brute_force(emptied):
         engine.put("test", held[15:])
 
         for request in asked:
-            _equals_brute_force(engine.search(request), held, request, engine.search(replace(request, page=1)).filling)
+            filling = {hit.id for hit in engine.search(replace(request, page=1)).hits if hit.only_fills}
+            _equals_brute_force(engine.search(request), held, request, filling)
         assert engine.totals(asked) == [len(brute_force.results(held, request)) for request in asked]
 
     whatever_is_held()

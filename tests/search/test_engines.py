@@ -60,7 +60,7 @@ def test_those_with_some_of_the_words_fill_up_and_come_last(index):
     answer = index.search(SearchRequest("swimming wheelchair"))
 
     assert [(hit.id, hit.matched_all_words) for hit in answer.hits] == [("all", True), ("some", False)]
-    assert (answer.total, answer.filling) == (1, {"some"})
+    assert (answer.total, [hit.only_fills for hit in answer.hits]) == (1, [False, True])
 
 
 def test_where_nothing_has_all_the_words_what_is_about_one_of_them_is_counted(index):
@@ -68,7 +68,10 @@ def test_where_nothing_has_all_the_words_what_is_about_one_of_them_is_counted(in
 
     answer = index.search(SearchRequest("gluten free cooking"))
 
-    assert ([hit.id for hit in answer.hits], answer.total, answer.filling) == (["about", "mentions"], 1, {"mentions"})
+    assert ([(hit.id, hit.only_fills) for hit in answer.hits], answer.total) == (
+        [("about", False), ("mentions", True)],
+        1,
+    )
 
 
 def test_to_ask_for_more_never_finds_more(index):
@@ -353,7 +356,7 @@ def test_what_only_fills_the_page_is_told_from_what_is_counted(index):
 
     found = index.search(SearchRequest("chess", preferences=(Preference("cost", ("free",)),)))
 
-    assert (found.total, [hit.id for hit in found.hits], found.filling) == (1, ["a", "b"], {"b"})
+    assert (found.total, [(hit.id, hit.only_fills) for hit in found.hits]) == (1, [("a", False), ("b", True)])
 
 
 def test_a_place_where_nothing_is_on_borrows_no_date_of_another(index):

@@ -1,6 +1,7 @@
 """A search's answer has interchange 3's shape."""
 
 import json
+from dataclasses import replace
 from datetime import UTC, date, datetime
 
 import pytest
@@ -132,3 +133,31 @@ def test_where_nothing_has_the_word_it_says_what_would_be_found_without_it(shelf
     shape = asked("q=submarines+on+saturdays")
 
     assert (shape["total"], [(each["without"], each["total"]) for each in shape["relaxations"]]) == (0, [("words", 1)])
+
+
+def test_the_listing_that_is_called_as_the_question_comes_before_one_that_says_it_more_often(shelf):
+    shelf.put("seniors", "Brickworks Seniors", other_names="Brickworks", terms="Brickworks", body="Brickworks")
+    shelf.put("it", "Brickworks", body="A club where children build whatever they like, by themselves or together.")
+    engine().put("shelf", shelf.values())
+
+    assert [each["id"] for each in asked("q=brickworks")["results"]] == ["it", "seniors"]
+
+
+def test_words_of_danger_in_another_language_are_not_mended_into_english(shelf):
+    shelf.put("bikes", "Bike hire")
+    engine().put("shelf", shelf.values())
+
+    answered = asked("q=mąż mnie bije")
+
+    assert "urgent" in answered
+    assert "corrected" not in answered
+
+
+def test_not_every_activity_is_said_to_be_a_youth_club(shelf):
+    shelf.put("club", "Friday youth club")
+    shelf.put("choir", "Choir", body="Youth welcome at our club.")
+    engine().put("shelf", [replace(each, kind="activity") for each in shelf.values()])
+
+    why = {each["id"]: each.get("why") for each in asked("q=youth club")["results"]}
+
+    assert why == {"club": ["Youth club"], "choir": None}

@@ -259,3 +259,15 @@ def test_nothing_that_is_only_related_means_the_same_on_a_new_site(db):
     ]
 
     assert [pair for pair in pairs if tuple(words.tokens(pair[1])) in synonyms.in_use().others(pair[0])] == []
+
+
+def test_one_everyday_word_stands_for_a_longer_term_only_where_something_is_called_so(index):
+    thesaurus = Thesaurus([Group("speech therapy", same=("talking", "SALT"))])
+    said = {"called": ("Talking together", ""), "passing": ("Stamps", "We talk."), "rare": ("Clinic", "SALT is here.")}
+    index.put(
+        "test", [SearchDocument(key, "guide", title=title, url="/", body=body) for key, (title, body) in said.items()]
+    )
+
+    found = index.search(SearchRequest("speech therapy", concepts=thesaurus.concepts("speech therapy")))
+
+    assert {hit.id for hit in found.hits} == {"called", "rare"}

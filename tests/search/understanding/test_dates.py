@@ -8,9 +8,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from search.document import DAYS
-from search.request import Preference
+from search.request import Preference, days_of
 from search.understanding import understand
-from search.understanding.dates import days_of
 
 ANY_DAY = st.dates(min_value=date(2000, 1, 1), max_value=date(2100, 1, 1))
 
