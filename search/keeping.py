@@ -35,11 +35,12 @@ class Kept:
 
 @dataclass(frozen=True, slots=True)
 class Difference:
-    """One document that the index and the records disagree on."""
+    """One document that the index and the records disagree on, or what is wrong with a whole copy: a rebuild mends it unless that `is_out_of_reach`."""
 
     source: str
     id: str
     what: str
+    is_out_of_reach: bool = False
 
 
 def rebuild(progress: Progress = lambda step: None) -> Kept:
@@ -91,7 +92,7 @@ def _differences(copy: Copy, progress: Progress) -> Iterator[Difference]:
         faults = copy.engine.faults()
         yield from () if faults else _compared(copy, progress)
     except Unreachable as trouble:
-        yield Difference(copy.name, "", f"is of no help: {trouble}")
+        yield Difference(copy.name, "", f"is of no help: {trouble}", is_out_of_reach=True)
         return
     yield from (Difference(copy.name, "", fault) for fault in faults)
 

@@ -1,6 +1,7 @@
 """When the cluster is gone: every search is answered, by the index of this machine, and nothing is lost."""
 
 import pytest
+from django.core.management import call_command
 from django.http import QueryDict
 
 from search import keeping, outbox
@@ -152,3 +153,19 @@ class TestWhenItIsBack:
 
         keeping.bring_up_to_date()
         assert keeping.check() == []
+
+
+def test_the_commands_say_in_one_line_that_the_cluster_is_gone_and_advise_no_rebuild(gone, shelf, capsys):
+    for name in ("sleep", "wake"):
+        shelf.put(name, name)
+        outbox.note("shelf", [name])
+
+    for verb in ("sync", "check"):
+        with pytest.raises(SystemExit, match="1"):
+            call_command("search", verb)
+
+    said = capsys.readouterr().out
+    assert "Kept for when it is back: 2 documents." in said
+    assert "The cluster could not be checked." in said
+    assert "refused shelf" not in said
+    assert "rebuild" not in said

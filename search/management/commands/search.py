@@ -9,6 +9,7 @@ from django.core.management.base import BaseCommand
 from tqdm import tqdm
 
 from search import evaluation, geography, keeping
+from search.outbox import NOT_TAKEN
 
 
 class Command(BaseCommand):
@@ -46,13 +47,13 @@ class Command(BaseCommand):
         differences = keeping.check(bar.update)
         for each in differences:
             self.stdout.write(" ".join(filter(None, (each.source, each.id, each.what))))
-        if differences:
+        if found := sum(not each.is_out_of_reach for each in differences):
             self.stdout.write("To mend it, run `search rebuild`.")
-        self.stdout.write(
-            f"Index and records differ in {_documents(len(differences))}."
-            if differences
-            else "Index and records agree."
-        )
+            self.stdout.write(f"Index and records differ in {_documents(found)}.")
+        elif differences:
+            self.stdout.write("The cluster could not be checked. The index of this machine and the records agree.")
+        else:
+            self.stdout.write("Index and records agree.")
         return 1 if differences else 0
 
     def _postcodes(self, bar: tqdm, *, file: Path, **options: object) -> int:
@@ -84,10 +85,12 @@ class Command(BaseCommand):
         if kept.waiting:
             self.stdout.write("Nothing was done: another process is writing the index. Try again in a minute.")
             return 2
-        for source, document_id, reason in kept.failures:
+        refused = [failure for failure in kept.failures if failure[-1] != NOT_TAKEN]
+        for source, document_id, reason in refused:
             self.stdout.write(f"refused {source} {document_id}: {reason}")
-        refused = f", {len(kept.failures)} refused" if kept.failures else ""
-        self.stdout.write(f"{what} {_documents(kept.done)}{refused}.")
+        if waiting := len(kept.failures) - len(refused):
+            self.stdout.write(f"The cluster does not answer. Kept for when it is back: {_documents(waiting)}.")
+        self.stdout.write(f"{what} {_documents(kept.done)}{f', {len(refused)} refused' if refused else ''}.")
         return 1 if kept.failures else 0
 
 
