@@ -151,6 +151,7 @@ def test_the_report_can_be_read_and_taken_away(client, django_user_model):
     rows = list(csv.reader(io.StringIO(b"".join(file.streaming_content).decode())))
 
     assert "Autism" in page
+    assert 'name="export" value="csv"' in page
     assert rows[0] == ["Need", "CV2", "CV6", "All"]
     assert ["ADHD", HELD_BACK, HELD_BACK, HELD_BACK] in rows
     assert client.get(REPORT, {"export": "xlsx"}).status_code == 200
