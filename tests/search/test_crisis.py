@@ -52,6 +52,7 @@ DATA = Path(__file__).parent / "data"
         ("child line", "danger"),
         ("whats the number for child line please", "danger"),
         ("took an over dose", "suicide"),
+        ("noose in his bedroom", "suicide"),
         ("mój syn chce się zabić", "suicide"),
         ("fiul meu vrea să moară", "suicide"),
         ("mera beta marna chahta hai", "suicide"),
@@ -67,6 +68,9 @@ def test_words_of_danger_are_heard(typed, theme):
     [
         "killing time on saturday",
         "dying to try swimming",
+        "shoes hurt him",
+        "he hurts when he poos",
+        "teeth hurting wont let anyone look",
         "cakes to die for",
         "cutting and sticking club",
         "hit the ball club",
