@@ -15,13 +15,13 @@ _DENYING = frozenset({"no", "not", "without"})
 @dataclass(frozen=True, slots=True)
 class Way:
     """One way of saying something: tokens that stand side by side, or with `apart` anywhere in the document.
-    `weight` is what it is worth beside the words that were typed. One that `has_to_name` counts only in what a document is
-    called or about: its long text says "talk" and "word" whatever it is about."""
+    `weight` is what it is worth beside the words that were typed. What says one that `is_loose` in its long text alone comes close, and
+    is no result."""
 
     tokens: tuple[str, ...]
     apart: bool = False
     weight: float = 1.0
-    has_to_name: bool = False
+    is_loose: bool = False
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,7 +1,11 @@
 """Why a result is there, in words a family reads: "music, Saturday, age 7, 0.8 miles"."""
 
+from collections.abc import Mapping, Sequence
+from itertools import islice
+
 from . import words
 from .asking import Asked
+from .concepts import Concept
 from .request import Hit
 from .wording import miles
 
@@ -31,9 +35,18 @@ def _words(hit: Hit, asked: Asked) -> list[str]:
         if other and not written.keys() >= {*own.tokens}:
             shown |= dict.fromkeys(own.tokens, " ".join(written[token] for token in other.tokens))
     told = list(dict.fromkeys(shown.values()))[:MOST_WORDS]
-    mentioned = [word for token, word in typed.items() if hit.matched_all_words and token not in shown]
-    mentioned = mentioned[: MOST_WORDS - len(told)]
-    return [*told, f"mentions {' '.join(mentioned)}"] if mentioned else told
+    unseen = {token: word for token, word in typed.items() if hit.matched_all_words and token not in shown}
+    return [*told, *_mentions(dict(islice(unseen.items(), MOST_WORDS - len(told))), asked.request.concepts)]
+
+
+def _mentions(unseen: Mapping[str, str], concepts: Sequence[Concept]) -> list[str]:
+    """Of the words, by their tokens, that a card does not show. In which of its ways the long text says one is not known."""
+    having = {token: concept for concept in concepts for token in concept.ways[0].tokens if token in unseen}
+    if not having:
+        return []
+    said = " ".join(word for token, word in unseen.items() if token in having)
+    is_as_typed = all(len(concept.ways) == 1 for concept in having.values())
+    return [f"mentions {said}" if is_as_typed else f"mentions {said} or something like it"]
 
 
 def _parts(hit: Hit, asked: Asked) -> list[str]:

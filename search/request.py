@@ -6,7 +6,7 @@ from datetime import date, datetime, time, timedelta
 from types import MappingProxyType
 from typing import NamedTuple
 
-from .concepts import Concept, Way
+from .concepts import Concept, Way, bare
 from .document import FACETS_THAT_ADD_UP, Point
 
 PAGE_SIZE = 20
@@ -42,6 +42,7 @@ class Preference:
     `ages`: it is for somebody between these two, both included. `dates`: a dated occurrence that is not over starts between
     two days of one of the pairs, both included; `codes` count too for what is open and has no dates at all, and those of "time" for
     what has none on these days. `hours`: it is on within one of these, each from when to when, as far as that is known.
+    `on_days`: where it is on on one of these days of the week, it is so in the parts of the day that are the `codes`.
 
     `within`: it is so many miles from the request's place, or reaches the family anywhere.
 
@@ -53,6 +54,7 @@ class Preference:
     ages: tuple[float, float] | None = None
     dates: Dates = ()
     hours: tuple[tuple[time, time], ...] = ()
+    on_days: tuple[str, ...] = ()
     within: float | None = None
     refused: bool = False
     concepts: tuple[Concept, ...] = ()
@@ -115,8 +117,14 @@ class SearchRequest:
     @property
     def puts_mentions_last(self) -> bool:
         """Whether what has a word in its long text alone stands below what is about the words. Where words decide the
-        order, their scores see to it; a wish, a distance or a date would put a mere mention first."""
-        return bool(self.preferences) or self.sort in ("near", "soonest")
+        order, their scores see to it; a wish would put a mere mention first. Any other order than the best is just what it says."""
+        return bool(self.preferences) and self.sort == "best"
+
+    @property
+    def may_be_filled(self) -> bool:
+        """Whether anything can come close to it without being a result."""
+        is_loose = any(way.is_loose for concept in self.concepts for way in concept.ways)
+        return bool(self.preferences or self.themes or is_loose or len(self.concepts or bare(self.words)) > 1)
 
     @property
     def names_a_thing(self) -> bool:

@@ -208,15 +208,15 @@ def _concept(span: Span) -> Concept:
         weight=1.0 if known else weights().everyday,
         ways=(
             Way(typed, apart=typed is telling and len(typed) > 1),
-            *(_other_way(tokens, weight, typed=typed) for tokens, weight in others if tokens != typed),
+            *(_other_way(tokens, weight) for tokens, weight in others if tokens != typed),
         ),
     )
 
 
-def _other_way(tokens: tuple[str, ...], weight: float, *, typed: tuple[str, ...]) -> Way:
-    """One everyday word says less than several that were typed: not all that says "talk" is speech therapy."""
-    says_less = len(tokens) == 1 < len(typed) and tokens[0] in words.commonest()
-    return Way(tokens, weight=weight, has_to_name=says_less)
+def _other_way(tokens: tuple[str, ...], weight: float) -> Way:
+    """Loose is what is the same only through a third ("melatonin", "bedtime"), and one everyday word: not all that says "pool" is swimming."""
+    is_everyday = len(tokens) == 1 and tokens[0] in words.commonest()
+    return Way(tokens, weight=weight, is_loose=is_everyday or weight < weights().synonym)
 
 
 def _lead(saying: _Saying, tokens: tuple[str, ...], weight: float) -> None:

@@ -6,6 +6,7 @@ import time
 from collections.abc import Container, Iterable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, replace
+from datetime import date, datetime
 from itertools import chain
 from threading import Lock
 from typing import Any
@@ -35,7 +36,7 @@ from .base import IndexedDocument, Lexicon, Title
 from .cluster_client import SECONDS_TO_WRITE, Unreachable, telling_trouble
 from .cluster_index import DEEPEST, SCHEMA, fields_of, from_letters, key, mapping
 from .cluster_queries import Asked, Counted, but, every, left, named_as, near_in_meaning, unlike
-from .coming import coming
+from .coming import Coming, coming
 from .embedded import LACKING, MENTIONS, TOGETHER
 
 MOST_CODES = 1000
@@ -180,11 +181,7 @@ class ClusterEngine:
         """The first `size` of `query` in the order asked for."""
         request = asked.request
         if plain:
-            matters = coming(request)
-            days = [day + 1 for day in sorted(matters.weekdays)]
-            params = {"since": matters.since.timestamp(), "days": days, "zone": str(clock.LONDON)}
-            script = {"source": _NEXT, "params": params}
-            soonest = [{"_script": {"type": "number", "script": script}}] if request.sort == "soonest" else []
+            soonest = [_next_on(coming(request))] if request.sort == "soonest" else []
             return self._search(every(query), size, ["closed", *soonest, "sort_title", "id"])
         near = request.near
         if near and (request.sort == "near" or not asked.is_scored):
@@ -452,19 +449,33 @@ class _Found:
     meant: meaning.Direction | None  # what the question is about, where that counts
 
 
+# As `Columns.seconds_until_next`.
 _NEXT = """
-double next = Double.MAX_VALUE;
+double atAnyTime = Double.MAX_VALUE;
 ZoneId zone = ZoneId.of(params.zone);
 for (long moment : doc['moments']) {
-  boolean matters = moment >= params.since && moment < next;
-  if (matters && !params.days.isEmpty()) {
-    matters = params.days.contains(Instant.ofEpochSecond(moment).atZone(zone).getDayOfWeek().getValue());
-  }
-  if (matters) { next = moment; }
+  if (moment < params.since) { continue; }
+  ZonedDateTime local = Instant.ofEpochSecond(moment).atZone(zone);
+  if (!params.days.isEmpty() && !params.days.contains(local.getDayOfWeek().getValue())) { continue; }
+  if (params.hours.isEmpty()) { return moment; }
+  if (params.hours.contains(local.getHour()) && moment <= params.until) { return moment; }
+  atAnyTime = Math.min(atAnyTime, moment);
 }
-return next;
+return atAnyTime;
 """
 _BEST = ["closed", "_score", "sort_title", "id"]
+
+
+def _next_on(matters: Coming) -> dict[str, Any]:
+    """Sorts by it."""
+    params = {
+        "since": matters.since.timestamp(),
+        "until": datetime.combine(matters.last or date.max, datetime.max.time(), clock.LONDON).timestamp(),
+        "days": [day + 1 for day in sorted(matters.weekdays)],
+        "hours": matters.hours,
+        "zone": str(clock.LONDON),
+    }
+    return {"_script": {"type": "number", "script": {"source": _NEXT, "params": params}}}
 
 
 def _distance(near: Near) -> dict[str, Any]:

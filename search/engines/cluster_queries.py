@@ -14,7 +14,7 @@ from elasticsearch_dsl.query import Bool, Exists, FunctionScore, MatchAll, Match
 
 from search import clock, meaning, words
 from search.concepts import Concept, Way, bare
-from search.document import FACETS, FACETS_THAT_ADD_UP, half_hours
+from search.document import FACETS, FACETS_THAT_ADD_UP, half_hours, slots
 from search.ranking import FRESH_DAYS, OVERDUE_DAYS, SOON_DAYS, weights
 from search.request import FILL_BELOW, Near, Preference, SearchRequest
 
@@ -147,7 +147,7 @@ class Asked:
         self.wanted = _all_fitting(self.fits)
         self.concepts = request.concepts or bare(request.words)
         self.hints = words.asked(request.hints)
-        self.full = every(*(_having(concept, TEXT) for concept in self.concepts))
+        self.full = every(*map(_surely_having, self.concepts))
         self.some = some(*(_having(concept, TEXT) for concept in self.concepts))
         self.naming_some = some(*(_having(concept, NAMED) for concept in self.concepts))
         self.naming_all = every(*(_having(concept, NAMED) for concept in self.concepts))
@@ -161,15 +161,11 @@ class Asked:
     def is_scored(self) -> bool:
         return bool(self.concepts or self.hints or self.asides or self.fits)
 
-    @property
-    def _may_be_filled(self) -> bool:
-        return bool(self.fits or self.request.themes or len(self.concepts) > 1)
-
     # Which documents
 
     def to_count(self) -> list[Query]:
         """All whose number decides what answers, or says how rare something is."""
-        queries = [*self.to_count_results(), every(self.whole, self.fitting)] if self._may_be_filled else []
+        queries = [*self.to_count_results(), every(self.whole, self.fitting)] if self.request.may_be_filled else []
         for fit in self.fits:
             queries += filter(None, (fit.fits, fit.made_for_it))
         queries += [_token(token, TEXT) for token in self.hints]
@@ -195,7 +191,7 @@ class Asked:
 
     def fill(self, counted: Counted) -> Query | None:
         """What goes on below the results for lack of better."""
-        if not self._may_be_filled:
+        if not self.request.may_be_filled:
             return None
         results = self.results(counted)
         enough = every(self.whole, self.fitting) if self.request.sort == "best" else results
@@ -300,17 +296,7 @@ def _fit(preference: Preference, near: Near | None) -> Fit:
     silent = but(Exists(field=facet))
     if preference.refused:
         return Fit(preference, some(silent, _another_than(facet, preference.codes)), MatchNone())
-    does = any_of(preference.filter, preference.codes)
-    if preference.hours:
-        does = every(does, some(but(Exists(field="codes.hour")), any_of("hour", half_hours(preference.hours))))
-    if preference.dates:
-        dated = (
-            _starting_within(preference.dates)
-            if preference.filter == "time"
-            else some(Exists(field="days"), Term(closed=True))
-        )
-        during = [Range(sessions={"gte": opens, "lt": closes}) for opens, closes in windows(preference)]
-        does = some(every(does, but(dated)), *during)
+    does = _having_a_code(preference)
     if asked := words.asked(preference.words):
         does = some(does, every(*(_token(token, NAMED) for token in asked)))
     if general := GENERAL_CODES.get(preference.filter):
@@ -319,6 +305,29 @@ def _fit(preference: Preference, near: Near | None) -> Fit:
         silent = every()
     told = Q("terms", **{f"told.{preference.filter}": list(preference.codes)})
     return Fit(preference, some(does, told), silent, every(told, but(does)))
+
+
+def _having_a_code(preference: Preference) -> Query:
+    """The documents that have one of its codes, and are on when it is wanted."""
+    does = any_of(preference.filter, preference.codes)
+    if preference.hours:
+        does = every(does, _unless_known_not("hour", half_hours(preference.hours)))
+    if preference.on_days:
+        on_others = but(any_of("day", preference.on_days))
+        does = every(does, some(on_others, _unless_known_not("slot", slots(preference.on_days, preference.codes))))
+    if preference.dates:
+        dated = (
+            _starting_within(preference.dates)
+            if preference.filter == "time"
+            else some(Exists(field="days"), Term(closed=True))
+        )
+        during = [Range(sessions={"gte": opens, "lt": closes}) for opens, closes in windows(preference)]
+        does = some(every(does, but(dated)), *during)
+    return does
+
+
+def _unless_known_not(facet: str, codes: Iterable[str]) -> Query:
+    return some(but(Exists(field=f"codes.{facet}")), any_of(facet, codes))
 
 
 def _starting_within(spans: Iterable[tuple[date, date]]) -> Query:
@@ -350,7 +359,11 @@ def _saying(way: Way, where: str) -> Query:
 
 
 def _having(concept: Concept, where: str) -> Query:
-    return some(*(_saying(way, NAMED if way.has_to_name else where) for way in concept.ways))
+    return some(*(_saying(way, where) for way in concept.ways))
+
+
+def _surely_having(concept: Concept) -> Query:
+    return some(*(_saying(way, NAMED if way.is_loose else TEXT) for way in concept.ways))
 
 
 def _scored(concept: Concept, counted: Counted, factor: float) -> Query:

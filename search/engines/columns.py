@@ -52,6 +52,7 @@ class Columns:
     place_at: NDArray[np.float64]  # unit vectors
     occurrence_row: NDArray[np.int32]
     occurrence_day: NDArray[np.int32]  # the local day it starts on, as an ordinal
+    occurrence_hour: NDArray[np.int8]  # the hour of the local clock
     occurrence_at: NDArray[np.int64]  # the moment it starts, in seconds since 1970
     occurrence_for: NDArray[np.int16]  # how many minutes it lasts
     confirmed: NDArray[np.int64]  # the day it was confirmed, as an ordinal; 0 when nobody did
@@ -68,7 +69,7 @@ class Columns:
             generation=-1, version=-1, size=64, codes={}, told={}, bits=np.zeros((0, 1), np.uint64), alive=nothing, decisions=nothing,
             anywhere=np.zeros(64, bool), closed=np.zeros(64, bool), minimum_age=np.full(64, -np.inf),
             maximum_age=np.full(64, np.inf), place_row=np.zeros(0, np.int64), place_at=np.zeros((0, 3)),
-            occurrence_row=np.zeros(0, np.int32), occurrence_day=np.zeros(0, np.int32),
+            occurrence_row=np.zeros(0, np.int32), occurrence_day=np.zeros(0, np.int32), occurrence_hour=np.zeros(0, np.int8),
             occurrence_at=np.zeros(0, np.int64), occurrence_for=np.zeros(0, np.int16),
             confirmed=np.zeros(64, np.int64), alike=Alike.of(np.zeros(0, np.int64), np.zeros(0, np.int64), 64),
             meanings=np.zeros((64, meaning.width()), np.int8), postings=Postings.empty(),
@@ -125,7 +126,7 @@ class Columns:
                 continue
             where.extend(number for place in places for number in (row, *place["at"]))
             for start, minutes in zip(json.loads(its_starts), json.loads(its_minutes), strict=True):
-                when.extend((row, *_day_and_moment(start), minutes))
+                when.extend((row, *_day_hour_and_moment(start), minutes))
             keys.extend(number for key in json.loads(its_keys) for number in (row, key))
             for held, its in ((codes, its_codes), (told, its_told)):
                 for facet, value in ((facet, value) for facet, values in json.loads(its).items() for value in values):
@@ -141,8 +142,8 @@ class Columns:
         matrix[:, changed] = False
         matrix[tuple(_in_columns(having, 2))] = True
         place_row, place_at = self._places_with(changed, *_in_columns(where, 3))
-        occurrence_row, occurrence_day, occurrence_at, occurrence_for = self._occurrences_with(
-            changed, *_in_columns(when, 4)
+        occurrence_row, occurrence_day, occurrence_hour, occurrence_at, occurrence_for = self._occurrences_with(
+            changed, *_in_columns(when, 5)
         )
         having_key, key = _in_columns(keys, 2)
         alike = self.alike.updated(changed, having_key, key, size)
@@ -150,7 +151,7 @@ class Columns:
             generation=generation, version=version, size=size, codes=codes, told=told, bits=packed(matrix), alive=packed(alive),
             decisions=packed(decisions), anywhere=anywhere, closed=closed, minimum_age=minimum, maximum_age=maximum,
             place_row=place_row, place_at=place_at, occurrence_row=occurrence_row, occurrence_day=occurrence_day,
-            occurrence_at=occurrence_at, occurrence_for=occurrence_for, confirmed=confirmed, alike=alike,
+            occurrence_hour=occurrence_hour, occurrence_at=occurrence_at, occurrence_for=occurrence_for, confirmed=confirmed, alike=alike,
             meanings=meanings, postings=self.postings.updated(link, size, changed, tokens, np.asarray(lengths)),
         )  # fmt: skip
 
@@ -229,14 +230,27 @@ class Columns:
         return nearest
 
     def seconds_until_next(self, matters: Coming) -> NDArray[np.float64]:
-        """How long until each document is next on when it `matters`; infinite for what is not."""
-        until, since = np.full(self.size, np.inf), matters.since.timestamp()
+        """How long until each document is next on when it `matters`; infinite for what is not. What never starts in the part of
+        the day that matters counts from any start: what opens at nine may be open all afternoon."""
+        since = matters.since.timestamp()
         to_come = self.occurrence_at >= since
         if matters.weekdays:
             # The first of all days was a Monday.
             to_come &= np.isin((self.occurrence_day - 1) % 7, [*matters.weekdays])
-        np.minimum.at(until, self.occurrence_row[to_come], self.occurrence_at[to_come] - since)
-        return until
+        at_any_time = self._first_of(to_come) - since
+        if not matters.parts:
+            return at_any_time
+        to_come &= np.isin(self.occurrence_hour, matters.hours) & (
+            self.occurrence_day <= (matters.last or date.max).toordinal()
+        )
+        at_that_time = self._first_of(to_come) - since
+        return np.where(np.isinf(at_that_time), at_any_time, at_that_time)
+
+    def _first_of(self, occurrences: NDArray[np.bool_]) -> NDArray[np.float64]:
+        """When the first of these starts for each document."""
+        first = np.full(self.size, np.inf)
+        np.minimum.at(first, self.occurrence_row[occurrences], self.occurrence_at[occurrences])
+        return first
 
     def alphabetical(self, link: sqlite3.Connection) -> NDArray[np.int64]:
         """Each document's position by title, then id: the tie-break of every order."""
@@ -274,12 +288,19 @@ class Columns:
         return rows[order], at[order]
 
     def _occurrences_with(
-        self, changed: NDArray[np.int64], rows: NDArray, days: NDArray, moments: NDArray, minutes: NDArray
-    ) -> tuple[NDArray[np.int32], NDArray[np.int32], NDArray[np.int64], NDArray[np.int16]]:
+        self,
+        changed: NDArray[np.int64],
+        rows: NDArray,
+        days: NDArray,
+        hours: NDArray,
+        moments: NDArray,
+        minutes: NDArray,
+    ) -> tuple[NDArray[np.int32], NDArray[np.int32], NDArray[np.int8], NDArray[np.int64], NDArray[np.int16]]:
         kept = ~np.isin(self.occurrence_row, changed)
         return (
             np.concatenate([self.occurrence_row[kept], rows], dtype=np.int32),
             np.concatenate([self.occurrence_day[kept], days], dtype=np.int32),
+            np.concatenate([self.occurrence_hour[kept], hours], dtype=np.int8),
             np.concatenate([self.occurrence_at[kept], moments]),
             np.concatenate([self.occurrence_for[kept], minutes], dtype=np.int16),
         )
@@ -298,9 +319,9 @@ def _in_columns(numbers: array, width: int) -> NDArray:
 
 
 @lru_cache(maxsize=16_384)  # most things start on the hour or the half
-def _day_and_moment(text: str) -> tuple[int, int]:
-    moment = datetime.fromisoformat(text)
-    return moment.astimezone(clock.LONDON).toordinal(), int(moment.timestamp())
+def _day_hour_and_moment(text: str) -> tuple[int, int, int]:
+    moment = datetime.fromisoformat(text).astimezone(clock.LONDON)
+    return moment.toordinal(), moment.hour, int(moment.timestamp())
 
 
 def packed(truths: NDArray[np.bool_]) -> Bits:

@@ -28,6 +28,11 @@ class Coming:
         """Whether any moment to come does not matter."""
         return bool(self.weekdays or self.parts or self.last)
 
+    @property
+    def hours(self) -> list[int]:
+        """The hours of the clock that its parts of the day hold."""
+        return [hour for hour in range(24) if self._is_the_time(time(hour))]
+
     def wider(self) -> "Coming | None":
         """The same at any time of day, or else in any week, or else on any day; None where it is that already."""
         if self.parts:
@@ -53,20 +58,24 @@ class Coming:
         if moment < self.since or not self.is_narrow:
             return moment >= self.since
         local = moment.astimezone(clock.LONDON)
-        is_the_time = any(DAY_PARTS[part][0] <= local.time() < DAY_PARTS[part][1] for part in self.parts)
         if self.last and local.date() > self.last:
             return False
-        return (not self.weekdays or local.weekday() in self.weekdays) and (not self.parts or is_the_time)
+        return (not self.weekdays or local.weekday() in self.weekdays) and (
+            not self.parts or self._is_the_time(local.time())
+        )
+
+    def _is_the_time(self, of_day: time) -> bool:
+        return any(DAY_PARTS[part][0] <= of_day < DAY_PARTS[part][1] for part in self.parts)
 
 
 def coming(request: SearchRequest) -> Coming:
     """What matters to `request`: from the first day that was asked for on, or from now; on the days of the week and in the parts
-    of the day that suit. The soonest is that at any time of day: what opens at nine may be open all afternoon."""
+    of the day that suit."""
     days = [day for preference in request.preferences for stretch in preference.dates for day in stretch]
     since = clock.now()
     if days:
         since = max(since, datetime.combine(min(days), time(), clock.LONDON))
-    parts = frozenset() if request.sort == "soonest" else _suiting(request, "time", DAY_PARTS)
+    parts = _suiting(request, "time", DAY_PARTS)
     return Coming(since, frozenset(map(DAYS.index, _suiting(request, "day", DAYS))), parts, max(days, default=None))
 
 

@@ -11,7 +11,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from search.concepts import Concept
-from search.document import FACETS_THAT_ADD_UP, half_hours
+from search.document import FACETS_THAT_ADD_UP, half_hours, slots
 from search.request import Preference
 
 from .columns import Bits, Columns, count, packed, unpacked
@@ -127,6 +127,31 @@ def _rarity(columns: Columns, those: Bits) -> float:
     return math.log1p((everybody - number + 0.5) / (number + 0.5))
 
 
+def _unless_known_not(columns: Columns, facet: str, codes: Sequence[str]) -> Bits:
+    """The documents that have one of the codes, or none of the facet at all."""
+    return ~columns.having_any(facet) | columns.having(facet, codes, all_of_them=False)
+
+
+def _having_a_code(columns: Columns, preference: Preference) -> Bits:
+    """The documents that have one of its codes, and are on when it is wanted."""
+    does = (
+        columns.having(preference.filter, preference.codes, all_of_them=False) if preference.codes else columns.nobody
+    )
+    if preference.hours:
+        does = does & _unless_known_not(columns, "hour", half_hours(preference.hours))
+    if preference.on_days:
+        on_others = ~columns.having("day", preference.on_days, all_of_them=False)
+        does = does & (on_others | _unless_known_not(columns, "slot", slots(preference.on_days, preference.codes)))
+    if preference.dates:
+        dated = (
+            columns.starting_within(preference.dates)
+            if preference.filter == "time"
+            else columns.dated() | packed(columns.closed)
+        )
+        does = (does & ~dated) | columns.on_during(windows(preference))
+    return does
+
+
 def _fit(columns: Columns, preference: Preference, said: Said, named: Named, within: Within) -> Fit:
     nobody = columns.nobody
     if preference.ages:
@@ -142,18 +167,7 @@ def _fit(columns: Columns, preference: Preference, said: Said, named: Named, wit
         others = [code for code in columns.codes.get(preference.filter, {}) if code not in preference.codes]
         does = silent | columns.having(preference.filter, others, all_of_them=False) if others else silent
         return Fit(preference, does, nobody, nobody)
-    does = columns.having(preference.filter, preference.codes, all_of_them=False) if preference.codes else nobody
-    if preference.hours:
-        does = does & (
-            ~columns.having_any("hour") | columns.having("hour", half_hours(preference.hours), all_of_them=False)
-        )
-    if preference.dates:
-        dated = (
-            columns.starting_within(preference.dates)
-            if preference.filter == "time"
-            else columns.dated() | packed(columns.closed)
-        )
-        does = (does & ~dated) | columns.on_during(windows(preference))
+    does = _having_a_code(columns, preference)
     if preference.words:
         does = does | said(preference.words)
     if general := GENERAL_CODES.get(preference.filter):

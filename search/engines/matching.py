@@ -60,10 +60,9 @@ class Sought:
 
     def with_all(self, *, naming: bool = False) -> Bits:
         """The documents that have every concept, or with `naming` say it in what they are called or about, not only in
-        their long text; all of them when none is sought."""
-        return reduce(
-            np.bitwise_and, (self._having_concept(each, naming) for each in self.concepts), self.columns.alive
-        )
+        their long text, where a loose way never is enough; all of them when none is sought."""
+        surely = (self._surely_having(each, naming) for each in self.concepts)
+        return reduce(np.bitwise_and, surely, self.columns.alive)
 
     def about_all(self) -> Bits:
         """The documents that are about every concept, or say the very question."""
@@ -145,7 +144,10 @@ class Sought:
         return of_all[rows]
 
     def _having_concept(self, concept: Concept, naming: bool = False) -> Bits:
-        return reduce(np.bitwise_or, [self._having_way(way, naming or way.has_to_name) for way in concept.ways])
+        return reduce(np.bitwise_or, [self._having_way(way, naming) for way in concept.ways])
+
+    def _surely_having(self, concept: Concept, naming: bool) -> Bits:
+        return reduce(np.bitwise_or, [self._having_way(way, naming or way.is_loose) for way in concept.ways])
 
     def _having_way(self, way: Way, naming: bool = False) -> Bits:
         if (way, naming) not in self._having:

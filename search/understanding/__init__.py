@@ -86,6 +86,7 @@ def _recognise(so_far: SoFar) -> None:
     so_far.long_sayings = [span for span in so_far.sayings() if span.end - span.first >= LONG_SAYING]
     what.read_phrases(so_far, before_names=True)
     _read_costs(so_far)
+    when.note_waiting(so_far)
     for span in clock_times(so_far.reading):
         so_far.reading.take(span)
     _read_ages(so_far)

@@ -23,6 +23,9 @@ MOST_DAYS_BY_THE_HOUR = 7
 AS_GOOD_AS_NOW = timedelta(minutes=10)
 
 _NOW = re.compile(r"\bnow$", re.IGNORECASE)
+_NO_WAIT = re.compile(
+    r"\b(?:(?:with )?(?:no|(?:a )?short)|without(?: a| the)?) (?:long )?wait(?:ing)?(?: lists?| times?)?\b"
+)
 # A show at Christmas is no wish for the holidays.
 _OF_THE_FEAST = re.compile(
     r"\b(?:christmas|xmas|easter|halloween|bonfire|diwali|eid|santa) (?=(?:show|shows|panto|pantomime|party|parties|lights?|grotto|"
@@ -53,18 +56,31 @@ def read_days(so_far: SoFar) -> None:
         so_far.prefer(when.filter, when.codes, when.span, dates=when.dates, refused=when.refused)
 
 
+def note_waiting(so_far: SoFar) -> None:
+    """Says that a short wait cannot be looked for, where more than that is asked for: its words would find what has a long one."""
+    for _, span in so_far.reading.find(_NO_WAIT):
+        if len(so_far.reading.left()) > span.end - span.first:
+            so_far.reading.take(span)
+            so_far.notes.append(
+                Note("q", "We cannot look for a short wait. Where we know of a wait, the result says so.")
+            )
+
+
 def with_hours(parts: list[Part], so_far: SoFar) -> list[Part]:
     """The parts, of which those that name a time of day know from when to when, where that says more than their codes: "after 4",
-    and on a few dates, since what is on this morning and on other evenings is not on tonight."""
+    and on a few dates, since what is on this morning and on other evenings is not on tonight; and on which days it is wanted."""
     wished = [part for part in parts if part.preference and not part.preference.refused]
     on = next((part.preference.dates for part in wished if part.filter == "day" and part.preference), ())
     on = on if len(days_of(on)) <= MOST_DAYS_BY_THE_HOUR else ()
     exact = {part: hours_said(_said(so_far.reading, part)) for part in wished if part.filter == "time"}
     hours = [[its] if its else [DAY_PARTS[code] for code in (part.value, *part.also)] for part, its in exact.items()]
 
+    by_the_hour = tuple(chain(*hours)) if on or any(exact.values()) else ()
+    on_days = tuple(dict.fromkeys(codes_of((part.preference for part in wished if part.preference), "day")))
+
     def timed(part: Part) -> Part:
-        if part.preference and part in exact and (on or any(exact.values())):
-            return replace(part, preference=replace(part.preference, dates=on, hours=tuple(chain(*hours))))
+        if part.preference and part in exact:
+            return replace(part, preference=replace(part.preference, dates=on, hours=by_the_hour, on_days=on_days))
         if part.preference and part.filter == "day" and len(days_of(on)) == 1 and _NOW.search(part.text):
             return replace(
                 part, name="Open now", preference=replace(part.preference, hours=(_moment(so_far.knowledge),))

@@ -440,7 +440,7 @@ def test_a_result_says_why_it_is_here_and_what_it_lacks(client):
 
     said = {text(card.select_one(".card__title")): text(card) for card in soup.select(".card")}
     assert "Why it is here: swimming, Saturday" in said["Saturday swimming"]
-    assert "It may not fit: Saturday" in said["Swimming teachers"]
+    assert "It may not fit. You asked for: Saturday" in said["Swimming teachers"]
     group = soup.find("h2", string="More that may help")
     assert "Swimming teachers" in text(group.find_next("ul"))
 

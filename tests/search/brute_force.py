@@ -74,6 +74,8 @@ def fits_wish(document: SearchDocument, preference: Preference, request: SearchR
     does = not (having | document.told.get(preference.filter, frozenset())).isdisjoint(preference.codes)
     if preference.hours and (known := document.codes.get("hour")):
         does = does and not known.isdisjoint(half_hours(preference.hours))
+    if not codes(document, "day").isdisjoint(preference.on_days) and (known := codes(document, "slot")):
+        does = does and any(f"{day}-{part}" in known for day in preference.on_days for part in preference.codes)
     if preference.dates:
         starts = [start.astimezone(clock.LONDON) for start in document.occurrences]
         then = [start for start in starts if any(first <= start.date() <= last for first, last in preference.dates)]
@@ -161,13 +163,6 @@ def next_start(document: SearchDocument, request: SearchRequest) -> float:
 
 def has_all_words(document: SearchDocument, request: SearchRequest) -> bool:
     return set(chain(*texts(document))).issuperset(words.asked(request.words))
-
-
-def stands_first(document: SearchDocument, request: SearchRequest) -> bool:
-    """Whether it has all the words; by distance or date also whether it is about them, and does not just mention them."""
-    title, other_names, terms, _ = texts(document)
-    is_about_them = {*title, *other_names, *terms}.issuperset(words.asked(request.words))
-    return has_all_words(document, request) and (is_about_them or request.sort not in ("near", "soonest"))
 
 
 def alphabetical(document: SearchDocument) -> tuple[str, str]:

@@ -121,7 +121,7 @@ def _is_in_order(answer, held, expected, request):
     by_id = {document.id: document for document in expected}
 
     def tier(document):
-        return (not brute_force.stands_first(document, request), document.closed)
+        return (not brute_force.has_all_words(document, request), document.closed)
 
     exact = _keys(request, score)
     if exact:

@@ -234,7 +234,7 @@ def test_soonest_first_looks_at_what_is_still_to_come_and_puts_what_has_no_date_
 
 
 @pytest.mark.parametrize("sort", ["near", "soonest"])
-def test_what_only_mentions_the_thing_stands_below_what_is_about_it(index, sort):
+def test_nearest_and_soonest_are_just_that_however_well_a_result_has_the_words(index, sort):
     sooner, later = datetime(2040, 1, 1, 10, tzinfo=UTC), datetime(2040, 2, 1, 10, tzinfo=UTC)
     index.put(
         "test",
@@ -244,7 +244,23 @@ def test_what_only_mentions_the_thing_stands_below_what_is_about_it(index, sort)
         ],
     )
 
-    assert found(index, SearchRequest("swimming", near=HOME, sort=sort)) == ["swims", "mentions"]
+    assert found(index, SearchRequest("swimming", near=HOME, sort=sort)) == ["mentions", "swims"]
+
+
+@pytest.mark.parametrize(
+    "asked", [{"filters": {"time": ("evening",)}}, {"preferences": (Preference("time", ("evening",)),)}]
+)
+def test_the_soonest_evening_is_not_that_of_what_is_on_sooner_in_the_morning(index, asked):
+    """Five in summer time is four elsewhere. What opens in the afternoon and never later is open until the evening."""
+    morning, evening, afternoon, next_evening = (
+        datetime(2040, 7, day, hour, tzinfo=UTC) for day, hour in ((2, 9), (3, 16), (4, 13), (5, 18))
+    )
+    held = {"a": (morning, next_evening), "b": (evening,), "c": (afternoon,)}
+    index.put("test", [club(key, occurrences=its, codes={"time": frozenset({"evening"})}) for key, its in held.items()])
+
+    hits = index.search(SearchRequest(sort="soonest", **asked)).hits
+
+    assert [(hit.id, hit.next) for hit in hits] == [("b", evening), ("c", afternoon), ("a", next_evening)]
 
 
 def test_who_asks_for_a_date_hears_what_is_next_from_that_day_on(index):

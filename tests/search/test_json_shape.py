@@ -7,7 +7,7 @@ from datetime import UTC, date, datetime
 import pytest
 from django.http import QueryDict
 
-from search import registries
+from search import registries, synonyms
 from search.answering import answer
 from search.asking import read_parameters
 from search.document import DocumentPlace, Point, SearchDocument
@@ -161,3 +161,13 @@ def test_not_every_activity_is_said_to_be_a_youth_club(shelf):
     why = {each["id"]: each.get("why") for each in asked("q=youth club")["results"]}
 
     assert why == {"club": ["Youth club"], "choir": None}
+
+
+def test_a_result_is_not_said_to_mention_a_word_of_which_it_may_have_a_synonym(shelf):
+    shelf.put("home", "Changes to your home", body="We fit a through floor lift, and a handrail.")
+    engine().put("shelf", shelf.values())
+
+    with synonyms.trying([synonyms.Group("stairlift", same=("through floor lift",))]):
+        why = [asked(f"q={word}")["results"][0]["why"] for word in ("stairlift", "handrail")]
+
+    assert why == [["mentions stairlift or something like it"], ["mentions handrail"]]

@@ -167,6 +167,8 @@ def test_what_is_on_saturday_mornings_stands_before_what_is_on_saturdays_and_in_
     wishes = understand("saturday mornings", Knowledge(clock.today())).preferences
 
     assert first(index, apart, at_once, preferences=wishes) == ["b", "a"]
+    found = index.search(SearchRequest(preferences=wishes))
+    assert (found.total, [wish.filter for wish in found.hits[1].lacks]) == (1, ["time"])
 
 
 @pytest.mark.parametrize("refusal", ["not online", "not sundays"])

@@ -19,6 +19,7 @@ CODES = {
     "day": ["monday", "saturday"],
     "time": ["morning", "evening"],
     "hour": ["09:00", "18:00"],
+    "slot": ["monday-morning", "saturday-evening"],
     "cost": ["free"],
     "season": ["term_time", "school_holidays"],
 }
@@ -68,6 +69,7 @@ preferences = st.one_of(
     *map(of_a_facet, CODES),
     st.builds(Preference, st.just("access"), st.lists(st.sampled_from(TOLD), min_size=1, max_size=1).map(tuple)),
     st.builds(Preference, st.just("day"), st.just(("saturday",)), refused=st.just(True)),
+    st.just(Preference("time", ("morning",), on_days=("monday",))),
     st.just(Preference("miles", within=3.0)),
     st.just(Preference("words", words="swimming", concepts=bare("swimming"), refused=True)),
     st.builds(

@@ -261,7 +261,7 @@ def test_nothing_that_is_only_related_means_the_same_on_a_new_site(db):
     assert [pair for pair in pairs if tuple(words.tokens(pair[1])) in synonyms.in_use().others(pair[0])] == []
 
 
-def test_one_everyday_word_stands_for_a_longer_term_only_where_something_is_called_so(index):
+def test_what_only_says_an_everyday_synonym_in_passing_comes_close_and_is_not_counted(index):
     thesaurus = Thesaurus([Group("speech therapy", same=("talking", "SALT"))])
     said = {"called": ("Talking together", ""), "passing": ("Stamps", "We talk."), "rare": ("Clinic", "SALT is here.")}
     index.put(
@@ -270,4 +270,5 @@ def test_one_everyday_word_stands_for_a_longer_term_only_where_something_is_call
 
     found = index.search(SearchRequest("speech therapy", concepts=thesaurus.concepts("speech therapy")))
 
-    assert {hit.id for hit in found.hits} == {"called", "rare"}
+    assert {hit.id: hit.only_fills for hit in found.hits} == {"called": False, "rare": False, "passing": True}
+    assert found.total == 2

@@ -119,6 +119,7 @@ def test_a_postcode_that_is_none_is_said_and_not_looked_for(knowledge):
         ("asc budget for my son 19", "adult social care"),
         ("cp physio", "cerebral palsy"),
         ("cp plan social worker", "child protection"),
+        ("SI teacher deaf", "sensory impairment"),
         ("SI college", "supported internship"),
         ("SI swing therapist", "sensory integration"),
         ("AP at 14", "alternative provision"),
@@ -386,3 +387,10 @@ def test_a_long_saying_is_not_broken_up(knowledge):
     found = understand(f"{said} never at school", replace(knowledge, is_a_saying=said.__eq__))
 
     assert (found.words, keys(found)) == (said, [])
+
+
+def test_a_short_wait_cannot_be_looked_for_and_the_family_is_told(knowledge):
+    understood = understand("chess with no waiting list", knowledge)
+
+    assert understood.words == "chess"
+    assert [note.text.startswith("We cannot look for a short wait") for note in understood.notes] == [True]
