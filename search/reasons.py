@@ -33,7 +33,8 @@ def _words(hit: Hit, asked: Asked) -> list[str]:
         own, *others = concept.ways
         other = next((way for way in others if written.keys() >= {*way.tokens}), None)
         if other and not written.keys() >= {*own.tokens}:
-            shown |= dict.fromkeys(own.tokens, " ".join(written[token] for token in other.tokens))
+            said = " ".join(written[token] for token in other.tokens)
+            shown |= {token: said for token in own.tokens if token not in shown}
     told = list(dict.fromkeys(shown.values()))[:MOST_WORDS]
     unseen = {token: word for token, word in typed.items() if hit.matched_all_words and token not in shown}
     return [*told, *_mentions(dict(islice(unseen.items(), MOST_WORDS - len(told))), asked.request.concepts)]
