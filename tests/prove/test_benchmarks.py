@@ -1,0 +1,19 @@
+"""The benchmark of search runs by itself, with settings of its own: nothing else would notice that it no longer does."""
+
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+pytestmark = pytest.mark.prove
+
+
+def test_the_benchmark_of_search_measures_every_peer():
+    run = [sys.executable, "-m", "benchmarks.search_engines", "300"]
+
+    said = subprocess.run(run, cwd=Path(__file__).parents[2], env={}, capture_output=True, text=True, check=True).stdout
+
+    for peer in ("raw FTS5", "raw tantivy", "modelsearch on SQLite"):
+        assert f"ours, as a family asks against {peer}" in said
+    assert "memory above the same worker" in said
