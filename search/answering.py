@@ -32,7 +32,11 @@ def answer(request: SearchRequest) -> Answer:
     """The answer to `request`, after whatever an earlier failure left unindexed."""
     outbox.drain_if_needed()
     urgent = crisis.help_now() if request.in_danger else crisis.urgent(request.question or request.words)
-    return Answer(request, named_first(engine().search(request), request), urgent, renewing.is_filling_the_index())
+    result = engine().search(request)
+    if not result.total and request.sort != "best":
+        # There is nothing to put in that order; of what comes close, the closest stands first.
+        result = engine().search(replace(request, sort="best"))
+    return Answer(request, named_first(result, request), urgent, renewing.is_filling_the_index())
 
 
 def all_that_fits(first: Answer) -> Iterator[Hit]:

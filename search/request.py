@@ -122,9 +122,10 @@ class SearchRequest:
 
     @property
     def may_be_filled(self) -> bool:
-        """Whether anything can come close to it without being a result."""
+        """Whether what comes close to it, and is no result, may stand on its page: only where the best stand first."""
         is_loose = any(way.is_loose for concept in self.concepts for way in concept.ways)
-        return bool(self.preferences or self.themes or is_loose or len(self.concepts or bare(self.words)) > 1)
+        has_parts = self.preferences or self.themes or is_loose or len(self.concepts or bare(self.words)) > 1
+        return self.sort == "best" and bool(has_parts)
 
     @property
     def names_a_thing(self) -> bool:
@@ -186,7 +187,7 @@ class SearchResult:
     Results fit all preferences and have all the words; where nothing in the whole directory has them all, they say one of them in
     what they are called or about. So a facet's count is the total that choosing this code would give: with the preferences that it leaves.
 
-    When fewer than FILL_BELOW have everything, the first page goes on with what has some of the words, or fits some of the
+    When fewer than FILL_BELOW have everything, the first page of the best matches goes on with what has some of the words, or fits some of the
     preferences. `decisions` are the best
     few decisions with all the words, outside `total`; empty when decisions are among the results. `stood_in` says
     that another engine than the site's own had to answer."""

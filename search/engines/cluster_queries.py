@@ -194,8 +194,7 @@ class Asked:
         if not self.request.may_be_filled:
             return None
         results = self.results(counted)
-        enough = every(self.whole, self.fitting) if self.request.sort == "best" else results
-        if counted[enough] >= FILL_BELOW:
+        if counted[every(self.whole, self.fitting)] >= FILL_BELOW:
             return None
         fitting_something = [fit.fits for fit in self.fits if not fit.preference.weak]
         having_a_theme = [_having(theme, TEXT) for theme in self.request.themes]

@@ -320,8 +320,7 @@ def _find(link: sqlite3.Connection, columns: Columns, request: SearchRequest) ->
     fill = columns.nobody
     # What has a word in its long text alone and merely fits is no reason to leave out what is about the words.
     whole = asked.full & asked.wanted & (sought.about_all() if request.puts_mentions_last else asked.full)
-    enough = results & whole if request.sort == "best" else results
-    if request.may_be_filled and count(enough) < FILL_BELOW:
+    if request.may_be_filled and count(results & whole) < FILL_BELOW:
         # What has none of the words may still be what was meant, when it fits something.
         fill = sought.with_some() | some_fitting(columns, fits) | sought.with_a_theme()
         fill = fill & asked.scope & asked.fitting & ~results

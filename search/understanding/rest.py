@@ -30,6 +30,7 @@ _HOW_LONG = re.compile(
     r"|\b(?:since|for the) (?:last |past )?(?:january|february|march|april|may|june|july|august|september|october|november|december|"
     r"week|month|year|term|summer|easter|christmas)\b"
 )
+_JUST_DIAGNOSED = re.compile(r"\b(?:just|newly|recently) (?:(?:been )?diagnosed|(?:got|had) (?:the|a) diagnosis)\b")
 _WHOM_A_THING_IS_FOR = frozenset({"girls", "boys"})
 _OWN = frozenset({"my", "our", "two", "three", "both", "the", "of", "other", "his", "her"})
 
@@ -42,6 +43,7 @@ def words_left(so_far: SoFar) -> list[str]:
         if said.isdisjoint(range(span.first, span.end)):
             so_far.reading.take(span)
     _circumstances(so_far, said)
+    _just_diagnosed(so_far)
     for found in list(vocabulary.stop_phrases().find(so_far.reading)):
         if said.isdisjoint(range(found.span.first, found.span.end)):
             so_far.reading.take(found.span)
@@ -74,6 +76,14 @@ def _circumstances(so_far: SoFar, said: set[int]) -> None:
                 if _tells(so_far.reading, at):
                     so_far.hints.append(so_far.reading.words[at])
                 so_far.reading.take(Span(at, at + 1))
+
+
+def _just_diagnosed(so_far: SoFar) -> None:
+    """Beside a need it tells how new that is: a deaf baby is not helped by a course for those just told of autism."""
+    if any(part.filter == "need" for part in so_far.parts):
+        for _, span in so_far.reading.find(_JUST_DIAGNOSED):
+            so_far.count(span)
+            so_far.reading.take(span)
 
 
 def _tells(reading: Reading, at: int) -> bool:

@@ -69,6 +69,7 @@ def test_words_of_danger_are_heard(typed, theme):
         "killing time on saturday",
         "dying to try swimming",
         "shoes hurt him",
+        "she chews her sleeves",
         "he hurts when he poos",
         "teeth hurting wont let anyone look",
         "cakes to die for",

@@ -347,7 +347,8 @@ def test_a_hit_names_one_place_and_what_holds_there(index):
 def test_a_card_names_the_place_where_it_is_on_that_day_unless_distance_decides(index, sort, names_the_far_one):
     monday, saturday = datetime(2040, 1, 2, 10, tzinfo=UTC), datetime(2040, 1, 7, 10, tzinfo=UTC)
     near, far = DocumentPlace(HOME.point, "CV1", (monday,)), replace(FAR_AWAY[0], occurrences=(saturday,))
-    index.put("test", [club(places=(near, far), occurrences=(monday, saturday))])
+    days = {"day": frozenset({"monday", "saturday"})}
+    index.put("test", [club(places=(near, far), occurrences=(monday, saturday), codes=days)])
     wish = Preference("day", ("saturday",))
 
     [hit] = index.search(SearchRequest("club", near=HOME, preferences=(wish,), sort=sort)).hits

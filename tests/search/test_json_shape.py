@@ -171,3 +171,14 @@ def test_a_result_is_not_said_to_mention_a_word_of_which_it_may_have_a_synonym(s
         why = [asked(f"q={word}")["results"][0]["why"] for word in ("stairlift", "handrail")]
 
     assert why == [["mentions stairlift or something like it"], ["mentions handrail"]]
+
+
+@pytest.mark.parametrize(
+    ("question", "shown"), [("art+studio", ["studio"]), ("art+zebras+saturday", ["studio", "room"])]
+)
+def test_another_order_than_the_best_shows_what_comes_close_only_where_nothing_is_found(shelf, question, shown):
+    shelf.put("studio", "Art studio")
+    shelf.put("room", "A big hall with many rooms", body="There is a corner for art.")
+    engine().put("shelf", shelf.values())
+
+    assert [each["id"] for each in asked(f"q={question}&sort=az")["results"]] == shown

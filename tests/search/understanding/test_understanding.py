@@ -394,3 +394,8 @@ def test_a_short_wait_cannot_be_looked_for_and_the_family_is_told(knowledge):
 
     assert understood.words == "chess"
     assert [note.text.startswith("We cannot look for a short wait") for note in understood.notes] == [True]
+
+
+@pytest.mark.parametrize(("typed", "words"), [("just diagnosed with autism", ""), ("just diagnosed", "diagnosed")])
+def test_that_a_need_was_just_diagnosed_is_not_what_is_looked_for(knowledge, typed, words):
+    assert understand(typed, knowledge).words == words
