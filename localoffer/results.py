@@ -15,7 +15,7 @@ from search.answering import Answer
 from search.asking import HELP_NOW, LONGEST_QUESTION, Asked
 from search.crisis import Urgent
 from search.likeness import explaining
-from search.reasons import lacking, reasons
+from search.reasons import lacking, lacks_words, reasons
 from search.relaxations import Relaxation, relaxations
 from search.request import Hit
 from search.understanding import Part
@@ -92,6 +92,7 @@ class Card:
     freshness: Freshness
     why: tuple[str, ...] = ()
     lacks: tuple[str, ...] = ()
+    lacks_words: bool = False
     is_public_holiday: bool = False  # when it is next on
     has_begun: bool = False  # on the day that was asked for, so that its times say more than its next date
     like_it: tuple["Card", ...] = ()  # near duplicates, folded under this one
@@ -202,6 +203,7 @@ def _card(hit: Hit, asked: Asked, terms: Terms, held: Rules, today: date, calend
         freshness(hit.confirmed_on, today=today, rule=held.of(hit.kind), is_flagged="doubt" in hit.card),
         why=reasons(hit, asked) if asked.query else (),
         lacks=lacking(hit, asked),
+        lacks_words=lacks_words(hit, asked),
         is_public_holiday=hit.next is not None and calendar.is_public_holiday(timezone.localdate(hit.next)),
         has_begun=_has_begun(hit, today),
     )

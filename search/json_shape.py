@@ -9,7 +9,7 @@ from .answering import Answer
 from .asking import Asked
 from .crisis import Contact
 from .demanding import WORDS
-from .reasons import reasons
+from .reasons import lacks_words, reasons
 from .relaxations import relaxations
 from .request import FacetCount, Hit
 from .suggestions import Suggestion
@@ -63,7 +63,7 @@ def suggestions_as_json(typed: str, found: Iterable[Suggestion]) -> dict[str, An
 def hit_as_json(hit: Hit, asked: Asked) -> dict[str, Any]:
     """One result: `lacks` names the filters understood that it does not fit, `why` what it has of the question. What fits them all
     and only fills the page lacks the words: so whatever lacks nothing is counted in `total`."""
-    lacks = [WORDS] if hit.lacks_only_words else list(dict.fromkeys(preference.filter for preference in hit.lacks))
+    lacks = [*(preference.filter for preference in hit.lacks), *([WORDS] if lacks_words(hit, asked) else [])]
     shape = {
         "kind": hit.kind,
         "id": hit.id,
@@ -74,7 +74,7 @@ def hit_as_json(hit: Hit, asked: Asked) -> dict[str, Any]:
         "reach": hit.reach,
         "next": hit.next and hit.next.isoformat(),
         "confirmed_on": hit.confirmed_on and hit.confirmed_on.isoformat(),
-        "lacks": lacks,
+        "lacks": list(dict.fromkeys(lacks)),
         "why": list(reasons(hit, asked)),
     }
     return {key: value for key, value in shape.items() if value not in (None, "", [])}

@@ -24,6 +24,12 @@ def lacking(hit: Hit, asked: Asked) -> tuple[str, ...]:
     return tuple(dict.fromkeys(part.name for part in asked.understood if part.preference in hit.lacks))
 
 
+def lacks_words(hit: Hit, asked: Asked) -> bool:
+    """Whether to say that it lacks words: where nothing else keeps it from being a result, or they name the thing that is wanted.
+    Of a tale nearly everything lacks some."""
+    return hit.only_fills and (not hit.lacks or (asked.request.names_a_thing and not hit.matched_all_words))
+
+
 def _words(hit: Hit, asked: Asked) -> list[str]:
     """What says a word in another way is told in its own words, so that a family sees what a "pool" has to do with swimming."""
     written = {words.stem(word): word for word in reversed(words.plain(f"{hit.title} {hit.summary}"))}
@@ -52,12 +58,18 @@ def _mentions(unseen: Mapping[str, str], concepts: Sequence[Concept]) -> list[st
 
 def _parts(hit: Hit, asked: Asked) -> list[str]:
     """Parts of one preference are alternatives: of some of them we cannot tell which it is that fits. How near it is
-    says the distance itself, a topic is only the question's words once more, and not everything of its kind is a "youth club"."""
+    says the distance itself, a topic is only the question's words once more, not everything of its kind is a "youth club", and what
+    is for other needs too may be for the one that a child has not got."""
     named: dict[object, list[str]] = {}
     written = set(words.tokens(f"{hit.title} {hit.summary}"))
     for part in asked.understood:
         wish = part.preference
-        if not wish or wish not in hit.fits or part.filter in ("miles", "topic"):
+        if (
+            not wish
+            or wish not in hit.fits
+            or part.filter in ("miles", "topic")
+            or (wish.refused and part.filter == "need")
+        ):
             continue
         if part.filter != "kind" or written.issuperset(words.asked(wish.words)):
             named.setdefault(wish, []).append(_within_a_sentence(part.name))

@@ -166,11 +166,6 @@ class Hit(NamedTuple):
     def fits_all(self) -> bool:
         return self.matched_all_words and not self.lacks
 
-    @property
-    def lacks_only_words(self) -> bool:
-        """Whether it fits every preference, and is no result for all that."""
-        return self.only_fills and not self.lacks
-
 
 @dataclass(frozen=True, slots=True)
 class FacetCount:

@@ -182,3 +182,26 @@ def test_another_order_than_the_best_shows_what_comes_close_only_where_nothing_i
     engine().put("shelf", shelf.values())
 
     assert [each["id"] for each in asked(f"q={question}&sort=az")["results"]] == shown
+
+
+def test_what_comes_close_says_that_it_lacks_the_thing_that_was_named_beside_a_wish(shelf):
+    monday, free = {"day": frozenset({"monday"})}, {"cost": frozenset({"free"})}
+    shelf.put("chess", "Chess", codes=monday | free)
+    shelf.put("bells", "Bells", codes=monday | free)
+    engine().put("shelf", shelf.values())
+
+    lacks = {each["id"]: each["lacks"] for each in asked("q=free chess sunday")["results"]}
+
+    assert lacks == {"chess": ["day"], "bells": ["day", "words"]}
+
+
+def test_what_is_for_autism_too_is_not_said_to_be_there_for_not_being_so(shelf):
+    needs = [registries.Term("autism", "Autism"), registries.Term("adhd", "ADHD")]
+    registries.register_vocabulary("need", lambda: needs)
+    shelf.put("chess", "Chess", codes={"need": frozenset({"autism", "adhd"})})
+    engine().put("shelf", shelf.values())
+
+    answered = asked("q=chess, he does not have autism")
+
+    assert [each["value"] for each in answered["understood"]] == ["not-autism"]
+    assert answered["results"][0]["why"] == ["chess"]
