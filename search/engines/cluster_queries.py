@@ -165,7 +165,9 @@ class Asked:
 
     def to_count(self) -> list[Query]:
         """All whose number decides what answers, or says how rare something is."""
-        queries = [*self.to_count_results(), every(self.whole, self.fitting)] if self.request.may_be_filled else []
+        queries = self.to_count_results() if self.concepts else []
+        if self.request.may_be_filled:
+            queries.append(every(self.whole, self.fitting))
         for fit in self.fits:
             queries += filter(None, (fit.fits, fit.made_for_it))
         queries += [_token(token, TEXT) for token in self.hints]
