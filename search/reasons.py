@@ -15,8 +15,9 @@ MOST_WORDS = 3
 def reasons(hit: Hit, asked: Asked) -> tuple[str, ...]:
     """What of the question this result has: the words that its title or summary says in any way, those that it only mentions, the parts
     that it fits, how far it is."""
+    written = {words.stem(word): word for word in reversed(words.plain(f"{hit.title} {hit.summary}"))}
     far = filter(None, [miles(hit.distance_miles)])
-    return tuple(dict.fromkeys((*_words(hit, asked), *_parts(hit, asked), *far)))
+    return tuple(dict.fromkeys((*_words(hit, asked, written), *_parts(hit, asked, written), *far)))
 
 
 def lacking(hit: Hit, asked: Asked) -> tuple[str, ...]:
@@ -30,9 +31,9 @@ def lacks_words(hit: Hit, asked: Asked) -> bool:
     return hit.only_fills and (not hit.lacks or (asked.request.names_a_thing and not hit.matched_all_words))
 
 
-def _words(hit: Hit, asked: Asked) -> list[str]:
-    """What says a word in another way is told in its own words, so that a family sees what a "pool" has to do with swimming."""
-    written = {words.stem(word): word for word in reversed(words.plain(f"{hit.title} {hit.summary}"))}
+def _words(hit: Hit, asked: Asked, written: Mapping[str, str]) -> list[str]:
+    """What says a word in another way is told in its own words, so that a family sees what a "pool" has to do with swimming.
+    `written` are the words of its title and summary, by their tokens."""
     typed = {words.stem(word): word for word in words.plain(asked.request.words) if word not in words.stop_words()}
     shown = {token: word for token, word in typed.items() if token in written}
     for concept in asked.request.concepts:
@@ -56,12 +57,11 @@ def _mentions(unseen: Mapping[str, str], concepts: Sequence[Concept]) -> list[st
     return [f"mentions {said}" if is_as_typed else f"mentions {said} or something like it"]
 
 
-def _parts(hit: Hit, asked: Asked) -> list[str]:
+def _parts(hit: Hit, asked: Asked, written: Mapping[str, str]) -> list[str]:
     """Parts of one preference are alternatives: of some of them we cannot tell which it is that fits. How near it is
     says the distance itself, a topic is only the question's words once more, not everything of its kind is a "youth club", and what
     is for other needs too may be for the one that a child has not got."""
     named: dict[object, list[str]] = {}
-    written = set(words.tokens(f"{hit.title} {hit.summary}"))
     for part in asked.understood:
         wish = part.preference
         if (
@@ -71,7 +71,7 @@ def _parts(hit: Hit, asked: Asked) -> list[str]:
             or (wish.refused and part.filter == "need")
         ):
             continue
-        if part.filter != "kind" or written.issuperset(words.asked(wish.words)):
+        if part.filter != "kind" or written.keys() >= {*words.asked(wish.words)}:
             named.setdefault(wish, []).append(_within_a_sentence(part.name))
     return [" or ".join(dict.fromkeys(names)) for names in named.values()]
 
