@@ -1,0 +1,1 @@
+"""Code that several apps share. It has no models and imports none of the apps."""
