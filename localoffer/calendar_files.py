@@ -9,8 +9,9 @@ from datetime import UTC, datetime, timedelta
 from itertools import islice
 from uuid import NAMESPACE_URL, uuid5
 
-from icalendar import Calendar, Event
+from icalendar import Calendar, Event, vText
 
+from .legible import legible
 from .whats_on import OnAt
 
 MOST_ENTRIES = 1000
@@ -23,14 +24,19 @@ def calendar_file(name: str, sessions: Iterable[OnAt], *, site: str, now: dateti
     made = Calendar()
     made.add("prodid", "-//Signpost//Local Offer//EN")
     made.add("version", "2.0")
-    made.add("name", name)  # RFC 7986, and below it what older programs read
-    made.add("x-wr-calname", name)
+    made.add("name", _single_line(name))  # RFC 7986, and below it what older programs read
+    made.add("x-wr-calname", _single_line(name))
     made.add("refresh-interval", REFRESHED_EVERY, parameters={"value": "DURATION"})
     # Where a session was cancelled and another put in its place at the same time, the later of them is the one that is on.
     named = {_name(session, site): session for session in islice(sessions, MOST_ENTRIES)}
     for name_of_session, session in named.items():
         made.add_component(_entry(name_of_session, session, site=site, now=now))
     return made.to_ical()
+
+
+def _single_line(text: str) -> vText:
+    """Return text as an escaped value on one line. icalendar does not escape properties it has no type for."""
+    return vText(legible(" ".join(text.split())))
 
 
 def _name(session: OnAt, site: str) -> str:
@@ -50,10 +56,10 @@ def _entry(name: str, session: OnAt, *, site: str, now: datetime) -> Event:
     if session.ends:
         entry.add("dtend", session.ends.astimezone(UTC))
     # In words too: not every phone heeds the status.
-    entry.add("summary", f"Cancelled: {session.title}" if session.is_cancelled else session.title)
+    entry.add("summary", _single_line(f"Cancelled: {session.title}" if session.is_cancelled else session.title))
     if session.place:
-        entry.add("location", session.place)
-    entry.add("description", _words(session))
+        entry.add("location", _single_line(session.place))
+    entry.add("description", legible(_words(session)))
     entry.add("url", site + session.href)
     return entry
 

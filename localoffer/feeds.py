@@ -28,12 +28,17 @@ class Feed(Atom1Feed):
     def add_item(self, title: str, link: str, description: str, *more: Any, **named: Any) -> None:
         super().add_item(legible(title), link, legible(description), *more, **named)
 
+    def add_item_elements(self, handler: Any, item: dict[str, Any]) -> None:
+        # Django marks every summary as HTML, which a feed reader would render. Ours are plain text.
+        super().add_item_elements(handler, item | {"description": None})
+        handler.addQuickElement("summary", item["description"], {"type": "text"})
+
 
 def feed(asked: Asked, answer: Answer, *, site: str, today: date) -> str:
     """All that fits a search, what was added last first. What to do in danger stands before them, unaltered, as on the page."""
     question = Question.of(asked).shared
     made = Feed(
-        title=f"Local Offer: {_heading(asked, answer)}",
+        title=legible(f"Local Offer: {_heading(asked, answer)}"),
         link=site + question.href,
         feed_url=site + question.feed,
         description="",

@@ -122,3 +122,13 @@ def test_listings_like_one_are_given_as_json(client):
     assert listing.name not in {result["title"] for result in answer["results"]}
     assert all({"id", "title", "url", "kind"} <= result.keys() for result in answer["results"])
     assert answer["results"]
+
+
+def test_markup_in_a_description_reaches_a_feed_reader_as_text(client):
+    import_services([a_service("Chess club")], source="clubs")
+    Service.objects.filter(name="Chess club").update(description="Chess <script>alert(1)</script> & more\uffff")
+    search.keeping.rebuild()
+
+    summary = feed(client, q="chess \uffff").find("atom:entry/atom:summary", ATOM)
+
+    assert (summary.get("type"), summary.text) == ("text", "Chess <script>alert(1)</script> & more")

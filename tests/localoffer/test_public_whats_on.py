@@ -401,3 +401,14 @@ def test_the_page_reads_each_list_of_choices_once(client: Client, django_assert_
 
     with django_assert_max_num_queries(28):
         page(client, WHATS_ON)
+
+
+@pytest.mark.parametrize("line_break", ["\n", "\r", "\r\n", "\x0b"])
+def test_a_line_break_in_a_name_stays_inside_its_calendar_property(client: Client, line_break: str) -> None:
+    import_services([club("Chess", "FR")], source="clubs")
+    Service.objects.filter(slug="chess").update(name=f"Chess, draughts; go{line_break}END:VCALENDAR")
+
+    calendar = calendar_of(client, "/local-offer/services/chess/calendar.ics")
+
+    names = {calendar.contents["name"][0].value, calendar.x_wr_calname.value, calendar.vevent.summary.value}
+    assert names == {"Chess, draughts; go END:VCALENDAR"}
