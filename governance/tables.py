@@ -6,8 +6,10 @@ import re
 from collections.abc import Iterable, Sequence
 from io import StringIO
 
-# What a spreadsheet would take for a formula (OWASP, CSV injection).
-_FORMULA = ("=", "+", "-", "@", "\t", "\r")
+from signpost.csv_safety import escape_formula
+
+harmless = escape_formula  # the name in the release 1 Python API
+
 # Signs that nobody sees, which come along with what is pasted from elsewhere. XML has none of them (1.0, section 2.2).
 _UNSEEN = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff]")
 
@@ -16,15 +18,9 @@ def written(columns: Sequence[str], rows: Iterable[Sequence[object]]) -> str:
     """The table as text, with the byte order mark by which spreadsheets know that it is UTF-8."""
     text = StringIO()
     table = csv.writer(text)
-    table.writerow(columns)
-    table.writerows([harmless(cell) for cell in row] for row in rows)
+    table.writerow(map(escape_formula, columns))
+    table.writerows([escape_formula(cell) for cell in row] for row in rows)
     return f"\ufeff{text.getvalue()}"
-
-
-def harmless(cell: object) -> str:
-    """A cell that no spreadsheet takes for a formula."""
-    said = "" if cell is None else str(cell)
-    return f"'{said}" if said.startswith(_FORMULA) else said
 
 
 def without_unseen(text: str) -> str:

@@ -13,8 +13,6 @@ from wagtail.admin.views.generic.permissions import PermissionCheckedMixin
 from wagtail.admin.views.mixins import SpreadsheetExportMixin
 from wagtail.admin.viewsets.model import ModelViewSet
 
-from search.spreadsheet_cells import harmless
-
 
 class ToDoFilter(ChoiceFilter):
     """Narrows a list to one kind of work. It asks as Wagtail's own filters do: a drop-down is cut by their panel."""
@@ -51,10 +49,6 @@ class TableForOthers(SpreadsheetExportMixin):
         """Begins with the mark by which spreadsheets know that it is UTF-8."""
         yield BOM_UTF8
         yield from super().stream_csv(queryset)
-
-    def preprocess_field_value(self, field: str, value: Any, export_format: str) -> Any:
-        said = super().preprocess_field_value(field, value, export_format)
-        return harmless(said) if export_format == self.FORMAT_CSV and isinstance(said, str) else said
 
 
 class ListViewSet(ModelViewSet):

@@ -1,6 +1,5 @@
 """The report of what families could not find, in the admin and as a spreadsheet."""
 
-from collections.abc import Iterable
 from typing import Any
 
 from django.core.exceptions import PermissionDenied
@@ -16,7 +15,6 @@ from wagtail.admin.viewsets.base import ViewSet
 from . import clock
 from .counting import MONTHS_KEPT
 from .forms import UnmetNeedForm
-from .spreadsheet_cells import harmless
 from .suppression import SMALLEST_TOLD
 from .unmet_report import AXES, FACETS, HELD_BACK, Line, Table, choices, unmet_needs
 
@@ -69,11 +67,8 @@ class UnmetNeedView(SpreadsheetExportMixin, WagtailAdminTemplateMixin, TemplateV
     def get_filename(self) -> str:
         return f"unmet-needs-{clock.today():%Y-%m-%d}"
 
-    def get_heading(self, queryset: Iterable[Line], field: str) -> str:
-        return harmless(field)
-
     def to_row_dict(self, item: Line) -> dict[str, int | str]:
-        return dict(zip(self.list_export, (harmless(item.name), *item.numbers), strict=True))
+        return dict(zip(self.list_export, (item.name, *item.numbers), strict=True))
 
 
 class UnmetNeedViewSet(ViewSet):

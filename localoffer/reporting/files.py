@@ -6,7 +6,7 @@ import io
 from django.http import Http404, HttpRequest, HttpResponse
 from django.utils.text import slugify
 
-from search.spreadsheet_cells import harmless
+from signpost.csv_safety import escape_formula
 
 from .boards import boards
 from .paper import Paper, as_rows
@@ -19,7 +19,7 @@ def as_csv(paper: Paper) -> str:
     file = io.StringIO()
     rows = csv.writer(file)
     rows.writerow(COLUMNS)
-    rows.writerows([harmless(cell) for cell in row] for row in as_rows(paper))
+    rows.writerows([escape_formula(cell) for cell in row] for row in as_rows(paper))
     return file.getvalue()
 
 

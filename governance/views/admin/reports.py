@@ -4,7 +4,6 @@ XLSX. One table says what stands in which; nothing is written here."""
 from collections.abc import Callable
 from dataclasses import dataclass
 from functools import cached_property
-from typing import Any
 
 from django.db.models import BooleanField, F, Model, QuerySet
 from django.db.models.functions import Coalesce
@@ -33,7 +32,6 @@ from ...models import (
     WorkItem,
 )
 from ...states import EditionState
-from ...tables import harmless, without_unseen
 from . import acts
 from .frame import acting, screen, show
 
@@ -314,12 +312,6 @@ class RegisterView(ReportView):
             for each in acts.possible("body", body, person, names=[self.register.adds]):
                 found.append(Button(f"{each.label}: {body}", url=each.url, icon_name="plus"))
         return found
-
-    def preprocess_field_value(self, field: str, value: Any, export_format: str) -> Any:
-        said = super().preprocess_field_value(field, value, export_format)
-        if export_format == self.FORMAT_CSV:
-            return harmless(said)
-        return without_unseen(said) if isinstance(said, str) else said
 
 
 def _address(row: Model) -> str:

@@ -1,0 +1,9 @@
+"""Protection against CSV injection (https://owasp.org/www-community/attacks/CSV_Injection)."""
+
+FORMULA_PREFIXES = ("=", "+", "-", "@", "\t", "\r", "\n")
+
+
+def escape_formula(cell: object) -> str:
+    """Return the cell as text, with a leading apostrophe if a spreadsheet would run it as a formula."""
+    text = "" if cell is None else str(cell)
+    return f"'{text}" if text.startswith(FORMULA_PREFIXES) else text
