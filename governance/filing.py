@@ -7,16 +7,16 @@ import zipfile
 from pathlib import PurePath
 
 import docx
-from django.template.defaultfilters import filesizeformat
 from django.utils import timezone
+
+from signpost import limits
+from signpost.limits import LimitError, format_size
 
 from . import ledger, pdf_files, pinned_files
 from .actors import Actor, person_of
 from .models import KeptFile
 from .refusals import refuse_for
 
-LARGEST = 50 * 1024 * 1024
-LARGEST_UNPACKED = 10 * LARGEST
 # What a file of that kind begins with; an Office file is a ZIP archive with a certain member.
 _BEGINS = {".pdf": b"%PDF-", ".png": b"\x89PNG\r\n\x1a\n", ".jpg": b"\xff\xd8\xff", ".jpeg": b"\xff\xd8\xff"}
 _HOLDS = {
@@ -53,11 +53,15 @@ def refusals(*, name: str, data: bytes) -> list[str]:
         return [f"“{name}” is of a kind that is not kept. Save it as PDF, Word (.docx), OpenDocument or plain text."]
     if not data:
         return [f"“{name}” is empty. Choose it again."]
-    if len(data) > LARGEST:
-        return [f"“{name}” is larger than {filesizeformat(LARGEST)}. Make it smaller, or split it."]
+    if len(data) > limits.MAX_DOCUMENT_BYTES:
+        return [f"“{name}” is larger than {format_size(limits.MAX_DOCUMENT_BYTES)}. Make it smaller, or split it."]
     if len(name) > 255:
         return ["The name of the file is longer than 255 characters. Shorten it."]
-    if not _is_what_it_says(kind, data):
+    try:
+        is_valid = _is_what_it_says(kind, data)
+    except LimitError as error:
+        return [f"“{name}” {error}. Save it as a PDF, or split it."]
+    if not is_valid:
         return [f"“{name}” is not what its name says. Save it anew and choose it again."]
     return pdf_files.faults(name, data) if kind == ".pdf" else []
 
@@ -76,15 +80,25 @@ def _is_what_it_says(kind: str, data: bytes) -> bool:
 
 
 def _holds(data: bytes, member: str) -> bool:
-    """Whether it is an archive that can be unpacked whole, with the member in it. One that unpacks to more than anyone
-    wrote is not opened."""
+    """Whether it is an archive that can be unpacked whole, with the member in it. Raises LimitError."""
     try:
         with zipfile.ZipFile(io.BytesIO(data)) as archive:
-            is_reasonable = sum(each.file_size for each in archive.infolist()) <= LARGEST_UNPACKED
-            return member in archive.namelist() and is_reasonable and archive.testzip() is None
+            _check_unpacked_size(archive.infolist(), is_word=member == _HOLDS[".docx"])
+            return member in archive.namelist() and archive.testzip() is None
+    except LimitError:
+        raise
     except Exception:  # noqa: BLE001
         # An archive can be broken in more ways than its reader names.
         return False
+
+
+def _check_unpacked_size(members: list[zipfile.ZipInfo], *, is_word: bool) -> None:
+    if sum(each.file_size for each in members) > limits.MAX_UNPACKED_BYTES:
+        raise LimitError(f"is larger than {format_size(limits.MAX_UNPACKED_BYTES)} when unpacked")
+    # Only Word files are parsed, and parsed XML takes many times its own size in memory.
+    xml_size = sum(each.file_size for each in members if each.filename.endswith((".xml", ".rels")))
+    if is_word and xml_size > limits.MAX_WORD_XML_BYTES:
+        raise LimitError(f"has more than {format_size(limits.MAX_WORD_XML_BYTES)} of text and formatting")
 
 
 def _opens_in_word(data: bytes) -> bool:

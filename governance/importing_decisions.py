@@ -2,6 +2,7 @@
 named and left out; what is in the record already stays as it is."""
 
 import csv
+import io
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field
@@ -14,6 +15,9 @@ from urllib.parse import parse_qsl, urlsplit
 from django.db import transaction
 from django.utils import timezone
 from django.utils.formats import date_format
+
+from signpost import bounded_readers, limits
+from signpost.limits import LimitError
 
 from . import ledger, registering
 from .actors import Actor
@@ -100,19 +104,25 @@ class Imported:
 def rows(file: Path) -> Iterator[dict[str, str]]:
     """The lines of a CSV file by heading. Raises Unreadable."""
     try:
-        with file.open(encoding="utf-8-sig", newline="") as lines:
-            yield from read(lines)
+        text = bounded_readers.read_file(file, limits.MAX_GOVERNANCE_IMPORT_BYTES).decode("utf-8-sig")
+        yield from read(io.StringIO(text, newline=""))
+    except LimitError as error:
+        raise Unreadable(f"The file {error}. Split it and import each part.") from error
     except UnicodeDecodeError as error:
         raise Unreadable("The file is not in UTF-8. Save it as “CSV UTF-8” and try again.") from error
 
 
 def read(lines: Iterable[str]) -> Iterator[dict[str, str]]:
     """The same from its text, line by line. Raises Unreadable."""
+    number = 0
     try:
         lines = iter(lines)
         first = next(lines, "")
-        reader = csv.reader(chain([first], lines), strict=True, delimiter=max(SEPARATORS, key=first.count))
+        reader = bounded_readers.read_csv(
+            chain([first], lines), strict=True, delimiter=max(SEPARATORS, key=first.count)
+        )
         headings = ["_".join(name.lower().replace("_", " ").split()) for name in next(reader, [])]
+        number = 1
         if missing := [name for name in NEEDED if name not in headings]:
             raise Unreadable(
                 f"The first line must name the columns; missing: {', '.join(missing)}. "
@@ -132,9 +142,11 @@ def read(lines: Iterable[str]) -> Iterator[dict[str, str]]:
                     LINE: str(number),
                     BEYOND: ", ".join(filter(None, map(str.strip, cells[len(headings) :]))),
                 }
+    except LimitError as error:
+        raise Unreadable(f"The file {error}.") from error
     except csv.Error as error:
         raise Unreadable(
-            f"The file is not a CSV table: in line {reader.line_num} a quotation mark is missing or stands alone. "
+            f"The file is not a CSV table: in line {number + 1} a quotation mark is missing or stands alone. "
             "Save it from your spreadsheet as “CSV UTF-8” and try again."
         ) from error
 

@@ -7,16 +7,20 @@ from dataclasses import dataclass, field
 from datetime import date, datetime, time
 from xml.etree.ElementTree import Element, ParseError
 
+import nh3
 from bs4 import BeautifulSoup
 from defusedxml import DefusedXmlException
-from defusedxml.ElementTree import fromstring
 from django.utils import timezone
+
+from signpost import bounded_readers, limits
+from signpost.limits import LimitError
 
 from .models import Attendance
 from .states import Outcome
 
 # The service sets people's HTML inside its XML as it is, well-formed or not.
-_MARKED_UP = re.compile(r"(<(\w*htmlbody)>)(.*?)(</\2>)", re.DOTALL | re.IGNORECASE)
+# An unclosed element matches to the end of the text, so that the search does not start again at every later one.
+_MARKED_UP = re.compile(r"(<(\w*htmlbody)>)(.*?)(</\2>|\Z)", re.DOTALL | re.IGNORECASE)
 _CLOCK = re.compile(r"(\d{1,2})(?:[.:](\d{2}))?\s*([ap])?\.?m?\.?", re.IGNORECASE)
 
 # By outcome, the verbs that say it in a resolution.
@@ -29,6 +33,8 @@ _VERBS = {
     Outcome.REJECTED: r"reject\w*|refus\w+",
     Outcome.WITHDRAWN: r"withdrawn",
 }
+# html.parser rescans the rest of the text for every unfinished tag, so HTML with more tags than this is repaired first.
+_REPAIR_ABOVE_TAGS = 100
 # In which a meeting can have been, or be planned.
 _YEARS = (1900, 2100)
 # What the service numbers with: more figures than these are no number of its own.
@@ -81,7 +87,10 @@ def read(text: bytes) -> PublishedMeeting:
     """The meeting in the answer of `GetMeeting`. Raises Unreadable."""
     try:
         escaped = _MARKED_UP.sub(_kept_apart, text.decode("utf-8-sig"))
-        root = fromstring(re.sub(r"^\s*<\?xml[^>]*\?>", "", escaped))
+        root = bounded_readers.parse_xml(re.sub(r"^\s*<\?xml[^>]*\?>", "", escaped))
+        _check_html_size(root)
+    except LimitError as error:
+        raise Unreadable(f"The file {error}. Check that it is Modern.gov’s XML for a single meeting.") from error
     except (UnicodeDecodeError, ParseError, DefusedXmlException) as error:
         raise Unreadable(
             f"This is not Modern.gov’s XML: {_wrong_in_words(error)}. Save the answer of GetMeeting as it is, without "
@@ -110,6 +119,14 @@ def outcome_of(resolution: str) -> Outcome | None:
     return said[0] if len(said) == 1 else None
 
 
+def _check_html_size(root: Element) -> None:
+    tags = [text.count("<") for text in root.itertext()]
+    if sum(tags) > limits.MAX_HTML_TAGS:
+        raise LimitError(f"has more than {limits.MAX_HTML_TAGS:,} HTML tags")
+    if max(tags, default=0) > limits.MAX_HTML_TAGS_PER_FIELD:
+        raise LimitError(f"has more than {limits.MAX_HTML_TAGS_PER_FIELD:,} HTML tags in one field")
+
+
 def _wrong_in_words(error: Exception) -> str:
     match error:
         case UnicodeDecodeError():
@@ -122,6 +139,8 @@ def _wrong_in_words(error: Exception) -> str:
 
 def _kept_apart(match: re.Match[str]) -> str:
     opening, _, html, closing = match.groups()
+    if not closing:
+        return match[0]
     inside = html if html.lstrip().startswith("<![CDATA[") else f"<![CDATA[{html.replace(']]>', ']]&gt;')}]]>"
     return f"{opening}{inside}{closing}"
 
@@ -163,6 +182,8 @@ def _number(said: str) -> int | None:
 
 def _plain(html: str) -> str:
     """The words, a paragraph a line."""
+    if html.count("<") > _REPAIR_ABOVE_TAGS:
+        html = nh3.clean(html)
     text = _NO_CHARACTERS.sub("\N{REPLACEMENT CHARACTER}", BeautifulSoup(html, "html.parser").get_text("\n"))
     lines = text.replace("\xa0", " ").splitlines()
     return "\n".join(filter(None, (" ".join(line.split()) for line in lines)))

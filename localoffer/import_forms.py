@@ -3,12 +3,13 @@
 from typing import Any
 
 from django import forms
-from django.template.defaultfilters import filesizeformat
+
+from signpost import limits
+from signpost.uploads import FileSizeValidator
 
 from .imports import tables
 from .models import Source
 
-LARGEST = 50_000_000
 KINDS = (".json", ".ndjson", ".jsonl", *tables.ENDINGS)
 
 
@@ -18,6 +19,11 @@ class ReadForm(forms.Form):
     source = forms.ModelChoiceField(Source.objects.all(), help_text="Add a new one under Sources first.")
     file = forms.FileField(
         required=False,
+        validators=[
+            FileSizeValidator(
+                limits.MAX_SERVICES_UPLOAD_BYTES, "Import it on the server with manage.py import_services."
+            )
+        ],
         help_text="Open Referral UK or Outpost as JSON, or a table saved as CSV. Left empty, the feed’s address is read.",
     )
     asks_again = forms.BooleanField(
@@ -31,10 +37,7 @@ class ReadForm(forms.Form):
         file, source = values.get("file"), values.get("source")
         if file and not file.name.lower().endswith(KINDS):
             self.add_error("file", f"Its name must end with one of {', '.join(KINDS)}.")
-        elif file and file.size > LARGEST:
-            limit = filesizeformat(LARGEST)
-            self.add_error("file", f"It is larger than {limit}. Use manage.py import_services on the server for it.")
-        elif source and not file and not source.feed:
+        elif source and not file and not source.feed and not self.has_error("file"):
             self.add_error("file", "Choose the file: this source has no address of a feed.")
         return values
 

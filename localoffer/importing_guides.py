@@ -13,6 +13,9 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from wagtail.models import Page
 
+from signpost import bounded_readers, limits
+from signpost.limits import LimitError
+
 from .importing import Imported
 from .imports.row import Refused, on_one_line
 from .imports.terms import Terms, vocabularies_for
@@ -25,7 +28,6 @@ FRONT = re.compile(
 )
 FIELDS = ("title", "summary", "kind", "topics", "needs", "min_age", "max_age", "also_called", "statutory", "reviewed_on", "review_by", "owner")  # fmt: skip
 SLUG = re.compile(r"^[-a-z0-9_]+$")
-LARGEST = 1_000_000
 # The most commas in the name of a need or topic, and one.
 MOST_PARTS = 4
 NONE_OF_OURS = (
@@ -92,9 +94,10 @@ def _files(folder: Path) -> list[Path]:
 
 def _text_of(path: Path) -> str:
     try:
-        if path.stat().st_size > LARGEST:
-            raise Refused("file", f"is larger than {LARGEST} bytes")
-        return path.read_text(encoding="utf-8")
+        text = bounded_readers.read_file(path, limits.MAX_GUIDE_BYTES).decode("utf-8")
+        return text.replace("\r\n", "\n").replace("\r", "\n")
+    except LimitError as error:
+        raise Refused("file", str(error)) from None
     except OSError as error:
         raise Refused("file", f"cannot be read: {error.strerror}") from None
     except UnicodeDecodeError:
@@ -142,9 +145,13 @@ def read(slug: str, text: str, terms: Terms) -> Guide:
 
 
 def _front(text: str) -> dict[Any, Any]:
+    text = text.replace("\x00", "")
     try:
-        front = yaml.load(text.replace("\x00", ""), Loader=_Loader)  # noqa: S506 (a SafeLoader, see above)
-    except (yaml.YAMLError, ValueError, RecursionError) as error:
+        bounded_readers.check_front_matter(text)
+        front = yaml.load(text, Loader=_Loader)  # noqa: S506 (a SafeLoader, see above)
+    except LimitError as error:
+        raise Refused("front matter", str(error)) from None
+    except (yaml.YAMLError, ValueError) as error:
         mark = getattr(error, "problem_mark", None)
         where = f" in line {mark.line + 2}" if mark else ""
         raise Refused("front matter", f"is not YAML{where}: {getattr(error, 'problem', None) or error}") from None

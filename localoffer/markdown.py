@@ -19,6 +19,13 @@ TOP_HEADING = re.compile(r"^#(?=\s)", re.MULTILINE)
 MOST_BRACKETS = 2_000
 # How far quotations within quotations are followed depends on what called: the same guide would be read differently.
 _TOO_DEEP = re.compile(r"^(?:[ \t]*>){21}", re.MULTILINE)
+# The time to parse a run of backticks grows faster than its length.
+MAX_BACKTICKS = 100
+# Markdown parses nested lists recursively. A level is an indent, a list marker or a quotation mark.
+MAX_LIST_DEPTH = 40
+_LIST_TOO_DEEP = re.compile(
+    rf"^(?> {{4}}|\t| {{0,3}}(?:>|(?:[-*+]|\d+\.)[ \t]+)){{{MAX_LIST_DEPTH + 1}}}(?![-* \t\r]*$)", re.MULTILINE
+)
 
 # A link to another website tells it nothing of where the family was.
 ELSEWHERE = re.compile(r'<a (?=[^>]*href="https?://)')
@@ -39,6 +46,10 @@ def refusals(text: str) -> list[str]:
     refused = []
     if _TOO_DEEP.search(text):
         refused.append("has too many quotations within quotations")
+    elif _LIST_TOO_DEEP.search(text):
+        refused.append(f"has lists nested more than {MAX_LIST_DEPTH} levels deep")
+    if "`" * (MAX_BACKTICKS + 1) in text:
+        refused.append(f"has more than {MAX_BACKTICKS} backticks in a row")
     if text.count("[") > MOST_BRACKETS:
         refused.append(f"has more than {MOST_BRACKETS:,} square brackets")
     return refused

@@ -43,6 +43,7 @@ from .agenda_items import Conditions, FormalitiesForm, conditions_of
 from .fields import (
     OUTCOMES,
     DayInput,
+    DocumentField,
     EarlierDecision,
     a_closed_reason,
     a_paragraph,
@@ -183,7 +184,7 @@ class LinkForm(ActForm):
 
 
 class SheetForm(OfDecisionForm):
-    sheet = forms.FileField(
+    sheet = DocumentField(
         label="The signed sheet",
         help_text="A scan: PDF, PNG or JPEG.",
         widget=forms.ClearableFileInput({"accept": ".pdf,.png,.jpg,.jpeg"}),
@@ -273,7 +274,7 @@ class DischargeForm(ActForm):
     )
     wording = forms.CharField(widget=lines(2), label="What was decided, word for word")
     evidence = forms.CharField(required=False, widget=lines(2), label="What shows it")
-    evidence_file = forms.FileField(required=False, label="A file that shows it")
+    evidence_file = DocumentField(required=False, label="A file that shows it")
     decided_by = forms.ModelChoiceField(Person.objects.none(), label="Said by")
     agenda_item = forms.ModelChoiceField(AgendaItem.objects.none(), label="At")
     decided_on = forms.DateField(widget=DayInput(), label="On")

@@ -8,6 +8,9 @@ from django.db.models import QuerySet
 from django.utils import timezone
 from django.utils.formats import date_format
 
+from signpost import limits
+from signpost.uploads import FileSizeValidator
+
 from .. import grounds
 from ..models import Decision, Meeting, Person
 from ..models.redaction import ERASED
@@ -86,3 +89,9 @@ def offer(form: forms.BaseForm, name: str, found: QuerySet[Any]) -> None:
 def offer_choices(form: forms.BaseForm, name: str, choices: Iterable[tuple[str, str]]) -> None:
     """The same, of a field whose choices are no rows."""
     cast(forms.ChoiceField, form.fields[name]).choices = list(choices)
+
+
+class DocumentField(forms.FileField):
+    """An upload for the governance record. Its size is checked before the view reads it into memory."""
+
+    default_validators = [FileSizeValidator(limits.MAX_DOCUMENT_BYTES)]

@@ -5,36 +5,38 @@ from typing import Any
 
 from django import forms
 from django.db.models import QuerySet
-from django.template.defaultfilters import filesizeformat
+
+from signpost import limits
+from signpost.uploads import FileSizeValidator
 
 from ..models import Body
 from .fields import offer
-
-# What a form carries from the trial to the taking in.
-LARGEST = 1_000_000
 
 
 class ImportForm(forms.Form):
     """A file as text; the second time the text itself, as it was tried."""
 
-    file = forms.FileField(required=False, label="The file")
-    text = forms.CharField(required=False, strip=False, max_length=LARGEST, widget=forms.HiddenInput())
+    file = forms.FileField(
+        required=False,
+        label="The file",
+        validators=[
+            FileSizeValidator(limits.MAX_GOVERNANCE_IMPORT_UPLOAD_BYTES, "Use the command on the server for it.")
+        ],
+    )
+    text = forms.CharField(
+        required=False, strip=False, max_length=limits.MAX_GOVERNANCE_IMPORT_UPLOAD_BYTES, widget=forms.HiddenInput()
+    )
 
     def clean(self) -> dict[str, Any]:
         values = self.cleaned_data
         file = values.pop("file", None)
         if file:
             values["text"] = self._read(file)
-        elif not values.get("text"):
+        elif not values.get("text") and not self.has_error("file"):
             self.add_error("file", "Choose the file.")
         return values
 
     def _read(self, file: Any) -> str:
-        if file.size > LARGEST:
-            self.add_error(
-                "file", f"It is larger than {filesizeformat(LARGEST)}. Use the command on the server for it."
-            )
-            return ""
         try:
             return str(file.read().decode("utf-8-sig"))
         except UnicodeDecodeError:

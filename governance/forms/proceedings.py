@@ -28,6 +28,7 @@ from .fields import (
     OUTCOMES,
     ClockInput,
     DayInput,
+    DocumentField,
     MeetingOfTheBody,
     a_closed_reason,
     a_paragraph,
@@ -39,7 +40,7 @@ from .fields import (
 
 
 def a_file(**kwargs: Any) -> forms.FileField:
-    return forms.FileField(widget=forms.FileInput({"accept": ",".join(ACCEPTED)}), **kwargs)
+    return DocumentField(widget=forms.FileInput({"accept": ",".join(ACCEPTED)}), **kwargs)
 
 
 class PublishForm(ActForm):

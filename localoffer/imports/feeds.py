@@ -4,14 +4,16 @@ found out before its first row is taken in."""
 import codecs
 import hashlib
 import json
+import os
 import tempfile
 import urllib.parse
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from io import BytesIO
 from pathlib import Path
 from typing import IO, Any
 
-import ijson
+from signpost import bounded_json, limits
+from signpost.limits import LimitError, format_size
 
 from .. import outgoing
 from . import tables
@@ -21,8 +23,6 @@ AGENT = "Signpost importer (Open Referral UK)"
 MOST_PAGES = 10_000
 # A page may come twice by mistake; when several in a row do, the feed has begun anew or stands still.
 MOST_REPEATED = 2
-BIGGEST_PAGE = 50_000_000
-LONGEST_LINE = 10_000_000
 SECONDS_A_PAGE = 120
 ENVELOPES = ("contents", "content", "services")
 LINES = (".ndjson", ".jsonl")
@@ -45,6 +45,7 @@ def rows(place: str, *, source: str = "", columns: Mapping[str, str] | None = No
     path = Path(place)
     try:
         with path.open("rb") as file:
+            _check_total_size(os.fstat(file.fileno()).st_size)
             if _is_table(place):
                 yield from tables.rows(file, source=source, columns=columns or {})
             else:
@@ -56,6 +57,11 @@ def rows(place: str, *, source: str = "", columns: Mapping[str, str] | None = No
 def table_at(address: str) -> bytes:
     """The table at an address of the web; nothing where no table stands there. Raises Unreadable."""
     return _body(address) if _is_table(urllib.parse.urlsplit(address).path) else b""
+
+
+def _check_total_size(size: int) -> None:
+    if size > limits.MAX_SERVICES_BYTES:
+        raise Unreadable(f"it is larger than {format_size(limits.MAX_SERVICES_BYTES)}")
 
 
 def _is_table(path: str) -> bool:
@@ -73,19 +79,22 @@ def _without_mark(file: IO[bytes]) -> IO[bytes]:
 
 def _lines(file: IO[bytes]) -> Iterator[Any]:
     """One JSON value a line; a line that is none, or is endless, is one broken row."""
-    while line := file.readline(LONGEST_LINE + 1):
-        if len(line) > LONGEST_LINE:
-            yield Broken(f"is longer than {LONGEST_LINE} bytes")
+    longest = limits.MAX_JSON_RECORD_BYTES
+    while line := file.readline(longest + 1):
+        if len(line) > longest:
+            yield Broken(f"is longer than {format_size(longest)}")
             while line and not line.endswith(b"\n"):
-                line = file.readline(LONGEST_LINE)
+                line = file.readline(longest)
         elif line.strip():
             yield _value(line)
 
 
 def _value(line: bytes) -> Any:
     try:
-        return next(ijson.items(BytesIO(line), ""))
-    except (ijson.JSONError, StopIteration, UnicodeDecodeError, ValueError, RecursionError) as error:
+        return bounded_json.parse_record(line)
+    except LimitError as error:
+        return Broken(str(error))
+    except (*bounded_json.PARSE_ERRORS, StopIteration) as error:
         return Broken(f"is not JSON: {_why(error)}")
 
 
@@ -95,7 +104,7 @@ def _document(file: IO[bytes]) -> Iterator[Any]:
     start = file.tell()
     prefix = _prefix(file)
     file.seek(start)
-    yield from ijson.items(file, prefix)
+    yield from bounded_json.read_records(file, prefix)
 
 
 def _prefix(file: IO[bytes]) -> str:
@@ -105,41 +114,26 @@ def _prefix(file: IO[bytes]) -> str:
         raise Unreadable("it is empty")
     file.seek(start)
     try:
-        prefix = _rows_at(ijson.basic_parse(file))
-    except (ijson.JSONError, UnicodeDecodeError, ValueError) as error:
+        prefix = bounded_json.find_records(file, ENVELOPES)
+    except LimitError as error:
+        raise Unreadable(f"it {error}") from None
+    except bounded_json.PARSE_ERRORS as error:
         if "trailing garbage" in str(error) and _is_lines(file, start):
             raise Unreadable("it holds one JSON object a line; name it .ndjson") from None
         raise Unreadable(f"it is not JSON: {_why(error)}") from None
     if prefix is None:
-        raise Unreadable("it is empty")
-    return prefix
-
-
-def _rows_at(events: Iterator[tuple[str, Any]]) -> str | None:
-    """The path of the rows in a document: `item` in a list, `contents.item` on a page, nothing for one service."""
-    depth, key, prefix = 0, "", None
-    for event, value in events:
-        if event == "map_key" and depth == 1:
-            key = value
-        elif event.startswith("start"):
-            if depth == 0:
-                prefix = "item" if event == "start_array" else ""
-            elif (depth, prefix, event) == (1, "", "start_array") and key in ENVELOPES:
-                prefix = f"{key}.item"
-            depth += 1
-        elif event.startswith("end"):
-            depth -= 1
-        elif depth == 0:
-            raise Unreadable("it holds a single value, not services")
+        raise Unreadable("it holds a single value, not services")
     return prefix
 
 
 def _is_lines(file: IO[bytes], start: int) -> bool:
     file.seek(start)
-    return not isinstance(_value(file.readline(LONGEST_LINE)), Broken)
+    return not isinstance(_value(file.readline(limits.MAX_JSON_RECORD_BYTES)), Broken)
 
 
 def _why(error: Exception) -> str:
+    if isinstance(error, ArithmeticError):
+        return "a number is out of range"
     return " ".join(str(error).split())[:120] or type(error).__name__
 
 
@@ -153,20 +147,22 @@ def _walk(base: str, kept: IO[bytes]) -> None:
         page = _page(base, number)
         if page is None:
             return
-        found = _rows_of(page)
+        found, has_pages = _rows_of(*page)
         if found is None and number == 1:
             # Perhaps an apology. It must not make everything seem gone.
             raise Unreadable("its first page holds no list of services")
-        found = found or []
-        lines = [_line(row) for row in found]
-        digest = hashlib.sha256(b"\n".join(lines)).digest()
+        lines = bytearray()
+        for row in found or ():
+            lines += _line(row) + b"\n"
+        digest = hashlib.sha256(lines).digest()
         repeated = repeated + 1 if digest in seen else 0
-        if not found or repeated > MOST_REPEATED:
+        if not lines or repeated > MOST_REPEATED:
             return
         if not repeated:
             seen.add(digest)
-            kept.writelines(line + b"\n" for line in lines)
-        if not _has_pages(page):
+            _check_total_size(kept.tell() + len(lines))
+            kept.write(lines)
+        if not has_pages:
             return
     raise Unreadable(f"it goes on for more than {MOST_PAGES} pages")
 
@@ -179,25 +175,20 @@ def _line(row: Any) -> bytes:
         return f"unreadable: {_why(error)}".encode()
 
 
-def _rows_of(page: Any) -> list[Any] | None:
-    """The rows of a page, or None when it has no place for any."""
-    if isinstance(page, list):
-        return page
-    if not isinstance(page, dict):
-        raise Unreadable("a page holds a single value, not services")
-    for name in ENVELOPES:
-        if isinstance(page.get(name), list):
-            return page[name]
-    return [page] if "id" in page and "name" in page else None
+def _rows_of(body: bytes, prefix: str) -> tuple[Iterable[Any] | None, bool]:
+    """Return a page's rows (None if it has no place for any) and whether another page may follow.
+
+    A bare list or a single service has no further pages.
+    """
+    records = bounded_json.read_records(BytesIO(body), prefix)
+    if prefix:
+        return records, prefix != "item"
+    record = next(records)
+    return [record] if "id" in record and "name" in record else None, False
 
 
-def _has_pages(page: Any) -> bool:
-    """Whether asking for another page makes sense: a bare list or a single service has none."""
-    return isinstance(page, dict) and any(isinstance(page.get(name), list) for name in ENVELOPES)
-
-
-def _page(base: str, number: int) -> Any:
-    """One page of a feed; None when there is none of that number."""
+def _page(base: str, number: int) -> tuple[bytes, str] | None:
+    """Fetch and check one page of a feed. Return its body and the prefix of its rows, or None if there is no such page."""
     address = _address(base, number)
     try:
         body = _body(address)
@@ -205,10 +196,16 @@ def _page(base: str, number: int) -> Any:
         if error.code in (400, 404, 410) and number > 1:
             return None
         raise
-    value = _value(body.removeprefix(codecs.BOM_UTF8))
-    if isinstance(value, Broken):
-        raise Unreadable(f"{address} {value.reason}")
-    return value
+    body = body.removeprefix(codecs.BOM_UTF8)
+    try:
+        prefix = bounded_json.find_records(BytesIO(body), ENVELOPES)
+    except LimitError as error:
+        raise Unreadable(f"{address} {error}") from None
+    except bounded_json.PARSE_ERRORS as error:
+        raise Unreadable(f"{address} is not JSON: {_why(error)}") from None
+    if prefix is None:
+        raise Unreadable("a page holds a single value, not services")
+    return body, prefix
 
 
 class _Answered(Unreadable):
@@ -223,13 +220,13 @@ def _body(address: str) -> bytes:
     """What stands at an address."""
     headers = {"User-Agent": AGENT, "Accept": "application/json, text/csv"}
     try:
-        said = outgoing.get(address, headers=headers, most=BIGGEST_PAGE + 1, patience=SECONDS_A_PAGE)
+        said = outgoing.get(address, headers=headers, most=limits.MAX_FEED_PAGE_BYTES + 1, patience=SECONDS_A_PAGE)
     except outgoing.NotReachedError as error:
         raise Unreadable(f"{address} cannot be read: {_why(error)}") from None
     if said.status >= 300:
         raise _Answered(address, said.status)
-    if len(said.body) > BIGGEST_PAGE:
-        raise Unreadable(f"{address} is larger than {BIGGEST_PAGE} bytes")
+    if len(said.body) > limits.MAX_FEED_PAGE_BYTES:
+        raise Unreadable(f"{address} is larger than {format_size(limits.MAX_FEED_PAGE_BYTES)}")
     return said.body
 
 

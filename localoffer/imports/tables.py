@@ -1,16 +1,18 @@
 """A CSV table as rows: Outpost's own, whose columns are known, and anybody's, whose columns an editor names once."""
 
 import codecs
-import csv
 import io
 import re
 import unicodedata
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
-from itertools import chain, count, islice
+from itertools import chain, islice
 from statistics import median
 from typing import IO, Any
 from uuid import NAMESPACE_URL, uuid5
+
+from signpost import bounded_readers, limits
+from signpost.limits import LimitError
 
 from ..models.places import written_postcode
 from ..providers.questions import SEVEN
@@ -21,9 +23,7 @@ from .broken import Broken, Unreadable
 from .terms import key
 
 ENDINGS = (".csv", ".tsv", ".txt")
-LONGEST_CELL = 1_000_000
 SAMPLES = 3
-MOST_COLUMNS = 500
 # The first lines say what separates the cells, and which of them holds the headings.
 FIRST_LINES = 20
 SAMPLED_LINES = 1_000
@@ -131,9 +131,6 @@ def rows(file: IO[bytes], *, source: str, columns: Mapping[str, str]) -> Iterato
                 "do so under Local Offer, Imports, where it is remembered"
             )
         for number, cells in enumerate(lines, start=1):
-            if isinstance(cells, Broken):
-                yield cells
-                continue
             service = TableRow(_service(dict(zip(headings, cells, strict=False)), known, source, number))
             service.row, service.has_key = cells.row, bool(service["id at the source"])
             yield service
@@ -145,8 +142,6 @@ def headings_of(file: IO[bytes]) -> dict[str, list[str]]:
         headings, lines = _table(text)
         samples: dict[str, list[str]] = {heading: [] for heading in headings}
         for cells in islice(lines, SAMPLED_LINES):
-            if isinstance(cells, Broken):
-                continue
             for heading, cell in zip(headings, cells, strict=False):
                 if cell and len(samples[heading]) < SAMPLES:
                     samples[heading].append(" ".join(cell.split())[:80])
@@ -184,7 +179,7 @@ def _opened(file: IO[bytes]) -> _Opened:
     encoding = "utf-16" if file.read(2) in (codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE) else "utf-8-sig"
     file.seek(start)
     if encoding != "utf-16":
-        if b"\0" in file.readline(LONGEST_CELL):
+        if b"\0" in file.readline(limits.MAX_CSV_ROW_CHARACTERS):
             raise Unreadable("it is no table saved as text. In a spreadsheet, choose “Save as”, then “CSV UTF-8”")
         file.seek(start)
         encoding = "utf-8-sig" if _is_utf_8(file) else "cp1252"
@@ -203,35 +198,38 @@ def _is_utf_8(file: IO[bytes]) -> bool:
     return True
 
 
-def _table(text: io.TextIOWrapper) -> tuple[list[str], Iterator[Cells | Broken]]:
+def _table(text: io.TextIOWrapper) -> tuple[list[str], Iterator[Cells]]:
     """The headings, and the lines under them. A title that stands over the headings is passed over. Raises
     Unreadable."""
-    csv.field_size_limit(LONGEST_CELL)
     # What is quoted may run over many lines and hold more commas than there are cells.
-    beginning = QUOTED.sub("", "".join(text.readline(LONGEST_CELL) for _ in range(FIRST_LINES))).splitlines()
-    text.seek(0)
-    lines = _lines(csv.reader(_pieces(text), delimiter=max(",;\t", key=lambda mark: median(_widths(beginning, mark)))))
+    beginning = QUOTED.sub("", "".join(islice(bounded_readers.read_csv_lines(text), FIRST_LINES))).splitlines()
+    delimiter = max(",;\t", key=lambda mark: median(_widths(beginning, mark)))
+    # Check the whole file first, so that one that exceeds a limit imports no rows at all.
+    for _ in _read_rows(text, delimiter):
+        pass
+    lines = _lines(_read_rows(text, delimiter))
     first = list(islice(lines, FIRST_LINES))
-    filled = [0 if isinstance(cells, Broken) else sum(map(bool, cells)) for cells in first]
+    filled = [sum(map(bool, cells)) for cells in first]
     at = next((at for at, count in enumerate(filled) if count * 2 >= max(filled)), 0)
     return _headings(first[at] if first else None), chain(first[at + 1 :], lines)
 
 
-def _pieces(text: io.TextIOWrapper) -> Iterator[str]:
-    """The lines of the file, an endless one in pieces. A NUL that got in by mistake is passed over."""
-    while piece := text.readline(LONGEST_CELL):
-        yield piece.replace("\0", "")
+def _read_rows(text: io.TextIOWrapper, delimiter: str) -> Iterator[list[str]]:
+    """Yield every row from the start of the file. Raises Unreadable."""
+    text.seek(0)
+    try:
+        yield from bounded_readers.read_csv(bounded_readers.read_csv_lines(text), delimiter=delimiter)
+    except LimitError as error:
+        raise Unreadable(f"it {error}") from None
 
 
 def _widths(lines: list[str], mark: str) -> list[int]:
     return [line.count(mark) for line in lines if line.strip()] or [0]
 
 
-def _headings(first: Cells | Broken | None) -> list[str]:
-    if first is None or isinstance(first, Broken):
-        raise Unreadable("it is empty" if first is None else f"it is no table: its first line {first.reason}")
-    if len(first) > MOST_COLUMNS:
-        raise Unreadable(f"it has more than {MOST_COLUMNS} columns")
+def _headings(first: Cells | None) -> list[str]:
+    if first is None:
+        raise Unreadable("it is empty")
     headings: list[str] = []
     for number, cell in enumerate(first, start=1):
         named = " ".join(cell.split())[:100] or f"Column {number}"
@@ -239,16 +237,9 @@ def _headings(first: Cells | Broken | None) -> list[str]:
     return headings
 
 
-def _lines(reader: Any) -> Iterator[Cells | Broken]:
+def _lines(reader: Iterator[list[str]]) -> Iterator[Cells]:
     """The lines that hold anything."""
-    for row in count(1):
-        try:
-            cells = next(reader)
-        except StopIteration:
-            return
-        except csv.Error as error:
-            yield Broken(f"is no line of a table: {error}")
-            continue
+    for row, cells in enumerate(reader, start=1):
         line = Cells(map(_as_typed, cells))
         line.row = row
         if any(line):
@@ -372,12 +363,9 @@ def _location(said: Mapping[str, str], source: str) -> dict[str, Any]:
 # Outpost's own table: a line a service, and further lines for what it has several of.
 
 
-def _outpost(lines: Iterator[Cells | Broken], headings: list[str]) -> Iterator[Any]:
+def _outpost(lines: Iterator[Cells], headings: list[str]) -> Iterator[Any]:
     service: dict[str, Any] | None = None
     for cells in lines:
-        if isinstance(cells, Broken):
-            yield cells
-            continue
         row = {heading: cell for heading, cell in zip(headings, cells, strict=False) if cell}
         if "import_id_reference" not in row:
             if service is not None:

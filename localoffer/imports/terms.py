@@ -1,6 +1,5 @@
 """Which of our terms another directory's word means: by a mapping file, by code, name or synonym."""
 
-import csv
 import json
 import re
 from collections.abc import Mapping
@@ -9,6 +8,8 @@ from pathlib import Path
 from django.db.models import F, Q
 
 from localoffer.models import Term, TermMapping
+from signpost import bounded_readers, limits
+from signpost.limits import LimitError
 
 SPACES = re.compile(r"[\s_\-/&,.]+|\band\b")
 
@@ -93,7 +94,9 @@ def vocabularies_for(taxonomy: str) -> tuple[str, ...]:
 def mapping_from(path: Path) -> dict[str, str]:
     """Their term to our code, from a CSV of two columns or a JSON object. Raises BadMapping."""
     try:
-        text = path.read_text(encoding="utf-8-sig")
+        text = bounded_readers.read_file(path, limits.MAX_MAPPING_BYTES).decode("utf-8-sig")
+    except LimitError as error:
+        raise BadMapping(f"{path.name} {error}") from None
     except (OSError, UnicodeDecodeError) as error:
         raise BadMapping(f"{path.name} cannot be read: {error}") from None
     if path.suffix.lower() == ".json" or text.lstrip().startswith("{"):
@@ -104,9 +107,11 @@ def mapping_from(path: Path) -> dict[str, str]:
         if not isinstance(found, dict) or not all(isinstance(code, str) for code in found.values()):
             raise BadMapping(f"{path.name} must be an object of texts: their term, our code")
         return {str(theirs): ours.strip() for theirs, ours in found.items()}
-    rows = [
-        [cell.strip() for cell in row] for row in csv.reader(text.splitlines()) if any(cell.strip() for cell in row)
-    ]
+    try:
+        stripped = ([cell.strip() for cell in row] for row in bounded_readers.read_csv(text.splitlines()))
+        rows = [row for row in stripped if any(row)]
+    except LimitError as error:
+        raise BadMapping(f"{path.name} {error}") from None
     if any(len(row) < 2 for row in rows):
         raise BadMapping(f"{path.name} must have two columns: their term, our code")
     if rows and rows[0][1].casefold() in ("code", "ours", "our code", "to", "term_code"):

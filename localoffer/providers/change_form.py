@@ -165,7 +165,7 @@ def _sent_back(data: Any, known: Mapping[str, Value]) -> dict[str, Value]:
     is taken as what stands there now."""
     try:
         sent = json.loads(data.get("seen", ""))
-    except ValueError:
+    except (ValueError, RecursionError):
         return {}
     if not isinstance(sent, dict):
         return {}

@@ -2,8 +2,9 @@
 
 import re
 from collections.abc import Iterator
-from email import message_from_bytes
 from email.message import Message
+
+from signpost import bounded_readers
 
 from ..models import ReviewRequest
 from .calling import came_back
@@ -13,8 +14,8 @@ _OURS = re.compile(r"<still-right\.([0-9a-f]{32})@")
 
 def take(report: bytes) -> int:
     """Puts each request whose e-mail failed for good on the call list. Returns how many; what is no report, or is about
-    a delay, is none."""
-    message = message_from_bytes(report)
+    a delay, is none. Raises LimitError."""
+    message = bounded_readers.parse_email(report)
     if not any(_failed_for_good(part) for part in message.walk()):
         return 0
     keys = {key for part in message.walk() for key in _keys(part)}

@@ -16,6 +16,7 @@ from governance import circulating, convening, desk, filing, papers, pinned_file
 from governance.models import Access, AgendaItem, KeptFile, Paper
 from governance.refusals import Refused
 from governance.states import MeetingState, SubmissionState
+from signpost import limits
 from tests.factories.files import pdf
 from tests.factories.governance import BY, clock, draft, item, record, settle, submit
 
@@ -311,13 +312,13 @@ def test_no_word_file_brings_its_reader_down(chosen, put):
 
 
 def test_an_archive_that_unpacks_to_more_than_anyone_wrote_is_not_opened(monkeypatch):
-    monkeypatch.setattr(filing, "LARGEST_UNPACKED", 3)
+    monkeypatch.setattr(limits, "MAX_UNPACKED_BYTES", 3)
 
-    assert "is not what its name says" in filing.refusals(name="minutes.docx", data=word_file())[0]
+    assert "when unpacked" in filing.refusals(name="minutes.docx", data=word_file())[0]
 
 
 def test_a_file_that_is_too_large_is_not_kept(monkeypatch):
-    monkeypatch.setattr(filing, "LARGEST", 3)
+    monkeypatch.setattr(limits, "MAX_DOCUMENT_BYTES", 3)
 
     assert "is larger than" in filing.refusals(name="long.txt", data=b"text")[0]
 

@@ -115,7 +115,7 @@ def test_a_feed_that_fails_half_way_marks_nothing_as_gone(serve: Any) -> None:
 
 
 def test_a_row_no_line_can_hold_is_one_broken_row(serve: Any) -> None:
-    deep = b'{"contents": [' + b"[" * 3000 + b"]" * 3000 + b", " + json.dumps(a_service("One")).encode() + b"]}"
+    deep = b'{"contents": [' + b"[" * 990 + b"]" * 990 + b", " + json.dumps(a_service("One")).encode() + b"]}"
 
     rows = list(feeds.rows(serve(lambda number: (200, deep))))
 

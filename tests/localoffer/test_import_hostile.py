@@ -108,7 +108,7 @@ def test_a_file_that_breaks_off_gives_nothing_and_says_why(db: None, tmp_path: P
         ('[{"name": "Café"}]'.encode("utf-16"), "UTF-16"),
         (b'[{"minimum_age": NaN}]', "not JSON"),
         (b'{"id": 1}\n{"id": 2}\n', ".ndjson"),
-        (b"[" * 200_000, "not JSON"),
+        pytest.param(b"[" * 200_000, "nested more than 1,000 levels", id="deep"),
     ],
 )
 def test_a_bad_file_is_named_with_the_reason(tmp_path: Path, content: bytes, why: str) -> None:
@@ -192,7 +192,7 @@ def test_every_wrapping_is_read(tmp_path: Path, shape: str) -> None:
 
 
 def test_an_endless_line_is_one_broken_row(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("localoffer.imports.feeds.LONGEST_LINE", 1000)
+    monkeypatch.setattr("signpost.limits.MAX_JSON_RECORD_BYTES", 1000)
     file = in_file(
         tmp_path / "feed.ndjson", [a_service("One"), a_service("Long", description="x" * 5000), a_service("Two")]
     )
@@ -200,7 +200,7 @@ def test_an_endless_line_is_one_broken_row(tmp_path: Path, monkeypatch: pytest.M
     said, code = run("import_services", file)
 
     assert said == [
-        "refused row 2: row: is longer than 1000 bytes",
+        "refused row 2: row: is longer than 1,000 bytes",
         "2 added, 0 changed, 0 unchanged, 0 gone, 1 refused",
     ]
     assert code == 1

@@ -10,9 +10,10 @@ from governance import moderngov, registering
 from governance.actors import Command as ByCommand
 from governance.importing_meetings import import_meeting
 from governance.refusals import Refused
+from signpost import bounded_readers, limits
+from signpost.limits import LimitError
 
 PATIENCE = 30  # seconds
-LARGEST = 20_000_000  # bytes
 
 
 class Command(BaseCommand):
@@ -38,6 +39,8 @@ class Command(BaseCommand):
             )
         except (OSError, requests.RequestException, moderngov.Unreadable) as error:
             raise CommandError(f"{place}: {error}", returncode=2) from error
+        except LimitError as error:
+            raise CommandError(f"{place} {error}.", returncode=2) from error
         except Refused as refused:
             raise CommandError(str(refused)) from refused
         self.stdout.write(
@@ -47,7 +50,8 @@ class Command(BaseCommand):
 
 def _fetched(place: str) -> bytes:
     if not place.startswith("https://"):
-        return Path(place).read_bytes()
+        return bounded_readers.read_file(Path(place), limits.MAX_GOVERNANCE_IMPORT_BYTES)
     answer = requests.get(place, timeout=PATIENCE, stream=True)
     answer.raise_for_status()
-    return answer.raw.read(LARGEST, decode_content=True)
+    answer.raw.decode_content = True
+    return bounded_readers.read_stream(answer.raw, limits.MAX_GOVERNANCE_IMPORT_BYTES)

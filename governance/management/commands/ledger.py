@@ -12,6 +12,8 @@ from django.db import DatabaseError
 from tqdm import tqdm
 
 from governance import audit, checkpoint_keys, checkpoints, guards, last_check, ledger, verify
+from signpost import bounded_readers, limits
+from signpost.limits import LimitError
 
 # Shown on a terminal, when it takes longer than a second.
 BAR = partial(tqdm, unit=" entries", disable=None, delay=1, leave=False)
@@ -106,7 +108,11 @@ class Command(BaseCommand):
         checkpoints.note_mailed(checkpoint, to=address)
 
     def cosign(self, *, file: Path, **options: Any) -> int:
-        checkpoint, names = checkpoints.cosign(file.read_bytes())
+        try:
+            text = bounded_readers.read_file(file, limits.MAX_CHECKPOINT_BYTES)
+        except LimitError as error:
+            raise CommandError(f"{file} {error}.", returncode=2) from error
+        checkpoint, names = checkpoints.cosign(text)
         if not names and not checkpoint.signed_by:
             raise CommandError("It bears no signature by a key of CHECKPOINT_PARTNER_KEYS that holds.", returncode=2)
         added = f"taken over from {', '.join(names)}" if names else "no new one"

@@ -7,6 +7,8 @@ from typing import Any
 from django.core.management.base import BaseCommand, CommandParser
 
 from localoffer.reviews.bounces import take
+from signpost import bounded_readers, limits
+from signpost.limits import LimitError
 
 
 class Command(BaseCommand):
@@ -16,5 +18,20 @@ class Command(BaseCommand):
         parser.add_argument("files", nargs="*", type=Path, help="one message each, as a mail server keeps them")
 
     def handle(self, *args: Any, **options: Any) -> None:
-        reports = [path.read_bytes() for path in options["files"]] or [sys.stdin.buffer.read()]
-        self.stdout.write(f"{sum(map(take, reports))} added to the call list")
+        added = refused = 0
+        paths = options["files"] or [None]
+        for path in paths:
+            try:
+                added += take(_read_report(path))
+            except LimitError as error:
+                refused += 1
+                self.stderr.write(f"refused {path or 'standard input'}: it {error}")
+        self.stdout.write(f"{added} added to the call list")
+        if refused:
+            raise SystemExit(2 if refused == len(paths) else 1)
+
+
+def _read_report(path: Path | None) -> bytes:
+    if path is None:
+        return bounded_readers.read_stream(sys.stdin.buffer, limits.MAX_EMAIL_BYTES)
+    return bounded_readers.read_file(path, limits.MAX_EMAIL_BYTES)

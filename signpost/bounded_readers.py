@@ -1,0 +1,128 @@
+"""Readers that raise LimitError as soon as their input exceeds a limit, instead of after parsing all of it."""
+
+import csv
+from collections.abc import Iterable, Iterator
+from email import message_from_bytes
+from email.message import Message
+from pathlib import Path
+from typing import IO, Any
+from xml.etree.ElementTree import Element, TreeBuilder
+
+import yaml
+from defusedxml.ElementTree import DefusedXMLParser
+
+from . import limits
+from .limits import LimitError, format_size
+
+
+def read_stream(stream: IO[bytes], max_bytes: int) -> bytes:
+    data = stream.read(max_bytes + 1)
+    if len(data) > max_bytes:
+        raise LimitError(f"is larger than {format_size(max_bytes)}")
+    return data
+
+
+def read_file(path: Path, max_bytes: int) -> bytes:
+    with path.open("rb") as file:
+        return read_stream(file, max_bytes)
+
+
+def read_csv(lines: Iterable[str], *, delimiter: str = ",", strict: bool = False) -> Iterator[list[str]]:
+    """Yield the rows of a CSV file. Empty cells beyond the column limit, which spreadsheets add, are dropped.
+
+    Reading cannot continue after an oversized row: the reader would resume inside the cell and take its text for rows.
+    """
+    # The csv module's own limit is shared by the whole process. This value keeps it from applying before ours.
+    csv.field_size_limit(limits.MAX_CSV_ROW_CHARACTERS + 1)
+    number, length = 1, 0
+
+    def measure_lines() -> Iterator[str]:
+        nonlocal length
+        for line in lines:
+            length += len(line)
+            if length > limits.MAX_CSV_ROW_CHARACTERS:
+                raise LimitError(
+                    f"has more than {limits.MAX_CSV_ROW_CHARACTERS:,} characters in row {number}. "
+                    "Shorten that row, or check it for a missing quotation mark"
+                )
+            # Remove stray NULs only after measuring, or a line cut at the limit would pass for a whole one.
+            yield line if strict else line.replace("\0", "")
+
+    for cells in csv.reader(measure_lines(), delimiter=delimiter, strict=strict):
+        if len(cells) > limits.MAX_CSV_COLUMNS:
+            if any(cells[limits.MAX_CSV_COLUMNS :]):
+                raise LimitError(f"has more than {limits.MAX_CSV_COLUMNS} columns in row {number}")
+            del cells[limits.MAX_CSV_COLUMNS :]
+        yield cells
+        number, length = number + 1, 0
+
+
+def read_csv_lines(text: IO[str]) -> Iterator[str]:
+    """Yield lines for `read_csv`, reading just enough of an oversized line for it to be rejected."""
+    while line := text.readline(limits.MAX_CSV_ROW_CHARACTERS + 1):
+        yield line
+
+
+class _BoundedTreeBuilder(TreeBuilder):
+    depth = 0
+    elements = 0
+
+    def start(self, tag: str, attrs: dict[str, str], /) -> Element:
+        self.depth += 1
+        self.elements += 1
+        if self.depth > limits.MAX_XML_DEPTH:
+            raise LimitError(f"is nested more than {limits.MAX_XML_DEPTH} levels deep")
+        if self.elements > limits.MAX_XML_ELEMENTS:
+            raise LimitError(f"has more than {limits.MAX_XML_ELEMENTS:,} XML elements")
+        return super().start(tag, attrs)
+
+    def end(self, tag: str, /) -> Element:
+        self.depth -= 1
+        return super().end(tag)
+
+
+def parse_xml(text: str) -> Element:
+    """Parse XML and return its root. Also raises ParseError and DefusedXmlException."""
+    parser = DefusedXMLParser(target=_BoundedTreeBuilder())
+    parser.feed(text)
+    root: Element = parser.close()
+    return root
+
+
+def check_front_matter(text: str) -> None:
+    """Check YAML front matter before it is loaded. Also raises YAMLError."""
+    if len(text) > limits.MAX_FRONT_MATTER_CHARACTERS:
+        raise LimitError(f"is longer than {limits.MAX_FRONT_MATTER_CHARACTERS:,} characters")
+    depth = aliases = 0
+    for event in yaml.parse(text, Loader=yaml.SafeLoader):
+        depth += isinstance(event, yaml.CollectionStartEvent) - isinstance(event, yaml.CollectionEndEvent)
+        # Aliases of aliases expand exponentially.
+        aliases += isinstance(event, yaml.AliasEvent)
+        if depth > limits.MAX_YAML_DEPTH:
+            raise LimitError(f"is nested more than {limits.MAX_YAML_DEPTH} levels deep")
+        if aliases > limits.MAX_YAML_ALIASES:
+            raise LimitError(f"has more than {limits.MAX_YAML_ALIASES} YAML aliases")
+
+
+def parse_email(data: bytes) -> Message:
+    parts = 0
+
+    class BoundedMessage(Message):
+        depth = 1
+
+        def attach(self, payload: Any) -> None:
+            nonlocal parts
+            parts += 1
+            payload.depth = self.depth + 1
+            if payload.depth > limits.MAX_EMAIL_DEPTH:
+                raise LimitError(f"is nested more than {limits.MAX_EMAIL_DEPTH} levels deep")
+            if parts > limits.MAX_EMAIL_PARTS:
+                raise LimitError(f"has more than {limits.MAX_EMAIL_PARTS:,} parts")
+            super().attach(payload)
+
+        def set_raw(self, name: str, value: str) -> None:
+            if len(value) > limits.MAX_EMAIL_HEADER_CHARACTERS:
+                raise LimitError(f"has a header longer than {limits.MAX_EMAIL_HEADER_CHARACTERS:,} characters")
+            super().set_raw(name, value)
+
+    return message_from_bytes(data, BoundedMessage)

@@ -1,0 +1,56 @@
+"""Size and depth limits for imports and uploads. docs/limits.md lists them for users.
+
+The settings import this module, so it must not import Django.
+"""
+
+MB = 1024 * 1024
+
+# Uploads
+MAX_REQUEST_BYTES = 100 * MB
+MAX_DOCUMENT_BYTES = 50 * MB
+MAX_UNPACKED_BYTES = 500 * MB
+MAX_WORD_XML_BYTES = 30 * MB
+MAX_IMAGE_BYTES = 10 * MB
+MAX_IMAGE_PIXELS = 128_000_000
+MAX_SERVICES_UPLOAD_BYTES = 50 * MB
+MAX_GOVERNANCE_IMPORT_UPLOAD_BYTES = 1 * MB
+MAX_REDIRECTS_UPLOAD_BYTES = 1 * MB
+
+# Files and feeds that importers read
+MAX_SERVICES_BYTES = 1024 * MB
+MAX_FEED_PAGE_BYTES = 50 * MB
+MAX_MAPPING_BYTES = 1 * MB
+MAX_GOVERNANCE_IMPORT_BYTES = 20 * MB
+MAX_GUIDE_BYTES = 1 * MB
+MAX_EMAIL_BYTES = 10 * MB
+MAX_CHECKPOINT_BYTES = 1 * MB
+
+# Structure
+MAX_JSON_RECORD_BYTES = 10 * MB
+MAX_JSON_DEPTH = 1_000
+MAX_JSON_PATH_CHARACTERS = 10_000
+MAX_JSON_DIGITS = 4_000
+MAX_CSV_ROW_CHARACTERS = 1_000_000
+MAX_CSV_COLUMNS = 500
+MAX_XML_DEPTH = 40
+MAX_XML_ELEMENTS = 50_000
+MAX_HTML_TAGS = 50_000
+MAX_HTML_TAGS_PER_FIELD = 10_000
+MAX_FRONT_MATTER_CHARACTERS = 50_000
+MAX_YAML_DEPTH = 20
+MAX_YAML_ALIASES = 10
+MAX_EMAIL_DEPTH = 20
+MAX_EMAIL_PARTS = 1_000
+MAX_EMAIL_HEADER_CHARACTERS = 20_000
+
+
+class LimitError(Exception):
+    """Input that exceeds a limit.
+
+    The message has no subject ("is larger than 10 MB"), so that the caller can name the file, page or row.
+    """
+
+
+def format_size(size: int) -> str:
+    """Format a limit for a message: "50 MB", or "1,000 bytes" if it is not a whole number of megabytes."""
+    return f"{size:,} bytes" if size % MB else f"{size // MB:,} MB"
