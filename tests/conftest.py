@@ -10,8 +10,11 @@ import hypothesis
 import pytest
 from django.conf import settings
 from django.db import connections
+from django.db.backends.signals import connection_created
+from django.dispatch import receiver
 from django.test import override_settings
 from django.utils import timezone
+from hypothesis.internal.constants_ast import Constants
 
 from tests import databases
 
@@ -19,8 +22,9 @@ from tests import databases
 QUICK_HASHES = ["django.contrib.auth.hashers.MD5PasswordHasher"]
 
 # A busy machine is not a failure: what takes long is measured in benchmarks/.
-hypothesis.settings.register_profile("unhurried", deadline=None)
-hypothesis.settings.load_profile("unhurried")
+# Every property test inherits this profile, so each run tries the same examples.
+hypothesis.settings.register_profile("repeatable", deadline=None, derandomize=True)
+hypothesis.settings.load_profile("repeatable")
 
 
 DATABASE_FIXTURES = {"db", "transactional_db", "django_db_setup"}
@@ -87,6 +91,32 @@ def _asks_a_database(item: pytest.Item) -> bool:
     names = set(getattr(item, "fixturenames", ()))
     is_marked = item.get_closest_marker("django_db") or item.get_closest_marker("prove")
     return bool(is_marked or names & DATABASE_FIXTURES)
+
+
+@pytest.fixture(scope="session", autouse=True)
+def examples_independent_of_imports() -> Iterator[None]:
+    """Stop Hypothesis drawing literals from imported project modules, which depend on the tests that ran earlier.
+
+    Hypothesis has no setting for this. The patch raises an error if the private function is renamed.
+    """
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr("hypothesis.internal.conjecture.providers._get_local_constants", Constants)
+        yield
+
+
+@pytest.fixture(scope="session", autouse=True)
+def no_file_sync() -> Iterator[None]:
+    """Test files need not survive a power cut."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(os, "fsync", lambda descriptor: None)
+        yield
+
+
+@receiver(connection_created)
+def no_database_sync(connection, **kwargs) -> None:
+    """Test databases need not survive a power cut. governance/test_durability.py checks the real setting."""
+    if connection.vendor == "sqlite" and connection.alias == "default":
+        connection.connection.execute("PRAGMA synchronous=OFF")
 
 
 @pytest.fixture(scope="session", autouse=True)

@@ -2,7 +2,8 @@
 
 import pytest
 from bs4 import BeautifulSoup
-from hypothesis import given
+from django.utils.html import strip_tags
+from hypothesis import example, given
 from hypothesis import strategies as st
 
 from cms.reaching import with_ways_to_reach
@@ -33,10 +34,9 @@ def test_numbers_to_call_and_addresses_to_write_to_are_links(html, links):
         )
     )
 )
+@example(["a@b.uk", " ", " "])
 def test_no_word_is_lost_or_added(pieces):
     html = "".join(pieces)
 
-    assert (
-        BeautifulSoup(with_ways_to_reach(html), "html.parser").get_text()
-        == BeautifulSoup(html, "html.parser").get_text()
-    )
+    # Not BeautifulSoup: it collapses a text node made only of spaces, such as the one after a new link.
+    assert strip_tags(with_ways_to_reach(html)) == strip_tags(html)

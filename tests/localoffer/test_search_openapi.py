@@ -53,9 +53,7 @@ def described(monkeypatch):
 
 @pytest.mark.parametrize("address", ADDRESSES)
 @pytest.mark.parametrize("mode", GenerationMode)
-@settings(
-    max_examples=12, derandomize=True, suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow]
-)
+@settings(max_examples=12, suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow])
 @given(data=st.data())
 def test_whatever_is_asked_is_answered_as_described(described, address, mode, data):
     case = data.draw(described[address]["GET"].as_strategy(generation_mode=mode))
