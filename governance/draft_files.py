@@ -1,5 +1,5 @@
-"""A file that a governed page refers to belongs to its text. Anyone is served a document of Wagtail's only where something
-else of the site shows it, and never one whose bytes are withheld: of a governed text the public is served the pinned
+"""A file that a governed page refers to belongs to its text. Anyone is served a document of Wagtail's only where a published
+ordinary page links to it, and never one whose bytes are withheld: of a governed text the public is served the pinned
 copy. What is before a body in private is opened by right of a body alone, in the admin too."""
 
 from collections.abc import Collection, Iterable, Iterator
@@ -7,13 +7,15 @@ from typing import Any
 from weakref import WeakKeyDictionary
 
 from django.contrib.contenttypes.models import ContentType
-from django.db.models import QuerySet
+from django.db.models import IntegerField, QuerySet
+from django.db.models.functions import Cast
 from django.http import Http404, HttpRequest
 from wagtail.documents import get_document_model, get_document_model_string
 from wagtail.documents.api.admin.views import DocumentsAdminAPIViewSet
 from wagtail.documents.models import AbstractDocument
-from wagtail.models import ReferenceIndex, Revision
+from wagtail.models import Page, ReferenceIndex, Revision
 from wagtail.permission_policies.collections import CollectionOwnershipPermissionPolicy
+from wagtail.query import PageQuerySet
 
 from . import contents, readers
 from .models import Edition
@@ -26,7 +28,7 @@ def keep_from_others(document: AbstractDocument, request: HttpRequest) -> None:
     if request.user.has_perm("wagtailadmin.access_admin"):
         may_open = document.pk not in private_to(request.user)
     else:
-        may_open = is_shown(document) and not _is_withheld(document)
+        may_open = is_shown(document, request) and not _is_withheld(document)
     if not may_open:
         raise Http404
 
@@ -57,11 +59,24 @@ def policy() -> DocumentPolicy:
     )
 
 
-def is_shown(document: AbstractDocument) -> bool:
-    """Whether anything but governed pages refers to the document."""
-    uses = set(ReferenceIndex.get_references_to(document).values_list("content_type", flat=True))
-    models = [ContentType.objects.get_for_id(each).model_class() for each in uses]
-    return any(model is not None and not issubclass(model, GovernedPage) for model in models)
+def is_shown(document: AbstractDocument, request: HttpRequest | None = None) -> bool:
+    """Return whether a published ordinary page links to the document.
+
+    A page with a privacy setting counts only if `request` is allowed to view it.
+    """
+    return any(
+        all(request is not None and each.accept_request(request) for each in page.get_view_restrictions())
+        for page in ordinary_pages_linking_to(document).live()
+    )
+
+
+def ordinary_pages_linking_to(document: AbstractDocument) -> PageQuerySet:
+    """Return the pages that link to the document, published or not, other than governed pages."""
+    references = ReferenceIndex.get_references_to(document).filter(
+        base_content_type=ContentType.objects.get_for_model(Page)
+    )
+    ids = references.annotate(page_id=Cast("object_id", IntegerField())).values("page_id")
+    return Page.objects.filter(pk__in=ids).not_type(GovernedPage)
 
 
 def private_to(user: Any) -> set[int]:

@@ -241,7 +241,7 @@ def _erase(request: ErasureRequest, row: Model, by: Person) -> list[Erasure]:
     hashes = {each.sha256 for each in files if isinstance(each, KeptFile | PinnedFile)}
     uploads = [each for sha256 in hashes for each in draft_files.same_bytes(sha256)]
     if _is_disposal(request):
-        uploads = [each for each in uploads if not draft_files.is_shown(each)]
+        uploads = [each for each in uploads if not draft_files.ordinary_pages_linking_to(each).exists()]
     taken = [own, *(erasable.own(each) for each in files if subject_of(each) != own.subject)]
     taken += [each for each in repeated if each.subject not in {one.subject for one in taken}]
     for each in taken:
