@@ -141,7 +141,8 @@ if DATABASES["default"]["ENGINE"].endswith("sqlite3"):
         # A write takes its lock at once, so that two officers cannot both read "undecided".
         "transaction_mode": "IMMEDIATE",
         "timeout": 20,
-        "init_command": "PRAGMA journal_mode=WAL; PRAGMA synchronous=NORMAL;",
+        # With NORMAL, a power cut can undo a commit that the user has already seen succeed.
+        "init_command": "PRAGMA journal_mode=WAL; PRAGMA synchronous=FULL;",
     }
 else:
     # PostgreSQL would compile our longest question (whose private texts an officer reads) for up to a minute, and then

@@ -11,6 +11,8 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from django.conf import settings
 from django.core.exceptions import ImproperlyConfigured
 
+from signpost.durable_files import sync_directory
+
 from . import verify
 
 _ED25519 = b"\x01"
@@ -54,6 +56,9 @@ def make() -> SigningKey:
         text = _PRIVATE + _written(settings.CHECKPOINT_ORIGIN, number, private.private_bytes_raw())
         with os.fdopen(os.open(_file(), os.O_CREAT | os.O_EXCL | os.O_WRONLY, 0o600), "w") as file:
             file.write(text + "\n")
+            file.flush()
+            os.fsync(file.fileno())
+        sync_directory(_file().parent)
         key = _read(text)
     return key
 

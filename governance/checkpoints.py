@@ -4,7 +4,6 @@ under the number of entries it covers. They prove something once somebody else h
 
 import base64
 import json
-import os
 import threading
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -12,6 +11,8 @@ from pathlib import Path
 from typing import Any
 
 from django.conf import settings
+
+from signpost.durable_files import write_durably
 
 from . import checkpoint_keys, ledger, verify
 from .merkle import Tree
@@ -143,7 +144,7 @@ def proofs(checkpoint: Checkpoint, *, to: str) -> Iterator[tuple[str, str]]:
 
 def note_mailed(checkpoint: Checkpoint, *, to: str) -> None:
     """The address holds the checkpoint from now on: the next one is joined with it."""
-    (folder() / _MAILED).write_text(json.dumps(_mailed() | {to: checkpoint.size}))
+    write_durably(folder() / _MAILED, json.dumps(_mailed() | {to: checkpoint.size}).encode())
 
 
 def _mailed() -> dict[str, int]:
@@ -169,10 +170,7 @@ def _sizes() -> list[int]:
 def _keep(text: str) -> Checkpoint:
     read = verify.Checkpoint(text.encode())
     checkpoint = Checkpoint(read.size, read.root, text)
-    folder().mkdir(exist_ok=True)
-    making = checkpoint.file.with_suffix(f".{os.getpid()}-{threading.get_ident()}.making")
-    making.write_text(text)
-    making.replace(checkpoint.file)
+    write_durably(checkpoint.file, text.encode())
     return checkpoint
 
 

@@ -2,25 +2,22 @@
 replaced without its name giving it away."""
 
 import hashlib
-import os
-import tempfile
 from pathlib import Path
 
 from django.conf import settings
+
+from signpost.durable_files import sync_directory, write_durably
 
 
 def store(data: bytes) -> str:
     """Keeps `data` and returns its SHA-256. Keeping the same bytes twice is keeping them once."""
     sha256 = hashlib.sha256(data).hexdigest()
     target = path(sha256)
-    if not is_intact(sha256):
-        target.parent.mkdir(parents=True, exist_ok=True)
-        with tempfile.NamedTemporaryFile(dir=target.parent, delete=False) as file:
-            file.write(data)
-            file.flush()
-            os.fsync(file.fileno())
-        Path(file.name).chmod(0o444)
-        Path(file.name).replace(target)
+    if is_intact(sha256):
+        # Another process may have just renamed the file into place and not yet synced the directory.
+        sync_directory(target.parent)
+    else:
+        write_durably(target, data, mode=0o444)
     return sha256
 
 
