@@ -107,7 +107,8 @@ MIDDLEWARE = [
     "cms.headers.HeadersMiddleware",
     "allauth.account.middleware.AccountMiddleware",
     "simple_history.middleware.HistoryRequestMiddleware",
-    "wagtail.contrib.redirects.middleware.RedirectMiddleware",
+    "signpost.reserved_urls.RedirectMiddleware",
+    "signpost.reserved_urls.ReservedUrlErrorMiddleware",
     "cms.marking.MarkingMiddleware",
 ]
 

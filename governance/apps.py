@@ -12,11 +12,14 @@ class GovernanceConfig(AppConfig):
     verbose_name = "Governance"
 
     def ready(self) -> None:
+        from signpost import reserved_urls
+
         from . import erasures
         from .actors import tell_sqlite
         from .checks import guards_stand
 
         checks.register(guards_stand, checks.Tags.database)
+        reserved_urls.register()
         connection_created.connect(tell_sqlite)
         connection_created.connect(erasures.tell_sqlite)
         post_migrate.connect(_guard_the_record, sender=self)

@@ -104,6 +104,7 @@ class GovernedPage(Page):
     pinned_schema = 0
     # The kind of document whose editions are written on such pages (`Document.Kind`).
     document_kind = ""
+    may_use_reserved_urls = True
 
     content_panels = [EditionPanel(), *Page.content_panels]
     # No schedule and no privacy: when and by whom it is read is for the record to say.

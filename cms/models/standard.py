@@ -10,11 +10,12 @@ from wagtail.models import Page
 
 from cms.asked_about import asked_about
 from search import crisis
+from signpost.reserved_urls import OrdinaryPageMixin
 
 RICH_TEXT = ["h2", "h3", "bold", "ul", "ol", "link", "document-link"]
 
 
-class StandardPage(Page):
+class StandardPage(OrdinaryPageMixin, Page):
     """A page of text under a heading."""
 
     template = "cms/standard.html"

@@ -13,6 +13,7 @@ class StrategiesPage(Page):
     """The shelf of governed pages. The public list at /strategies/ is served from the record."""
 
     max_count = 1
+    may_use_reserved_urls = True
     parent_page_types = ["cms.HomePage"]
     # It has no page of its own to be shown before it is published.
     preview_modes: list[tuple[str, str]] = []

@@ -10,6 +10,7 @@ from wagtail.models import Page
 
 from search import crisis
 from search.once import while_answering
+from signpost.reserved_urls import OrdinaryPageMixin
 
 from ..forms import GuideForm
 from ..front import front, shelves
@@ -20,7 +21,7 @@ from .services import AGE
 from .vocabularies import Term
 
 
-class LocalOfferPage(Page):
+class LocalOfferPage(OrdinaryPageMixin, Page):
     """The Local Offer's front page."""
 
     template = "localoffer/local_offer.html"
