@@ -7,6 +7,7 @@ class CmsConfig(AppConfig):
 
     def ready(self) -> None:
         from cms import governing_papers, indexing, inline_scripts, letterhead, spreadsheet_exports
+        from cms.accounts import signal_handlers as account_signal_handlers
         from signpost import sqlite_lookups
 
         inline_scripts.replace()
@@ -15,3 +16,4 @@ class CmsConfig(AppConfig):
         indexing.register()
         letterhead.register_site()
         governing_papers.register()
+        account_signal_handlers.connect()

@@ -62,11 +62,11 @@ ROLES = (
     Role("Monitoring officer", {"governance": LOOK}),
     Role("Data protection officer", {"governance": LOOK}),
     Role("Auditor", {"governance": (*LOOK, "read"), "localoffer": LOOK, "search": LOOK, "cms": LOOK}),
+    # No permissions on groups: whoever can edit a group can give themselves any permission.
     Role(
         "Administrator",
         {
             "cms": (*KEEP, "delete"),
-            "auth": (*KEEP, "delete"),
             "wagtailcore": LOOK,
             "localoffer.reviewrule": KEEP,
             "localoffer.webhook": (*KEEP, "delete"),

@@ -1,19 +1,34 @@
-"""What has to be right before a public site serves anybody."""
+"""Checks that a public site must pass before its first launch.
 
+After that they only warn: refusing to restart would take the crisis contacts offline too.
+"""
+
+import logging
 from collections.abc import Iterator
 
 from django.conf import settings
 from django.core.exceptions import ImproperlyConfigured
 from django.db import connections
 
+from cms.models import SiteLaunch
 from search import clock, crisis_contacts
 from search.models import CrisisContact
 
+logger = logging.getLogger(__name__)
+
+
+def has_launched() -> bool:
+    """Return whether this is a public (https) site that has started before."""
+    return bool(settings.IS_HTTPS) and SiteLaunch.objects.exists()
+
 
 def hindrance() -> str:
-    """Why this site does not start, and what to do about it; empty when nothing keeps it from that. A site without https is
-    somebody's own machine, and always starts."""
-    return "\n".join((*_of_crisis_contacts(), *_of_mail())) if settings.IS_HTTPS else ""
+    """Return what blocks the first launch and how to fix it, or an empty string. A site without https always starts."""
+    return _describe_problems() if settings.IS_HTTPS and not has_launched() else ""
+
+
+def _describe_problems() -> str:
+    return "\n".join((*_of_crisis_contacts(), *_of_mail()))
 
 
 def _of_crisis_contacts() -> Iterator[str]:
@@ -31,8 +46,14 @@ def _of_mail() -> Iterator[str]:
 
 
 def check() -> None:
-    """Raises what keeps a public site from starting."""
-    found = hindrance()
-    connections.close_all()  # or processes that are forked from this one would share it
-    if found:
-        raise ImproperlyConfigured(found)
+    """Record the first launch, or raise ImproperlyConfigured if it is blocked. On later starts, log any problems."""
+    try:
+        if has_launched():
+            if problems := _describe_problems():
+                logger.warning(problems)
+        elif problems := hindrance():
+            raise ImproperlyConfigured(problems)
+        elif settings.IS_HTTPS:
+            SiteLaunch.objects.get_or_create(pk=1)
+    finally:
+        connections.close_all()  # or processes that are forked from this one would share it

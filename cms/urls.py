@@ -10,6 +10,7 @@ from wagtail.contrib.sitemaps.views import sitemap
 from wagtail.documents import urls as wagtaildocs_urls
 
 from cms import reports, sitemaps, views
+from cms.accounts.views import change_email
 
 handler400 = views.bad_request
 handler403 = views.permission_denied
@@ -17,11 +18,13 @@ handler404 = views.page_not_found
 handler500 = views.server_error
 
 urlpatterns = [
-    # Wagtail's own sign-in would pass by the second factor.
+    # Wagtail's two sign-in views would skip the second factor and the lock-out.
+    path("_util/login/", RedirectView.as_view(pattern_name="account_login", query_string=True, permanent=True)),
     path("admin/login/", RedirectView.as_view(pattern_name="account_login", query_string=True)),
     re_path(r"^admin/password_reset/", RedirectView.as_view(pattern_name="account_reset_password")),
     path("admin/reports/", include(reports)),
     path("admin/", include(wagtailadmin_urls)),
+    path("account/email/", change_email),
     path("account/", include("allauth.urls")),
     path("documents/", include(wagtaildocs_urls)),
     # Pictures only: documents go through Wagtail's view, which asks who may open them.

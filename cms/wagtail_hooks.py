@@ -9,9 +9,16 @@ from django.utils.html import format_html
 from django.utils.safestring import SafeString
 from wagtail import hooks
 
-from cms import reports
+from cms import panels, reports
+from cms.accounts import audit
+from cms.accounts.bulk_actions import BULK_ACTIONS
 
 hooks.register("construct_reports_menu", reports.hide_from_the_menu)
+hooks.register("construct_homepage_panels", panels.add_crisis_contacts_warning)
+hooks.register("register_log_actions", audit.register_log_actions)
+for action in BULK_ACTIONS:
+    # The last action registered under a name wins, so these replace Wagtail's.
+    hooks.register("register_bulk_action", action, order=1)
 
 
 @hooks.register("insert_global_admin_css")
@@ -30,4 +37,13 @@ def second_step(request: HttpRequest) -> dict[str, Any]:
         "url": reverse("mfa_index"),
         "label": "Second step when you sign in",
         "help_text": "Use an app on your phone as well as your password, and keep codes for when you lose it.",
+    }
+
+
+@hooks.register("register_account_menu_item")
+def change_email(request: HttpRequest) -> dict[str, Any]:
+    return {
+        "url": reverse("account_email"),
+        "label": "Change your email address",
+        "help_text": "We will send a confirmation link to the new address.",
     }

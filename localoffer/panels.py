@@ -59,7 +59,7 @@ def lines(user: PermissionsMixin, *, today: date) -> Iterator[Line]:
 
 
 def _crisis_contacts(today: date) -> Iterator[Line]:
-    """Those that will keep a public site from starting a month from now, if not already."""
+    """Count the crisis contacts whose check is overdue or due within a month."""
     late = today + crisis_contacts.NOTICE
     if count := sum(1 for _ in crisis_contacts.refusals(CrisisContact.objects.all(), on=late)):
         yield count, "number", "for people in danger to check and confirm", reverse("crisis_contacts:confirm")

@@ -8,6 +8,7 @@ from .governed import (
     StrategyPage,
 )
 from .home import HomePage
+from .launch import SiteLaunch
 from .site import SiteSettings
 from .standard import StandardPage
 from .strategies import StrategiesPage
@@ -21,6 +22,7 @@ __all__ = [
     "NeedsAssessmentPage",
     "SelfEvaluationPage",
     "ShortBreaksStatementPage",
+    "SiteLaunch",
     "SiteSettings",
     "StandardPage",
     "StrategiesPage",

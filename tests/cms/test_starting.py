@@ -1,16 +1,24 @@
-"""A public site does not start while people in danger would be sent to numbers that may be wrong, or while its mail would
-come from nobody."""
+"""Start-up checks block a public site's first launch and only warn after it."""
 
 import os
 import runpy
 import subprocess
 import sys
+from datetime import date, timedelta
+from importlib import import_module
+from types import SimpleNamespace
 
 import pytest
+from django.apps import apps
+from django.contrib.auth.models import Group
 from django.core.exceptions import ImproperlyConfigured
 from django.core.management import call_command
+from django.db import connection
 
+from cms import starting
+from localoffer.crisis_reminders import send_crisis_contact_reminders
 from search import clock, setting_up
+from search.crisis_contacts import GOOD_FOR
 from search.models import CrisisContact
 from tests.databases import ROOT
 
@@ -85,3 +93,69 @@ def test_whoever_sets_up_a_public_site_is_told_what_keeps_it_from_starting(setti
 
 def test_a_site_on_ones_own_machine_always_starts():
     start()
+
+
+@pytest.fixture
+def editor(django_user_model):
+    setting_up.set_up_crisis_contacts()
+    user = django_user_model.objects.create_user("editor@council.example")
+    user.groups.add(Group.objects.get(name="Editor"))
+    return user
+
+
+def let_confirmation_expire():
+    CrisisContact.objects.update(confirmed_on=clock.today() - GOOD_FOR - timedelta(days=1))
+
+
+def test_a_live_site_restarts_with_overdue_numbers_and_warns_editors(settings, client, editor, caplog):
+    settings.IS_HTTPS = True
+    CrisisContact.objects.confirm(by=editor, on=clock.today())
+    starting.check()
+    client.force_login(editor)
+    assert "The crisis contacts need checking" not in client.get("/admin/").text
+    let_confirmation_expire()
+
+    starting.check()
+
+    assert "Childline: nobody has confirmed this number since" in caplog.text
+    assert "The crisis contacts need checking" in client.get("/admin/").text
+
+
+def test_running_without_https_does_not_count_as_the_launch(settings, editor):
+    let_confirmation_expire()
+    start()
+    settings.IS_HTTPS = True
+
+    with pytest.raises(ImproperlyConfigured):
+        start()
+
+
+def test_upgrading_a_live_site_counts_as_its_launch(settings, editor, caplog):
+    settings.IS_HTTPS = True
+    let_confirmation_expire()
+    migration = import_module("cms.migrations.0005_site_launch")
+
+    migration.record_existing_launch(apps, SimpleNamespace(connection=connection))
+    starting.check()
+
+    assert "nobody has confirmed this number since" in caplog.text
+
+
+MONDAY, TUESDAY = date(2027, 1, 4), date(2027, 1, 5)
+
+
+@pytest.mark.parametrize(
+    ("today", "days_left", "subjects"),
+    [(MONDAY, 60, []), (MONDAY, 10, ["Due within a month"]), (TUESDAY, 10, []), (TUESDAY, -1, ["Overdue"])],
+)
+def test_editors_are_emailed_weekly_before_the_check_is_due_and_daily_after(
+    editor, today, days_left, subjects, mailoutbox, django_capture_on_commit_callbacks
+):
+    CrisisContact.objects.confirm(by=editor, on=today - GOOD_FOR + timedelta(days=days_left))
+
+    with django_capture_on_commit_callbacks(execute=True):
+        send_crisis_contact_reminders(today=today)
+
+    assert [(message.to, message.subject.split(":")[0]) for message in mailoutbox] == [
+        ([editor.email], subject) for subject in subjects
+    ]

@@ -54,7 +54,7 @@ def test_no_national_number_is_taken_for_a_placeholder():
 
 
 @pytest.mark.usefixtures("contacts")
-def test_the_daily_run_names_the_numbers_that_will_soon_keep_a_public_site_from_starting(own_index, capsys):
+def test_the_daily_run_names_the_numbers_that_are_due_a_check(own_index, capsys):
     CrisisContact.objects.update(confirmed_on=clock.today() - GOOD_FOR + NOTICE)
     CrisisContact.objects.filter(name="Childline").update(confirmed_on=clock.today() - GOOD_FOR)
 

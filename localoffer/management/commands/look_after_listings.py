@@ -4,6 +4,7 @@ from typing import Any
 
 from django.core.management.base import BaseCommand
 
+from localoffer.crisis_reminders import send_crisis_contact_reminders
 from localoffer.planning_imports import forget_old, read_what_is_due
 from localoffer.print_packs import forget_addresses
 from localoffer.providers.claiming import forget_claims, forget_providers
@@ -24,6 +25,7 @@ class Command(BaseCommand):
 
     def handle(self, *args: Any, **options: Any) -> None:
         today = clock.today()
+        send_crisis_contact_reminders(today=today)
         self.stdout.write(str(ask(today=today)))
         self.stdout.write(f"{hide(today=today)} listings hidden")
         erased = forget_contacts(today=today) + forget_addresses(today=today)

@@ -1,0 +1,152 @@
+"""Wagtail's user and group admin, changed so that nobody can take over another person's account."""
+
+from contextlib import ExitStack
+from typing import Any
+
+from django.core.exceptions import PermissionDenied
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
+from django.shortcuts import get_object_or_404, redirect
+from django.urls import URLPattern, path, reverse
+from django.utils.functional import cached_property
+from django.views.generic import TemplateView
+from wagtail.admin import messages
+from wagtail.admin.ui.tables import Column
+from wagtail.admin.views.generic.base import WagtailAdminTemplateMixin
+from wagtail.admin.widgets.button import HeaderButton
+from wagtail.users.views import groups, users
+
+from cms.models import User
+
+from . import emails
+from .actions import reset_email_addresses
+from .audit import describe_roles, log_event, track_changes
+from .forms import EditUserForm, InviteUserForm, UserForm
+from .permissions import can_manage
+
+
+def _send_password_link(request: Any, account: User) -> None:
+    if emails.send_password_link(account):
+        log_event(account, "account.password_link", f"Password link sent to {account.email}", by=request.user)
+        messages.success(request, f"We have emailed a password link to {account.email}.")
+    else:
+        messages.error(request, f"The email to {account.email} could not be sent. Try sending a password link later.")
+
+
+class UserIndexView(users.IndexView):
+    add_item_label = "Invite a user"
+
+    @cached_property
+    def columns(self) -> list[Column]:
+        # Wagtail calls superusers "Admin", which would be confused with the Administrator role.
+        superuser = Column("is_superuser", accessor=lambda user: "Yes" if user.is_superuser else "", label="Superuser")
+        return [superuser if column.name == "is_superuser" else column for column in super().columns]
+
+    def get_edit_url(self, instance: User) -> str | None:
+        return super().get_edit_url(instance) if can_manage(self.request.user, instance) else None
+
+
+class UserFilterSet(users.UserFilterSet):
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.filters["is_superuser"].label = "Superuser"
+
+
+class InviteUserView(users.CreateView):
+    page_title = "Invite a user"
+    submit_button_label = "Send invitation"
+
+    def get_form_kwargs(self) -> dict[str, Any]:
+        return {**super().get_form_kwargs(), "actor": self.request.user}
+
+    def save_instance(self) -> User:
+        account: User = super().save_instance()
+        reset_email_addresses(account)
+        message = f"Invited {account.email} with roles: {describe_roles(account)}"
+        log_event(account, "account.invite", message, by=self.request.user)
+        return account
+
+    def save_action(self) -> HttpResponse:
+        response: HttpResponse = super().save_action()
+        _send_password_link(self.request, self.object)
+        return response
+
+
+class EditUserView(users.EditView):
+    def dispatch(self, request: Any, *args: Any, **kwargs: Any) -> HttpResponseBase:
+        if not can_manage(request.user, self.object):
+            raise PermissionDenied
+        response: HttpResponseBase = super().dispatch(request, *args, **kwargs)
+        return response
+
+    @cached_property
+    def header_buttons(self) -> list[HeaderButton]:
+        url = reverse("wagtailusers_users:password_link", args=[self.object.pk])
+        return [HeaderButton("Send password link", url=url, icon_name="mail")] if self.object.is_active else []
+
+    def get_form_kwargs(self) -> dict[str, Any]:
+        return {**super().get_form_kwargs(), "actor": self.request.user}
+
+    def save_instance(self) -> User:
+        with track_changes(self.object, by=self.request.user):
+            account: User = super().save_instance()
+            if "email" in self.form.changed_data:
+                reset_email_addresses(account)
+        return account
+
+
+class PasswordLinkView(WagtailAdminTemplateMixin, TemplateView):
+    """Send a password reset link, or a new invitation, to the account's own address."""
+
+    template_name = "account/admin/password_link.html"
+    page_title = "Send password link"
+    header_icon = "mail"
+
+    def dispatch(self, request: Any, *args: Any, **kwargs: Any) -> HttpResponseBase:
+        if not request.user.has_perm("cms.change_user"):
+            raise PermissionDenied
+        self.account = get_object_or_404(User, pk=kwargs["pk"], is_active=True)
+        if not can_manage(request.user, self.account):
+            raise PermissionDenied
+        return super().dispatch(request, *args, **kwargs)
+
+    def get_breadcrumbs_items(self) -> list[dict[str, str]]:
+        index = {"url": reverse("wagtailusers_users:index"), "label": "Users"}
+        return [*self.breadcrumbs_items, index, {"url": "", "label": self.page_title}]
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        return {**super().get_context_data(**kwargs), "account": self.account}
+
+    def post(self, request: HttpRequest, **kwargs: Any) -> HttpResponse:
+        _send_password_link(request, self.account)
+        return redirect("wagtailusers_users:index")
+
+
+class UserViewSet(users.UserViewSet):
+    index_view_class = UserIndexView
+    add_view_class = InviteUserView
+    edit_view_class = EditUserView
+    filterset_class = UserFilterSet
+    create_template_name = "wagtailadmin/generic/create.html"
+    edit_template_name = "wagtailadmin/generic/edit.html"
+    # The copy view binds the creation form to an existing account, so a POST to it would skip the edit form's limits.
+    copy_view_enabled = False
+
+    def get_form_class(self, for_update: bool = False) -> type[UserForm]:
+        return EditUserForm if for_update else InviteUserForm
+
+    def get_urlpatterns(self) -> list[URLPattern]:
+        password_link = path("password-link/<int:pk>/", PasswordLinkView.as_view(), name="password_link")
+        return [*super().get_urlpatterns(), password_link]
+
+
+class DeleteGroupView(groups.DeleteView):
+    def delete_action(self) -> None:
+        """Deleting a group takes a role away from each of its members."""
+        with ExitStack() as stack:
+            for member in self.object.user_set.all():
+                stack.enter_context(track_changes(member, by=self.request.user))
+            super().delete_action()
+
+
+class GroupViewSet(groups.GroupViewSet):
+    delete_view_class = DeleteGroupView

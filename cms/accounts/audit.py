@@ -1,0 +1,82 @@
+"""Record account changes in Wagtail's site history and notify the account's owner."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass
+
+from django.db import transaction
+from wagtail.log_actions import LogActionRegistry, LogFormatter, log
+from wagtail.models import ModelLogEntry
+
+from cms.models import User
+
+from . import emails
+
+ACTIONS = {
+    "account.invite": "Invite user",
+    "account.password_link": "Send password link",
+    "account.email": "Change email address",
+    "account.roles": "Change roles",
+    "account.active": "Activate or deactivate account",
+    "account.second_factor": "Change two-factor authentication",
+    "account.delete": "Delete account",
+}
+
+
+@dataclass(frozen=True, slots=True)
+class AccountState:
+    """The stored details that decide who controls an account and what it can do."""
+
+    email: str
+    roles: str
+    is_active: bool
+
+    @classmethod
+    def load(cls, user: User) -> "AccountState":
+        stored = User.objects.get(pk=user.pk)
+        return cls(stored.email, describe_roles(stored), stored.is_active)
+
+
+def describe_roles(user: User) -> str:
+    names = sorted(user.groups.values_list("name", flat=True))
+    return ", ".join(["Superuser", *names] if user.is_superuser else names) or "none"
+
+
+@contextmanager
+def track_changes(user: User, *, by: User) -> Iterator[None]:
+    """Log what the block changes about `user`, and send one email to the address they had before it."""
+    with transaction.atomic():
+        before = AccountState.load(user)
+        yield
+        after = AccountState.load(user)
+        changes = {}
+        if after.email != before.email:
+            changes["account.email"] = f"Email address changed from {before.email} to {after.email}"
+        if after.roles != before.roles:
+            changes["account.roles"] = f"Roles changed from {before.roles} to {after.roles}"
+        if after.is_active != before.is_active:
+            changes["account.active"] = "Account activated" if after.is_active else "Account deactivated"
+        for action, message in changes.items():
+            log_event(user, action, message, by=by)
+        if changes:
+            emails.send_change_notice(before.email, list(changes.values()), by=by)
+
+
+def record_change(user: User, action: str, message: str, *, by: User) -> None:
+    """Log one change and email the owner about it."""
+    log_event(user, action, message, by=by)
+    emails.send_change_notice(user.email, [message], by=by)
+
+
+def log_event(user: User, action: str, message: str, *, by: User) -> None:
+    log(user, action, user=by, data={"message": message})
+
+
+class StoredMessageFormatter(LogFormatter):
+    def format_message(self, log_entry: ModelLogEntry) -> str:
+        return str(log_entry.data["message"])
+
+
+def register_log_actions(registry: LogActionRegistry) -> None:
+    for action, label in ACTIONS.items():
+        registry.register_action(action)(type("AccountLogFormatter", (StoredMessageFormatter,), {"label": label}))

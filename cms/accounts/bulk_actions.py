@@ -1,0 +1,42 @@
+"""Wagtail's bulk actions on users, with the same limits and audit history as the edit form."""
+
+from typing import Any
+
+from django.contrib.auth.models import Group
+from wagtail.users.views import bulk_actions
+
+from cms.models import User
+
+from .audit import track_changes
+from .permissions import can_change_roles, can_manage
+
+
+class AssignRoleBulkAction(bulk_actions.AssignRoleBulkAction):
+    def check_perm(self, obj: User) -> bool:
+        return can_change_roles(self.request.user, obj)
+
+    def get_execution_context(self) -> dict[str, Any]:
+        return {**super().get_execution_context(), "user": self.request.user}
+
+    @classmethod
+    def execute_action(cls, objects: list[User], *, role: Group, user: User, **kwargs: Any) -> tuple[int, int]:
+        for account in objects:
+            with track_changes(account, by=user):
+                account.groups.add(role)
+        return len(objects), 0
+
+
+class SetActiveStateBulkAction(bulk_actions.SetActiveStateBulkAction):
+    def check_perm(self, obj: User) -> bool:
+        return can_manage(self.request.user, obj)
+
+    @classmethod
+    def execute_action(cls, objects: list[User], *, mark_as_active: bool, user: User, **kwargs: Any) -> tuple[int, int]:
+        for account in objects:
+            with track_changes(account, by=user):
+                account.is_active = mark_as_active
+                account.save(update_fields=["is_active"])
+        return len(objects), 0
+
+
+BULK_ACTIONS = (AssignRoleBulkAction, SetActiveStateBulkAction)

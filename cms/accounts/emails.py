@@ -1,0 +1,48 @@
+"""Emails to the owner of an account."""
+
+import logging
+from functools import partial
+from typing import Any
+
+from allauth.account.forms import default_token_generator
+from allauth.account.utils import user_pk_to_url_str
+from django.conf import settings
+from django.core.mail import send_mail
+from django.db import transaction
+from django.template.loader import render_to_string
+from django.urls import reverse
+
+from cms.models import User
+
+logger = logging.getLogger(__name__)
+
+
+def send_password_link(user: User) -> bool:
+    """Email a single-use link for choosing a password. Return whether the mail server accepted it.
+
+    The email is an invitation if the user has no password yet.
+    """
+    key = {"uidb36": user_pk_to_url_str(user), "key": default_token_generator.make_token(user)}
+    context = {
+        "link": settings.SITE_URL + reverse("account_reset_password_from_key", kwargs=key),
+        "days": settings.PASSWORD_RESET_TIMEOUT // (24 * 60 * 60),
+    }
+    if user.has_usable_password():
+        return _send(user.email, "Reset your Signpost password", "password_link", context)
+    return _send(user.email, "Set up your Signpost account", "invitation", context)
+
+
+def send_change_notice(address: str, changes: list[str], *, by: User) -> None:
+    """Email a list of account changes once they are committed."""
+    context = {"changes": changes, "by": str(by)}
+    transaction.on_commit(partial(_send, address, "Your Signpost account has changed", "change_notice", context))
+
+
+def _send(address: str, subject: str, template: str, context: dict[str, Any]) -> bool:
+    body = render_to_string(f"account/email/{template}.txt", {"site_url": settings.SITE_URL, **context}, using="django")
+    try:
+        send_mail(subject, body, None, [address])
+    except OSError:  # includes SMTPException
+        logger.warning("An account email could not be sent: %s", subject)
+        return False
+    return True

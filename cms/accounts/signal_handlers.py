@@ -1,0 +1,40 @@
+"""Record changes to two-factor authentication, and the deletion of accounts."""
+
+from typing import Any
+
+from allauth.mfa import signals as mfa_signals
+from allauth.mfa.models import Authenticator
+from django.db.models.signals import pre_delete
+from wagtail.log_actions import get_active_log_context
+
+from cms.models import User
+
+from .audit import record_change
+
+
+def on_authenticator_added(user: User, authenticator: Authenticator, **kwargs: Any) -> None:
+    # Recovery codes are added and removed together with the app, so one notice covers both.
+    if authenticator.type == Authenticator.Type.TOTP:
+        record_change(user, "account.second_factor", "Authenticator app added", by=user)
+
+
+def on_authenticator_removed(user: User, authenticator: Authenticator, **kwargs: Any) -> None:
+    if authenticator.type == Authenticator.Type.TOTP:
+        record_change(user, "account.second_factor", "Authenticator app removed", by=user)
+
+
+def on_recovery_codes_reset(user: User, **kwargs: Any) -> None:
+    record_change(user, "account.second_factor", "New recovery codes generated", by=user)
+
+
+def on_user_deleted(instance: User, **kwargs: Any) -> None:
+    """Cover both the admin's delete view and its bulk action. Outside the admin there is no actor."""
+    if actor := get_active_log_context().user:
+        record_change(instance, "account.delete", f"Account {instance.email} deleted", by=actor)
+
+
+def connect() -> None:
+    mfa_signals.authenticator_added.connect(on_authenticator_added)
+    mfa_signals.authenticator_removed.connect(on_authenticator_removed)
+    mfa_signals.authenticator_reset.connect(on_recovery_codes_reset)
+    pre_delete.connect(on_user_deleted, sender=User)

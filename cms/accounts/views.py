@@ -1,0 +1,17 @@
+"""Account pages that wrap allauth's."""
+
+from typing import cast
+
+from allauth.account import views as allauth_views
+from django.contrib.auth.decorators import login_required
+from django.http import HttpRequest, HttpResponse
+
+from cms.models import User
+
+from .actions import sync_email_address
+
+
+@login_required
+def change_email(request: HttpRequest) -> HttpResponse:
+    sync_email_address(cast(User, request.user))
+    return cast(HttpResponse, allauth_views.email(request))

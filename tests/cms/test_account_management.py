@@ -1,0 +1,289 @@
+"""Administrators manage accounts without being able to take them over, and owners hear about every change."""
+
+import re
+
+import pytest
+from allauth.mfa.models import Authenticator
+from allauth.mfa.totp.internal.auth import format_hotp_value, hotp_value, yield_hotp_counters_from_time
+from django.contrib.auth.models import Group
+from django.core import mail
+from django.test import Client
+from django.urls import reverse
+from wagtail.models import ModelLogEntry
+
+from cms.models import User
+
+PASSWORD = "correct horse battery"
+NEW_PASSWORD = {"password1": "another long password", "password2": "another long password"}
+
+
+@pytest.fixture(autouse=True)
+def send_email_without_a_commit(db, monkeypatch):
+    monkeypatch.setattr("django.db.transaction.on_commit", lambda callback, *args, **kwargs: callback())
+
+
+def role(name):
+    return Group.objects.get(name=name)
+
+
+def make_user(name, group=None, **fields):
+    user = User.objects.create_user(f"{name}@example.org", PASSWORD, first_name=name, last_name="Test", **fields)
+    user.groups.set([role(group)] if group else [])
+    return user
+
+
+@pytest.fixture
+def chair():
+    return make_user("chair", "Chair")
+
+
+@pytest.fixture
+def admin():
+    return make_user("admin", "Administrator")
+
+
+@pytest.fixture
+def root():
+    return make_user("root", is_superuser=True)
+
+
+def sign_in(user, password=PASSWORD):
+    client = Client()
+    client.post("/account/login/", {"login": user.email, "password": password})
+    client.post(reverse("account_reauthenticate"), {"password": password})
+    assert client.get("/account/2fa/").status_code == 200
+    return client
+
+
+def edit(actor, user, view="edit", **changes):
+    form = {"email": user.email, "first_name": user.first_name, "last_name": user.last_name, "is_active": "on"}
+    form["groups"] = [group.pk for group in user.groups.all()]
+    response = sign_in(actor).post(f"/admin/users/{view}/{user.pk}/", form | changes)
+    user.refresh_from_db()
+    return response
+
+
+def invite(actor, **changes):
+    form = {"email": "New@example.org", "first_name": "New", "last_name": "User", "groups": [role("Editor").pk]}
+    return sign_in(actor).post("/admin/users/new/", form | changes, follow=True)
+
+
+def bulk(actor, action, users, **form):
+    ids = "&".join(f"id={user.pk}" for user in users)
+    sign_in(actor).post(f"/admin/bulk/cms/user/{action}/?{ids}", form)
+
+
+def history():
+    entries = ModelLogEntry.objects.filter(action__startswith="account.").order_by("pk")
+    return [(entry.action, entry.user.email) for entry in entries]
+
+
+def recipients():
+    return [address for message in mail.outbox for address in message.to]
+
+
+def emailed_link():
+    return re.search(r"/account/\S+", mail.outbox[-1].body).group()
+
+
+def choose_password(link):
+    client = Client()
+    client.post(client.get(link).url, NEW_PASSWORD)
+
+
+def can_reset_password(email):
+    Client().post("/account/password/reset/", {"email": email})
+    return "/password/reset/key/" in mail.outbox[-1].body
+
+
+def test_an_invited_user_chooses_their_own_password(admin):
+    response = invite(admin, **NEW_PASSWORD)
+
+    user = User.objects.get(email="new@example.org")
+    assert not user.has_usable_password()
+    assert recipients() == ["new@example.org"]
+    assert emailed_link() not in response.text
+    assert history() == [("account.invite", admin.email), ("account.password_link", admin.email)]
+    choose_password(emailed_link())
+    assert sign_in(user, NEW_PASSWORD["password1"]).get("/admin/").status_code == 200
+
+
+def test_an_invitation_that_cannot_be_sent_is_reported(admin, monkeypatch):
+    def refuse(*args):
+        raise ConnectionRefusedError
+
+    monkeypatch.setattr("cms.accounts.emails.send_mail", refuse)
+
+    assert "could not be sent" in invite(admin).text
+
+
+def test_an_address_in_use_cannot_be_invited(admin, chair):
+    assert invite(admin, email="CHAIR@example.org").context["form"].has_error("email", "duplicate_email")
+
+
+def test_an_administrator_sends_a_reset_link_to_the_owner(admin, chair):
+    client, url = sign_in(admin), reverse("wagtailusers_users:password_link", args=[chair.pk])
+    assert url in client.get(f"/admin/users/edit/{chair.pk}/").text
+    assert chair.email in client.get(url).text
+    assert not mail.outbox
+
+    client.post(url)
+
+    assert recipients() == [chair.email]
+    choose_password(emailed_link())
+    sign_in(chair, NEW_PASSWORD["password1"])
+
+
+def test_other_roles_cannot_send_reset_links(admin, chair):
+    sign_in(chair).post(reverse("wagtailusers_users:password_link", args=[admin.pk]))
+
+    assert not mail.outbox
+
+
+@pytest.mark.parametrize("view", ["edit", "copy"])
+def test_an_administrator_cannot_take_over_an_account(admin, chair, view):
+    edit(admin, chair, view, email="mine@example.org", is_superuser="on", **NEW_PASSWORD)
+
+    assert chair.check_password(PASSWORD)
+    assert chair.email == "chair@example.org"
+    assert not chair.is_superuser
+
+
+@pytest.mark.parametrize(("actor", "allowed"), [("admin", False), ("root", True)])
+def test_only_a_superuser_invites_a_superuser(request, actor, allowed):
+    invite(request.getfixturevalue(actor), is_superuser="on")
+
+    assert User.objects.get(email="new@example.org").is_superuser == allowed
+
+
+def test_an_administrator_cannot_change_a_superuser(admin, root):
+    edit(admin, root, first_name="Changed")
+    bulk(admin, "set_active_state", [root], mark_as_active="False")
+    bulk(admin, "assign_role", [root], role=role("Chair").pk)
+    bulk(admin, "delete", [root])
+
+    root.refresh_from_db()
+    assert (root.first_name, root.is_active, root.is_superuser, root.groups.count()) == ("root", True, True, 0)
+    assert f"/admin/users/edit/{root.pk}/" not in sign_in(admin).get("/admin/users/").text
+
+
+def test_an_administrator_cannot_give_themselves_more_permissions(admin):
+    edit(admin, admin, groups=[role("Administrator").pk, role("Auditor").pk])
+    bulk(admin, "assign_role", [admin], role=role("Auditor").pk)
+
+    assert list(admin.groups.all()) == [role("Administrator")]
+    for url in ("/admin/groups/new/", f"/admin/groups/edit/{role('Administrator').pk}/"):
+        assert sign_in(admin).get(url).url == "/admin/"
+
+
+def test_a_superusers_changes_are_sent_to_the_previous_address(root, chair):
+    sign_in(chair).get("/account/email/")
+
+    edit(root, chair, email="moved@example.org", is_superuser="on")
+
+    assert recipients() == ["chair@example.org"]
+    assert "from chair@example.org to moved@example.org" in mail.outbox[0].body
+    assert "from Chair to Superuser, Chair" in mail.outbox[0].body
+    assert history() == [("account.email", root.email), ("account.roles", root.email)]
+    assert not can_reset_password("chair@example.org")
+    assert can_reset_password("moved@example.org")
+
+
+def test_an_auditor_sees_a_role_change_in_the_site_history(admin, chair):
+    edit(admin, chair, groups=[role("Editor").pk])
+
+    assert recipients() == [chair.email]
+    report = sign_in(make_user("auditor", "Auditor")).get("/admin/reports/site-history/")
+    assert "Roles changed from Chair to Editor" in report.text
+
+
+def test_correcting_a_name_sends_no_notice(admin, chair):
+    edit(admin, chair, first_name="Priya")
+
+    assert chair.first_name == "Priya"
+    assert not mail.outbox
+
+
+@pytest.mark.parametrize(
+    ("action", "logged"),
+    [("assign_role", "account.roles"), ("set_active_state", "account.active"), ("delete", "account.delete")],
+)
+def test_bulk_actions_notify_the_owner_and_are_logged(admin, chair, action, logged):
+    bulk(admin, action, [chair], role=role("Editor").pk, mark_as_active="False")
+
+    assert recipients() == [chair.email]
+    assert history() == [(logged, admin.email)]
+
+
+def test_deleting_a_group_notifies_its_members(root, chair):
+    sign_in(root).post(f"/admin/groups/delete/{role('Chair').pk}/")
+
+    assert recipients() == [chair.email]
+    assert history() == [("account.roles", root.email)]
+
+
+def test_an_owners_new_address_counts_only_once_confirmed(chair):
+    client = sign_in(chair)
+    client.post("/account/email/", {"email": "moved@example.org", "action_add": ""})
+    link = emailed_link()
+    client.post("/account/email/", {"email": "moved@example.org", "action_primary": ""})
+    chair.refresh_from_db()
+    assert chair.email == "chair@example.org"
+    assert not can_reset_password("moved@example.org")
+    mail.outbox.clear()
+
+    client.post(link)
+
+    chair.refresh_from_db()
+    assert chair.email == "moved@example.org"
+    assert recipients() == ["chair@example.org"]
+    assert history() == [("account.email", chair.email)]
+    assert not can_reset_password("chair@example.org")
+
+
+def test_an_owner_can_cancel_a_change_of_address(chair):
+    client = sign_in(chair)
+    page = client.post("/account/email/", {"email": "moved@example.org", "action_add": ""}, follow=True)
+    assert 'name="action_remove"' in page.text
+
+    client.post("/account/email/", {"email": "moved@example.org", "action_remove": ""})
+    client.post(emailed_link())
+
+    chair.refresh_from_db()
+    assert chair.email == "chair@example.org"
+
+
+def test_changing_address_asks_for_the_password_again(client, chair):
+    client.force_login(chair)
+
+    response = client.post("/account/email/", {"email": "moved@example.org", "action_add": ""})
+
+    assert response.url.startswith(reverse("account_reauthenticate"))
+    assert not mail.outbox
+
+
+def add_authenticator_app(client):
+    secret = client.get(reverse("mfa_activate_totp")).context["form"].secret
+    code = format_hotp_value(hotp_value(secret, next(yield_hotp_counters_from_time())))
+    client.post(reverse("mfa_activate_totp"), {"code": code})
+
+
+def test_the_email_page_does_not_block_setting_up_a_second_factor(chair):
+    client = sign_in(chair)
+    assert client.get("/account/email/").status_code == 200
+    client.post("/account/email/", {"email": "moved@example.org", "action_add": ""})
+
+    add_authenticator_app(client)
+
+    assert Authenticator.objects.filter(user=chair, type="totp").exists()
+
+
+def test_second_factor_changes_notify_the_owner_and_are_logged(chair):
+    client = sign_in(chair)
+
+    add_authenticator_app(client)
+    client.post(reverse("mfa_generate_recovery_codes"))
+    client.post(reverse("mfa_deactivate_totp"))
+
+    assert recipients() == [chair.email] * 3
+    assert history() == [("account.second_factor", chair.email)] * 3
