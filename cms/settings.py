@@ -110,6 +110,7 @@ MIDDLEWARE = [
     "signpost.reserved_urls.RedirectMiddleware",
     "signpost.reserved_urls.ReservedUrlErrorMiddleware",
     "cms.marking.MarkingMiddleware",
+    "cms.busy_database.BusyDatabaseMiddleware",
 ]
 
 ROOT_URLCONF = "cms.urls"
