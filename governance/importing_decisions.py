@@ -18,6 +18,7 @@ from django.utils.formats import date_format
 
 from signpost import bounded_readers, limits
 from signpost.limits import LimitError
+from signpost.transactions import batch_transaction
 
 from . import ledger, registering
 from .actors import Actor
@@ -45,7 +46,7 @@ HEADINGS = (
 LINE, BEYOND = "line of the table", "beyond the headings"
 
 # So many rows are taken in together, or none of them.
-AT_ONCE = 100
+AT_ONCE = 25
 
 # What stands between the cells, as spreadsheets save them, and how people write a day.
 SEPARATORS = ",;\t"
@@ -173,7 +174,7 @@ def import_decisions(
         (int(values.get(LINE) or number), values) for number, values in enumerate(progress(list(table)), start=2)
     )
     while batch := list(islice(numbered, AT_ONCE)):
-        with ledger.writing():
+        with batch_transaction(), ledger.writing():
             of_batch = [(number, *_tried(values, number, earlier, by=by)) for number, values in batch]
             transaction.set_rollback(dry_run)
         for number, row, became, refusal in of_batch:

@@ -8,18 +8,24 @@ from dataclasses import dataclass
 from django.db import transaction
 from django.utils import timezone
 
+from signpost.transactions import batch_transaction, batched, discard_writes
+
 from . import authority, ledger, moderngov
 from .actors import Actor
+from .entries import subject_of
 from .importing import record_imported_decision
-from .models import AgendaItem, Attendance, Body, Decision, Meeting, Membership, Person, Post
+from .models import AgendaItem, Attendance, Body, Decision, LedgerEntry, Meeting, Membership, Person, Post
 from .refusals import refuse_for
 from .resolutions import when
 from .states import MeetingState, Outcome
 
 _TITLES = re.compile(r"\b(councillor|cllr|dr|mr|mrs|ms|miss|prof|professor|rev)\b\.?", re.IGNORECASE)
 
-# Items of an agenda, and people who came: a meeting with more is none, and while it comes in nobody else can write.
+# Items of an agenda, and people who came: a meeting with more is none.
 MOST = 500
+# Agenda items or attendees written in one transaction.
+ROWS_PER_TRANSACTION = 40
+STARTED, IMPORTED = "meeting.import_started", "meeting.imported"
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,27 +54,77 @@ def import_meeting(
 ) -> ImportedMeeting:
     """Takes in a meeting that the record does not hold. `source` is the address that it was fetched from, if it
     was; what a person must still enter is given to `say`, a line each. A `dry_run` leaves nothing behind."""
+    if len(published.items) + len(published.attendees) <= ROWS_PER_TRANSACTION:
+        with ledger.writing():
+            meeting = _start(published, body, source, action=IMPORTED, by=by)
+            done = _import_rows(meeting, published, by=by, say=say)
+            transaction.set_rollback(dry_run)
+            return done
+    # A long meeting takes several transactions. Try it first, so that a rejected item leaves nothing behind.
+    with discard_writes():
+        done = _import_in_batches(published, body, source, by=by, say=say if dry_run else lambda line: None)
+    return done if dry_run else _import_in_batches(published, body, source, by=by, say=say)
+
+
+def _import_in_batches(
+    published: moderngov.PublishedMeeting, body: Body, source: str, *, by: Actor, say: Callable[[str], None]
+) -> ImportedMeeting:
+    """Import a long meeting, or continue an import that was interrupted."""
+    meeting = _start(published, body, source, action=STARTED, by=by)
+    done = _import_rows(meeting, published, by=by, say=say)
+    with batch_transaction(), ledger.writing():
+        meeting.refresh_from_db()
+        ledger.keep(meeting, action=IMPORTED, by=by)
+    return done
+
+
+def _start(published: moderngov.PublishedMeeting, body: Body, source: str, *, action: str, by: Actor) -> Meeting:
     with ledger.writing():
         refuse_for(refusals(published=published, body=body, by=by))
-        past = published.starts_at <= timezone.now()
+        if unfinished := Meeting.objects.filter(body=body, modern_gov_id=published.id).first():
+            return unfinished
         meeting = Meeting(
             body=body,
             starts_at=published.starts_at,
             place=published.place,
-            state=MeetingState.REPORTED if past else MeetingState.SCHEDULED,
+            state=MeetingState.REPORTED if published.starts_at <= timezone.now() else MeetingState.SCHEDULED,
             source=source[:300] or f"Modern.gov, meeting {published.id}",
             modern_gov_id=published.id,
             official_record_url=_address(body, published.id),
         )
-        ledger.keep(meeting, action="meeting.imported", by=by)
-        items = [_item(meeting, number, each, by=by) for number, each in enumerate(published.items, start=1)]
-        resolved = zip(items, published.items, strict=True)
-        made = (_decision(item, each, by=by, say=say) for item, each in resolved if past and each.resolution)
-        outcomes = {each.agenda_item_id: f": {each.get_outcome_display().lower()}" for each in made if each}
-        agenda = tuple(f"{item.number}. {item.title}{outcomes.get(item.pk, '')}" for item in items)
-        came = [_attendance(meeting, each, by=by, say=say) for each in published.attendees if past]
-        transaction.set_rollback(dry_run)
-        return ImportedMeeting(meeting, len(items), len(outcomes), sum(came), agenda)
+        return ledger.keep(meeting, action=action, by=by)
+
+
+def _import_rows(
+    meeting: Meeting, published: moderngov.PublishedMeeting, *, by: Actor, say: Callable[[str], None]
+) -> ImportedMeeting:
+    """Add the agenda items, decisions and attendance that the meeting does not have yet."""
+    past = meeting.state == MeetingState.REPORTED
+    items = AgendaItem.objects.filter(meeting=meeting).order_by("number")
+    for numbered in batched(enumerate(published.items, start=1), ROWS_PER_TRANSACTION):
+        with batch_transaction(), ledger.writing():
+            stored = set(items.values_list("number", flat=True))
+            new = [(_item(meeting, number, each, by=by), each) for number, each in numbered if number not in stored]
+            for item, each in new:
+                if past and each.resolution:
+                    _decision(item, each, by=by, say=say)
+    for attendees in batched(published.attendees if past else (), ROWS_PER_TRANSACTION):
+        with batch_transaction(), ledger.writing():
+            for attendee in attendees:
+                _attendance(meeting, attendee, by=by, say=say)
+    decisions = Decision.objects.filter(agenda_item__meeting=meeting)
+    outcomes = {each.agenda_item_id: f": {each.get_outcome_display().lower()}" for each in decisions}
+    agenda = tuple(f"{item.number}. {item.title}{outcomes.get(item.pk, '')}" for item in items)
+    return ImportedMeeting(meeting, len(agenda), len(outcomes), meeting.attendance.count(), agenda)
+
+
+def _can_resume(meeting: Meeting, published: moderngov.PublishedMeeting) -> bool:
+    """Return whether an import of this same agenda was started and not finished."""
+    entries = LedgerEntry.objects.filter(subject=subject_of(meeting), action__in=(STARTED, IMPORTED))
+    if set(entries.values_list("action", flat=True)) != {STARTED}:
+        return False
+    stored = list(AgendaItem.objects.filter(meeting=meeting).order_by("number").values_list("modern_gov_id", flat=True))
+    return stored == [each.id for each in published.items[: len(stored)]]
 
 
 def refusals(*, published: moderngov.PublishedMeeting, body: Body, by: Actor) -> list[str]:
@@ -87,7 +143,8 @@ def refusals(*, published: moderngov.PublishedMeeting, body: Body, by: Actor) ->
             reasons.append(
                 f"It has {len(held):,} {of}, and a meeting has {MOST} at most. Save the answer of one meeting."
             )
-    if Meeting.objects.filter(body=body, modern_gov_id=published.id).exists():
+    existing = Meeting.objects.filter(body=body, modern_gov_id=published.id).first()
+    if existing and not _can_resume(existing, published):
         reasons.append(f"Meeting {published.id} is in the record already. Enter what changed as a correction.")
     return reasons
 
@@ -159,19 +216,18 @@ def refusals_to_enter(*, agenda_item: AgendaItem, by: Person, wording: str | Non
 
 def _attendance(
     meeting: Meeting, published: moderngov.PublishedAttendee, *, by: Actor, say: Callable[[str], None]
-) -> bool:
-    """Whether the attendee holds a seat that day, so that the attendance could be entered."""
+) -> None:
+    """Record the attendance, if the attendee holds a seat that day."""
     seats = Membership.objects.on(timezone.localdate(meeting.starts_at)).filter(body=meeting.body)
     named = [seat for seat in seats.select_related("person") if _bare(seat.person.name) == _bare(published.name)]
     if len(named) != 1 or published.state is None:
         say(f"{published.name}: holds no seat here that day under this name, or how they came is not clear.")
-        return False
+        return
     if meeting.attendance.filter(membership=named[0]).exists():
         say(f"{published.name}: is named twice; the first stands.")
-        return False
+        return
     attendance = Attendance(meeting=meeting, membership=named[0], state=published.state)
     ledger.keep(attendance, action="attendance.imported", by=by)
-    return True
 
 
 def _bare(name: str) -> str:

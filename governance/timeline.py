@@ -135,6 +135,7 @@ DEEDS = {
     "action.chased": "reminded the owner of: {what}",
     "condition.chased": "reminded the owner of a condition of: {what}",
     "meeting.filed_elsewhere": "entered where its official record is: {what}",
+    "meeting.import_started": "started to import from Modern.gov: {what}",
     "meeting.imported": "took in from Modern.gov: {what}",
     "item.imported": "took in from Modern.gov: {what} ({meeting})",
     "attendance.imported": "took in from Modern.gov as {state}: {member} ({meeting})",

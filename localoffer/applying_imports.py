@@ -9,15 +9,16 @@ from django.db import DataError, IntegrityError, transaction
 from django.utils import timezone
 
 from search import clock
+from signpost.transactions import batch_transaction, update_in_batches
 
 from .imports.hands import IMPORTED, reason
 from .imports.journal import Changed, Made
 from .imports.listing import Listing
-from .imports.reading import BATCH, listing
+from .imports.reading import listing
 from .imports.row import Refused, on_one_line
 from .imports.secrecy import HIDDEN, keep_secret
 from .imports.terms import Terms
-from .imports.writing import UNCHANGED, Batch, Reviewed
+from .imports.writing import LISTINGS_PER_TRANSACTION, UNCHANGED, Batch, Reviewed
 from .models import Choice, ImportPlan, Outcome, PlanRow, PlanState, RowKind, Service, SourceRecord, Status
 from .sharing.noting import note
 
@@ -35,14 +36,12 @@ def apply(*, plan: ImportPlan, by: AbstractBaseUser | None) -> ImportPlan:
     applying = _Applying(plan, by)
     while applying.next_batch():
         pass
-    with transaction.atomic():
-        left = plan.rows.filter(kind=RowKind.GONE).values("source_id")
-        records = SourceRecord.objects.of(plan.source.name).listed().exclude(source_id__in=left)
-        records.filter(last_seen__lt=timezone.localdate(plan.made_at)).update(
-            last_seen=timezone.localdate(plan.made_at)
-        )
-        plan.state, plan.applied_at = PlanState.APPLIED, timezone.now()
-        plan.save(update_fields=["state", "applied_at"])
+    left = plan.rows.filter(kind=RowKind.GONE).values("source_id")
+    records = SourceRecord.objects.of(plan.source.name).listed().exclude(source_id__in=left)
+    read_on = timezone.localdate(plan.made_at)
+    update_in_batches(records.filter(last_seen__lt=read_on), last_seen=read_on)
+    plan.state, plan.applied_at = PlanState.APPLIED, timezone.now()
+    plan.save(update_fields=["state", "applied_at"])
     return plan
 
 
@@ -57,8 +56,8 @@ class _Applying:
 
     def next_batch(self) -> bool:
         """Do the next rows; whether there were any."""
-        with transaction.atomic():
-            rows = list(self.plan.rows.to_apply().select_for_update().order_by("pk")[:BATCH])
+        with batch_transaction():
+            rows = list(self.plan.rows.to_apply().select_for_update().order_by("pk")[:LISTINGS_PER_TRANSACTION])
             try:
                 with transaction.atomic():
                     self._do(rows)

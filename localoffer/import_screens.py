@@ -25,6 +25,7 @@ from wagtail.admin.viewsets.model import ModelViewSet
 from wagtail.admin.widgets.button import HeaderButton
 
 from search import clock
+from signpost.transactions import batch_transaction, batched, update_in_batches
 
 from .admin_screens import AdminScreen, WorkListViewSet
 from .applying_imports import NotNow, apply, choose
@@ -448,12 +449,14 @@ def _to_plan(request: HttpRequest, plan: ImportPlan) -> HttpResponse:
 
 def _choose_all(rows: PlanRowQuerySet, *, takes: bool) -> None:
     """Take or leave every row that is shown. What a person checked is taken one by one only."""
-    rows.update(choice=Choice.TAKE if takes else Choice.LEAVE, same_as=None)
+    update_in_batches(rows, choice=Choice.TAKE if takes else Choice.LEAVE, same_as=None)
     changed = []
     for row in rows.filter(kind=RowKind.CHANGE).iterator():
         choose(row, choice=row.choice, taken={each["key"] for each in row.differences if takes and not each["guard"]})
         changed.append(row)
-    PlanRow.objects.bulk_update(changed, ["differences"], batch_size=200)
+    for batch in batched(changed, 200):
+        with batch_transaction():
+            PlanRow.objects.bulk_update(batch, ["differences"])
 
 
 def _choose_sent(rows: QuerySet[PlanRow], sent: Any) -> None:

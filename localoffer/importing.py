@@ -3,13 +3,15 @@ changed in batches, and say in one line what happened (interchange 1.1). It is a
 stands under *Imports*, and can be undone there."""
 
 from collections.abc import Callable, Iterable
+from contextlib import nullcontext
 from dataclasses import dataclass
 from typing import Any
 
-from django.db import DataError, IntegrityError, transaction
+from django.db import DataError, IntegrityError
 from django.utils import timezone
 
 from search import clock
+from signpost.transactions import batch_transaction, batched, discard_writes, update_in_batches
 
 from .imports.duplicates import Standing
 from .imports.hands import IMPORTED, reason
@@ -18,7 +20,7 @@ from .imports.listing import Listing
 from .imports.reading import BATCH, Reading
 from .imports.row import Refused, on_one_line
 from .imports.terms import Terms
-from .imports.writing import ADDED, CHANGED, UNCHANGED, Batch
+from .imports.writing import ADDED, CHANGED, LISTINGS_PER_TRANSACTION, UNCHANGED, Batch
 from .models import ImportPlan, Outcome, PlanRow, PlanState, RowKind, Source, SourceRecord
 from .planning_imports import refusal, row_of
 from .sharing.noting import note
@@ -44,10 +46,6 @@ class Imported:
         )
 
 
-class _TriedOnly(Exception):
-    """Takes back what a dry run wrote."""
-
-
 def import_services(
     rows: Iterable[Any],
     *,
@@ -63,14 +61,7 @@ def import_services(
     is gone from it. A `dry_run` finds out the same and leaves nothing behind. `place` is where the rows come from,
     as the report names it."""
     run = _Run(source[:255], terms, dry_run, say, place)
-    if dry_run:
-        try:
-            with transaction.atomic():
-                run.take(rows, complete)
-                raise _TriedOnly
-        except _TriedOnly:
-            pass
-    else:
+    with discard_writes() if dry_run else nullcontext():
         run.take(rows, complete)
     return run.outcome
 
@@ -92,16 +83,18 @@ class _Run:
         self.reading = reading
         self.standing = Standing(self.source)
         for batch in reading.batches():
-            self.write([listing for _, listing in batch])
-        with transaction.atomic():
-            if complete:
-                self.mark_gone()
+            for listings in batched((listing for _, listing in batch), LISTINGS_PER_TRANSACTION):
+                self.standing.prepare(listings)
+                self.write(listings)
+        if complete:
+            self.mark_gone()
+        seen = SourceRecord.objects.of(self.source).listed().exclude(last_seen=self.today)
+        update_in_batches(seen, last_seen=self.today)
+        with batch_transaction():
             source, _ = Source.objects.get_or_create(name=self.source)
             if source.last_read_on != self.today:
                 source.last_read_on = self.today
                 source.save()
-            seen = SourceRecord.objects.of(self.source).listed().exclude(last_seen=self.today)
-            seen.update(last_seen=self.today)
             self.finish()
 
     def plan(self) -> ImportPlan:
@@ -141,7 +134,7 @@ class _Run:
                     self.refuse(each.source_id, Refused("row", f"cannot be kept: {on_one_line(str(error))[:120]}"))
 
     def write_together(self, listings: list[Listing]) -> None:
-        with transaction.atomic():
+        with batch_transaction():
             batch = Batch(listings, source=self.source, terms=self.terms, on=self.today)
             batch.compare()
             if any(found.says_something for found in batch.found):
@@ -190,6 +183,7 @@ class _Run:
                     )
                 )
                 record.gone_on = self.today
-            SourceRecord.objects.bulk_update(records, ["gone_on"], batch_size=BATCH)
-            PlanRow.objects.bulk_create(rows, batch_size=BATCH)
+            with batch_transaction():
+                SourceRecord.objects.bulk_update(records, ["gone_on"], batch_size=BATCH)
+                PlanRow.objects.bulk_create(rows, batch_size=BATCH)
             self.outcome.gone += len(records)

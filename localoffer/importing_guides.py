@@ -10,11 +10,11 @@ from typing import Any
 
 import yaml
 from django.core.exceptions import ValidationError
-from django.db import transaction
 from wagtail.models import Page
 
 from signpost import bounded_readers, limits
 from signpost.limits import LimitError
+from signpost.transactions import batch_transaction
 
 from .importing import Imported
 from .imports.row import Refused, on_one_line
@@ -72,7 +72,7 @@ def import_guides(folder: Path, *, say: Callable[[str], None] = lambda line: Non
     for path in _files(folder):
         try:
             guide = read(path.stem, _text_of(path), terms)
-            with transaction.atomic():
+            with batch_transaction():
                 did = _publish(guide, shelf, terms, by)
         except Refused as refused:
             outcome.refused += 1

@@ -9,11 +9,11 @@ from typing import Any
 
 from django.contrib.auth.base_user import AbstractBaseUser
 from django.core.files.base import ContentFile
-from django.db import transaction
 from django.db.models import F, OuterRef, Q, Subquery
 from django.utils import timezone
 
 from search import clock
+from signpost.transactions import batch_transaction, batched, delete_in_batches, update_in_batches
 
 from .imports.broken import Unreadable
 from .imports.differences import shown
@@ -43,6 +43,9 @@ def begin(*, source: Source, place: str = "", by: AbstractBaseUser | None = None
 
 def discard(plan: ImportPlan) -> None:
     """Take a plan away of which nothing was applied."""
+    # Change the state first, so that nobody can apply a plan that has lost some of its rows.
+    ImportPlan.objects.filter(pk=plan.pk).update(state=PlanState.UNREADABLE, trouble="This import was discarded.")
+    delete_in_batches(plan.rows.all())
     forget_file(plan)
     plan.delete()
 
@@ -73,7 +76,7 @@ def read_into(plan: ImportPlan, found: Iterable[Any] | None = None, *, terms: Te
         keep_table(plan)
     except Unreadable as error:
         plan.state, plan.trouble = PlanState.UNREADABLE, str(error)
-        plan.rows.all().delete()
+        delete_in_batches(plan.rows.all())
     else:
         plan.state = PlanState.WAITING
         forget_file(plan)
@@ -120,7 +123,7 @@ def forget_old(*, today: date) -> int:
     for plan in ImportPlan.objects.filter(state__in=UNDECIDED, made_at__lt=before):
         discard(plan)
     old = ImportPlan.objects.filter(forgotten_at__isnull=True, applied_at__lt=before)
-    PlanRow.objects.filter(plan__in=old).update(row=None, journal=[], differences=[])
+    update_in_batches(PlanRow.objects.filter(plan__in=old), row=None, journal=[], differences=[])
     return old.update(forgotten_at=timezone.now())
 
 
@@ -206,7 +209,7 @@ class _Planning:
 
     def _keep(self, rows: list[PlanRow]) -> None:
         """Raises Unreadable where another reading took the place of this one, and its rows with it."""
-        with transaction.atomic():
+        with batch_transaction():
             if not ImportPlan.objects.select_for_update().filter(pk=self.plan.pk).exists():
                 raise Unreadable(READ_AGAIN)
             PlanRow.objects.bulk_create(rows, batch_size=BATCH)
@@ -242,5 +245,6 @@ class _Planning:
                     reason=f"Listed there last on {shown(record.last_seen)}.",
                 )
             )
-        self._keep(gone)
+        for batch in batched(gone, BATCH):
+            self._keep(batch)
         self.plan.gone = len(gone)

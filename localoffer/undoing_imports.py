@@ -12,6 +12,8 @@ from django.db import DataError, IntegrityError, models, transaction
 from django.db.models import Max, ProtectedError, Q
 from django.utils import timezone
 
+from signpost.transactions import batch_transaction, batched, update_in_batches
+
 from .applying_imports import NotNow
 from .imports.hands import IMPORTED, UNDONE, reason
 from .imports.histories import create_with_history, update_with_history
@@ -42,7 +44,8 @@ from .models import (
 from .sharing.noting import note
 from .staying_secret import gives_away
 
-CHUNK = 100
+# Rows undone in one transaction. Undoing works row by row, so it is slower than importing.
+CHUNK = 5
 CHANGED_SINCE = "Somebody changed it since."
 # Whoever did these would miss the listing: what is there, by which field the listing is known, and what is said then.
 RELY_ON_IT: tuple[tuple[models.QuerySet[Any], str, str], ...] = (
@@ -70,25 +73,26 @@ def undo(*, plan: ImportPlan, by: AbstractBaseUser) -> ImportPlan:
     if not begun.update(state=PlanState.UNDOING, undone_by=by):
         raise NotNow("Only an import that was applied can be undone.")
     plan.refresh_from_db()
-    plan.rows.filter(outcome=Outcome.NOT_UNDONE).update(outcome=Outcome.DONE)
+    update_in_batches(plan.rows.filter(outcome=Outcome.NOT_UNDONE), outcome=Outcome.DONE)
     undoing = _Undoing(plan, by)
     while undoing.next_chunk():
         pass
-    with transaction.atomic():
-        undoing.sweep()
-        plan.state, plan.undone_at = PlanState.UNDONE, timezone.now()
-        plan.save(update_fields=["state", "undone_at"])
+    undoing.sweep()
+    plan.state, plan.undone_at = PlanState.UNDONE, timezone.now()
+    plan.save(update_fields=["state", "undone_at"])
     return plan
 
 
-@transaction.atomic
 def ask_again(*, plan: ImportPlan, by: AbstractBaseUser) -> None:
     """What an editor left is offered again when the source is read next, though it says the same."""
     undoing = _Undoing(plan, by)
-    rows = list(plan.rows.filter(outcome=Outcome.LEFT).select_for_update())
-    for row in rows:
-        undoing.restore(row)
-    PlanRow.objects.bulk_update(rows, ["outcome", "reason"], batch_size=CHUNK)
+    left = plan.rows.filter(outcome=Outcome.LEFT)
+    for keys in batched(list(left.values_list("pk", flat=True)), CHUNK):
+        with batch_transaction():
+            rows = list(left.filter(pk__in=keys).select_for_update())
+            for row in rows:
+                undoing.restore(row)
+            PlanRow.objects.bulk_update(rows, ["outcome", "reason"])
 
 
 class _Undoing:
@@ -102,7 +106,7 @@ class _Undoing:
 
     def next_chunk(self) -> bool:
         """Take the next rows back; whether there were any."""
-        with transaction.atomic():
+        with batch_transaction():
             done = self.plan.rows.filter(outcome=Outcome.DONE).select_for_update()
             rows = list(done.order_by("-pk")[:CHUNK])
             changed = self._changed_since(rows)
@@ -256,10 +260,11 @@ class _Undoing:
             (Organization, Organization.objects.filter(services=None, locations=None)),
         )
         for shared, found in unused:
-            for keys in _chunks(sorted(made[shared._meta.model_name or ""])):
-                changed: dict[Any, datetime] = {}
-                self._note(changed, shared, "id", keys)
-                found.filter(pk__in=keys).exclude(pk__in=list(changed)).delete()
+            for keys in batched(sorted(made[shared._meta.model_name or ""]), CHUNK):
+                with batch_transaction():
+                    changed: dict[Any, datetime] = {}
+                    self._note(changed, shared, "id", keys)
+                    found.filter(pk__in=keys).exclude(pk__in=list(changed)).delete()
 
 
 class Gone(Exception):
@@ -305,7 +310,3 @@ def _values(model: type[models.Model], kept: dict[str, Any]) -> dict[str, Any]:
     """Values as their fields hold them, from what JSON held."""
     fields = {field.attname: field for field in model._meta.concrete_fields}
     return {name: fields[name].to_python(value) for name, value in kept.items() if name in fields}
-
-
-def _chunks(keys: list[str]) -> Iterable[list[str]]:
-    return (keys[start : start + CHUNK] for start in range(0, len(keys), CHUNK))

@@ -27,6 +27,13 @@ class Standing:
         self.signs: dict[tuple[str, str], set[UUID]] = defaultdict(set)
         self.by_name: dict[frozenset[str], set[UUID]] = defaultdict(set)
         self.postcodes: set[UUID] = set()
+        self.prepared: dict[str, list[dict[str, Any]]] = {}
+
+    def prepare(self, listings: list[Listing]) -> None:
+        """Find the duplicates of new listings in advance, so that the search does not run inside a transaction."""
+        records = SourceRecord.objects.of(self.source).filter(source_id__in=[each.source_id for each in listings])
+        known = set(records.values_list("source_id", flat=True))
+        self.prepared = {each.source_id: self.probably(each) for each in listings if each.source_id not in known}
 
     def _load(self) -> dict[UUID, str]:
         own = SourceRecord.objects.of(self.source).values("service_id")
@@ -55,6 +62,8 @@ class Standing:
 
     def probably(self, listing: Listing) -> list[dict[str, Any]]:
         """The listings here that it probably is, the surest first, and what they share."""
+        if listing.source_id in self.prepared:
+            return self.prepared[listing.source_id]
         names = self._load() if self.names is None else self.names
         if not names:
             return []

@@ -58,6 +58,8 @@ LOCATION_FIELDS = (
     "name", "description", "location_type", "latitude", "longitude", "external_identifier", "external_identifier_type",
     "address_id", "attention", "address_1", "city", "region", "state_province", "postal_code", "country", "extra",
 )  # fmt: skip
+# Listings written in one transaction, which holds SQLite's write lock.
+LISTINGS_PER_TRANSACTION = 50
 LISTED = "listed"
 BY_HAND = "Checked or written by a person here"
 GIVES_AWAY = "The address of the place it is at is kept secret"

@@ -13,10 +13,11 @@ from urllib.parse import urlsplit
 
 from django.conf import settings
 from django.core.mail import EmailMessage
-from django.db import transaction
 from django.db.models import F, Q
 from django.template.loader import render_to_string
 from django.urls import reverse
+
+from signpost.transactions import batch_transaction
 
 from ..models import CallReason, Organization, ReviewLink, ReviewRequest, ReviewSettings, Service
 from ..models.services import ServiceQuerySet
@@ -76,7 +77,8 @@ def close_answered(*, today: date) -> int:
     answered = [each for each in ReviewRequest.objects.open() if not each.unanswered().exists()]
     for each in answered:
         each.closed_on = today
-        each.save(update_fields=["closed_on"])
+        with batch_transaction():
+            each.save(update_fields=["closed_on"])
     return len(answered)
 
 
@@ -121,7 +123,7 @@ def a_day(days: SendingDays, held: Rules, today: date) -> int:
     return max(1, ceil(parties / max(1, sending)))
 
 
-@transaction.atomic
+@batch_transaction()
 def open_request(*, party: Party, today: date) -> ReviewRequest:
     """A request without any mail yet. One without an address goes to the call list at once."""
     request = ReviewRequest.objects.create(
@@ -139,28 +141,35 @@ def open_request(*, party: Party, today: date) -> ReviewRequest:
 def send(request: ReviewRequest, *, today: date) -> bool:
     """Sends the next e-mail of `request`; whether it left. It goes to the address that stands here now: who had another
     one may have left. Without one, or where our server refuses it, the request goes to the call list."""
+    with batch_transaction():
+        held = ReviewRequest.objects.select_for_update(of=("self",)).get(pk=request.pk)
+        if held.closed_on or held.call_reason:
+            return False
+        addresses = held.addresses
+        if held.address not in addresses:
+            held.ask_at(next(iter(addresses), ""))
+        if not held.address:
+            held.call_reason = CallReason.NO_ADDRESS
+            held.save(update_fields=["call_reason"])
+            return False
+        link = new_link(held, today=today)
+        before = {"mails_sent": held.mails_sent, "last_sent_on": held.last_sent_on}
+        held.mails_sent += 1
+        held.last_sent_on = today
+        held.save(update_fields=["mails_sent", "last_sent_on"])
+        message = message_of(link, number=held.mails_sent)
+    # Send after the commit, so that a slow mail server does not hold the write lock.
     try:
-        with transaction.atomic():
-            held = ReviewRequest.objects.select_for_update(of=("self",)).get(pk=request.pk)
-            if held.closed_on or held.call_reason:
-                return False
-            addresses = held.addresses
-            if held.address not in addresses:
-                held.ask_at(next(iter(addresses), ""))
-            if not held.address:
-                held.call_reason = CallReason.NO_ADDRESS
-                held.save(update_fields=["call_reason"])
-                return False
-            link = new_link(held, today=today)
-            held.mails_sent += 1
-            held.last_sent_on = today
-            held.save(update_fields=["mails_sent", "last_sent_on"])
-            message_of(link, number=held.mails_sent).send()
-    except SMTPRecipientsRefused:
-        ReviewRequest.objects.filter(pk=request.pk).update(call_reason=CallReason.BOUNCED)
-        return False
-    except (OSError, SMTPException):
-        _log.warning("An e-mail to a provider could not be sent.")
+        message.send()
+    except (OSError, SMTPException) as error:
+        with batch_transaction():
+            link.delete()
+            stored = ReviewRequest.objects.filter(pk=request.pk)
+            stored.filter(mails_sent=held.mails_sent).update(**before)
+            if isinstance(error, SMTPRecipientsRefused):
+                stored.update(call_reason=CallReason.BOUNCED)
+            else:
+                _log.warning("An e-mail to a provider could not be sent.")
         return False
     return True
 
@@ -197,7 +206,8 @@ def _ask_about_more(held: Rules, today: date) -> None:
     """What comes due of an organisation that is being asked already: its next reminder, or the call, is about it too."""
     asked = {each.organization_id: each for each in ReviewRequest.objects.open().exclude(organization=None)}
     for listing in _answerable(today).filter(_due(held, today), organization__in=asked):
-        asked[listing.organization_id].listings.add(listing)
+        with batch_transaction():
+            asked[listing.organization_id].listings.add(listing)
 
 
 def _remind(run: Run, campaign: ReviewSettings, today: date) -> None:

@@ -7,8 +7,9 @@ from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass
 from datetime import date, timedelta
 
-from django.db import transaction
 from django.db.models import QuerySet
+
+from signpost.transactions import batch_transaction
 
 from ..coverage import Line, checklist, standing
 from ..models import Kind, ReviewRule, Sector, Service, ServiceTerm, Term
@@ -53,7 +54,6 @@ def plan(rule: ReviewRule, *, today: date) -> Plan:
     return Plan(hides, keeps, tuple(_rows(new.values())), tuple(_searches(new)))
 
 
-@transaction.atomic
 def hide(*, today: date) -> int:
     """The daily run: hides what the rules say, and shows what no rule hides any more. Returns how many were hidden."""
     hidden = 0
@@ -65,7 +65,6 @@ def hide(*, today: date) -> int:
     return hidden
 
 
-@transaction.atomic
 def show(rule: ReviewRule, *, today: date) -> tuple[Service, ...]:
     """Shows every hidden listing that `rule` does not hide any more. Returns those that it hides, also if they are not
     hidden yet."""
@@ -75,6 +74,7 @@ def show(rule: ReviewRule, *, today: date) -> tuple[Service, ...]:
     return hides
 
 
+@batch_transaction()
 def _keep(service: Service, hidden_on: date | None, reason: str) -> None:
     held = Service.objects.select_for_update(of=("self",)).get(pk=service.pk)
     held.hidden_on = hidden_on

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Mapping
 from datetime import date, datetime, timedelta
 from uuid import UUID
 
-from django.db import transaction
+from signpost.transactions import batch_transaction, delete_in_batches
 
 from ..models import (
     ChangedListing,
@@ -22,8 +22,8 @@ from ..models import (
 )
 from ..oruk.shapes import Shaper
 
-BATCH = 100
-MOST_BATCHES_A_REQUEST = 5
+BATCH = 50
+MOST_BATCHES_A_REQUEST = 10
 DAYS_MESSAGES_ARE_KEPT, DAYS_CHANGES_ARE_KEPT = 90, 400
 
 
@@ -48,12 +48,12 @@ def take_up_for_a_reader() -> None:
 def forget(*, today: date) -> int:
     """Erases what became of old messages, and old changes. Returns how many messages."""
     old = WebhookMessage.objects.exclude(state=MessageState.WAITING)
-    count, _ = old.filter(made_at__date__lt=today - timedelta(days=DAYS_MESSAGES_ARE_KEPT)).delete()
-    ListingChange.objects.filter(happened_at__date__lt=today - timedelta(days=DAYS_CHANGES_ARE_KEPT)).delete()
+    count = delete_in_batches(old.filter(made_at__date__lt=today - timedelta(days=DAYS_MESSAGES_ARE_KEPT)))
+    delete_in_batches(ListingChange.objects.filter(happened_at__date__lt=today - timedelta(days=DAYS_CHANGES_ARE_KEPT)))
     return count
 
 
-@transaction.atomic
+@batch_transaction()
 def _take_batch() -> tuple[int, int]:
     noted = list(ChangedListing.objects.select_for_update().order_by("pk")[:BATCH])
     if not noted:
