@@ -1,3 +1,5 @@
+"""The marker that a public site has launched."""
+
 from django.db import models
 
 
