@@ -17,6 +17,7 @@ from . import (
     publication,
     quorum,
     routes,
+    shortfalls,
     voting,
 )
 from .models import (
@@ -63,6 +64,7 @@ def record_decision(
             # Of a correction too: the body that puts its minutes right must be able to (`quorum_of_outcome`: the first).
             quorum=quorum.for_item(item).as_json(),
             counted=[each.pk for each in presence.entitled(item)],
+            shortfalls=shortfalls.find_for_item(item),
             replaces=replaces,
         )
         if grounds.is_private(item):

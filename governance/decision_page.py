@@ -4,7 +4,20 @@ from dataclasses import dataclass
 from enum import Enum
 from typing import Any
 
-from . import aftermath, checkpoints, closed, differences, papers, pinning, presence, quorum, registers, shelf, voting
+from . import (
+    aftermath,
+    checkpoints,
+    closed,
+    differences,
+    papers,
+    pinning,
+    presence,
+    quorum,
+    registers,
+    shelf,
+    shortfalls,
+    voting,
+)
 from .aftermath import Aftermath
 from .differences import Difference
 from .entries import exported
@@ -99,6 +112,10 @@ class DecisionPage:
     @property
     def quorums(self) -> list[tuple[str, str]]:
         return quorum.told(self.decision)
+
+    @property
+    def shortfall_notice(self) -> list[str]:
+        return shortfalls.describe(self.decision)
 
     @property
     def minutes_are_elsewhere(self) -> bool:

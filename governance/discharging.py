@@ -29,6 +29,7 @@ def discharge_condition(
     reasons: str = "",
     minute_number: str = "",
     replaces: Decision | None = None,
+    shortfall_reason: str = "",
 ) -> Decision:
     """The clerk records that a condition is met (or, with `Outcome.REJECTED`, that it is not): at a meeting when
     the body says so (`agenda_item`), otherwise who said so (`decided_by`). `amended` is the text that meets it, when
@@ -61,6 +62,7 @@ def discharge_condition(
             concerns=first,
             condition=condition,
             amended=amended,
+            shortfall_reason=shortfall_reason,
         )
         if agenda_item:
             return deciding.record_decision(agenda_item=agenda_item, resolution=resolution, by=by, replaces=replaces)

@@ -18,6 +18,7 @@ def enter_decision(*, decision: Decision, resolution: Resolution, by: Person) ->
     for part in (resolution, resolution.votes, resolution.formalities):
         for name, value in columns(part).items():
             setattr(decision, name, value)
+    decision.shortfall_reason = resolution.shortfall_reason.strip() if decision.shortfalls else ""
     decision.concerns = resolution.concerns or (None if decision.is_mistake else _decided_again(decision.submission))
     decision.recorded_at, decision.recorded_by = timezone.now(), by
     ledger.keep(decision, action="decision.struck_out" if decision.is_mistake else "decision.recorded", by=by)

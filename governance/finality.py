@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from . import grounds, presence, voting
+from . import grounds, presence, shortfalls, voting
 from .models import Basis, Condition, Decision
 from .models.decisions import OUTSIDE_A_MEETING
 from .resolutions import in_words, when
@@ -12,6 +12,8 @@ NOT_WRITTEN = "Not written down"
 
 def made_final(decision: Decision) -> list[tuple[str, str]]:
     """What was recorded, each part with its name. Of what a chair would miss, it says that nothing is written down."""
+    found = shortfalls.describe(decision)
+    warning = [("Procedural shortfall", " ".join(found))] if found else []
     always = [
         ("Date", in_words(decision.decided_on) if decision.decided_on else NOT_WRITTEN),
         ("Outcome", decision.get_outcome_display()),
@@ -23,7 +25,8 @@ def made_final(decision: Decision) -> list[tuple[str, str]]:
     ]
     owed = decision.conditions.select_related("owner", "discharger")
     conditions = [(f"Condition {each.number}", _condition(each)) for each in owed]
-    return [*_about(decision), *always, *conditions, *((name, words) for name, words in _formal(decision) if words)]
+    formal = [(name, words) for name, words in _formal(decision) if words]
+    return [*warning, *_about(decision), *always, *conditions, *formal]
 
 
 def _about(decision: Decision) -> Iterator[tuple[str, str]]:

@@ -80,6 +80,8 @@ class Resolution:
     # The basis on which it lets somebody decide for the body between its meetings, and until when.
     delegates: Basis | str = ""
     delegates_until: date | None = None
+    # Why it went ahead despite late or missing papers, notice or implications. Only the forms insist on it.
+    shortfall_reason: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

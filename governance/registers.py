@@ -163,6 +163,8 @@ def public_record(
     named = {
         "reasons": decision.reasons,
         "alternatives": decision.alternatives,
+        "shortfalls": decision.shortfalls,
+        "shortfall_reason": decision.shortfall_reason,
         "decided_by": presence.decider(decision),
         "minute_number": decision.minute_number,
         "source": decision.source,
@@ -193,6 +195,8 @@ def public_part(decision: Decision) -> dict[str, Any]:
         "basis": decision.basis,
         "notice": aftermath.sentences(aftermath.of(decision)),
     }
+    if decision.shortfalls:
+        part["shortfalls"] = decision.shortfalls
     at_meeting = (
         {"item": item.number, "summary": item.public_summary, "exclusion_resolution": item.exclusion_resolution}
         if item

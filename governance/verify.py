@@ -478,7 +478,8 @@ def disagreements(record: dict[str, Any], entry: dict[str, Any]) -> list[str]:
         elif not same(record.get(field), entered):
             faults.append(f"Its text under “{field.replace('_', ' ')}” differs from what was entered.")
     row = entry["payload"]["row"]
-    for field in ("reasons", "alternatives", "minute_number", "source"):  # where the record says them
+    optional = ("reasons", "alternatives", "minute_number", "source", "shortfalls", "shortfall_reason")
+    for field in optional:  # where the record says them
         if field in record and field in row and not same(record[field], row[field]):
             faults.append(f"Its text under “{field.replace('_', ' ')}” differs from what was entered.")
     return faults

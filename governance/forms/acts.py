@@ -17,6 +17,7 @@ from .. import (
     finality,
     overriding,
     resolutions,
+    shortfalls,
 )
 from ..models import (
     OPEN_STATES,
@@ -52,6 +53,7 @@ from .fields import (
     offer_choices,
     people,
 )
+from .shortfalls import build_reason_field, require_reason
 
 # How members answered in a written procedure.
 ANSWERS = ("votes_for", "votes_against", "abstentions")
@@ -281,6 +283,10 @@ class DischargeForm(ActForm):
     amended = forms.ModelChoiceField(
         Pin.objects.none(), required=False, label="The text that meets it", help_text="If the text had to change."
     )
+    shortfall_reason = build_reason_field(
+        "Reason for late or missing papers or notice",
+        when="Only needed if this was decided at a meeting whose agenda or papers were late or missing.",
+    )
 
     def choose(self, about: Condition) -> None:
         """The body says so at an item of a meeting; who it left that to, by themselves: only who may is offered."""
@@ -298,6 +304,11 @@ class DischargeForm(ActForm):
         newest = amendments.newest_of(about.decision)
         offer(self, "amended", newest.amended_by.all() if newest else Pin.objects.none())
 
+    def clean(self) -> dict[str, Any]:
+        if item := self.cleaned_data.get("agenda_item"):
+            require_reason(self, shortfalls.find_for_item(item))
+        return self.cleaned_data
+
 
 class DischargeAnewForm(DischargeForm):
     """The same, started from the entry that its recorder puts right."""
@@ -309,7 +320,8 @@ class DischargeAnewForm(DischargeForm):
             return
         if recorded.agenda_item and "agenda_item" in self.fields:
             offer(self, "agenda_item", AgendaItem.objects.filter(pk=recorded.agenda_item.pk))
-        said = {name: getattr(recorded, name) for name in ("wording", "decided_by", "agenda_item", "decided_on")}
+        copied = ("wording", "decided_by", "agenda_item", "decided_on", "shortfall_reason")
+        said = {name: getattr(recorded, name) for name in copied}
         self.initial = said | {"is_met": recorded.outcome, "evidence": about.evidence, "amended": recorded.pin}
 
 
@@ -373,6 +385,9 @@ class BetweenMeetingsForm(ActForm):
     wording = forms.CharField(widget=lines(4), label="What was decided, word for word")
     reasons = forms.CharField(required=False, widget=lines(3))
     alternatives = forms.CharField(required=False, widget=lines(2), label="Alternatives considered")
+    shortfall_reason = build_reason_field(
+        "Reason for missing implications", when="Only needed if the edition lacks a required implication."
+    )
     decided_by = forms.ModelChoiceField(people(), required=False, help_text="Leave empty for a written procedure.")
     votes_for = an_answer("Answered in writing: for")
     votes_against = an_answer("Answered in writing: against")
@@ -415,6 +430,10 @@ class BetweenMeetingsForm(ActForm):
             del self.fields["concerns"]
         waiting = Submission.objects.filter(body=about, state__in=OPEN_STATES)
         offer(self, "submission", waiting.select_related("passage__edition__document").order_by("submitted_at"))
+        candidates = [replaces.submission] if replaces else waiting.select_related("passage__edition__document")
+        self.shortfalls = {each: shortfalls.find_missing_implications(each) for each in candidates}
+        if not any(self.shortfalls.values()):
+            del self.fields["shortfall_reason"]
         # What a body of that kind leaves to somebody, and who that can be.
         given = acting.lawful(about, timezone.localdate())
         offer_choices(self, "basis", [(each.value, each.label) for each in OUTSIDE_A_MEETING if each in given])
@@ -437,6 +456,8 @@ class BetweenMeetingsForm(ActForm):
             self.add_error(None, "Some of a condition cannot be read. It is marked there.")
         else:
             self.cleaned_data["conditions"] = self.conditions.written
+        submission = self.cleaned_data.get("submission") if "submission" in self.fields else self.about.submission
+        require_reason(self, self.shortfalls.get(submission, []))
         return self.cleaned_data
 
 

@@ -7,12 +7,13 @@ from typing import Any
 from django import forms
 from django.db.models import Q, QuerySet
 
-from .. import effect, grounds, presence, resolutions
+from .. import effect, grounds, presence, resolutions, shortfalls
 from ..models import AgendaItem, Body, Condition, Decision, Interest, Membership, Pin, PlannedDecision
 from ..models.decisions import OUTSIDE_A_MEETING
 from ..particulars import NO_FORMALITIES, Formalities, NewCondition, Resolution, Votes
 from ..states import OUTCOMES_WITHOUT_QUORUM, Outcome
 from .fields import ClockInput, DayInput, EarlierDecision, lines, offer, offer_choices, people
+from .shortfalls import build_reason_field, require_reason
 
 
 class InterestForm(forms.Form):
@@ -95,6 +96,7 @@ class DecisionForm(forms.Form):
         help_text="It stands on the public page, under the title that everyone reads.",
         error_messages={"required": "Write the part that anyone may read. It can say as little as that it was agreed."},
     )
+    shortfall_reason = build_reason_field("Reason for late or missing papers, notice or implications")
 
     def __init__(
         self,
@@ -108,6 +110,12 @@ class DecisionForm(forms.Form):
         outcomes, earlier = tuple(outcomes), _earlier(item.meeting.body, replaces)
         for name in self._not_asked(item, earlier):
             del self.fields[name]
+        self.shortfalls = shortfalls.find_for_item(item)
+        if self.shortfalls:
+            # The clerk may already have given a reason when adding the item or publishing the papers.
+            self.fields["shortfall_reason"].initial = item.urgent_reason or item.meeting.short_notice_reason
+        else:
+            del self.fields["shortfall_reason"]
         if not set(outcomes) - OUTCOMES_WITHOUT_QUORUM:
             # To rescind or to correct is a decision, and too few were there for one.
             for name in ("kind", "concerns"):
@@ -135,6 +143,10 @@ class DecisionForm(forms.Form):
 
     def clean_kind(self) -> Decision.Kind:
         return Decision.Kind(self.cleaned_data["kind"] or Decision.Kind.RESOLUTION)
+
+    def clean(self) -> dict[str, Any]:
+        require_reason(self, self.shortfalls)
+        return self.cleaned_data
 
 
 def _earlier(body: Body, replaces: Decision | None) -> QuerySet[Decision]:

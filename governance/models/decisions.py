@@ -226,6 +226,9 @@ class Decision(AppendOnly):
     quorum = models.JSONField(default=dict)
     # The seats whose holders counted for the item when it was recorded. Empty: nobody can know.
     counted = models.JSONField(null=True)
+    # Late or missing papers, notice or implications, as sentences from `shortfalls.py`, and the clerk's reason.
+    shortfalls = models.JSONField(default=list, blank=True)
+    shortfall_reason = models.TextField(blank=True)
     recorded_at = models.DateTimeField()
     recorded_by = models.ForeignKey(Person, null=True, on_delete=models.PROTECT, related_name="+")
     replaces = models.OneToOneField("self", null=True, on_delete=models.PROTECT, related_name="replaced_by")

@@ -29,6 +29,7 @@ WORDS: dict[str, tuple[str, ...]] = {
         "wording",
         "reasons",
         "alternatives",
+        "shortfall_reason",
         "conflicts",
         "dispensations",
         "closed_reason",

@@ -7,7 +7,7 @@ from datetime import time
 
 from django.db.models import Prefetch, QuerySet
 
-from .. import checkpoints, grounds, minuting, presence, quorum, retention, voting
+from .. import checkpoints, grounds, minuting, presence, quorum, retention, shortfalls, voting
 from ..models import AgendaItem, Attendance, Condition, Decision, Interest, Meeting, MeetingAction, Minutes
 from ..presence import Stretch
 from ..states import Outcome
@@ -155,6 +155,7 @@ def _decision(decision: Decision, *, is_private: bool) -> Iterator[Part]:
     if decision.outcome == Outcome.REJECTED:
         label = f"{label}. {decision.heading_of_words}"
     yield from paragraphs(decision.public_wording if is_private else decision.wording, label=label)
+    yield from paragraphs(" ".join(shortfalls.describe(decision, is_private=is_private)), label="Procedural shortfall")
     if is_private:
         return
     yield from paragraphs(decision.reasons, label="Reasons")

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from .. import grounds, voting
+from .. import grounds, shortfalls, voting
 from ..models import Decision, Meeting
 from ..states import Outcome
 from . import words
@@ -42,6 +42,7 @@ def _decision(decision: Decision) -> Iterator[Part]:
         yield from paragraphs(decision.conflicts, label="Conflicts of interest")
         if how := voting.in_words(decision):
             yield Paragraph(how, "How")
+    yield from paragraphs(" ".join(shortfalls.describe(decision, is_private=is_private)), label="Procedural shortfall")
     if decision.is_key:
         yield Paragraph("This is a key decision.")
     if decision.urgency:

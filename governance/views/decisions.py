@@ -8,7 +8,7 @@ from django.http import FileResponse, Http404, HttpRequest, HttpResponse, JsonRe
 from django.shortcuts import redirect, render
 from django.views.decorators.http import require_safe
 
-from .. import decision_page, decision_register, registers, tables, verify
+from .. import decision_page, decision_register, registers, shortfalls, tables, verify
 from ..models import Decision
 from ..printing import letterhead
 
@@ -68,7 +68,11 @@ def leads_on(view: Callable[[HttpRequest, int], HttpResponse]) -> Callable[[Http
 @leads_on
 def decision(request: HttpRequest, pk: int) -> HttpResponse:
     if in_part := _in_part(pk):
-        context = {"decision": in_part, "part": registers.public_part(in_part)}
+        context = {
+            "decision": in_part,
+            "part": registers.public_part(in_part),
+            "shortfalls": shortfalls.describe(in_part, is_private=True),
+        }
         return render(request, "governance/decision_in_part.html", context)
     found = decision_page.read(_public(pk))
     route = registers.route_of(found.edition) if found.edition else ()

@@ -123,6 +123,7 @@ def record(clerk: Page) -> None:
     item.get_by_label("Outcome").select_option("approved_with_conditions")
     item.get_by_label("Taken at").fill("00:10")
     type_into(item.get_by_label("Resolution, word for word"), "Resolved: that the strategy be approved.")
+    type_into(item.get_by_label("Reason for late or missing papers"), "The papers went out by email.")
     set_a_condition(item)
     assert clerk.locator("[data-saved]").inner_text().startswith("Not saved yet.")
     press(item.get_by_role("button", name="Record"))
@@ -156,6 +157,7 @@ def confirm(chair: Page) -> None:
     chair.goto("/admin/")
     press(chair.get_by_role("link", name="Confirm: Confirm what was decided on Strategy for the browser"))
     chair.wait_for_url("**/admin/governance/meetings/*/?item=*")
+    chair.get_by_text("Reason given: The papers went out by email.").wait_for()
     press(chair.get_by_role("button", name="Confirm"))
     chair.get_by_text("Confirmed.", exact=True).wait_for()
 
@@ -210,6 +212,7 @@ def test_what_is_typed_outlives_the_session(live_demonstration, officer, tonight
     form = clerk.locator(f"#item-{item.pk}")
     form.get_by_label("Outcome").select_option("noted")
     type_into(form.get_by_label("What was noted"), "Resolved: that the budget be noted.")
+    type_into(form.get_by_label("Reason for late or missing papers"), "The papers went out by email.")
     session = clerk.context.cookies()
     clerk.context.clear_cookies(name="sessionid")
 

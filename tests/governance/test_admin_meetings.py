@@ -71,7 +71,8 @@ def attendance(members, **states: str) -> dict[str, str]:
 
 def decision_on(item: AgendaItem, **typed: str) -> dict[str, str]:
     """What the browser sends when Record is pressed."""
-    values = {"taken_at": "14:30", "outcome": "approved", "wording": "Resolved: that it be approved."} | typed
+    values = {"taken_at": "14:30", "outcome": "approved", "wording": "Resolved: that it be approved."}
+    values |= {"shortfall_reason": "The papers went out by email."} | typed
     sent = {f"item-{item.pk}-{name}": value for name, value in values.items()}
     return sent | {f"item-{item.pk}-interest-new-left_room": "on", "record": "yes"}
 

@@ -91,7 +91,8 @@ def do(client, about, name: str, kind: str = "", **typed):
 
 def typed_on(item: AgendaItem, conditions: int = 0, **typed: str) -> dict[str, str]:
     """What the browser sends of an item's form."""
-    values = {"taken_at": "14:30", "outcome": "approved", "wording": "Resolved: that it be approved."} | typed
+    values = {"taken_at": "14:30", "outcome": "approved", "wording": "Resolved: that it be approved."}
+    values |= {"shortfall_reason": "The papers went out by email."} | typed
     sent = {f"item-{item.pk}-{name}": value for name, value in values.items()}
     count = {
         f"item-{item.pk}-condition-{name}_FORMS": str(number)
