@@ -10,7 +10,10 @@ from functools import partial
 from typing import Any
 from zoneinfo import ZoneInfo
 
+from django.utils import timezone
+
 from cms.demonstration.accounts import CAST
+from cms.demonstration.dates import as_of
 from cms.demonstration.texts import (
     ACTION_PLAN,
     DRAFT_STRATEGY,
@@ -25,6 +28,7 @@ from cms.models import ActionPlanPage, StrategiesPage, StrategyPage, User
 from governance import (
     appointing,
     attending,
+    circulating,
     confirming,
     convening,
     deciding,
@@ -63,6 +67,7 @@ NO_ROUTE_IN_THE_PAPER = (
     "The paper says only that the draft will “then be presented for approval”. This route is the one the "
     "self-evaluation took in 2024, and is assumed here."
 )
+LATE_PAPERS = "The young people’s forum needed more time to comment, and the chair agreed to wait."
 
 # Who sits where: seat, post, and a name that belongs to nobody.
 BOARD_SEATS = (
@@ -352,18 +357,19 @@ def _a_plan_in_force(
 ) -> None:
     """An invented plan that both boards approved: it stands in force with its pinned text."""
     year = today.year if today.month >= 9 else today.year - 1
-    edition = _draft(
-        documents["action-plan"],
-        ActionPlanPage,
-        ACTION_PLAN,
-        slug=f"{year}-{(year + 1) % 100:02}",
-        title=f"SEND and AP action plan {year}/{(year + 1) % 100:02}",
-        period=f"{year}/{(year + 1) % 100:02}",
-        period_ends=date(year + 1, 8, 31),
-        author=people["lead"],
-    )
-    submitting.submit_edition(edition=edition, route=route, by=people["lead"])
     first = today - timedelta(weeks=14)
+    with as_of(moment(first - timedelta(weeks=3))):
+        edition = _draft(
+            documents["action-plan"],
+            ActionPlanPage,
+            ACTION_PLAN,
+            slug=f"{year}-{(year + 1) % 100:02}",
+            title=f"SEND and AP action plan {year}/{(year + 1) % 100:02}",
+            period=f"{year}/{(year + 1) % 100:02}",
+            period_ends=date(year + 1, 8, 31),
+            author=people["lead"],
+        )
+        submitting.submit_edition(edition=edition, route=route, by=people["lead"])
     for body, chair, day in (("board", "chair", first), ("health", "hwb-chair", first + timedelta(weeks=3))):
         submission = edition.passages.get().submissions.latest("stage")
         item = _meeting_with(submission, bodies[body], day, people["clerk"], title=f"Approval of the {edition.title}")
@@ -377,29 +383,35 @@ def _a_strategy_on_its_route(
 ) -> None:
     """The refresh: a workshop of March 2025 gathered its priorities, the Board approved the draft six weeks
     ago, the next board meets in three weeks."""
-    edition = _draft(
-        documents["strategy"],
-        StrategyPage,
-        DRAFT_STRATEGY,
-        slug="refresh",
-        title="Draft SEND and AP Strategy (title not stated)",
-        title_stated=False,
-        author=people["lead"],
-        predecessor=documents["strategy"].editions.get(slug="2019-to-2022"),
-    )
-    workshop = convening.report_meeting(
-        body=bodies["workshop"], starts_at=moment(date(2025, 3, 11)), source=PAPER, by=people["clerk"]
-    )
-    convening.list_item(
-        meeting=workshop,
-        title="Shared priorities for the new SEND and AP strategy",
-        purpose=AgendaItem.Purpose.DISCUSS,
-        edition=edition,
-        by=people["clerk"],
-    )
-    submission = submitting.submit_edition(edition=edition, route=route, by=people["lead"])
+    with as_of(moment(today - timedelta(weeks=9))):
+        edition = _draft(
+            documents["strategy"],
+            StrategyPage,
+            DRAFT_STRATEGY,
+            slug="refresh",
+            title="Draft SEND and AP Strategy (title not stated)",
+            title_stated=False,
+            author=people["lead"],
+            predecessor=documents["strategy"].editions.get(slug="2019-to-2022"),
+        )
+        workshop = convening.report_meeting(
+            body=bodies["workshop"], starts_at=moment(date(2025, 3, 11)), source=PAPER, by=people["clerk"]
+        )
+        convening.list_item(
+            meeting=workshop,
+            title="Shared priorities for the new SEND and AP strategy",
+            purpose=AgendaItem.Purpose.DISCUSS,
+            edition=edition,
+            by=people["clerk"],
+        )
+        submission = submitting.submit_edition(edition=edition, route=route, by=people["lead"])
     item = _meeting_with(
-        submission, bodies["board"], today - timedelta(weeks=6), people["clerk"], title="Draft SEND and AP Strategy"
+        submission,
+        bodies["board"],
+        today - timedelta(weeks=6),
+        people["clerk"],
+        title="Draft SEND and AP Strategy",
+        late_reason=LATE_PAPERS,
     )
     _decide(
         item,
@@ -469,28 +481,39 @@ def _draft(
 
 
 def _meeting_with(
-    submission: Submission, body: Body, day: date, clerk: Person, *, title: str, is_held: bool = True
+    submission: Submission,
+    body: Body,
+    day: date,
+    clerk: Person,
+    *,
+    title: str,
+    is_held: bool = True,
+    late_reason: str = "",
 ) -> AgendaItem:
-    """A meeting of `body` on that day with the submission on its agenda after two ordinary items."""
-    meeting = convening.schedule_meeting(
-        body=body,
-        starts_at=moment(day),
-        place="Council House, Committee Room 2",
-        source=INVENTED,
-        in_the_past=is_held,
-        by=clerk,
-    )
-    for usual in ("Apologies and declarations of interest", "Minutes of the last meeting and matters arising"):
-        convening.list_item(meeting=meeting, title=usual, by=clerk)
-    item = convening.list_item(
-        meeting=meeting,
-        submission=submission,
-        title=title,
-        recommendation="That the Board approve the text as put before it.",
-        by=clerk,
-    )
-    if is_held:
-        convening.hold_meeting(meeting=meeting, by=clerk)
+    """A meeting of `body` on that day with the submission on its agenda after two ordinary items.
+
+    The papers of a held meeting were published in time, unless there is a `late_reason`.
+    """
+    prepared_at = moment(day - timedelta(days=4 if late_reason else 16)) if is_held else timezone.now()
+    with as_of(prepared_at):
+        meeting = convening.schedule_meeting(
+            body=body,
+            starts_at=moment(day),
+            place="Council House, Committee Room 2",
+            source=INVENTED,
+            by=clerk,
+        )
+        for usual in ("Apologies and declarations of interest", "Minutes of the last meeting and matters arising"):
+            convening.list_item(meeting=meeting, title=usual, by=clerk)
+        item = convening.list_item(
+            meeting=meeting,
+            submission=submission,
+            title=title,
+            recommendation="That the Board approve the text as put before it.",
+            by=clerk,
+        )
+        if is_held:
+            circulating.publish_papers(meeting=meeting, short_notice_reason=late_reason, by=clerk)
     return item
 
 
@@ -504,38 +527,42 @@ def _decide(
     interest: bool = False,
     conditions: Sequence[NewCondition] = (),
 ) -> None:
-    """Attendance taken, the item taken, the decision recorded and confirmed."""
-    members = list(item.meeting.body.memberships.order_by("pk"))
-    for number, member in enumerate(members):
-        attending.record_attendance(
-            meeting=item.meeting,
-            membership=member,
-            state=Attendance.State.APOLOGIES if number in {4, 9} else Attendance.State.PRESENT,
-            arrived_at=time(14, 25) if late_member and number == 2 else None,
+    """The meeting held, attendance taken, the item taken, the decision recorded and confirmed."""
+    with as_of(item.meeting.starts_at + timedelta(hours=3)):
+        convening.hold_meeting(meeting=item.meeting, by=clerk)
+        item.refresh_from_db()
+        members = list(item.meeting.body.memberships.order_by("pk"))
+        for number, member in enumerate(members):
+            attending.record_attendance(
+                meeting=item.meeting,
+                membership=member,
+                state=Attendance.State.APOLOGIES if number in {4, 9} else Attendance.State.PRESENT,
+                arrived_at=time(14, 25) if late_member and number == 2 else None,
+                by=clerk,
+            )
+        attending.take_item(agenda_item=item, taken_at=time(14, 40), by=clerk)
+        if interest:
+            voluntary = next(member for member in members if member.seat == Seat.VOLUNTARY)
+            attending.declare_interest(
+                agenda_item=item, membership=voluntary, nature="Works for a charity named in the draft.", by=clerk
+            )
+        decision = deciding.record_decision(
+            agenda_item=item,
+            submission=item.submission,
+            resolution=Resolution(
+                outcome=Outcome.APPROVED_WITH_CONDITIONS if conditions else Outcome.APPROVED,
+                wording=wording,
+                conditions=conditions,
+                reasons="It answers what families and schools asked for, and its cost is within the agreed budget.",
+                alternatives="To keep the present text for another year. "
+                "Not chosen, since it no longer matches what children need.",
+                minute_number=f"{item.number}.1",
+                shortfall_reason=item.meeting.short_notice_reason,
+                decided_on=item.meeting.starts_at.astimezone(LONDON).date(),
+            ),
             by=clerk,
         )
-    attending.take_item(agenda_item=item, taken_at=time(14, 40), by=clerk)
-    if interest:
-        voluntary = next(member for member in members if member.seat == Seat.VOLUNTARY)
-        attending.declare_interest(
-            agenda_item=item, membership=voluntary, nature="Works for a charity named in the draft.", by=clerk
-        )
-    decision = deciding.record_decision(
-        agenda_item=item,
-        submission=item.submission,
-        resolution=Resolution(
-            outcome=Outcome.APPROVED_WITH_CONDITIONS if conditions else Outcome.APPROVED,
-            wording=wording,
-            conditions=conditions,
-            reasons="It answers what families and schools asked for, and its cost is within the agreed budget.",
-            alternatives="To keep the present text for another year. "
-            "Not chosen, since it no longer matches what children need.",
-            minute_number=f"{item.number}.1",
-            decided_on=item.meeting.starts_at.astimezone(LONDON).date(),
-        ),
-        by=clerk,
-    )
-    confirming.confirm_decision(decision=decision, by=chair)
+        confirming.confirm_decision(decision=decision, by=chair)
 
 
 def moment(day: date, hour: int = 14) -> datetime:
