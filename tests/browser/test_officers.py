@@ -157,7 +157,8 @@ def confirm(chair: Page) -> None:
     chair.goto("/admin/")
     press(chair.get_by_role("link", name="Confirm: Confirm what was decided on Strategy for the browser"))
     chair.wait_for_url("**/admin/governance/meetings/*/?item=*")
-    chair.get_by_text("Reason given: The papers went out by email.").wait_for()
+    confirmation = chair.get_by_role("region", name="Confirm and publish item")
+    confirmation.get_by_text("Reason given: The papers went out by email.").wait_for()
     press(chair.get_by_role("button", name="Confirm"))
     chair.get_by_text("Confirmed.", exact=True).wait_for()
 
