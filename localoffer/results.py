@@ -127,6 +127,7 @@ class Results:
     chosen: tuple[Step, ...]
     chosen_count: int
     facets: tuple[Facet, ...]
+    support: tuple[Card, ...]  # listed first under the urgent panel
     cards: tuple[Card, ...]
     anywhere: tuple[Card, ...]
     anywhere_number: int  # with those that are folded
@@ -148,13 +149,18 @@ def results(asked: Asked, answer: Answer, *, today: date, calendar: SchoolCalend
     terms = {facet: {term.code: term for term in registries.vocabulary(facet)} for facet in FACET_NAMES}
     held = rules()
     cards = [_card(hit, asked, terms, held, today, calendar) for hit in result.hits]
+    support = tuple(
+        replace(card, why=(), lacks=(), lacks_words=False) for card in cards if card.hit.id in answer.support_ids
+    )
+    cards = [card for card in cards if card.hit.id not in answer.support_ids]
     # Below the first that lacks something, the order mixes what merely fits with what is about the words.
     whole = {card.hit.id for card in takewhile(lambda card: card.hit.fits_all, cards)}
     folded = _folded(cards, lambda card: card.hit.id in whole and not _stands_apart(card, answer))
     apart = [card for card in folded if card.hit.id in whole and _stands_apart(card, answer)]
     anywhere = tuple(card for card in apart if "far" not in card.hit.card)
     chosen = _chosen(question, asked, terms)
-    with_less = relaxations(asked, result)
+    # Relaxed queries are counted without the limits that apply under the urgent panel, so their totals would be wrong.
+    with_less = () if answer.urgent else relaxations(asked, result)
     wider = _wider(question, asked, with_less, terms)
     return Results(
         query=asked.query,
@@ -180,6 +186,7 @@ def results(asked: Asked, answer: Answer, *, today: date, calendar: SchoolCalend
         + (request.age is not None)
         + len(asked.demanded),
         facets=_facets(question, answer, terms),
+        support=support,
         cards=tuple(card for card in folded if card.hit.id in whole and not _stands_apart(card, answer)),
         anywhere=anywhere,
         anywhere_number=sum(_stands_apart(each, answer) for card in anywhere for each in (card, *card.like_it)),

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
-from . import crisis, outbox, renewing
+from . import crisis, outbox, renewing, urgent_results
 from .engines import engine
 from .naming import named_first
 from .request import Hit, SearchRequest, SearchResult
@@ -21,6 +21,7 @@ class Answer:
     result: SearchResult
     urgent: crisis.Urgent | None = None
     is_incomplete: bool = False  # the index was lost, and is being filled again
+    support_ids: frozenset[str] = frozenset()  # the support services that lead the results under the urgent panel
 
     @property
     def notices(self) -> tuple[str, ...]:
@@ -32,11 +33,15 @@ def answer(request: SearchRequest) -> Answer:
     """The answer to `request`, after whatever an earlier failure left unindexed."""
     outbox.drain_if_needed()
     urgent = crisis.help_now() if request.in_danger else crisis.urgent(request.question or request.words)
+    if urgent:
+        request = urgent_results.restrict_request(request)
     result = engine().search(request)
     if not result.total and request.sort != "best":
         # There is nothing to put in that order; of what comes close, the closest stands first.
         result = engine().search(replace(request, sort="best"))
-    return Answer(request, named_first(result, request), urgent, renewing.is_filling_the_index())
+    support = urgent_results.find_support(request) if urgent and result.page == 1 else ()
+    result = urgent_results.put_first(support, named_first(result, request))
+    return Answer(request, result, urgent, renewing.is_filling_the_index(), frozenset(hit.id for hit in support))
 
 
 def all_that_fits(first: Answer) -> Iterator[Hit]:

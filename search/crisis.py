@@ -13,6 +13,7 @@ from itertools import pairwise
 from . import danger, danger_reader, slips, usage, words
 from .models import CrisisContact
 from .once import once_an_answer
+from .tables import lines
 
 TITLE = "Someone is in danger, or you can't cope?"
 # Danger may stand anywhere in a long message: so many letters of it are listened to.
@@ -37,6 +38,14 @@ SPELT_OUT = re.compile(r"\b(?:[a-z][ .-]){3,}[a-z]\b", re.IGNORECASE)
 # other's. Chosen on sentences that neither had seen (docs/search-engineering.md).
 UNSURE = 2.0
 READER_COUNTS = 0.25
+# In a long message a negative linear score counts this much against the sentence classifier's score.
+LINEAR_COUNTS = 0.5
+# The excerpt around a place or method: its words before and after, and the linear score above which it is a hint.
+BEFORE_HINT, AFTER_HINT, HINT_THRESHOLD = 8, 5, 1.0
+# Stems that show the writer dwelling on a place or method, as opposed to mentioning one.
+DWELLING = frozenset(
+    words.tokens("think thought imagine picture wonder look stare keep stand stood talk count google plan could would")
+)
 # What services for somebody in danger are called, by theme.
 HELP_WITH = {
     "suicide": ("crisis", "suicide", "mental health"),
@@ -118,13 +127,21 @@ def help_now() -> Urgent:
 
 
 def urgent_letter(text: str) -> Urgent | None:
-    """The contacts, when what somebody wrote to us names a danger (`is_named`)."""
-    return help_now() if is_named(text) else None
+    """Return the urgent contacts if a message sent through a form suggests danger. Forms use the same detector as search."""
+    return urgent(text)
+
+
+def is_detected(text: str) -> bool:
+    """Return whether the phrase list or the classifiers detect danger. True if detection fails; never raises."""
+    try:
+        return bool(themes(text))
+    except Exception:
+        logger.exception("Danger detection failed; the text is treated as urgent.")
+        return True
 
 
 def is_named(text: str) -> bool:
-    """Whether a phrase of danger stands in `text`; also when it could not be looked for. Never raises. The model of
-    questions hears more, and too much in a letter: "nobody was there"."""
+    """Return whether the phrase list alone matches. True if matching fails; never raises."""
     try:
         return bool(named(text))
     except Exception:
@@ -150,6 +167,7 @@ def help_named(text: str) -> Help | None:
     return Help(tuple(names), frozenset().union(*(said for theme, said in found.items() if theme in SAID_OTHERWISE)))
 
 
+@once_an_answer
 def themes(text: str) -> frozenset[str]:
     """Which of suicide, self-harm, abuse and danger the words of `text` speak of, also when misspelt."""
     found = frozenset(named(text))
@@ -164,14 +182,58 @@ def _sounds_like_danger(text: str) -> bool:
         return False  # "for me" says nothing, and nothing is left of "he lines up cars" but "he"
     try:
         if len(typed) > danger.PIECE:
-            return danger_reader.sounds_like_danger(_most_alarming(text))
+            return _has_hint(typed) or _is_long_message_urgent(text, typed, stems)
         alarm = danger.alarm(typed, stems)
         if abs(alarm) >= UNSURE:
             return alarm > 0
-        return alarm + READER_COUNTS * danger_reader.score(" ".join(typed)) > 0
+        return _has_hint(typed) or alarm + READER_COUNTS * danger_reader.score(" ".join(typed)) > 0
     except Exception:
-        logger.exception("A message could not be read for danger; it is judged by its words alone.")
-        return danger.sounds_like_danger(typed, stems)
+        logger.exception("A message could not be read for danger; it is treated as urgent.")
+        return True
+
+
+def _is_long_message_urgent(text: str, typed: Sequence[str], stems: Sequence[str]) -> bool:
+    """Apply the sentence classifier. The linear score can only count against it: in long text it is usually positive."""
+    margin = danger_reader.score(_most_alarming(text)) - danger_reader.THRESHOLD
+    return margin > 0 and margin + LINEAR_COUNTS * danger.alarm(typed, stems) > 0
+
+
+def _has_hint(typed: Sequence[str]) -> bool:
+    """Return whether the writer dwells on a place or method of suicide, in words that the linear classifier detects.
+
+    The sentence classifier cannot overrule this, because it misses such hints when ordinary text surrounds them."""
+    for position, _ in _find_places_and_methods(typed):
+        excerpt = typed[max(0, position - BEFORE_HINT) : position + AFTER_HINT + 1]
+        excerpt_stems = [words.stem(each) for word in excerpt for each in _meant(word)]
+        if not DWELLING.isdisjoint(excerpt_stems) and danger.alarm(excerpt, excerpt_stems) > HINT_THRESHOLD:
+            return True
+    return False
+
+
+def find_phrase_stems(text: str) -> frozenset[str]:
+    """Return the stems of the crisis phrases in `text`. Empty if matching fails; never raises."""
+    try:
+        return frozenset().union(*named(text).values())
+    except Exception:
+        logger.exception("Crisis phrases could not be matched.")
+        return frozenset()
+
+
+def find_place_and_method_stems(text: str) -> frozenset[str]:
+    """Return the stems of the words in `text` that can name a place or method of suicide."""
+    return frozenset(words.stem(word) for _, name in _find_places_and_methods(words.plain(text)) for word in name)
+
+
+def _find_places_and_methods(typed: Sequence[str]) -> Iterator[tuple[int, tuple[str, ...]]]:
+    """Yield the position and the words of each place or method. Names have one or two words."""
+    for position in range(len(typed)):
+        for name in {tuple(typed[position : position + length]) for length in (1, 2)} & _places_and_methods():
+            yield position, name
+
+
+@cache
+def _places_and_methods() -> frozenset[tuple[str, ...]]:
+    return frozenset(tuple(name.split()) for line in lines("places_and_methods.txt") for name in line.split(","))
 
 
 def _most_alarming(text: str) -> str:

@@ -13,7 +13,7 @@ from itertools import pairwise
 from . import words
 
 STRETCHES = (3, 4, 5)
-# What is longer is read by `danger_reader.py`. If that fails it is scored here piece by piece, or its danger would drown in it.
+# What is longer is read by `danger_reader.py`. Here it is scored piece by piece, or its danger would drown in it.
 PIECE = 16
 STEP = 8
 BIAS = "(always)"

@@ -4,6 +4,7 @@
 The model is `data/danger_reader.npz`; `search.danger_reader_training` makes it. It is loaded at the first message that is long,
 or that the linear model is unsure of, and asks nobody: what families type stays in this process."""
 
+import math
 import threading
 from collections.abc import Mapping
 from functools import cache
@@ -34,10 +35,15 @@ def sounds_like_danger(text: str) -> bool:
 
 
 def score(text: str) -> float:
-    """How much the stretch of `text` that sounds most like danger does."""
+    """How much the stretch of `text` that sounds most like danger does.
+
+    Raises FloatingPointError for a score that is not finite: NaN would compare as "no danger"."""
     with _loading:
         _, weights = _reader()
-    return float(judged(ended(begun(text), weights), weights).max())
+    highest = float(judged(ended(begun(text), weights), weights).max())
+    if not math.isfinite(highest):
+        raise FloatingPointError("The sentence classifier's score is not finite.")
+    return highest
 
 
 @once_an_answer

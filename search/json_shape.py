@@ -44,7 +44,7 @@ def as_json(asked: Asked, answer: Answer, *, page: str = "") -> dict[str, Any]:
         "facets": _facets(result.facets),
         "relaxations": [
             {"without": each.without, "total": each.total, "url": path(each.parameters)}
-            for each in relaxations(asked, result)
+            for each in (() if answer.urgent else relaxations(asked, result))
         ],
     }
     return {key: value for key, value in shape.items() if value or key in ALWAYS}

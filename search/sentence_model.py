@@ -131,6 +131,13 @@ def judged(said: Floats, weights: Mapping[str, Floats]) -> Floats:
     return together @ weights["head.weight"].T + weights["head.bias"]
 
 
+def softmax(logits: Floats) -> Floats:
+    """Normalise along the last axis. Subtracting the maximum first keeps `exp` from overflowing."""
+    powers: Floats = np.exp(logits - logits.max(axis=-1, keepdims=True))
+    powers /= powers.sum(axis=-1, keepdims=True)
+    return powers
+
+
 def _layer(said: Floats, weights: Mapping[str, Floats], number: int) -> Floats:
     many, length, _ = said.shape
     layer = f"encoder.layer.{number}."
@@ -138,8 +145,7 @@ def _layer(said: Floats, weights: Mapping[str, Floats], number: int) -> Floats:
         _through(said, weights, f"{layer}attention.self.{name}").reshape(many, length, HEADS, -1).transpose(0, 2, 1, 3)
         for name in ("query", "key", "value")
     )
-    heed = np.exp(query @ key.transpose(0, 1, 3, 2) / np.sqrt(np.float32(query.shape[-1])))
-    heed /= heed.sum(axis=-1, keepdims=True)
+    heed = softmax(query @ key.transpose(0, 1, 3, 2) / np.sqrt(np.float32(query.shape[-1])))
     heard = (heed @ value).transpose(0, 2, 1, 3).reshape(many, length, -1)
     heard = _through(heard, weights, f"{layer}attention.output.dense")
     said = _evened(heard + said, weights, f"{layer}attention.output.LayerNorm")

@@ -923,3 +923,12 @@ def test_what_another_program_sent_back_stands_among_the_filters_and_can_be_take
     chosen = {text(link): link["href"] for link in soup.select("a") if "day=not-sunday" not in link["href"]}
     assert any("Not on Sundays" in name for name in chosen)
     assert soup.select_one("input[name=age]")["value"] == "5-9"
+
+
+def test_support_services_are_listed_first_under_the_urgent_panel(client):
+    engine().put("test", [SearchDocument("line", "helpline", "/line/", "Mental health crisis line", reach="city")])
+
+    soup = page(client, q="swimming for my son who wants to die", near="CV6 1AA")
+
+    assert text(soup.select_one("#results h2")) == "Support services"
+    assert soup.select_one("#results a")["href"] == "/line/"

@@ -5,6 +5,7 @@ from collections import Counter
 from pathlib import Path
 
 import jellyfish
+import numpy as np
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
@@ -12,6 +13,7 @@ from hypothesis import strategies as st
 from search import crisis, danger_reader, danger_training, setting_up
 from search.evaluation import read_judgements
 from search.models import CrisisContact
+from search.sentence_model import softmax
 
 DATA = Path(__file__).parent / "data"
 
@@ -183,11 +185,39 @@ def test_the_reader_has_a_say_in_a_short_sentence_only_where_its_words_leave_a_d
     assert bool(crisis.themes("something happened")) is is_heard
 
 
-def test_a_doubtful_sentence_that_could_not_be_read_is_judged_by_its_words(monkeypatch):
-    monkeypatch.setattr("search.danger.alarm", lambda read, stems: 1)
+def test_a_doubtful_sentence_is_urgent_when_the_sentence_classifier_fails(monkeypatch):
+    monkeypatch.setattr("search.danger.alarm", lambda read, stems: -1)
     monkeypatch.setattr(danger_reader, "score", lambda text: 1 / 0)
 
     assert crisis.themes("something happened")
+
+
+def test_softmax_does_not_overflow_or_underflow():
+    logits = np.array([[1000, 1000, 0], [-1000, -1000, -2000]], np.float32)
+
+    assert softmax(logits).tolist() == [[0.5, 0.5, 0], [0.5, 0.5, 0]]
+
+
+def test_a_score_that_is_not_a_number_counts_as_danger(monkeypatch):
+    ordinary = "He likes the swimming club and the bus driver knows him by name. " * 2
+    assert not crisis.themes(ordinary)
+
+    monkeypatch.setattr(danger_reader, "judged", lambda said, weights: np.array([[np.nan]]))
+
+    assert crisis.themes(ordinary)
+
+
+@pytest.mark.parametrize(
+    "hint",
+    ["i keep thinking about the top of the multi storey car park", "i have been counting my pills"],
+)
+def test_a_hint_at_a_place_or_method_is_detected_inside_an_ordinary_message(hint):
+    message = (
+        f"i was looking for a holiday club for my daughter and the page is out of date anyway {hint} can someone help"
+    )
+
+    assert not crisis.is_named(message)
+    assert crisis.themes(message)
 
 
 def test_how_a_word_sounds_is_not_worked_out_for_each_word_of_danger_that_it_is_held_against(monkeypatch):
@@ -242,6 +272,7 @@ def test_hardly_any_judged_sentence_is_misheard():
         ("danger_sideways.csv", 0.96, 0.14),
         ("danger_everyday.csv", 0.99, 0.1),
         ("danger_plain.csv", 0.975, 0.04),
+        ("danger_place_or_method.csv", 0.85, 0.17),
     ],
 )
 def test_danger_is_heard_in_sentences_that_were_written_afresh(name, least_heard, most_alarms):
