@@ -104,6 +104,7 @@ class DueFilter(ToDoFilter):
         "ring": lambda found: found.to_ring_about(),
         "disclosures": lambda found: found.disclosures(),
         "unread": lambda found: found.unread_disclosures(),
+        "flagged": lambda found: found.unread_flagged(),
     }
 
     def __init__(self) -> None:
@@ -114,6 +115,7 @@ class DueFilter(ToDoFilter):
             "ring": "Answered, to tell by phone",
             "disclosures": "With safeguarding",
             "unread": "With safeguarding, not read yet",
+            "flagged": "Possible safeguarding concern, not read yet",
         }
         super().__init__(named.items())
 
@@ -243,7 +245,7 @@ class CommentViewSet(WorkListViewSet):
         return [
             TitleColumn("about_name", label="About", url_name=self.get_url_name("detail")),
             Column("get_theme_display", label="What about it", classname="on-wide-screens"),
-            Column("get_state_display", label="Status"),
+            Column("queue_status", label="Status"),
             Column("owner", label="Who answers", classname="on-wide-screens"),
             DayColumn("due_on", label="Answer by", sort_key="due_on"),
         ]

@@ -6,11 +6,10 @@ from django.db import transaction
 from django.utils import timezone
 
 from search import clock
-from search.crisis import is_named
 
 from .comment_subjects import Subject
 from .models import Comment, CommentState, OfferSettings
-from .safeguarding import tell_of_danger
+from .safeguarding import Concern, notify_flagged_comment, screen_text, tell_of_danger
 from .telling import tell_staff
 from .who_may import still_may
 
@@ -18,34 +17,38 @@ WORK_LIST = "/admin/comment/"
 ANSWER = "change_comment"
 
 
-@transaction.atomic
 def comment(*, about: Subject, theme: str, words: str, token: str, contact: str = "") -> Comment:
     """Takes in a comment and starts its clock; the same `token` again is the same comment.
 
-    Words that may speak of danger go to the safeguarding team and to nobody else."""
+    A crisis phrase refers it to the safeguarding team alone. A classifier match flags it in the ordinary queue."""
+    concern = screen_text(words)  # before the transaction, so that the classifiers do not hold the write lock
+    is_danger = concern == Concern.PHRASE
     rules = OfferSettings.load()
     today = clock.today()
-    is_danger = is_named(words)  # also when the words could not be looked at
-    held, is_new = Comment.objects.get_or_create(
-        token=token,
-        defaults={
-            "service": about.service,
-            "guide": about.guide,
-            "about_name": about.name,
-            "theme": theme,
-            "words": words.strip(),
-            "contact": contact.strip(),
-            "received_on": today,
-            "due_on": today + timedelta(days=rules.days_to_answer),
-            "state": CommentState.REFERRED if is_danger else CommentState.WAITING,
-            "referred_on": timezone.now() if is_danger else None,
-            "owner": rules.comments_owner if still_may(rules.comments_owner, ANSWER) else None,
-        },
-    )
-    if is_new and is_danger:
-        tell_of_danger(held, rules)
-    elif is_new:
-        tell_owner(held)
+    with transaction.atomic():
+        held, is_new = Comment.objects.get_or_create(
+            token=token,
+            defaults={
+                "service": about.service,
+                "guide": about.guide,
+                "about_name": about.name,
+                "theme": theme,
+                "words": words.strip(),
+                "contact": contact.strip(),
+                "received_on": today,
+                "due_on": today + timedelta(days=rules.days_to_answer),
+                "state": CommentState.REFERRED if is_danger else CommentState.WAITING,
+                "referred_on": timezone.now() if is_danger else None,
+                "flagged_at": timezone.now() if concern == Concern.CLASSIFIER else None,
+                "owner": rules.comments_owner if still_may(rules.comments_owner, ANSWER) else None,
+            },
+        )
+        if is_new and is_danger:
+            tell_of_danger(held, rules)
+        elif is_new:
+            tell_owner(held)
+            if concern == Concern.CLASSIFIER:
+                notify_flagged_comment(held, rules)
     return held
 
 

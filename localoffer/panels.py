@@ -14,7 +14,7 @@ from search.models import CrisisContact
 
 from . import work_list
 from .coverage import Standing, checklist
-from .models import Comment, ImportPlan, PaperRequest
+from .models import Comment, ImportPlan, PaperRequest, SafeguardingAlert
 from .planning_imports import UNDECIDED
 
 # How many, of what, how the line goes on, and where it leads.
@@ -39,8 +39,7 @@ class WorkPanel(Component):
 def lines(user: PermissionsMixin, *, today: date) -> Iterator[Line]:
     """All that waits for `user`: what they may not do is not their work."""
     may = user.has_perm
-    if may("localoffer.read_disclosure") and (count := Comment.objects.unread_disclosures().count()):
-        yield count, "comment", "that may speak of danger: read now", f"{reverse('comment:index')}?to_do=unread"
+    yield from _safeguarding_lines(user)
     if may("search.change_crisiscontact"):
         yield from _crisis_contacts(today)
     if may("localoffer.change_comment"):
@@ -56,6 +55,17 @@ def lines(user: PermissionsMixin, *, today: date) -> Iterator[Line]:
         yield from _listings([work for work in work_list.LISTINGS if work.for_moderators], today)
     if may("localoffer.change_webhook") and (count := work_list.stopped_webhooks()):
         yield count, "webhook", "that took no messages and stopped", reverse("webhooks:index")
+
+
+def _safeguarding_lines(user: PermissionsMixin) -> Iterator[Line]:
+    may = user.has_perm
+    if may("localoffer.read_disclosure") and (count := Comment.objects.unread_disclosures().count()):
+        yield count, "comment", "that may speak of danger: read now", f"{reverse('comment:index')}?to_do=unread"
+    if may("localoffer.read_disclosure") and (count := SafeguardingAlert.objects.count()):
+        yield count, "safeguarding alert", "to read now", reverse("safeguarding-alerts")
+    if may("localoffer.change_comment") and (count := Comment.objects.unread_flagged().count()):
+        flagged_url = f"{reverse('comment:index')}?to_do=flagged"
+        yield count, "comment", "flagged as a possible safeguarding concern: read now", flagged_url
 
 
 def _crisis_contacts(today: date) -> Iterator[Line]:

@@ -34,7 +34,8 @@ class RefusedError(ValueError):
 
 def possible(comment: Comment) -> list[str]:
     """What can be done with it now."""
-    return [act for act in POSSIBLE[comment.state] if act != "ring" or comment.is_to_ring_about]
+    acts = [act for act in POSSIBLE[comment.state] if act != "ring" or comment.is_to_ring_about]
+    return ["acknowledge", *acts] if comment.is_unread_flagged else acts
 
 
 def refusals(*, comment: Comment, act: str) -> list[str]:
@@ -124,7 +125,7 @@ def refer(*, comment: Comment, by: AbstractBaseUser) -> None:
 
 @transaction.atomic
 def acknowledge(*, comment: Comment, by: AbstractBaseUser) -> None:
-    """The safeguarding team has read it. Raises RefusedError."""
+    """Mark a referred or flagged comment as read, which stops the reminders. Raises RefusedError."""
     held = _held(comment, "acknowledge")
     held.acknowledged_on = timezone.now()
     _keep(held, "acknowledge", by)

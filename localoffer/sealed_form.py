@@ -22,10 +22,14 @@ class SealedForm(forms.Form):
         self.network = network
 
     @property
+    def free_text(self) -> str:
+        """The text of the free-text fields as it was sent, valid or not."""
+        return "\n".join(filter(None, (self.data.get(name, "").strip() for name in self.letters)))
+
+    @property
     def urgent(self) -> crisis.Urgent | None:
-        """Whom to turn to, where what was written names a danger; also when something else is not right yet."""
-        written = "\n".join(self.data.get(name, "") for name in self.letters)
-        return crisis.urgent_letter(written)
+        """The urgent contacts, if the free text suggests danger. Also available when the form is invalid."""
+        return crisis.urgent_letter(self.free_text)
 
     def clean_website(self) -> str:
         if self.cleaned_data["website"]:

@@ -1,6 +1,7 @@
 """What the directory adds to the editors' admin. Only registers."""
 
 from django.templatetags.static import static
+from django.urls import URLPattern, path
 from django.utils.html import format_html
 from django.utils.safestring import SafeString
 from wagtail import hooks
@@ -10,6 +11,7 @@ from . import panels
 from .bulk_actions import BULK_ACTIONS
 from .comment_screens import ACTS
 from .reporting.screens import ACTS as REPORT_ACTS
+from .safeguarding_admin import AlertListView
 from .saved_view_screens import SavedViewViewSet
 from .viewsets import DirectoryViewSetGroup, LocationChooserViewSet, OrganizationChooserViewSet, ServiceChooserViewSet
 
@@ -30,8 +32,14 @@ def acts(actions: LogActionRegistry) -> None:
         actions.register_action(f"localoffer.review.{code}", label, label)
     for code, act in ACTS.items():
         actions.register_action(f"localoffer.comment.{code}", act.label, act.label)
+    actions.register_action("localoffer.safeguarding_alert.acknowledge", "Mark alert as read", "Marked as read")
     for code, report_act in REPORT_ACTS.items():
         actions.register_action(f"localoffer.report.{code}", report_act.label, report_act.label)
+
+
+@hooks.register("register_admin_urls")
+def register_safeguarding_urls() -> list[URLPattern]:
+    return [path("safeguarding-alerts/", AlertListView.as_view(), name="safeguarding-alerts")]
 
 
 @hooks.register("register_admin_viewset")

@@ -33,6 +33,7 @@ from .reviews import (
     ReviewSettings,
     Way,
 )
+from .safeguarding import SafeguardingAlert
 from .saved_views import SavedView
 from .schedules import BankHoliday, Contact, CostOption, Frequency, Payer, Phone, Schedule, SchoolTerm, Season
 from .services import (
@@ -134,6 +135,7 @@ __all__ = [
     "Rhythm",
     "RowKind",
     "RowState",
+    "SafeguardingAlert",
     "SavedView",
     "Schedule",
     "SchoolTerm",

@@ -37,6 +37,12 @@ class CommentState(models.TextChoices):
 
 
 HAS_AN_ANSWER = (CommentState.ANSWERED, CommentState.NOT_PUBLISHED)
+UNREAD_FLAGGED = models.Q(state=CommentState.WAITING, flagged_at__isnull=False, acknowledged_on__isnull=True)
+URGENT_FIRST = models.Case(
+    models.When(state=CommentState.REFERRED, acknowledged_on__isnull=True, then=0),
+    models.When(UNREAD_FLAGGED, then=1),
+    default=2,
+)
 
 
 class CommentQuerySet(models.QuerySet["Comment"]):
@@ -50,7 +56,7 @@ class CommentQuerySet(models.QuerySet["Comment"]):
 
     def waiting(self) -> "CommentQuerySet":
         """Those that somebody has to answer, the most urgent first."""
-        return self.filter(state=CommentState.WAITING).order_by("due_on", "pk")
+        return self.filter(state=CommentState.WAITING).order_by(URGENT_FIRST, "due_on", "pk")
 
     def work_first(self) -> "CommentQuerySet":
         """What waits, the most urgent first; then what is done, the newest answer first."""
@@ -59,7 +65,7 @@ class CommentQuerySet(models.QuerySet["Comment"]):
             default=1,
             output_field=models.IntegerField(),
         )
-        return self.order_by(is_done, "-answered_on", "due_on", "pk")
+        return self.order_by(URGENT_FIRST, is_done, "-answered_on", "due_on", "pk")
 
     def overdue(self, today: date) -> "CommentQuerySet":
         return self.waiting().filter(due_on__lt=today)
@@ -80,6 +86,10 @@ class CommentQuerySet(models.QuerySet["Comment"]):
     def unread_disclosures(self) -> "CommentQuerySet":
         """Those of which the team has not said that it has read them."""
         return self.disclosures().filter(acknowledged_on__isnull=True).order_by("referred_on", "pk")
+
+    def unread_flagged(self) -> "CommentQuerySet":
+        """Return the comments that only a classifier flagged and that nobody has marked as read or dealt with."""
+        return self.filter(UNREAD_FLAGGED).order_by("flagged_at", "pk")
 
     def in_ordinary_queues(self) -> "CommentQuerySet":
         return self.exclude(state=CommentState.REFERRED)
@@ -138,6 +148,8 @@ class Comment(models.Model):
     changed_address = models.CharField("where to see it", max_length=500, blank=True)
     changed_on = models.DateField(null=True, editable=False)
 
+    # Set when a classifier detected possible danger and no crisis phrase matched.
+    flagged_at = models.DateTimeField(null=True, editable=False)
     referred_on = models.DateTimeField(null=True, editable=False)
     acknowledged_on = models.DateTimeField(null=True, editable=False)
     # While the safeguarding team has it; it is erased once they give it back.
@@ -171,6 +183,15 @@ class Comment(models.Model):
     @property
     def is_public(self) -> bool:
         return self.state == CommentState.ANSWERED
+
+    @property
+    def is_unread_flagged(self) -> bool:
+        return self.state == CommentState.WAITING and self.flagged_at is not None and self.acknowledged_on is None
+
+    @property
+    def queue_status(self) -> str:
+        """The status shown to staff."""
+        return "Possible safeguarding concern: read now" if self.is_unread_flagged else self.get_state_display()
 
     @property
     def is_to_ring_about(self) -> bool:

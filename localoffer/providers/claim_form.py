@@ -57,7 +57,7 @@ class ClaimForm(SealedForm):
 class ProposeForm(ClaimForm):
     """What a new listing is. `organizations` are those of whoever is signed in."""
 
-    letters = ("description", "proof")
+    letters = ("name", "organisation_name", "description", "proof")
     name = forms.CharField(
         label="What is it called?", max_length=255, error_messages={"required": "Write what it is called"}
     )

@@ -66,6 +66,11 @@ class AnswerForm:
         }
 
     @property
+    def free_text(self) -> str:
+        """The text typed about all the listings, valid or not."""
+        return "\n".join(each.words for each in self.fields if each.words)
+
+    @property
     def said_right(self) -> list[Service]:
         right = {key for key, each in self.given.items() if each.answer == Answer.RIGHT}
         return [each.service for each in self.fields if each.service.pk in right]

@@ -31,10 +31,10 @@ from ..reviews.answer_form import ROLES
 from ..reviews.confirming import has_own_access
 from ..reviews.flagging import flag
 from ..reviews.rereading import to_read_again
+from ..safeguarding import HELP_NOW, screen_submission
 
 PAGES = dict(fields.PAGES)
 # In the address of the page after a claim in which a danger was named: its words are nowhere else on the way there.
-HELP_NOW = "help-now"
 Given = ParamSpec("Given")
 OfProvider = Callable[Concatenate[HttpRequest, Provider, Given], HttpResponse]
 
@@ -188,7 +188,9 @@ def _claimed(request: HttpRequest, form: ClaimForm, service: Service | None) -> 
     if form.is_bound and form.is_valid():
         seals.count(form.network)
         claiming.claim(service=service, **form.claim)
-        return redirect(reverse("localoffer:claim-sent") + (f"?{HELP_NOW}" if form.urgent else ""))
+        source = "Claim for a listing" if service else "Proposal for a new listing"
+        concern = screen_submission(text=form.free_text, source=source, contact=form.cleaned_data["email"])
+        return redirect(reverse("localoffer:claim-sent") + (f"?{HELP_NOW}" if concern else ""))
     name = said_of(service)(service.name) if service else ""
     context = {"form": form, "name": name, "seal": seals.sealed()}
     return render(request, "localoffer/providers/claim.html", context)

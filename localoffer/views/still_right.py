@@ -12,7 +12,7 @@ from django.utils import timezone
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
-from search import clock
+from search import clock, crisis
 from search.once import while_answering
 
 from ..calendars import school_calendar
@@ -24,6 +24,7 @@ from ..reviews.answering import REASONS, SpentError, answer
 from ..reviews.confirming import has_own_access, provider_role
 from ..reviews.links import link_of
 from ..reviews.rereading import to_read_again
+from ..safeguarding import HELP_NOW, screen_submission
 
 
 @require_safe
@@ -55,7 +56,8 @@ def send_answer(request: HttpRequest, token: str) -> HttpResponse:
         return _form(request, token, link, form)
     with suppress(SpentError):  # somebody pressed the button twice
         answer(link=link, given=form.given, role=form.role)
-    return HttpResponseRedirect(reverse("localoffer:still-right", args=[token]))
+    concern = screen_submission(text=form.free_text, source="Reply to a listing check", contact=link.request.name)
+    return HttpResponseRedirect(reverse("localoffer:still-right", args=[token]) + (f"?{HELP_NOW}" if concern else ""))
 
 
 @while_answering()
@@ -68,6 +70,7 @@ def _form(request: HttpRequest, token: str, link: ReviewLink, form: AnswerForm) 
     ]
     context = {"form": form, "said": said, "token": token, "asked": link.request, "today": clock.today()}
     context |= {"has_own_access": has_own_access, "opened": timezone.now().isoformat()}
+    context["urgent"] = crisis.urgent_letter(form.free_text)
     return render(request, "localoffer/still_right.html", context)
 
 
@@ -77,6 +80,7 @@ def _no_longer(request: HttpRequest, link: ReviewLink | None) -> HttpResponse:
     answered = asked.listings.with_parts().order_by("name") if asked and link and link.used_at else ()
     left = asked is not None and asked.unanswered().exists()
     context = {"link": link, "answered": answered, "left": left, "today": clock.today()}
+    context["urgent"] = crisis.help_now() if HELP_NOW in request.GET else None
     is_well = link is not None and (link.used_at is not None or not left)
     return render(request, "localoffer/still_right_no_longer.html", context, status=200 if is_well else 410)
 

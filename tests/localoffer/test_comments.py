@@ -225,7 +225,7 @@ def test_whoever_puts_a_form_right_need_not_wait_again(client: Client) -> None:
 
 
 def test_ordinary_words_are_answered_with_whom_to_ring_in_danger_and_without_a_panel_of_it(client: Client) -> None:
-    own = read(client.get(send(client, words="The pool was closed on Sunday and nobody said so.").url))
+    own = read(client.get(send(client, words="The opening times on this page are out of date.").url))
 
     assert not own.select(".urgent")
     assert own.select("main a[href='tel:999'], main a[href='tel:08001111']")

@@ -21,6 +21,7 @@ from localoffer.models import (
     ReviewLink,
     ReviewRequest,
     ReviewSettings,
+    SafeguardingAlert,
     Service,
     ServiceAtLocation,
 )
@@ -336,3 +337,17 @@ def test_the_page_is_kept_out_of_search_engines_and_caches(client: Client, pool:
 
     assert 'content="noindex"' in response.content.decode()
     assert "no-store" in response.headers["Cache-Control"]
+
+
+def test_a_reply_that_suggests_danger_shows_the_contacts_and_raises_an_alert(
+    client: Client, pool: Organization
+) -> None:
+    key = Service.objects.get(name="Saturday swimming").pk.hex
+    text = "i keep thinking about the top of the multi storey car park"
+    target = BeautifulSoup(client.get(address()).content, "html.parser").select_one("main form")["action"]
+
+    invalid = client.post(target, {f"words-{key}": text}, **OURS)
+    valid = client.post(target, {f"words-{key}": text, f"answer-{key}": "changed"}, follow=True, **OURS)
+
+    assert all(BeautifulSoup(each.content, "html.parser").select(".urgent") for each in (invalid, valid))
+    assert SafeguardingAlert.objects.get().text == text

@@ -10,8 +10,8 @@ from localoffer.safeguarding import chase
 
 class Command(BaseCommand):
     help = (
-        "For an hourly run: when a comment may speak of danger and nobody said in time that they have read it, mails "
-        "everybody who may read it."
+        "Run hourly. Emails the moderators about referred comments, flagged comments and safeguarding alerts that "
+        "nobody has marked as read in time."
     )
 
     def handle(self, *args: Any, **options: Any) -> None:
