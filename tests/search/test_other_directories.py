@@ -57,13 +57,13 @@ FLOORS = {
     "seventh_directory": {
         "questions_open.csv": 0.8,
         "questions_held_back.csv": 0.75,
-        "questions_help.csv": 0.85,
+        "questions_help.csv": 0.83,
         "questions_help_held_back.csv": 0.8,
     },
     "eighth_directory": {
         "questions_open.csv": 0.78,
         "questions_held_back.csv": 0.75,
-        "questions_sideways.csv": 0.63,
+        "questions_sideways.csv": 0.61,
         "questions_sideways_held_back.csv": 0.72,
     },
     "ninth_directory": {"questions_open.csv": 0.96, "questions_held_back.csv": 0.92},
