@@ -74,9 +74,10 @@ def week(now: datetime, calendar: SchoolCalendar) -> tuple[Day, ...]:
     return by_day(found)
 
 
-def weekend(now: datetime, calendar: SchoolCalendar) -> tuple[OnAt, ...]:
-    """This weekend, or what is left of it: the next session of each listing."""
-    return tuple(each_once(whats_on(*days_of_weekend(now.date()), now=now, calendar=calendar)))
+def weekend(days: Iterable[Day], today: date) -> tuple[OnAt, ...]:
+    """Return each listing's next session this weekend, from the `days` that `week()` returned."""
+    first, last = days_of_weekend(today)
+    return tuple(each_once(session for day in days if first <= day.on <= last for session in day.sessions))
 
 
 def days_of_weekend(today: date) -> tuple[date, date]:
@@ -208,13 +209,14 @@ def _dated(
 ) -> Iterator[OnAt]:
     said = said_of(service)
     doubt = DOUBT if service.flagged_on else ""
+    title, href = said(service.name), service.get_absolute_url()
     for session in planned(schedule, on=first, calendar=calendar, days=(last - first).days):
         if (session.ends or session.starts) > now:
             yield OnAt(
                 session.starts,
                 session.ends,
-                said(service.name),
-                service.get_absolute_url(),
+                title,
+                href,
                 place=said(_name(locations[0])) if len(locations) == 1 else "",
                 ages=ages(service.minimum_age, service.maximum_age, service.maximum_age_with_plan),
                 cost=said(cost(service, session.starts.date())),

@@ -44,8 +44,9 @@ class HomePage(Page):
         """The page with its ways on, what is on, what changed last after a comment, and whom to call in danger."""
         context: dict[str, Any] = super().get_context(request, *args, **kwargs)
         now, calendar = clock.now(), school_calendar()
-        this_week = (session for day in week(now, calendar) for session in day.sessions)
-        this_weekend = weekend(now, calendar)[:SHOWN_OF_A_WEEKEND]
+        days = week(now, calendar)
+        this_week = (session for day in days for session in day.sessions)
+        this_weekend = weekend(days, now.date())[:SHOWN_OF_A_WEEKEND]
         return context | {
             "ways_on": ways_on(things_this_week=len(tuple(each_once(this_week)))),
             "ages": ages(),

@@ -47,6 +47,10 @@ def club(
     )
 
 
+def this_weekend(now: datetime):
+    return weekend(week(now, school_calendar()), now.date())
+
+
 def titles(sessions) -> list[str]:
     return [each.title for each in sessions]
 
@@ -319,16 +323,16 @@ def test_what_is_cancelled_closed_outside_or_only_help_is_not_on() -> None:
     ]
     import_services(listings, source="clubs")
 
-    assert titles(weekend(on(24), school_calendar())) == ["Saturday swimming"]
+    assert titles(this_weekend(on(24))) == ["Saturday swimming"]
 
 
 def test_a_weekend_is_what_is_left_of_it_and_each_listing_stands_once() -> None:
     import_services([club("Both days", "SA,SU", "14:00", "15:00")], source="clubs")
 
-    assert titles(weekend(on(24), school_calendar())) == ["Saturday swimming", "Both days"]
-    assert titles(weekend(on(28, hour=13), school_calendar())) == ["Both days"]
-    assert titles(weekend(on(29, hour=13), school_calendar())) == ["Both days"]
-    assert titles(weekend(on(29, hour=16), school_calendar())) == []
+    assert titles(this_weekend(on(24))) == ["Saturday swimming", "Both days"]
+    assert titles(this_weekend(on(28, hour=13))) == ["Both days"]
+    assert titles(this_weekend(on(29, hour=13))) == ["Both days"]
+    assert titles(this_weekend(on(29, hour=16))) == []
 
 
 def test_a_public_holiday_is_said_to_be_one(client: Client) -> None:
@@ -360,7 +364,7 @@ def test_the_first_page_says_which_day_of_the_weekend_is_a_public_holiday(client
 
 
 def test_what_is_going_on_now_is_not_over() -> None:
-    assert titles(weekend(on(28, hour=11), school_calendar())) == ["Saturday swimming"]
+    assert titles(this_weekend(on(28, hour=11))) == ["Saturday swimming"]
 
 
 def test_a_week_is_today_and_the_six_days_after_it() -> None:
@@ -393,7 +397,7 @@ def test_a_weekend_of_many_clubs_asks_the_database_little(client: Client, django
     import_services([club(f"Club {number}", "SU") for number in range(40)], source="clubs")
 
     with django_assert_max_num_queries(13):
-        weekend(on(24), school_calendar())
+        this_weekend(on(24))
 
 
 def test_the_page_reads_each_list_of_choices_once(client: Client, django_assert_max_num_queries) -> None:
