@@ -85,10 +85,8 @@ def template(kind: str, fill: Callable[[], None], *made_of: str, begins_as: str 
         drop(making)
         if begins_as:
             copy(begins_as, making)
-        elif not _is_sqlite():
-            with _maintenance() as run:
-                run(f'CREATE DATABASE "{making}"')
-        use(making)
+        else:
+            create(making)
         fill()
         if _is_sqlite():
             with connection.cursor() as cursor:
@@ -101,6 +99,15 @@ def template(kind: str, fill: Callable[[], None], *made_of: str, begins_as: str 
             with _maintenance() as run:
                 run(f'ALTER DATABASE "{making}" RENAME TO "{target}"')
     return target
+
+
+def create(name: str) -> str:
+    """Switch to a new, empty database and return its name."""
+    if not _is_sqlite():
+        with _maintenance() as run:
+            run(f'CREATE DATABASE "{name}"')
+    use(name)
+    return name
 
 
 def _files_of(template_name: str) -> Path:

@@ -1,0 +1,119 @@
+"""A site stored by release 1 opens whole after `manage.py set_up`, on SQLite and on PostgreSQL."""
+
+import io
+import os
+import subprocess
+import tarfile
+from collections import Counter
+from pathlib import Path
+
+import pytest
+from django.apps import apps
+from django.contrib.auth import get_user_model
+from django.core.management import call_command
+from django.db import connection
+from django.test import override_settings
+
+from tests import databases
+from tests.crawler import crawl
+
+RELEASE_1 = Path(__file__).parent / "release_1"
+# Queues and derived tables, which set_up may drain or rebuild.
+REBUILT = ("search_note", "wagtailsearch_", "sqlite_")
+# set_up grants each role its permissions again, so these rows get new IDs.
+RENUMBERED = ("wagtailcore_groupcollectionpermission", "wagtailcore_grouppagepermission")
+
+
+def restore(folder):
+    """Unpack the release 1 site into `folder`, switch to its database and return the database's name."""
+    with tarfile.open(RELEASE_1 / f"{connection.vendor}-site.tar.xz") as archive:
+        archive.extractall(folder)
+    if connection.vendor == "sqlite":
+        databases.use(name := str(folder / "signpost.sqlite3"))
+        return name
+    name = databases.create(f"signpost_release_1_{os.getpid()}")
+    parameters = connection.get_connection_params()
+    environment = {f"PG{key.upper()}": str(parameters.get(key, "")) for key in ("user", "password", "host", "port")}
+    command = ["psql", "--quiet", "--set=ON_ERROR_STOP=1", f"--file={folder / 'signpost.sql'}", name]
+    subprocess.run(command, env=os.environ | environment, check=True, stdout=subprocess.DEVNULL)
+    return name
+
+
+def columns_by_table():
+    with connection.cursor() as cursor:
+        return {
+            table: [
+                column.name
+                for column in connection.introspection.get_table_description(cursor, table)
+                if not (table in RENUMBERED and column.name == "id")
+            ]
+            for table in connection.introspection.table_names()
+            if not table.startswith(REBUILT)
+        }
+
+
+def rows(table, columns):
+    quote = connection.ops.quote_name
+    with connection.cursor() as cursor:
+        cursor.execute(f"SELECT {', '.join(map(quote, columns))} FROM {quote(table)}")
+        return Counter(map(repr, cursor.fetchall()))
+
+
+@pytest.fixture(scope="module")
+def upgraded(django_db_setup, django_db_blocker, tmp_path_factory):
+    """Upgrade the release 1 site. Return {table: (columns, rows)} as release 1 stored them."""
+    folder = tmp_path_factory.mktemp("release_1")
+    usual = connection.settings_dict["NAME"]
+    with django_db_blocker.unblock(), override_settings(DATA_DIR=folder, STATIC_ROOT=folder / "static"):
+        name = restore(folder)
+        try:
+            before = {table: (columns, rows(table, columns)) for table, columns in columns_by_table().items()}
+            call_command("set_up", stdout=io.StringIO())
+            yield before
+        finally:
+            databases.drop(name)
+            databases.use(usual)
+
+
+def test_every_row_is_unchanged(upgraded):
+    """This includes each snapshot's content and hash."""
+    lost = {table: list(before - rows(table, columns)) for table, (columns, before) in upgraded.items()}
+
+    assert {table: found for table, found in lost.items() if found} == {}
+    assert upgraded["governance_pin"][1].total() == 3
+
+
+def test_every_column_is_still_a_model_field(upgraded):
+    fields = {
+        (model._meta.db_table, field.column)
+        for model in apps.get_models(include_auto_created=True)
+        for field in model._meta.local_concrete_fields
+    }
+    ours = ("cms_", "governance_", "localoffer_", "search_")
+    stored = {(table, each) for table, (columns, _) in upgraded.items() if table.startswith(ours) for each in columns}
+
+    assert stored - fields == set()
+
+
+def test_the_ledger_verifies(upgraded):
+    call_command("ledger", "verify", stdout=(output := io.StringIO()))
+
+    assert " entries, whole. Head " in output.getvalue()
+
+
+@pytest.mark.prove
+def test_every_public_page_opens(upgraded, client):
+    statuses = {path: response.status_code for path, response, _, _ in crawl(client)}
+
+    assert {path: status for path, status in statuses.items() if status != 200} == {}
+    assert len(statuses) > 150
+
+
+@pytest.mark.prove
+def test_every_route_without_parameters_answers(upgraded, client):
+    paths = [route for route in (RELEASE_1 / "routes.txt").read_text().split() if not {"<", "^"} & set(route)]
+    with databases.standing():
+        client.force_login(get_user_model().objects.create_superuser("upgrade@example.org"))
+        statuses = {path: client.get(path).status_code for path in paths}
+
+    assert {path: status for path, status in statuses.items() if status == 404 or status >= 500} == {}
