@@ -36,12 +36,12 @@ settings.configure(
 )
 django.setup()
 
-from search import crisis, spelling, synonyms, words  # noqa: E402 models need the settings above
-from search.document import SearchDocument  # noqa: E402
-from search.engines import engine  # noqa: E402
-from search.request import SearchRequest  # noqa: E402
-from search.suggestions import suggestions  # noqa: E402
-from search.synonyms import Group, Thesaurus  # noqa: E402
+from search import crisis, spelling, synonyms, words
+from search.document import SearchDocument
+from search.engines import engine
+from search.request import SearchRequest
+from search.suggestions import suggestions
+from search.synonyms import Group, Thesaurus
 
 
 def vocabulary() -> list[str]:

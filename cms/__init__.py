@@ -1,0 +1,5 @@
+"""The cms app."""
+
+from signpost import renamed
+
+renamed.install()

@@ -1,15 +1,14 @@
 """The pages the law asks for, and the one for danger. A new site gets them with honest words to start from;
 from then on they are the council's own, and are never written over."""
 
-from pathlib import Path
-
 import yaml
 from django.utils import timezone
 from markdown import markdown
 
 from cms.models import HomePage, StandardPage
+from signpost.resources import package_path
 
-FOLDER = Path(__file__).resolve().parent / "data" / "pages"
+FOLDER = package_path("cms", "data/pages")
 SLUGS = ("accessibility", "privacy", "contact", "open-data", "help-now")
 
 

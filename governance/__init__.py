@@ -1,0 +1,5 @@
+"""The governance app."""
+
+from signpost import renamed
+
+renamed.install()

@@ -1,0 +1,5 @@
+"""The localoffer app."""
+
+from signpost import renamed
+
+renamed.install()

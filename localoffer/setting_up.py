@@ -3,10 +3,11 @@
 import csv
 from collections.abc import Iterator
 from datetime import date
-from pathlib import Path
 
 from django.db import transaction
 from wagtail.models import Page, Site
+
+from signpost.resources import package_path
 
 from .models import (
     BankHoliday,
@@ -24,7 +25,7 @@ from .models import (
 from .models.schedules import TO_CONFIRM
 from .providers.fields import FIELDS
 
-DATA = Path(__file__).parent / "data"
+DATA = package_path("localoffer", "data")
 VOCABULARIES = {"need": "SEND needs", "topic": "Topics", "access": "Access", "language": "Languages"}
 
 

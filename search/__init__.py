@@ -1,0 +1,5 @@
+"""The search app."""
+
+from signpost import renamed
+
+renamed.install()

@@ -8,11 +8,12 @@ import threading
 import unicodedata
 from collections.abc import Sequence
 from functools import cache, lru_cache
-from pathlib import Path
 
 import snowballstemmer
 
-DATA = Path(__file__).parent / "data"
+from signpost.resources import package_path
+
+DATA = package_path("search", "data")
 # Both clusters and SQLite cope with more, but no family types more; a pasted letter is cut here.
 WORDS_ASKED = 50
 LONGEST_TOKEN = 64

@@ -4,15 +4,15 @@ loading, which is why these rows are written as they stood and not by the acts t
 import json
 import secrets
 from datetime import date, timedelta
-from pathlib import Path
 from typing import Any
 
 from cms.demonstration.dates import resolve
 from cms.models import User
 from localoffer.comment_subjects import subject
 from localoffer.models import Comment, OfferSettings
+from signpost.resources import package_path
 
-FILE = Path(__file__).parent / "comments.json"
+FILE = package_path("cms.demonstration", "comments.json")
 DAYS = ("received_on", "answered_on", "act_by", "changed_on")
 
 

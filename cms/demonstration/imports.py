@@ -1,15 +1,15 @@
 """A neighbour's invented directory: one import that was applied, and the next one waiting to be chosen from."""
 
 import json
-from pathlib import Path
 
 from cms.models import User
 from localoffer.applying_imports import apply
 from localoffer.models import CheckedBy, Service, Source, Way
 from localoffer.planning_imports import begin, read_into
 from localoffer.reviews.confirming import Confirmer, confirm
+from signpost.resources import package_path
 
-FILE = Path(__file__).parent / "neighbour.json"
+FILE = package_path("cms.demonstration", "neighbour.json")
 
 
 def load() -> None:

@@ -38,8 +38,9 @@ from localoffer.importing_guides import import_guides
 from localoffer.models import SchoolTerm, Source
 from search import outbox
 from search.clock import today
+from signpost.resources import package_path
 
-FILES = Path(__file__).parent
+FILES = package_path("cms.demonstration", "")
 SOURCE = "demonstration"
 
 

@@ -4,7 +4,6 @@ of it, frozen and put before the boards. Invented; days are counted from 1 Septe
 import json
 import secrets
 from datetime import date, timedelta
-from pathlib import Path
 from typing import Any
 
 from cms.models import User
@@ -17,8 +16,9 @@ from localoffer.reporting import freezing
 from search.academic_year import AcademicYear
 from search.counting import count_unmet_need, months_before
 from search.unmet_need import Asking
+from signpost.resources import package_path
 
-FILE = Path(__file__).parent / "last_year.json"
+FILE = package_path("cms.demonstration", "last_year.json")
 
 
 def load(day: date) -> None:

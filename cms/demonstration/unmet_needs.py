@@ -2,12 +2,12 @@
 
 import csv
 from datetime import date
-from pathlib import Path
 
 from search.counting import count_unmet_need, months_before
 from search.unmet_need import Asking
+from signpost.resources import package_path
 
-FILE = Path(__file__).with_suffix(".csv")
+FILE = package_path("cms.demonstration", "unmet_needs.csv")
 
 
 def load(day: date) -> None:

@@ -1,15 +1,15 @@
 """An outline as a PDF that a screen reader can follow (PDF/UA-1). Importing this module needs the system's
 text layout; where that is missing, the pages offer no PDF."""
 
-from pathlib import Path
-
 from django.template.loader import render_to_string
 from weasyprint import CSS, HTML
+
+from signpost.resources import package_path
 
 from .letterhead import Letterhead
 from .outline import Outline
 
-STYLE = Path(__file__).with_name("print.css")
+STYLE = package_path("governance.printing", "print.css")
 
 
 def written(outline: Outline, letterhead: Letterhead) -> bytes:

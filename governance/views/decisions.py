@@ -2,13 +2,14 @@
 
 from collections.abc import Callable
 from functools import wraps
-from pathlib import Path
 
 from django.http import FileResponse, Http404, HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import redirect, render
 from django.views.decorators.http import require_safe
 
-from .. import decision_page, decision_register, registers, shortfalls, tables, verify
+from signpost.resources import package_path
+
+from .. import decision_page, decision_register, registers, shortfalls, tables
 from ..models import Decision
 from ..printing import letterhead
 
@@ -95,7 +96,9 @@ def decision_json(request: HttpRequest, pk: int) -> JsonResponse:
 @require_safe
 def verifier(request: HttpRequest) -> FileResponse:
     """The program with which anyone checks a record, to be kept."""
-    return FileResponse(Path(verify.__file__).open("rb"), as_attachment=True, content_type="text/x-python")
+    return FileResponse(
+        package_path("governance", "verify.py").open("rb"), as_attachment=True, content_type="text/x-python"
+    )
 
 
 @require_safe

@@ -1,0 +1,96 @@
+"""An import hook that keeps the Python names of earlier releases working.
+
+`renamed.csv` lists each old name and its replacement. A row maps either a whole module (`old.module,new.module`) or
+one name (`old.module:name,new.module:name`); a name's own row takes precedence. Using an old name issues a
+DeprecationWarning.
+
+Only the standard library is imported here, because `python -m governance.verify` must run without Django.
+"""
+
+import csv
+import sys
+import warnings
+from collections.abc import Sequence
+from functools import cache, partial
+from importlib import import_module, resources
+from importlib.abc import Loader, MetaPathFinder
+from importlib.machinery import ModuleSpec, PathFinder, SourceFileLoader
+from types import ModuleType
+from typing import Any
+
+
+@cache
+def renamed_modules() -> dict[str, dict[str, str]]:
+    """Return {old module: {old name: new location}}. The name "" stands for the whole module."""
+    modules: dict[str, dict[str, str]] = {}
+    for row in csv.DictReader(resources.files("signpost").joinpath("renamed.csv").read_text().splitlines()):
+        module, _, name = row["old"].partition(":")
+        modules.setdefault(module, {})[name] = row["new"]
+    return modules
+
+
+@cache
+def _old_packages() -> set[str]:
+    """Return the packages, below the apps themselves, that contained an old module."""
+    return {module.rpartition(".")[0] for module in renamed_modules() if module.count(".") > 1}
+
+
+def _public_names(module: str) -> list[str]:
+    rows = renamed_modules().get(module, {})
+    moved = vars(import_module(rows[""])) if "" in rows else {}
+    return [name for name in {*rows, *moved} if name and not name.startswith("_")]
+
+
+def _resolve(module: str, name: str) -> Any:
+    rows = renamed_modules().get(module, {})
+    if name == "__all__":
+        own = [each for each in vars(sys.modules[module]) if not each.startswith("_")]
+        return own + _public_names(module)
+    if name in rows:
+        new_module, _, new_name = rows[name].partition(":")
+    elif "" in rows and not name.startswith("__") and hasattr(import_module(rows[""]), name):
+        new_module, new_name = rows[""], name
+    else:
+        raise AttributeError(f"module {module!r} has no attribute {name!r}")
+    warnings.warn(f"{module}.{name} is now {new_module}.{new_name}.", DeprecationWarning, stacklevel=2)
+    return getattr(import_module(new_module), new_name)
+
+
+def _forward_old_names(module: ModuleType) -> None:
+    vars(module)["__getattr__"] = partial(_resolve, module.__name__)
+
+
+class _RemovedModuleLoader(Loader):
+    """Load an empty stand-in for a module that no longer exists."""
+
+    def exec_module(self, module: ModuleType) -> None:
+        _forward_old_names(module)
+
+
+class _ExistingModuleLoader(SourceFileLoader):
+    """Load a module that still exists, but from which some names have moved."""
+
+    def exec_module(self, module: ModuleType) -> None:
+        super().exec_module(module)
+        _forward_old_names(module)
+
+
+class RenamedFinder(MetaPathFinder):
+    def find_spec(self, name: str, path: Sequence[str] | None, target: ModuleType | None = None) -> ModuleSpec | None:
+        is_package = name in _old_packages()
+        if name not in renamed_modules() and not is_package:
+            return None
+        spec = PathFinder.find_spec(name, path)
+        # A spec without an origin is a leftover folder, such as one that holds only __pycache__.
+        if spec is None or spec.origin is None:
+            return ModuleSpec(name, _RemovedModuleLoader(), is_package=is_package)
+        if name in renamed_modules():
+            spec.loader = _ExistingModuleLoader(name, spec.origin)
+        return spec
+
+
+def install() -> None:
+    """Add the import hook, unless it is already there."""
+    if not any(isinstance(finder, RenamedFinder) for finder in sys.meta_path):
+        renamed_modules()  # reading the table imports modules, so it cannot wait until the hook is called
+        sys.meta_path.insert(0, RenamedFinder())
