@@ -1,4 +1,4 @@
-"""The cms app."""
+"""The Django project: settings, URLs, accounts, ordinary pages, and the code that joins the other apps."""
 
 from signpost import renamed
 

@@ -6,14 +6,15 @@ class CmsConfig(AppConfig):
     verbose_name = "Site"
 
     def ready(self) -> None:
-        from cms import governing_papers, indexing, inline_scripts, letterhead, spreadsheet_exports
         from cms.accounts import signal_handlers as account_signal_handlers
+        from cms.admin import csp_choosers, spreadsheet_exports
+        from cms.integrations import decision_search, letterhead, report_approval
         from signpost import sqlite_lookups
 
-        inline_scripts.replace()
+        csp_choosers.replace()
         spreadsheet_exports.install()
         sqlite_lookups.install()
-        indexing.register()
+        decision_search.register()
         letterhead.register_site()
-        governing_papers.register()
+        report_approval.register()
         account_signal_handlers.connect()

@@ -104,13 +104,13 @@ MIDDLEWARE = [
     "django.contrib.messages.middleware.MessageMiddleware",
     "django.middleware.clickjacking.XFrameOptionsMiddleware",
     "csp.middleware.CSPMiddleware",
-    "cms.headers.HeadersMiddleware",
+    "cms.middleware.headers.HeadersMiddleware",
     "allauth.account.middleware.AccountMiddleware",
     "simple_history.middleware.HistoryRequestMiddleware",
     "signpost.reserved_urls.RedirectMiddleware",
     "signpost.reserved_urls.ReservedUrlErrorMiddleware",
-    "cms.marking.MarkingMiddleware",
-    "cms.busy_database.BusyDatabaseMiddleware",
+    "cms.middleware.demo_marker.MarkingMiddleware",
+    "cms.middleware.busy_database.BusyDatabaseMiddleware",
 ]
 
 ROOT_URLCONF = "cms.urls"
@@ -126,7 +126,7 @@ TEMPLATES = [
     {  # public pages
         "BACKEND": "django.template.backends.jinja2.Jinja2",
         "DIRS": [BASE_DIR / "templates"],
-        "OPTIONS": {"environment": "cms.jinja.environment", "context_processors": _context_processors},
+        "OPTIONS": {"environment": "cms.templating.environment.environment", "context_processors": _context_processors},
     },
     {  # the admin and accounts, which extend Wagtail's and allauth's own
         "BACKEND": "django.template.backends.django.DjangoTemplates",

@@ -9,8 +9,9 @@ from wagtail.admin import urls as wagtailadmin_urls
 from wagtail.contrib.sitemaps.views import sitemap
 from wagtail.documents import urls as wagtaildocs_urls
 
-from cms import reports, sitemaps, views
+from cms import sitemaps, views
 from cms.accounts.views import change_email
+from cms.admin import workflow_reports
 
 handler400 = views.bad_request
 handler403 = views.permission_denied
@@ -22,7 +23,7 @@ urlpatterns = [
     path("_util/login/", RedirectView.as_view(pattern_name="account_login", query_string=True, permanent=True)),
     path("admin/login/", RedirectView.as_view(pattern_name="account_login", query_string=True)),
     re_path(r"^admin/password_reset/", RedirectView.as_view(pattern_name="account_reset_password")),
-    path("admin/reports/", include(reports)),
+    path("admin/reports/", include(workflow_reports)),
     path("admin/", include(wagtailadmin_urls)),
     path("account/email/", change_email),
     path("account/", include("allauth.urls")),

@@ -6,7 +6,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.csrf import requires_csrf_token
 from django.views.decorators.http import require_safe
 
-from cms import readiness
+from cms import health
 from governance.views.admin import kept
 
 
@@ -22,7 +22,7 @@ def live(request: HttpRequest) -> JsonResponse:
 def ready(request: HttpRequest) -> JsonResponse:
     """Whether visitors can be sent here: 200, or 503 with the names of the parts that are not well,
     and nothing more about them, since anyone may ask."""
-    parts = readiness.parts()
+    parts = health.parts()
     status = "ok" if all(parts.values()) else "not ready"
     said = {name: "ok" if well else "not ready" for name, well in parts.items()}
     return JsonResponse({"status": status, "parts": said}, status=200 if status == "ok" else 503)

@@ -9,12 +9,12 @@ from django.utils.html import format_html
 from django.utils.safestring import SafeString
 from wagtail import hooks
 
-from cms import panels, reports
 from cms.accounts import audit
 from cms.accounts.bulk_actions import BULK_ACTIONS
+from cms.admin import dashboard, workflow_reports
 
-hooks.register("construct_reports_menu", reports.hide_from_the_menu)
-hooks.register("construct_homepage_panels", panels.add_crisis_contacts_warning)
+hooks.register("construct_reports_menu", workflow_reports.hide_from_the_menu)
+hooks.register("construct_homepage_panels", dashboard.add_crisis_contacts_warning)
 hooks.register("register_log_actions", audit.register_log_actions)
 for action in BULK_ACTIONS:
     # The last action registered under a name wins, so these replace Wagtail's.

@@ -13,10 +13,10 @@ if TYPE_CHECKING:
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "cms.settings")
 _site = get_wsgi_application()
 
-from cms import starting  # noqa: E402  these need the settings and models that the line above makes ready
+from cms import checks  # noqa: E402  these need the settings and models that the line above makes ready
 from search import renewing  # noqa: E402
 
-starting.check()
+checks.check()
 
 
 def application(environ: "WSGIEnvironment", start_response: "StartResponse") -> Iterable[bytes]:

@@ -31,7 +31,7 @@ DATABASE_FIXTURES = {"db", "transactional_db", "django_db_setup"}
 
 # What these prove is no other on a database server, though they ask one.
 PROVED_ON_SQLITE = (
-    # Officers' screens: each address is opened there by cms/test_roles.py, and the acts behind them have tests of their own.
+    # Officers' screens: each address is opened there by cms/accounts/test_groups.py, and the acts behind them have tests of their own.
     "governance/test_admin_*.py",
     # What was written made into words, files and pages: each public page is opened there by
     # cms/test_every_page.py.
@@ -52,7 +52,7 @@ PROVED_ON_SQLITE = (
     "governance/test_random_walks.py",
     # How often a database is asked, whichever it is.
     "governance/test_page_weight.py",
-    # The index is a file of its own; cms/test_hostile_addresses.py sends there whatever can be typed.
+    # The index is a file of its own; cms/test_hostile_urls.py sends there whatever can be typed.
     "localoffer/test_hostile_questions.py",
     "localoffer/test_public_search.py",
     "localoffer/test_search_openapi.py",
@@ -150,11 +150,6 @@ def demonstration_template(empty_site_template: str, django_db_blocker: pytest.F
         return databases.template(
             f"demonstration_{timezone.localdate():%Y%m%d}",  # its dates are counted from the day of loading
             databases.demonstration,
-            "*/*.py",
-            "*/models/*.py",
-            "localoffer/imports/*.py",
-            "search/engines/*.py",
-            "cms/demonstration/**/*",
             begins_as=empty_site_template,
         )
 

@@ -11,6 +11,7 @@ import tempfile
 import uuid
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
+from functools import cache
 from pathlib import Path
 
 from django.conf import settings
@@ -18,15 +19,10 @@ from django.core.management import call_command
 from django.db import connection, connections, transaction
 
 ROOT = Path(__file__).resolve().parent.parent
-WHAT_MAKES_A_TEMPLATE = (
-    "*/migrations/*.py",
-    "*/setting_up.py",
-    "cms/legal_pages.py",
-    "*/roles.py",
-    "*/guards.py",
-    "*/models/*.py",
-    "*/classes.py",
-    "*/data/**/*",
+# A cached database is rebuilt when any of these changes, because any of them may change what set_up or demo writes.
+TEMPLATE_SOURCES = (
+    *(f"{package}/**/*.py" for package in ("cms", "governance", "localoffer", "search", "signpost")),
+    *(f"{package}/data/**/*" for package in ("cms", "cms/demo", "localoffer", "search")),
     "requirements.txt",
 )
 # What stands in DATA_DIR beside the database, and belongs to it.
@@ -34,11 +30,14 @@ FILES_BESIDE = ("search.sqlite3*", "pinned", "checkpoints", "checkpoint_key", "m
 STORE = Path(tempfile.gettempdir()) / f"signpost-templates-{os.getuid()}"
 
 
-def _digest(*more: str) -> str:
+@cache
+def _digest() -> str:
     """Names a template by all that goes into it, so that an outdated one is never used."""
     digest = hashlib.sha256()
-    for pattern in WHAT_MAKES_A_TEMPLATE + more:
-        for path in sorted(ROOT.glob(pattern)):
+    for pattern in TEMPLATE_SOURCES:
+        paths = sorted(ROOT.glob(pattern))
+        assert paths, f"{pattern} matches nothing"
+        for path in paths:
             if path.is_file() and "__pycache__" not in path.parts:
                 digest.update(str(path.relative_to(ROOT)).encode() + path.read_bytes())
     return digest.hexdigest()[:16]
@@ -71,11 +70,11 @@ def _maintenance() -> Iterator[Callable[[str], bool]]:
         yield run
 
 
-def template(kind: str, fill: Callable[[], None], *made_of: str, begins_as: str = "") -> str:
+def template(kind: str, fill: Callable[[], None], *, begins_as: str = "") -> str:
     """The name of a filled template database, made if nobody has yet (workers wait for each other). It is filled from
     nothing, or from a copy of the template that `begins_as` names."""
     STORE.mkdir(exist_ok=True)
-    name = f"signpost_{kind}_{_digest(*made_of)}"
+    name = f"signpost_{kind}_{_digest()}"
     target = str(STORE / f"{name}.sqlite3") if _is_sqlite() else name
     with (STORE / f"{name}.lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
@@ -172,9 +171,9 @@ def _copy_files(source: Path, target: Path) -> None:
 def site() -> None:
     """Fills a template with the tables, and with the pages, roles and vocabularies that every site has. What
     search knows of words and places, and governance of retention, is brought by the tests that are about it."""
-    from cms.legal_pages import make_legal_pages
-    from cms.roles import make_roles
-    from cms.setting_up import make_home, make_strategies
+    from cms.accounts.groups import make_roles
+    from cms.bootstrap.legal_pages import make_legal_pages
+    from cms.bootstrap.site import make_home, make_strategies
     from localoffer.setting_up import set_up
 
     call_command("migrate", verbosity=0, interactive=False)
@@ -187,8 +186,8 @@ def site() -> None:
 
 def demonstration() -> None:
     """Fills a copy of the site's template with what `set_up` and `demo` bring besides."""
-    from cms.demonstration.loading import load
-    from cms.setting_up import fill
+    from cms.bootstrap.site import fill
+    from cms.demo.loader import load
 
     fill(lambda step: None)
     load(lambda step: None)

@@ -4,7 +4,7 @@ from allauth.account.adapter import DefaultAccountAdapter
 from allauth.account.models import EmailAddress
 from django.http import HttpRequest
 
-from .audit import track_changes
+from cms.accounts.audit import track_changes
 
 
 class AccountAdapter(DefaultAccountAdapter):

@@ -15,13 +15,12 @@ from wagtail.admin.views.generic.base import WagtailAdminTemplateMixin
 from wagtail.admin.widgets.button import HeaderButton
 from wagtail.users.views import groups, users
 
+from cms.accounts import emails
+from cms.accounts.actions import reset_email_addresses
+from cms.accounts.audit import describe_roles, log_event, track_changes
+from cms.accounts.forms import EditUserForm, InviteUserForm, UserForm
+from cms.accounts.permissions import can_manage
 from cms.models import User
-
-from . import emails
-from .actions import reset_email_addresses
-from .audit import describe_roles, log_event, track_changes
-from .forms import EditUserForm, InviteUserForm, UserForm
-from .permissions import can_manage
 
 
 def _send_password_link(request: Any, account: User) -> None:

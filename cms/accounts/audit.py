@@ -8,9 +8,8 @@ from django.db import transaction
 from wagtail.log_actions import LogActionRegistry, LogFormatter, log
 from wagtail.models import ModelLogEntry
 
+from cms.accounts import emails
 from cms.models import User
-
-from . import emails
 
 ACTIONS = {
     "account.invite": "Invite user",

@@ -5,10 +5,9 @@ from typing import Any
 from django.contrib.auth.models import Group
 from wagtail.users.views import bulk_actions
 
+from cms.accounts.audit import track_changes
+from cms.accounts.permissions import can_change_roles, can_manage
 from cms.models import User
-
-from .audit import track_changes
-from .permissions import can_change_roles, can_manage
 
 
 class AssignRoleBulkAction(bulk_actions.AssignRoleBulkAction):

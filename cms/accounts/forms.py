@@ -5,9 +5,8 @@ from typing import Any
 from allauth.account import forms as allauth_forms
 from django import forms
 
+from cms.accounts.permissions import can_change_roles
 from cms.models import User
-
-from .permissions import can_change_roles
 
 
 class UserForm(forms.ModelForm):  # type: ignore[type-arg]

@@ -7,9 +7,8 @@ from allauth.mfa.models import Authenticator
 from django.db.models.signals import pre_delete
 from wagtail.log_actions import get_active_log_context
 
+from cms.accounts.audit import record_change
 from cms.models import User
-
-from .audit import record_change
 
 
 def on_authenticator_added(user: User, authenticator: Authenticator, **kwargs: Any) -> None:

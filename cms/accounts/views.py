@@ -6,9 +6,8 @@ from allauth.account import views as allauth_views
 from django.contrib.auth.decorators import login_required
 from django.http import HttpRequest, HttpResponse
 
+from cms.accounts.actions import sync_email_address
 from cms.models import User
-
-from .actions import sync_email_address
 
 
 @login_required

@@ -1,4 +1,6 @@
-from .governed import (
+"""Page types, site settings and the user model."""
+
+from cms.models.governed_pages import (
     ActionPlanPage,
     EditionPage,
     LocalOfferReportPage,
@@ -7,12 +9,12 @@ from .governed import (
     ShortBreaksStatementPage,
     StrategyPage,
 )
-from .home import HomePage
-from .launch import SiteLaunch
-from .site import SiteSettings
-from .standard import StandardPage
-from .strategies import StrategiesPage
-from .user import User
+from cms.models.home import HomePage
+from cms.models.launch import SiteLaunch
+from cms.models.settings import SiteSettings
+from cms.models.standard import StandardPage
+from cms.models.strategies import StrategiesPage
+from cms.models.user import User
 
 __all__ = [
     "ActionPlanPage",

@@ -1,16 +1,59 @@
-"""Ordinary pages of words: the ones the law asks for, and whatever else editors need to say."""
+"""The standard page, and the lookup of the page that a contact link refers to."""
 
+from dataclasses import dataclass
 from typing import Any
 
 from django.db import models
 from django.http import HttpRequest
+from django.urls import Resolver404, resolve
 from wagtail.admin.panels import FieldPanel, MultiFieldPanel
 from wagtail.fields import RichTextField
-from wagtail.models import Page
+from wagtail.models import Page, Site
 
-from cms.asked_about import asked_about
+from governance.pages import GovernedPage
+from localoffer.masking import said_of
+from localoffer.models import Service
 from search import crisis
 from signpost.reserved_urls import OrdinaryPageMixin
+
+LONGEST = 500
+
+
+@dataclass(frozen=True, slots=True)
+class Subject:
+    """A page of ours by its name."""
+
+    name: str
+    address: str
+
+
+def asked_about(address: str) -> Subject | None:
+    """The public page at the path `address`; None where there is none, or it has no name of its own. Only names
+    that we hold are given out: an address cannot put words on our pages."""
+    if not address.startswith("/") or len(address) > LONGEST:
+        return None
+    try:
+        found = resolve(address)
+    except Resolver404:
+        return None
+    name = _listing(found.kwargs["slug"]) if found.view_name == "localoffer:service" else _page(address)
+    return Subject(name, address) if name else None
+
+
+def _listing(slug: str) -> str:
+    listing = Service.objects.published().with_secrets().filter(slug=slug).first()
+    return said_of(listing)(listing.name) if listing else ""
+
+
+def _page(address: str) -> str:
+    """The title of a page of Wagtail's; a governed page's own title may be one that nobody has approved."""
+    site = Site.objects.filter(is_default_site=True).select_related("root_page").first()
+    if site is None or "\x00" in address:
+        return ""
+    path = site.root_page.url_path + address.lstrip("/")
+    page = Page.objects.live().public().filter(url_path=path, depth__gt=site.root_page.depth).first()
+    return "" if page is None or issubclass(page.specific_class or Page, GovernedPage) else page.title
+
 
 RICH_TEXT = ["h2", "h3", "bold", "ul", "ol", "link", "document-link"]
 

@@ -7,8 +7,8 @@ from django.forms import BoundField, CheckboxInput
 from django.template.loader import render_to_string
 from django.utils.safestring import SafeString, mark_safe
 
-from cms.jinja import site_settings
 from cms.models import SiteSettings
+from cms.templating.environment import site_settings
 
 register = template.Library()
 

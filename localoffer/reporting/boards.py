@@ -1,5 +1,5 @@
 """What a report needs of the boards' side of the site, which the Local Offer does not know: the app that joins both
-registers it (`cms.governing_papers`)."""
+registers it (`cms.integrations.report_approval`)."""
 
 from dataclasses import dataclass
 from typing import Protocol

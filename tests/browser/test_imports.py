@@ -11,7 +11,7 @@ from tests.browser.following import follow
 
 
 def test_from_a_feed_to_undoing_it(editor: Page, tmp_path: Path) -> None:
-    feed = json.loads((Path(__file__).parents[2] / "cms/demonstration/neighbour.json").read_text())["now"]
+    feed = json.loads((Path(__file__).parents[2] / "cms/demo/data/neighbour.json").read_text())["now"]
     feed[1]["fees"] = "£1"
     file = tmp_path / "avonford.json"
     file.write_text(json.dumps(feed))

@@ -7,7 +7,7 @@ from collections.abc import Callable
 from django.core import mail
 from playwright.sync_api import Page, expect
 
-from cms.demonstration.providers import EMAIL
+from cms.demo.localoffer.providers import EMAIL
 from localoffer.models import Service
 from tests.browser import checks
 from tests.browser.following import follow

@@ -6,9 +6,9 @@ from urllib.parse import unquote
 import pytest
 from bs4 import BeautifulSoup
 
-from cms.anchors import with_anchors
-from cms.asked_about import Subject, asked_about
 from cms.models import StandardPage
+from cms.models.standard import Subject, asked_about
+from cms.templating.anchors import with_anchors
 from localoffer.models import Service, Status
 from search import crisis
 from search.models import CrisisContact

@@ -10,10 +10,10 @@ from django.db import DatabaseError
 from django.test import Client
 from django.utils import timezone
 
-from cms.legal_pages import SLUGS, make_legal_pages
+from cms.bootstrap.legal_pages import SLUGS, make_legal_pages
 from cms.models import StandardPage, StrategiesPage
-from cms.ways_on import ways_on
-from cms.wording import long_date
+from cms.models.home import ways_on
+from cms.templating.filters import long_date
 from localoffer.front import ages, first_needs
 from localoffer.models import Term
 from search import registries

@@ -8,7 +8,7 @@ from django.utils import timezone
 from hypothesis import given
 from hypothesis import strategies as st
 
-from cms import indexing
+from cms.integrations import decision_search
 from governance import audit, filing, ledger, verify, withholding
 from governance.models import (
     AgendaItem,
@@ -259,6 +259,6 @@ def test_search_reads_it_as_the_public_does(officer, send):
     decision = making.record(send, making.item(send), wording="That Sam Jones of Elm Street be placed.")
     withholding.withhold(subject=decision, ground=PERSONAL, by=officer)
 
-    document = next(indexing.documents_of([f"decision:{decision.pk}"]))
+    document = next(decision_search.documents_of([f"decision:{decision.pk}"]))
 
     assert "Sam Jones" not in str(document)

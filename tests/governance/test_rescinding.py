@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 from django.utils import timezone
 
-from cms import indexing
+from cms.integrations import decision_search
 from governance import (
     aftermath,
     amending,
@@ -723,9 +723,9 @@ def test_every_public_list_says_that_it_was_taken_back(client, send, kind, says)
     assert told[first.pk] == [f"{says[0].upper()}{says[1:]}."]
     assert [notice for pk, notice in told.items() if pk != first.pk] == [None]
     assert says[1:] in client.get("/decisions.csv").content.decode()
-    assert [each.card["when"].endswith(f", {says}") for each in indexing.documents_of([f"decision:{first.pk}"])] == [
-        True
-    ]
+    assert [
+        each.card["when"].endswith(f", {says}") for each in decision_search.documents_of([f"decision:{first.pk}"])
+    ] == [True]
 
 
 def test_a_list_knows_what_was_taken_back_without_asking_again(send, django_assert_num_queries):

@@ -6,7 +6,7 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from cms import indexing
+from cms.integrations import decision_search
 from governance import (
     acting,
     audit,
@@ -141,7 +141,7 @@ def test_what_a_meeting_decided_or_its_chair_confirmed_is_not_struck_out(send):
 
 def test_everyone_reads_that_nobody_decided_it(client, send, submission):
     decision = decided(send, submission=submission)
-    assert list(indexing.documents_of([f"decision:{decision.pk}"]))
+    assert list(decision_search.documents_of([f"decision:{decision.pk}"]))
 
     mistake = settle(send, struck_out(send, decision))
 
@@ -157,7 +157,7 @@ def test_everyone_reads_that_nobody_decided_it(client, send, submission):
     assert (told["id"], told["outcome"], told["adopted"]) == (mistake.pk, "entered_by_mistake", False)
     assert "fingerprint" not in told
     assert "entered_by_mistake" in client.get("/decisions.csv").content.decode()
-    assert not list(indexing.documents_of([f"decision:{decision.pk}", f"decision:{mistake.pk}"]))
+    assert not list(decision_search.documents_of([f"decision:{decision.pk}", f"decision:{mistake.pk}"]))
     (line,) = timeline.sentences(timeline.entries(subject=f"decision:{mistake.pk}"))
     assert "noted that nobody decided this" in line.sentence
 

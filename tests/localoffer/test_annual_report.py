@@ -13,9 +13,9 @@ from django.test import Client
 from hypothesis import given
 from hypothesis import strategies as st
 
+from cms.accounts.groups import make_roles
+from cms.bootstrap.site import make_home, make_strategies
 from cms.models import LocalOfferReportPage, StrategiesPage, User
-from cms.roles import make_roles
-from cms.setting_up import make_home, make_strategies
 from governance import drafting, registering
 from governance.actors import Command
 from governance.models import Body, Document, Edition

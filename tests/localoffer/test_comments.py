@@ -15,8 +15,8 @@ from django.utils import timezone
 from hypothesis import given
 from hypothesis import strategies as st
 
+from cms.bootstrap.site import make_home
 from cms.models import User
-from cms.setting_up import make_home
 from localoffer import commenting, responding, seals
 from localoffer.comment_subjects import Subject, subject
 from localoffer.identifying import identifying

@@ -14,9 +14,9 @@ from django.urls import reverse
 from django.utils import timezone
 
 import search.keeping
+from cms.accounts.groups import make_roles
+from cms.bootstrap.site import make_home, make_strategies
 from cms.models import User
-from cms.roles import make_roles
-from cms.setting_up import make_home, make_strategies
 from localoffer import urls
 from localoffer.importing import import_services
 from localoffer.listings import public_listing

@@ -6,9 +6,9 @@ import pytest
 from django.test import Client
 from jsonschema import Draft202012Validator
 
+from cms.accounts.groups import make_roles
+from cms.bootstrap.site import make_home, make_strategies
 from cms.models import ShortBreaksStatementPage, User
-from cms.roles import make_roles
-from cms.setting_up import make_home, make_strategies
 from governance import drafting, registering
 from governance.actors import Command
 from governance.models import Body, Document, Edition

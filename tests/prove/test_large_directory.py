@@ -29,9 +29,9 @@ from localoffer.models import (
 )
 from search.engines import engine
 from search.registries import all_documents
-from tests.cms.admin_addresses import addresses
-from tests.cms.test_hostile_addresses import ADDRESSES
-from tests.cms.test_roles import NOT_WALKED, browser_of
+from tests.cms.accounts.test_groups import NOT_WALKED, browser_of
+from tests.cms.support.admin_urls import addresses
+from tests.cms.test_hostile_urls import ADDRESSES
 
 pytestmark = pytest.mark.prove
 

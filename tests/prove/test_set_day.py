@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 from django.utils import timezone
 
-from cms.demonstration.loading import load
+from cms.demo.loader import load
 from governance.models import Decision
 
 pytestmark = pytest.mark.prove

@@ -9,7 +9,7 @@ from django.contrib.auth.models import Permission
 from django.core.cache import cache
 from django.http import QueryDict
 
-from cms.roles import ROLES
+from cms.accounts.groups import ROLES
 from search import clock, counting, registries
 from search.asking import read_parameters
 from search.counting import MONTHS_KEPT, MOST_AN_HOUR, count_unmet_need, months_before, refusals_to_count

@@ -7,9 +7,9 @@ from django.core.management.base import BaseCommand
 from django.urls import reverse
 from tqdm import tqdm
 
-from cms.demonstration.accounts import CAST, kept_passwords
-from cms.demonstration.loading import load
-from cms.demonstration.providers import EMAIL
+from cms.demo.accounts import CAST, kept_passwords
+from cms.demo.loader import load
+from cms.demo.localoffer.providers import EMAIL
 
 
 class Command(BaseCommand):

@@ -5,8 +5,8 @@ from typing import Any
 from django.core.management.base import BaseCommand
 from tqdm import tqdm
 
-from cms import starting
-from cms.setting_up import set_up
+from cms import checks
+from cms.bootstrap.site import set_up
 
 
 class Command(BaseCommand):
@@ -16,5 +16,5 @@ class Command(BaseCommand):
         with tqdm(disable=None, delay=1, bar_format="{desc}", leave=False) as bar:
             set_up(lambda step: bar.set_description_str(f"Setting up: {step}"))
         self.stdout.write("The site is set up.")
-        if hindrance := starting.hindrance():
+        if hindrance := checks.hindrance():
             self.stdout.write(f"It does not start yet. {hindrance}")

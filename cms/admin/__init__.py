@@ -1,0 +1,1 @@
+"""Site-wide adjustments to the Wagtail admin."""

@@ -1,0 +1,30 @@
+"""Site-wide warnings on the admin dashboard."""
+
+from typing import Any
+
+from django.http import HttpRequest
+from wagtail.admin.ui.components import Component
+
+from cms.checks import has_launched
+from search import clock, crisis_contacts
+from search.models import CrisisContact
+
+
+class CrisisContactsWarning(Component):
+    name = "crisis-contacts-warning"
+    order = 0
+    template_name = "wagtailadmin/home/crisis_contacts_warning.html"
+
+    def __init__(self, problems: list[str]) -> None:
+        self.problems = problems
+
+    def get_context_data(self, parent_context: dict[str, Any] | None) -> dict[str, Any]:
+        return {"problems": self.problems}
+
+
+def add_crisis_contacts_warning(request: HttpRequest, panels: list[Component]) -> None:
+    """Warn the people who can confirm the crisis contacts when a live site's check is overdue."""
+    if not request.user.has_perm("search.change_crisiscontact") or not has_launched():
+        return
+    if problems := list(crisis_contacts.refusals(CrisisContact.objects.all(), on=clock.today())):
+        panels.append(CrisisContactsWarning(problems))

@@ -1,0 +1,1 @@
+"""Everything that `manage.py set_up` creates for an empty site."""

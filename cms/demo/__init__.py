@@ -1,0 +1,1 @@
+"""The demo council that `manage.py demo` loads."""

@@ -1,0 +1,1 @@
+"""Demo boards, meetings, documents and decisions."""

@@ -1,0 +1,1 @@
+"""Demo data for the Local Offer's features."""

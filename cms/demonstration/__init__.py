@@ -1,1 +1,0 @@
-"""The demonstration council: what `manage.py demo` puts on top of an empty site."""

@@ -1,0 +1,1 @@
+"""Code that joins two apps, so that neither has to import the other."""

@@ -1,0 +1,1 @@
+"""The Jinja environment and filters for public pages."""

@@ -1,0 +1,42 @@
+"""Whatever a family can call or write to in a text is a link."""
+
+import pytest
+from bs4 import BeautifulSoup
+from django.utils.html import strip_tags
+from hypothesis import example, given
+from hypothesis import strategies as st
+
+from cms.templating.linkify import with_ways_to_reach
+
+
+@pytest.mark.parametrize(
+    ("html", "links"),
+    [
+        ("<p>Call 01632 960120 or write to short.breaks@example.org.</p>", ["tel:01632960120", "mailto:short.breaks@example.org"]),
+        ("<p>Childline: 0800 1111. Samaritans: <strong>116 123</strong>.</p>", ["tel:08001111", "tel:116123"]),
+        ("<p>If anyone is in danger, call <strong>999</strong>.</p>", ["tel:999"]),
+        ("<p>Call NHS on 111, then 020 7946 0000</p>", ["tel:111", "tel:02079460000"]),
+        ("<p>There are 999 places, and 111 children wait. It costs £999.</p>", []),
+        ("<p>From 01/02/2026 to 03-04-2026, 0.5 miles, 2026 2027, 012 34</p>", []),
+        ('<p>Call <a href="tel:999">999</a>, <a href="/x">01632 960120</a></p>', ["tel:999", "/x"]),
+    ],
+)  # fmt: skip
+def test_numbers_to_call_and_addresses_to_write_to_are_links(html, links):
+    linked = BeautifulSoup(with_ways_to_reach(html), "html.parser")
+
+    assert [each["href"] for each in linked.find_all("a")] == links
+
+
+@given(
+    st.lists(
+        st.sampled_from(
+            ["<p>", "</p>", "call ", "999", "0163", "2 960120", "a@b.uk", " ", "<a href='#'>", "</a>", "£", "."]
+        )
+    )
+)
+@example(["a@b.uk", " ", " "])
+def test_no_word_is_lost_or_added(pieces):
+    html = "".join(pieces)
+
+    # Not BeautifulSoup: it collapses a text node made only of spaces, such as the one after a new link.
+    assert strip_tags(with_ways_to_reach(html)) == strip_tags(html)

@@ -1,0 +1,161 @@
+"""Start-up checks block a public site's first launch and only warn after it."""
+
+import os
+import runpy
+import subprocess
+import sys
+from datetime import date, timedelta
+from importlib import import_module
+from types import SimpleNamespace
+
+import pytest
+from django.apps import apps
+from django.contrib.auth.models import Group
+from django.core.exceptions import ImproperlyConfigured
+from django.core.management import call_command
+from django.db import connection
+
+from cms import checks
+from localoffer.crisis_reminders import send_crisis_contact_reminders
+from search import clock, setting_up
+from search.crisis_contacts import GOOD_FOR
+from search.models import CrisisContact
+from tests.databases import ROOT
+
+pytestmark = pytest.mark.django_db
+
+
+@pytest.fixture(autouse=True)
+def the_tests_own_connection_stays(monkeypatch):
+    monkeypatch.setattr("cms.checks.connections.close_all", lambda: None)
+
+
+def start() -> None:
+    """What a web server does first."""
+    runpy.run_module("cms.wsgi")
+
+
+def test_a_public_site_starts_only_with_numbers_that_somebody_confirmed(settings, django_user_model):
+    settings.IS_HTTPS = True
+    setting_up.set_up_crisis_contacts()
+
+    with pytest.raises(ImproperlyConfigured, match="Childline: nobody has confirmed this number yet"):
+        start()
+
+    CrisisContact.objects.confirm(by=django_user_model.objects.create_user("it@council.example"), on=clock.today())
+    start()
+
+
+def test_a_public_site_that_sends_mail_starts_only_with_a_sender(settings, monkeypatch):
+    settings.IS_HTTPS = True
+    settings.EMAIL_HOST = "mail.council.example"
+    monkeypatch.setattr("cms.checks.crisis_contacts.refusals", lambda contacts, on: [])
+
+    with pytest.raises(ImproperlyConfigured, match="Mail would leave without a sender"):
+        start()
+
+    settings.MAIL_FROM = "Local Offer <local-offer@council.example>"
+    start()
+
+
+def test_all_mail_leaves_from_the_councils_own_address(tmp_path):
+    """Read in a process of its own: settings are read once."""
+    asked = "from cms import settings; print(settings.DEFAULT_FROM_EMAIL, settings.SERVER_EMAIL)"
+    given = {**os.environ, "DATA_DIR": str(tmp_path), "MAIL_FROM": "local-offer@council.example"}
+
+    said = subprocess.run(
+        [sys.executable, "-c", asked], env=given, cwd=ROOT, capture_output=True, text=True, check=True
+    )
+
+    assert said.stdout.split() == ["local-offer@council.example"] * 2
+
+
+def test_an_address_of_the_search_cluster_without_its_scheme_is_refused_at_the_start(tmp_path):
+    given = {**os.environ, "DATA_DIR": str(tmp_path), "SEARCH_URL": "search.council.example:9200"}
+
+    said = subprocess.run(
+        [sys.executable, "-c", "import cms.settings"], env=given, cwd=ROOT, capture_output=True, text=True, check=False
+    )
+
+    assert "SEARCH_URL has to begin with http:// or https://" in said.stderr
+
+
+def test_whoever_sets_up_a_public_site_is_told_what_keeps_it_from_starting(settings, monkeypatch, capsys):
+    settings.IS_HTTPS = True
+    monkeypatch.setattr("cms.management.commands.set_up.set_up", lambda report: setting_up.set_up_crisis_contacts())
+
+    call_command("set_up")
+
+    said = capsys.readouterr().out
+    assert "Childline: nobody has confirmed this number yet." in said
+    assert "manage.py crisis_contacts --confirmed-by EMAIL" in said
+
+
+def test_a_site_on_ones_own_machine_always_starts():
+    start()
+
+
+@pytest.fixture
+def editor(django_user_model):
+    setting_up.set_up_crisis_contacts()
+    user = django_user_model.objects.create_user("editor@council.example")
+    user.groups.add(Group.objects.get(name="Editor"))
+    return user
+
+
+def let_confirmation_expire():
+    CrisisContact.objects.update(confirmed_on=clock.today() - GOOD_FOR - timedelta(days=1))
+
+
+def test_a_live_site_restarts_with_overdue_numbers_and_warns_editors(settings, client, editor, caplog):
+    settings.IS_HTTPS = True
+    CrisisContact.objects.confirm(by=editor, on=clock.today())
+    checks.check()
+    client.force_login(editor)
+    assert "The crisis contacts need checking" not in client.get("/admin/").text
+    let_confirmation_expire()
+
+    checks.check()
+
+    assert "Childline: nobody has confirmed this number since" in caplog.text
+    assert "The crisis contacts need checking" in client.get("/admin/").text
+
+
+def test_running_without_https_does_not_count_as_the_launch(settings, editor):
+    let_confirmation_expire()
+    start()
+    settings.IS_HTTPS = True
+
+    with pytest.raises(ImproperlyConfigured):
+        start()
+
+
+def test_upgrading_a_live_site_counts_as_its_launch(settings, editor, caplog):
+    settings.IS_HTTPS = True
+    let_confirmation_expire()
+    migration = import_module("cms.migrations.0005_site_launch")
+
+    migration.record_existing_launch(apps, SimpleNamespace(connection=connection))
+    checks.check()
+
+    assert "nobody has confirmed this number since" in caplog.text
+
+
+MONDAY, TUESDAY = date(2027, 1, 4), date(2027, 1, 5)
+
+
+@pytest.mark.parametrize(
+    ("today", "days_left", "subjects"),
+    [(MONDAY, 60, []), (MONDAY, 10, ["Due within a month"]), (TUESDAY, 10, []), (TUESDAY, -1, ["Overdue"])],
+)
+def test_editors_are_emailed_weekly_before_the_check_is_due_and_daily_after(
+    editor, today, days_left, subjects, mailoutbox, django_capture_on_commit_callbacks
+):
+    CrisisContact.objects.confirm(by=editor, on=today - GOOD_FOR + timedelta(days=days_left))
+
+    with django_capture_on_commit_callbacks(execute=True):
+        send_crisis_contact_reminders(today=today)
+
+    assert [(message.to, message.subject.split(":")[0]) for message in mailoutbox] == [
+        ([editor.email], subject) for subject in subjects
+    ]
