@@ -15,8 +15,9 @@ import time
 from collections.abc import Callable, Iterator
 from typing import Any
 
-from governance import merkle, verify
-from governance.canonical import canonical, digest
+from governance import verify
+from governance.ledger import merkle
+from governance.ledger.canonical_json import canonical, digest
 
 ENTRIES = 100_000
 RUNS = 5

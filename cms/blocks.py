@@ -8,7 +8,7 @@ from wagtail import blocks
 from wagtail.contrib.typed_table_block.blocks import TypedTableBlock
 from wagtail.documents.blocks import DocumentChooserBlock
 
-from governance import contents
+from governance.documents import serializers as document_serializers
 
 # Neither pictures nor files stand in a paragraph: a file has its own block, so that it is pinned.
 PARAGRAPH = ["h3", "bold", "italic", "ol", "ul", "link"]
@@ -50,7 +50,7 @@ class AttachmentBlock(DocumentChooserBlock):
         if value is None:
             return format_html("<p>{}</p>", "The file that stood here was deleted.")
         try:
-            anchor = contents.attachment(value).anchor
+            anchor = document_serializers.attachment(value).anchor
         except FileNotFoundError:
             return format_html("<p>{} (this file is missing)</p>", value.title)
         return format_html('<p><a href="#{}">{}</a></p>', anchor, value.title)

@@ -5,7 +5,7 @@ from collections.abc import Callable
 
 from django.db import connection
 
-from governance import guards
+from governance.ledger import triggers
 from search.engines import engine
 from search.request import SearchRequest
 
@@ -25,7 +25,7 @@ def _search() -> bool:
 
 def _record() -> bool:
     """The record's guards stand: without them nothing may be written."""
-    return all(table.stands for table in guards.tables()) and guards.revisions_stand()
+    return all(table.stands for table in triggers.tables()) and triggers.revisions_stand()
 
 
 PARTS: dict[str, Callable[[], bool]] = {"database": _database, "search": _search, "record": _record}

@@ -98,9 +98,9 @@ MIDDLEWARE = [
     "signpost.uploads.RequestSizeMiddleware",
     "django.middleware.csrf.CsrfViewMiddleware",
     "django.contrib.auth.middleware.AuthenticationMiddleware",
-    "governance.views.public.PublicReadingMiddleware",
-    "governance.views.admin.reading.OfficerReadingMiddleware",
-    "governance.views.admin.kept.KeptMiddleware",
+    "governance.middleware.PublicReadingMiddleware",
+    "governance.middleware.OfficerReadingMiddleware",
+    "governance.middleware.KeptMiddleware",
     "django.contrib.messages.middleware.MessageMiddleware",
     "django.middleware.clickjacking.XFrameOptionsMiddleware",
     "csp.middleware.CSPMiddleware",
@@ -262,7 +262,7 @@ WAGTAILIMAGES_MAX_UPLOAD_SIZE = limits.MAX_IMAGE_BYTES
 WAGTAILIMAGES_MAX_IMAGE_PIXELS = limits.MAX_IMAGE_PIXELS
 # Each of Wagtail's workflows is the passage of an edition, and what a private one is called goes to nobody by mail.
 WAGTAILADMIN_NOTIFICATION_INCLUDE_SUPERUSERS = False
-WAGTAIL_FINISH_WORKFLOW_ACTION = "governance.finishing.publish_adopted"
+WAGTAIL_FINISH_WORKFLOW_ACTION = "governance.documents.publishing.publish_adopted"
 WAGTAILSEARCH_BACKENDS = {"default": {"BACKEND": "wagtail.search.backends.database"}}
 SIMPLE_HISTORY_REVERT_DISABLED = True
 

@@ -1,5 +1,5 @@
 """What search engines are told of: what anyone reaches by following links, and nothing else. What a request of the
-public may not read is hidden from it here as everywhere (`governance.views.public`)."""
+public may not read is hidden from it here as everywhere (`governance.middleware`)."""
 
 from django.contrib.sitemaps import Sitemap
 from django.db.models import QuerySet

@@ -1,4 +1,4 @@
-"""The governance app."""
+"""Boards, meetings, approvals and decisions, recorded in a tamper-evident ledger."""
 
 from signpost import renamed
 

@@ -12,24 +12,23 @@ class GovernanceConfig(AppConfig):
     verbose_name = "Governance"
 
     def ready(self) -> None:
+        from governance.checks import guards_stand
+        from governance.ledger import erasure_triggers
+        from governance.ledger.actors import tell_sqlite
         from signpost import reserved_urls
-
-        from . import erasures
-        from .actors import tell_sqlite
-        from .checks import guards_stand
 
         checks.register(guards_stand, checks.Tags.database)
         reserved_urls.register()
         connection_created.connect(tell_sqlite)
-        connection_created.connect(erasures.tell_sqlite)
+        connection_created.connect(erasure_triggers.tell_sqlite)
         post_migrate.connect(_guard_the_record, sender=self)
         pre_delete.connect(_outlive_the_account, sender=settings.AUTH_USER_MODEL)
 
 
 def _guard_the_record(using: str, **kwargs: Any) -> None:
-    from . import guards
+    from governance.ledger import triggers
 
-    guards.install(using)
+    triggers.install(using)
 
 
 def _outlive_the_account(instance: Any, **kwargs: Any) -> None:
@@ -37,9 +36,9 @@ def _outlive_the_account(instance: Any, **kwargs: Any) -> None:
     whoever deletes the account does it."""
     from simple_history.models import HistoricalRecords
 
-    from . import registering
-    from .models import Person
+    from governance.bodies.actions import registers
+    from governance.models import Person
 
     request = getattr(HistoricalRecords.context, "request", None)
     by = Person.objects.filter(user=request.user.pk).exclude(user=instance).first() if request else None
-    registering.part_from_account(user=instance, by=by)
+    registers.part_from_account(user=instance, by=by)

@@ -5,7 +5,7 @@ from typing import Any
 
 from django.core.checks import CheckMessage, Warning
 
-from . import guards
+from governance.ledger import triggers
 
 
 def guards_stand(databases: Iterable[str] | None = None, **kwargs: Any) -> list[CheckMessage]:
@@ -18,5 +18,5 @@ def guards_stand(databases: Iterable[str] | None = None, **kwargs: Any) -> list[
             id="governance.W001",
         )
         for using in databases or []
-        for table in guards.missing(using)
+        for table in triggers.missing(using)
     ]

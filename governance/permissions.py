@@ -1,86 +1,95 @@
-"""What anyone may do to a governed page: the one point that the admin, bulk actions and the API all ask.
-Superusers are refused like everybody else."""
+"""Who may act for a body: authority is an appointment in force on the day. A group of the admin
+only gives the screens."""
 
-from collections.abc import Collection
-from typing import Any
+from collections.abc import Iterator
+from contextlib import contextmanager
+from contextvars import ContextVar
+from datetime import date
 
-from django.db.models import QuerySet
-from wagtail.models import Page
-from wagtail.models.pages import PagePermissionTester
-from wagtail.permission_policies.pages import PagePermissionPolicy
+from django.db.models import Q, QuerySet
 
-from . import publication, readers
-from .models import Edition
+from governance.models import COUNCIL_WIDE, Appointment, Body, Person, Post, Terms
 
+# What the screens of governance ask of an account.
+PERMISSION = "governance.view_edition"
 
-class GovernedPagePermissions(PagePermissionTester):
-    """Drafts are edited freely, but what was put before a body in private, or withheld since, is opened by right of a body alone.
-    Publishing and locking are for the record alone, and what the record knows stays where it is. (That a text is
-    written only while its edition is drafted, the page's lock sees to.)"""
-
-    def can_edit(self) -> bool:
-        return self._may_read() and super().can_edit()
-
-    def can_copy(self) -> bool:
-        # Of a copy the record knows nothing: whoever sees the shelf reads it.
-        return self.page.pk not in readers.kept_from_anybody() and super().can_copy()
-
-    def can_view_revisions(self) -> bool:
-        return self._may_read() and super().can_view_revisions()
-
-    def can_publish(self) -> bool:
-        return False
-
-    def can_publish_subpage(self) -> bool:
-        return False
-
-    def can_unpublish(self) -> bool:
-        return False
-
-    def can_submit_for_moderation(self) -> bool:
-        return False
-
-    def can_lock(self) -> bool:
-        return False
-
-    def can_unlock(self) -> bool:
-        return not publication.is_before_its_boards(self.page) and super().can_unlock()
-
-    def can_delete(self, ignore_bulk: bool = False) -> bool:
-        return not _holds_editions(self.page) and super().can_delete(ignore_bulk)
-
-    def can_move(self) -> bool:
-        return not _holds_editions(self.page) and super().can_move()
-
-    def can_move_to(self, destination: Page) -> bool:
-        return not _holds_editions(self.page) and super().can_move_to(destination)
-
-    def _may_read(self) -> bool:
-        return self.page.pk not in readers.of(self.user).rights.pages
+# By person, post, body and day, what a page that reads has asked already.
+_known: ContextVar[dict[tuple[int, Post, int | None, date], bool] | None] = ContextVar("authority_known", default=None)
 
 
-class PagePolicy(PagePermissionPolicy):
-    """Wagtail's own for pages, but a page whose text is private to somebody is not there for them: in no list, search,
-    report or log."""
-
-    def explorable_instances(self, user: Any) -> QuerySet:
-        return super().explorable_instances(user).exclude(pk__in=readers.private_pages(user))
-
-    def instances_user_has_any_permission_for(self, user: Any, actions: Collection[str]) -> QuerySet:
-        found = super().instances_user_has_any_permission_for(user, actions)
-        return found.exclude(pk__in=readers.private_pages(user))
+def holds(person: Person, *, post: Post, body: Body | None, on: date) -> bool:
+    """Whether `person` holds `post` at `body`, or for the whole council, on the day `on`."""
+    known, asked = _known.get(), (person.pk, post, body.pk if body else None, on)
+    if known is None:
+        return _holds(person, post=post, body=body, on=on)
+    if asked not in known:
+        known[asked] = _holds(person, post=post, body=body, on=on)
+    return known[asked]
 
 
-class GovernedShelfPermissions(PagePermissionTester):
-    """The page under which governed pages stand: nothing below it is created or copied live."""
+def shut_out(person: Person) -> str:
+    """Why somebody who holds a post cannot act in it on the screens, and who mends that; empty when they can."""
+    if person.user is None:
+        return f"{person} cannot sign in here. Link an account to them under “People”."
+    if not person.user.is_active:
+        return (
+            f"{person} cannot sign in here: their account is switched off. End the post and give it to somebody else, or ask "
+            "the administrator to switch the account on."
+        )
+    if not person.user.has_perm(PERMISSION):
+        return f"{person} can sign in, but not open these screens. The administrator gives their account its role."
+    return ""
 
-    def can_publish_subpage(self) -> bool:
-        return False
 
-    def can_delete(self, ignore_bulk: bool = False) -> bool:
-        return not _holds_editions(self.page) and super().can_delete(ignore_bulk)
+@contextmanager
+def asked_once() -> Iterator[None]:
+    """For a page that only reads and says of many things what may be done with them: who holds a post is looked up
+    once in it, and not for each of them."""
+    before = _known.set({})
+    try:
+        yield
+    finally:
+        _known.reset(before)
 
 
-def _holds_editions(page: Page) -> bool:
-    """Whether an edition is drafted on `page` or on a page below it."""
-    return Edition.objects.filter(page__path__startswith=page.path).exists()
+def _holds(person: Person, *, post: Post, body: Body | None, on: date) -> bool:
+    return _holding(post=post, body=body, on=on).filter(person=person).exists()
+
+
+def has_held(person: Person, *, post: Post, body: Body, until: date) -> bool:
+    """Whether `person` held `post` at `body`, or for the whole council, on that day or some day before."""
+    held = Appointment.objects.filter(person=person, post=post, valid_from__lte=until)
+    return held.filter(_at(body)).exists()
+
+
+def holders(*, post: Post, body: Body, on: date) -> QuerySet[Person]:
+    """Everyone who holds `post` at `body`, or for the whole council, on the day `on`."""
+    return Person.objects.filter(appointments__in=_holding(post=post, body=body, on=on)).distinct()
+
+
+def has_clerk(body: Body, on: date) -> bool:
+    """Whether somebody who can sign in is clerk of the body."""
+    return holders(post=Post.CLERK, body=body, on=on).filter(user__is_active=True).exists()
+
+
+def left_by_their_clerk(on: date) -> QuerySet[Body]:
+    """The bodies at work that had a clerk, and have none who can sign in."""
+    had_one = Body.objects.filter(appointments__post=Post.CLERK, terms__in=Terms.objects.on(on))
+    clerks = Appointment.objects.on(on).filter(post=Post.CLERK, person__user__is_active=True)
+    return had_one.exclude(appointments__in=clerks).distinct().order_by("name")
+
+
+def lacks(person: Person, *, post: Post, body: Body, on: date) -> list[str]:
+    """Why `person` may not act in `post`: a sentence, or nothing."""
+    if holds(person, post=post, body=body, on=on):
+        return []
+    return [f"Only the {post.label.lower()} of the {body} does this, and you hold no such appointment today."]
+
+
+def _holding(*, post: Post, body: Body | None, on: date) -> QuerySet[Appointment]:
+    return Appointment.objects.on(on).filter(_at(body), post=post)
+
+
+def _at(body: Body | None) -> Q:
+    """At the body itself, or for the whole council."""
+    return Q(body=body) | Q(body=None, post__in=COUNCIL_WIDE)

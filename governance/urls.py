@@ -3,7 +3,7 @@ take the place of what the record says."""
 
 from django.urls import path, register_converter
 
-from .views import confirmations, decisions, documents, meetings, printed
+from governance.public.views import confirmations, decisions, documents, exports, meetings
 
 
 class Sha256:
@@ -45,7 +45,7 @@ urlpatterns = [
     path("meetings/<int:pk>/", meetings.meeting, name="meeting"),
     path("meetings/<int:pk>/papers/<int:number>/", meetings.paper, name="paper"),
     path("meetings/<int:pk>/papers/<int:number>/<str:name>", meetings.paper_file, name="paper-file"),
-    path("meetings/<int:pk>/<slug:kind>/", printed.page, name="printed"),
-    path("meetings/<int:pk>/<slug:kind>.<slug:form>", printed.file, name="printed-file"),
+    path("meetings/<int:pk>/<slug:kind>/", exports.page, name="printed"),
+    path("meetings/<int:pk>/<slug:kind>.<slug:form>", exports.file, name="printed-file"),
     path("forward-plan/", meetings.plan, name="forward-plan"),
 ]

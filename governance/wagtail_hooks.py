@@ -12,30 +12,33 @@ from wagtail.models import Page
 from wagtail.permissions import register_permission_policy
 from wagtail_modeladmin.options import modeladmin_register
 
-from . import admin_urls, draft_files, permissions, readers
-from .views.admin import desk, menu
-from .viewsets import BodyAdmin, DecisionAdmin, PersonAdmin, RouteAdmin, RouteStageAdmin
+from governance.admin import menu
+from governance.admin import urls as admin_urls
+from governance.admin.views import dashboard
+from governance.admin.viewsets import BodyAdmin, DecisionAdmin, PersonAdmin, RouteAdmin, RouteStageAdmin
+from governance.documents import attachments, permissions
+from governance.redaction import permissions as redaction_permissions
 
 # Of exactly that class: Wagtail registers its own, perhaps later.
 register_permission_policy(Page, permissions.PagePolicy(Page))
-register_permission_policy(get_document_model(), draft_files.policy(), exact_class=True)
+register_permission_policy(get_document_model(), attachments.policy(), exact_class=True)
 
 for register in (BodyAdmin, PersonAdmin, DecisionAdmin, RouteAdmin, RouteStageAdmin):
     modeladmin_register(register)
 
-hooks.register("construct_homepage_panels", desk.add_due_panel)
-hooks.register("before_serve_document", draft_files.keep_from_others)
+hooks.register("construct_homepage_panels", dashboard.add_due_panel)
+hooks.register("before_serve_document", attachments.keep_from_others)
 hooks.register("register_page_header_buttons", menu.edition_button)
 
 
 @hooks.register("construct_page_chooser_queryset")
 def pages_to_choose(pages: QuerySet, request: HttpRequest) -> QuerySet:
-    return pages.exclude(pk__in=readers.private_pages(request.user))
+    return pages.exclude(pk__in=redaction_permissions.private_pages(request.user))
 
 
 @hooks.register("construct_admin_api", order=100)
 def documents_for_choosing(router: Any) -> None:
-    router.register_endpoint("documents", draft_files.DocumentsForChoosing)
+    router.register_endpoint("documents", attachments.DocumentsForChoosing)
 
 
 @hooks.register("register_admin_urls")

@@ -32,26 +32,25 @@ DATABASE_FIXTURES = {"db", "transactional_db", "django_db_setup"}
 # What these prove is no other on a database server, though they ask one.
 PROVED_ON_SQLITE = (
     # Officers' screens: each address is opened there by cms/accounts/test_groups.py, and the acts behind them have tests of their own.
-    "governance/test_admin_*.py",
+    "governance/admin/test_*.py",
     # What was written made into words, files and pages: each public page is opened there by
     # cms/test_every_page.py.
-    "governance/test_decision_page.py",
-    "governance/test_differences.py",
-    "governance/test_meeting_pages.py",
-    "governance/test_own_papers.py",
-    "governance/test_printing.py",
-    "governance/test_public_reading.py",
-    "governance/test_timeline.py",
+    "governance/public/test_decision_page.py",
+    "governance/documents/test_text_diff.py",
+    "governance/public/test_meeting_pages.py",
+    "governance/exports/test_documents.py",
+    "governance/public/test_withheld.py",
+    "governance/audit/test_timeline.py",
     "localoffer/test_public_listing.py",
     "localoffer/test_secret_addresses.py",
     # What follows from a step of the record: `make prove` takes each of these steps there at random.
-    "governance/test_calling_in.py",
-    "governance/test_deciding.py",
-    "governance/test_discharging.py",
-    "governance/test_proceeding.py",
+    "governance/scrutiny/test_call_in.py",
+    "governance/decisions/test_record.py",
+    "governance/decisions/test_conditions.py",
+    "governance/approvals/test_advance.py",
     "governance/test_random_walks.py",
     # How often a database is asked, whichever it is.
-    "governance/test_page_weight.py",
+    "governance/test_query_counts.py",
     # The index is a file of its own; cms/test_hostile_urls.py sends there whatever can be typed.
     "localoffer/test_hostile_questions.py",
     "localoffer/test_public_search.py",
@@ -114,7 +113,7 @@ def no_file_sync() -> Iterator[None]:
 
 @receiver(connection_created)
 def no_database_sync(connection, **kwargs) -> None:
-    """Test databases need not survive a power cut. governance/test_durability.py checks the real setting."""
+    """Test databases need not survive a power cut. governance/ledger/test_durability.py checks the real setting."""
     if connection.vendor == "sqlite" and connection.alias == "default":
         connection.connection.execute("PRAGMA synchronous=OFF")
 

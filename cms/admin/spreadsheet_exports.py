@@ -8,7 +8,7 @@ from typing import Any
 from django.utils.encoding import is_protected_type
 from wagtail.admin.views.mixins import SpreadsheetExportMixin
 
-from governance.tables import without_unseen
+from governance.lib.csv_export import without_unseen
 from signpost.csv_safety import escape_formula
 
 _wagtail_preprocess_field_value = SpreadsheetExportMixin.preprocess_field_value

@@ -11,7 +11,7 @@ from wagtail.admin.auth import require_admin_access
 from wagtail.admin.menu import MenuItem
 from wagtail.admin.views.reports.workflows import WorkflowTasksView, WorkflowView
 
-from governance.pages import SEES_RECORD
+from governance.documents.pages import SEES_RECORD
 
 REPORTS = ("workflow", "workflow_tasks")
 

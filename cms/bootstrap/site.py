@@ -10,7 +10,7 @@ from django.core.management import call_command
 from django.db import transaction
 from wagtail.models import Locale, Page, Site, Task, Workflow
 
-import governance.setting_up
+import governance.bootstrap
 import localoffer.setting_up
 import search.keeping
 import search.setting_up
@@ -45,7 +45,7 @@ def fill(report: Report) -> None:
     report("postcodes, places and crisis contacts")
     search.setting_up.set_up()
     report("guards of the record")
-    governance.setting_up.set_up()
+    governance.bootstrap.set_up()
     report("roles")
     with transaction.atomic():
         make_roles()

@@ -28,7 +28,8 @@ from cms.demo.localoffer import (
     webhooks,
 )
 from cms.models import SiteSettings
-from governance import checkpoints, notifying
+from governance import emails
+from governance.ledger import checkpoints
 from localoffer import telling
 from localoffer.importing import import_services
 from localoffer.importing_guides import import_guides
@@ -86,7 +87,7 @@ def _load_records(report: Callable[[str], None]) -> None:
     unmet_needs.load(today())
     report("boards, meetings and decisions")
     on_the_clock = timezone.localdate()  # the record knows no other day, whatever TODAY says
-    with notifying.silently():
+    with emails.silently():
         boards.load(on_the_clock)
         executive.load(on_the_clock)
         oversight.load(on_the_clock)

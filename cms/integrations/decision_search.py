@@ -6,9 +6,12 @@ from collections.abc import Collection, Iterator
 from django.utils.html import strip_tags
 
 from cms.templating.filters import long_date
-from governance import announcing, decision_page, decision_register
-from governance.models import Decision, redaction
+from governance import signals
+from governance.models import Decision
 from governance.models.decisions import DecisionQuerySet
+from governance.models.redaction import reader
+from governance.public.presenters import decision as decision_presenters
+from governance.public.presenters import decision_list
 from search import outbox, registries
 from search.document import SearchDocument
 
@@ -21,12 +24,12 @@ def register() -> None:
     registries.register_source(
         registries.DocumentSource(
             SOURCE,
-            documents=lambda: documents(decision_register.public_decisions().made()),
+            documents=lambda: documents(decision_list.public_decisions().made()),
             document=lambda id: next(documents_of([id]), None),
             documents_of=documents_of,
         )
     )
-    announcing.register(note)
+    signals.register(note)
 
 
 def note(kind: str, pk: int) -> None:
@@ -43,15 +46,15 @@ def note(kind: str, pk: int) -> None:
 def documents_of(ids: Collection[str]) -> Iterator[SearchDocument]:
     """The documents of these ids; an id of no public decision gives none, nor one that nobody made."""
     numbers = [id.removeprefix(PREFIX) for id in ids]
-    found = decision_register.public_decisions().made()
+    found = decision_list.public_decisions().made()
     return documents(found.filter(pk__in=[each for each in numbers if each.isdigit()]))
 
 
 def documents(decisions: DecisionQuerySet) -> Iterator[SearchDocument]:
-    reading = redaction.Reading()
+    reading = reader.Reading()
     for decision in decisions:
-        with redaction.as_the_public(reading):
-            found = document(redaction.redacted(decision, reading))
+        with reader.as_the_public(reading):
+            found = document(reader.redacted(decision, reading))
         yield found
 
 
@@ -61,7 +64,7 @@ def document(decision: Decision) -> SearchDocument:
         id=f"{PREFIX}{decision.pk}",
         kind="decision",
         url=decision.get_absolute_url(),
-        title=decision_page.read(decision).heading,
+        title=decision_presenters.read(decision).heading,
         summary=decision.wording,
         other_names=edition.document.title if edition else "",
         terms=decision.body.name,

@@ -3,7 +3,7 @@
 from django.http import HttpRequest
 
 from cms.models import SiteSettings
-from governance.printing.letterhead import Letterhead, register
+from governance.exports.letterhead import Letterhead, register
 
 
 def register_site() -> None:

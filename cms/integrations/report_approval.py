@@ -13,12 +13,13 @@ from django.utils.text import slugify
 from wagtail.models import Page
 
 from cms.models import EditionPage, StrategiesPage
-from governance import drafting, publication
-from governance.actors import System
+from governance.documents import approval_status
+from governance.documents.actions import editions
+from governance.exceptions import Refused
+from governance.exports import letterhead, outline
+from governance.exports.registry import FORMS
+from governance.ledger.actors import System
 from governance.models import Document, Edition
-from governance.printing import letterhead, outline
-from governance.printing.catalogue import FORMS
-from governance.refusals import Refused
 from governance.states import EditionState
 from localoffer.reporting import boards
 from localoffer.reporting.boards import NotPlacedError, Standing
@@ -47,17 +48,17 @@ class GoverningPapers:
             raise NotPlacedError(
                 f"There is no document of the kind “{name}” yet. Ask a lead officer to enter it under Governance, Editions."
             )
-        model = drafting.page_model_for(document)
+        model = editions.page_model_for(document)
         slug = slugify(period.replace("/", "-"))
         page = model(title=paper.title, slug=f"{document.slug}-{slug}", live=False, owner=by)
         assert isinstance(page, EditionPage)
         page.summary, page.body = paper.summary, page.body.stream_block.to_python(list(_blocks(paper.parts)))
-        if refusals := drafting.refusals(document=document, slug=slug):
+        if refusals := editions.refusals(document=document, slug=slug):
             raise NotPlacedError(" ".join(refusals))
         shelf.add_child(instance=page)
         page.save_revision(user=by)
         try:
-            drafting.create_edition(
+            editions.create_edition(
                 document=document,
                 slug=slug,
                 title=paper.title,
@@ -74,7 +75,7 @@ class GoverningPapers:
         edition = Edition.objects.filter(page_id=page.pk).select_related("document").first()
         if edition is None or edition.state == EditionState.DRAFTING:
             return Standing("No board has been asked to agree it yet.")
-        if publication.is_public(edition):
+        if approval_status.is_public(edition):
             return Standing("The boards have agreed it.", edition.get_absolute_url())
         if edition.state == EditionState.IN_GOVERNANCE:
             return Standing("It is before the boards, which have not all agreed it yet.")

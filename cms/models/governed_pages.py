@@ -5,8 +5,8 @@ from wagtail.admin.panels import FieldPanel
 from wagtail.fields import StreamField
 
 from cms.blocks import GOVERNED_TEXT
+from governance.documents.pages import GovernedPage
 from governance.models import Document
-from governance.pages import GovernedPage
 
 
 class EditionPage(GovernedPage):

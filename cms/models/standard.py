@@ -10,7 +10,7 @@ from wagtail.admin.panels import FieldPanel, MultiFieldPanel
 from wagtail.fields import RichTextField
 from wagtail.models import Page, Site
 
-from governance.pages import GovernedPage
+from governance.documents.pages import GovernedPage
 from localoffer.masking import said_of
 from localoffer.models import Service
 from search import crisis

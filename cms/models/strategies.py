@@ -6,7 +6,7 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from wagtail.models import Page
 
-from governance.permissions import GovernedShelfPermissions
+from governance.documents.permissions import GovernedShelfPermissions
 
 
 class StrategiesPage(Page):

@@ -1,7 +1,7 @@
 """All tables as they are, at once, for a new site; one from before goes on with the migrations that these stand for."""
 
 import django.db.models.deletion
-import governance.models.people
+import governance.models.bodies
 import simple_history.models
 from django.conf import settings
 from django.db import migrations, models
@@ -425,7 +425,7 @@ class Migration(migrations.Migration):
                 ('id', models.BigIntegerField(auto_created=True, blank=True, db_index=True, verbose_name='ID')),
                 ('name', models.CharField(max_length=200)),
                 ('organisation', models.CharField(blank=True, max_length=200)),
-                ('salt', models.CharField(default=governance.models.people.new_salt, editable=False, max_length=32)),
+                ('salt', models.CharField(default=governance.models.bodies.new_salt, editable=False, max_length=32)),
                 ('history_user_id', models.IntegerField(null=True)),
                 ('history_id', models.AutoField(primary_key=True, serialize=False)),
                 ('history_date', models.DateTimeField(db_index=True)),
@@ -817,7 +817,7 @@ class Migration(migrations.Migration):
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('name', models.CharField(max_length=200)),
                 ('organisation', models.CharField(blank=True, max_length=200)),
-                ('salt', models.CharField(default=governance.models.people.new_salt, editable=False, max_length=32)),
+                ('salt', models.CharField(default=governance.models.bodies.new_salt, editable=False, max_length=32)),
                 ('user', models.OneToOneField(blank=True, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='person', to=settings.AUTH_USER_MODEL)),
             ],
             options={

@@ -6,12 +6,14 @@ import secrets
 import django.db.models.deletion
 from django.db import migrations, models
 
-import governance.models.people
+import governance.models.bodies
 
 
 def take_over(apps, schema_editor):
     """Each row gets its first entry, by this migration; each person a salt of their own before that."""
-    from governance import actors, entries, ledger
+    from governance.ledger import actors
+    from governance.ledger import serializers as ledger_serializers
+    from governance.ledger import chain
 
     actor = actors.reference(actors.Migration("governance.0006"))
     person, line = (apps.get_model("governance", name) for name in ("Person", "HistoricalPerson"))
@@ -23,8 +25,8 @@ def take_over(apps, schema_editor):
         for name in ("Person", "Body", "Route", "RouteStage"):
             kept = apps.get_model("governance", name)
             action = f"{kept._meta.model_name}.taken_over"
-            for subject, row in entries.rows(kept.objects.all()):
-                ledger.append(actor=actor, action=action, subject=subject, payload={"row": row})
+            for subject, row in ledger_serializers.rows(kept.objects.all()):
+                chain.append(actor=actor, action=action, subject=subject, payload={"row": row})
 
 
 class Migration(migrations.Migration):
@@ -34,7 +36,7 @@ class Migration(migrations.Migration):
         migrations.AddField(
             model_name=name,
             name="salt",
-            field=models.CharField(default=governance.models.people.new_salt, editable=False, max_length=32),
+            field=models.CharField(default=governance.models.bodies.new_salt, editable=False, max_length=32),
         )
         for name in ("historicalperson", "person")
     ] + [

@@ -15,11 +15,13 @@ def name_workflows_by_numbers(apps, schema_editor):
 
 def take_over(apps, schema_editor):
     """What papers must set out comes into the ledger, as it is now."""
-    from governance import actors, entries, ledger
+    from governance.ledger import actors
+    from governance.ledger import serializers as ledger_serializers
+    from governance.ledger import chain
 
     actor = actors.reference(actors.Migration("governance.0010"))
-    for subject, row in entries.rows(apps.get_model("governance", "ImplicationType").objects.all()):
-        ledger.append(actor=actor, action="implicationtype.taken_over", subject=subject, payload={"row": row})
+    for subject, row in ledger_serializers.rows(apps.get_model("governance", "ImplicationType").objects.all()):
+        chain.append(actor=actor, action="implicationtype.taken_over", subject=subject, payload={"row": row})
 
 
 class Migration(migrations.Migration):

@@ -3,11 +3,13 @@ from django.db import migrations
 
 def take_over(apps, schema_editor):
     """How long each class of record is kept comes into the ledger, as it is now."""
-    from governance import actors, entries, ledger
+    from governance.ledger import actors
+    from governance.ledger import serializers as ledger_serializers
+    from governance.ledger import chain
 
     actor = actors.reference(actors.Migration("governance.0014"))
-    for subject, row in entries.rows(apps.get_model("governance", "RetentionRule").objects.order_by("pk")):
-        ledger.append(actor=actor, action="retentionrule.taken_over", subject=subject, payload={"row": row})
+    for subject, row in ledger_serializers.rows(apps.get_model("governance", "RetentionRule").objects.order_by("pk")):
+        chain.append(actor=actor, action="retentionrule.taken_over", subject=subject, payload={"row": row})
 
 
 class Migration(migrations.Migration):

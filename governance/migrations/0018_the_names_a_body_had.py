@@ -8,7 +8,9 @@ from django.utils import timezone
 
 def take_over(apps, schema_editor):
     """Each earlier name until the day it was changed, entered by this migration."""
-    from governance import actors, entries, ledger
+    from governance.ledger import actors
+    from governance.ledger import serializers as ledger_serializers
+    from governance.ledger import chain
 
     actor = actors.reference(actors.Migration("governance.0018"))
     bodies, lines = (apps.get_model("governance", name).objects for name in ("Body", "HistoricalBody"))
@@ -25,8 +27,8 @@ def take_over(apps, schema_editor):
             body.save()
             columns = {field.attname: getattr(body, field.attname) for field in body._meta.concrete_fields}
             lines.create(**columns, history_type="~", history_date=timezone.now(), history_change_reason="body.taken_over")
-            [(subject, row)] = entries.rows(bodies.filter(pk=body.pk))
-            ledger.append(actor=actor, action="body.taken_over", subject=subject, payload={"row": row})
+            [(subject, row)] = ledger_serializers.rows(bodies.filter(pk=body.pk))
+            chain.append(actor=actor, action="body.taken_over", subject=subject, payload={"row": row})
 
 
 class Migration(migrations.Migration):

@@ -7,7 +7,9 @@ from django.utils import timezone
 
 def take_over(apps, schema_editor):
     """Each answer as it was last given, entered by this migration."""
-    from governance import actors, entries, ledger
+    from governance.ledger import actors
+    from governance.ledger import serializers as ledger_serializers
+    from governance.ledger import chain
 
     actor = actors.reference(actors.Migration("governance.0021"))
     actions, lines, withheld = (
@@ -26,8 +28,8 @@ def take_over(apps, schema_editor):
             columns = {field.attname: getattr(action, field.attname) for field in action._meta.concrete_fields}
             reason = "action.answer_taken_over"
             lines.create(**columns, history_type="~", history_date=timezone.now(), history_change_reason=reason)
-            [(subject, row)] = entries.rows(actions.filter(pk=action.pk))
-            ledger.append(actor=actor, action=reason, subject=subject, payload={"row": row})
+            [(subject, row)] = ledger_serializers.rows(actions.filter(pk=action.pk))
+            chain.append(actor=actor, action=reason, subject=subject, payload={"row": row})
 
 
 class Migration(migrations.Migration):

@@ -1,22 +1,28 @@
 """The record. Imports run one way: people, files, bodies, documents, pins, submissions, meetings, decisions,
 then what hangs on them; the ledger stands alone."""
 
-from .bodies import COUNCIL_WIDE, Appointment, Body, LegalKind, Membership, Post, Seat, Terms
-from .conditions import CallIn, Condition
-from .decisions import Confirmation, ConfirmationLink, Decision, DecisionNotice, Opening, Override, OverrideProposal
-from .documents import Document, Edition, Passage, Route, RouteStage
-from .erasure import Erasure, ErasureRequest, LegalHold
-from .files import KeptFile
-from .ledger import LedgerEntry, LedgerPayload
-from .meetings import AgendaItem, Attendance, Interest, Meeting, Minutes, Paper
-from .people import Person
-from .pins import Pin, PinAuthor, PinnedFile
-from .programme import Implication, ImplicationType, MeetingAction, PlannedDecision, WorkItem
-from .rectification import Rectification
-from .redaction import redacted
-from .submissions import CLOSED, OPEN_STATES, Access, Basis, Submission
-from .tasks import BoardStageTask
-from .withholding import RetentionRule, Withholding
+from governance.models.bodies import COUNCIL_WIDE, Appointment, Body, LegalKind, Membership, Person, Post, Seat, Terms
+from governance.models.conditions import CallIn, Condition
+from governance.models.data_protection import Erasure, ErasureRequest, LegalHold, Rectification
+from governance.models.decisions import (
+    Confirmation,
+    ConfirmationLink,
+    Decision,
+    DecisionNotice,
+    Opening,
+    Override,
+    OverrideProposal,
+)
+from governance.models.documents import Document, Edition, Passage, Route, RouteStage
+from governance.models.files import KeptFile
+from governance.models.ledger import LedgerEntry, LedgerPayload
+from governance.models.meetings import AgendaItem, Attendance, Interest, Meeting, Minutes, Paper
+from governance.models.redaction.reader import redacted
+from governance.models.snapshots import Pin, PinAuthor, PinnedFile
+from governance.models.submissions import CLOSED, OPEN_STATES, Access, Basis, Submission
+from governance.models.withholding import RetentionRule, Withholding
+from governance.models.work_programme import Implication, ImplicationType, MeetingAction, PlannedDecision, WorkItem
+from governance.models.workflow import BoardStageTask
 
 __all__ = [
     "CLOSED",

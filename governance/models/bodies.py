@@ -1,17 +1,45 @@
-"""Bodies, the terms they work under, and who sits on them: all with dates, since what counts is
-what was true on the day of the meeting."""
+"""People, bodies, terms of reference, seats and appointments.
 
+All are dated, because what counts is what was true on the day of a meeting. The ledger refers to people by ID, so that
+a name is stored only here and can be erased."""
+
+import secrets
 from datetime import date
 
+from django.conf import settings
 from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import F, Q
 from django.utils.formats import date_format
 from simple_history.models import HistoricalRecords
 
-from .governed import GovernedQuerySet, Ledgered
-from .people import Person
-from .redaction import ERASED
+from governance.models.base import GovernedQuerySet, Ledgered
+from governance.models.redaction.reader import ERASED
+
+
+def new_salt() -> str:
+    return secrets.token_hex(16)
+
+
+class Person(Ledgered):
+    """Someone who takes part in governance. Most never sign in, so the account is optional."""
+
+    name = models.CharField(max_length=200)
+    organisation = models.CharField(max_length=200, blank=True)
+    user = models.OneToOneField(
+        settings.AUTH_USER_MODEL, null=True, blank=True, on_delete=models.SET_NULL, related_name="person"
+    )
+    # Keys the digests of the words above in the ledger; anew with each change, so that they are erased with the words.
+    salt = models.CharField(max_length=32, default=new_salt, editable=False)
+
+    history = HistoricalRecords(history_user_id_field=models.IntegerField(null=True))
+
+    class Meta:
+        ordering = ["name"]
+        verbose_name_plural = "people"
+
+    def __str__(self) -> str:
+        return self.name
 
 
 class DatedQuerySet(GovernedQuerySet):
@@ -111,7 +139,7 @@ class Terms(Dated):
     body = models.ForeignKey(Body, on_delete=models.PROTECT, related_name="terms")
     legal_kind = models.CharField(max_length=20, choices=LegalKind)
     quorum = models.CharField(max_length=15, choices=Quorum, default=Quorum.NOT_RECORDED)
-    # For example: at least 7, among them at least 1 councillor (governance/quorum.py has the form).
+    # For example: at least 7, among them at least 1 councillor (governance/rules/quorum.py has the form).
     quorum_rule = models.JSONField(default=dict, blank=True)
     clause = models.CharField(
         max_length=200, blank=True, help_text="Where the terms say so, for example “paragraph 6”."

@@ -3,13 +3,13 @@
 from django.db import models
 from simple_history.models import HistoricalRecords
 
-from ..states import CallInState, ConditionState
-from .decisions import Decision
-from .files import KeptFile
-from .governed import Ledgered
-from .meetings import Meeting
-from .people import Person
-from .redaction import plainly
+from governance.models.base import Ledgered
+from governance.models.bodies import Person
+from governance.models.decisions import Decision
+from governance.models.files import KeptFile
+from governance.models.meetings import Meeting
+from governance.models.redaction.reader import plainly
+from governance.states import CallInState, ConditionState
 
 
 class Condition(Ledgered):

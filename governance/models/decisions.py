@@ -11,15 +11,14 @@ from django.urls import reverse
 from django.utils import timezone
 from simple_history.models import HistoricalRecords
 
-from ..states import GRANTING, CallInState, Outcome
-from .bodies import Body, Membership, Terms
-from .files import KeptFile
-from .governed import AppendOnly, GovernedQuerySet, Ledgered
-from .ledger import LedgerEntry
-from .meetings import AgendaItem
-from .people import Person
-from .pins import Pin
-from .submissions import CLOSED, Access, Basis, Submission
+from governance.models.base import AppendOnly, GovernedQuerySet, Ledgered
+from governance.models.bodies import Body, Membership, Person, Terms
+from governance.models.files import KeptFile
+from governance.models.ledger import LedgerEntry
+from governance.models.meetings import AgendaItem
+from governance.models.snapshots import Pin
+from governance.models.submissions import CLOSED, Access, Basis, Submission
+from governance.states import GRANTING, CallInState, Outcome
 
 # What is decided between the meetings of a body.
 OUTSIDE_A_MEETING = (Basis.DELEGATED, Basis.CHAIRS_ACTION, Basis.WRITTEN_PROCEDURE, Basis.INDIVIDUAL_EXECUTIVE)
@@ -226,7 +225,7 @@ class Decision(AppendOnly):
     quorum = models.JSONField(default=dict)
     # The seats whose holders counted for the item when it was recorded. Empty: nobody can know.
     counted = models.JSONField(null=True)
-    # Late or missing papers, notice or implications, as sentences from `shortfalls.py`, and the clerk's reason.
+    # Late or missing papers, notice or implications, as sentences from `decisions/shortfalls.py`, and the clerk's reason.
     shortfalls = models.JSONField(default=list, blank=True)
     shortfall_reason = models.TextField(blank=True)
     recorded_at = models.DateTimeField()

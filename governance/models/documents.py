@@ -8,9 +8,9 @@ from django.urls import reverse
 from django.utils import timezone
 from simple_history.models import HistoricalRecords
 
-from ..states import EditionState
-from .bodies import Body
-from .governed import GovernedQuerySet, Ledgered
+from governance.models.base import GovernedQuerySet, Ledgered
+from governance.models.bodies import Body
+from governance.states import EditionState
 
 
 class Document(Ledgered):

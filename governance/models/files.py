@@ -2,8 +2,8 @@
 
 from django.db import models
 
-from .governed import AppendOnly
-from .people import Person
+from governance.models.base import AppendOnly
+from governance.models.bodies import Person
 
 
 class KeptFile(AppendOnly):

@@ -1,8 +1,8 @@
-"""The chained ledger (interchange 4). Append-only; only governance/ledger.py writes it."""
+"""The chained ledger (interchange 4). Append-only; only governance/ledger/chain.py writes it."""
 
 from django.db import models
 
-from .governed import AppendOnly
+from governance.models.base import AppendOnly
 
 
 class LedgerEntry(AppendOnly):

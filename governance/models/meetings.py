@@ -8,14 +8,13 @@ from django.db.models import Q
 from django.utils import timezone
 from simple_history.models import HistoricalRecords
 
-from ..states import TO_COME, ItemState, MeetingState, Outcome, SubmissionState
-from .bodies import Body, Membership
-from .documents import Edition
-from .files import KeptFile
-from .governed import GovernedQuerySet, Ledgered
-from .people import Person
-from .pins import Pin
-from .submissions import CLOSED, Access, Submission
+from governance.models.base import GovernedQuerySet, Ledgered
+from governance.models.bodies import Body, Membership, Person
+from governance.models.documents import Edition
+from governance.models.files import KeptFile
+from governance.models.snapshots import Pin
+from governance.models.submissions import CLOSED, Access, Submission
+from governance.states import TO_COME, ItemState, MeetingState, Outcome, SubmissionState
 
 # For how long after its beginning a meeting may still be going on.
 LASTS = timedelta(hours=12)

@@ -4,12 +4,11 @@ from django.db import models
 from django.db.models import Q
 from simple_history.models import HistoricalRecords
 
-from ..states import SubmissionState
-from .bodies import Body
-from .documents import Passage
-from .governed import Ledgered
-from .people import Person
-from .pins import Pin
+from governance.models.base import Ledgered
+from governance.models.bodies import Body, Person
+from governance.models.documents import Passage
+from governance.models.snapshots import Pin
+from governance.states import SubmissionState
 
 
 class Basis(models.TextChoices):

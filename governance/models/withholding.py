@@ -6,8 +6,8 @@ from django.utils import timezone
 from django.utils.formats import date_format
 from simple_history.models import HistoricalRecords
 
-from .governed import Ledgered
-from .people import Person
+from governance.models.base import Ledgered
+from governance.models.bodies import Person
 
 
 class Withholding(Ledgered):

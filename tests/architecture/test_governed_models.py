@@ -9,26 +9,28 @@ from importlib import import_module
 import pytest
 from django.apps import apps
 
-from governance import classes, guards
-from governance.classes import Kept
-from governance.models.governed import AppendOnly, GovernedQuerySet, Ledgered
+from governance.ledger import registry as ledger_registry
+from governance.ledger import triggers
+from governance.ledger.registry import Kept
+from governance.models.base import AppendOnly, GovernedQuerySet, Ledgered
 from tests.databases import ROOT
 
 GOVERNANCE = ROOT / "governance"
 APPS = ("cms", "governance", "localoffer", "search")
 WRITES = {"save", "create", "update", "delete", "get_or_create", "update_or_create", "bulk_create", "bulk_update"}
-# Gerunds that do not write the record: these hear, tell, or wait on Wagtail.
-NO_WRITERS = {"announcing", "finishing", "notifying", "setting_up"}
-# The one module that saves rows of the record, for all gerunds.
-THE_PEN = "ledger"
+# The one module that saves governed rows. Every action calls it.
+LEDGER = GOVERNANCE / "ledger" / "chain.py"
+LEDGER_WRITE = re.compile(r"\b(?:ledger_)?chain\.(keep|append|writing)\(")
 
 
-# A gerund with a word after it: what it writes, or how.
-WITH_A_WORD_AFTER = {"calling_in", "importing_decisions", "importing_meetings"}
+def is_action_module(path):
+    return path.is_relative_to(GOVERNANCE) and "actions" in (path.stem, path.parent.name) and "admin" not in path.parts
 
 
-def gerunds():
-    return sorted({path.stem for path in GOVERNANCE.glob("*ing.py")} - NO_WRITERS | WITH_A_WORD_AFTER)
+def action_modules():
+    paths = [path for path in GOVERNANCE.rglob("[!_]*.py") if is_action_module(path)]
+    assert len(paths) > 25
+    return sorted(".".join(path.relative_to(GOVERNANCE).with_suffix("").parts) for path in paths)
 
 
 def governed_models():
@@ -41,16 +43,16 @@ def governed_models():
 
 
 def entered_names():
-    return {model.__name__ for model in classes.entered()} | {"LedgerEntry", "LedgerPayload"}
+    return {model.__name__ for model in ledger_registry.entered()} | {"LedgerEntry", "LedgerPayload"}
 
 
 def test_every_model_is_classed():
-    assert set(classes.KEEPING) == set(governed_models())
+    assert set(ledger_registry.KEEPING) == set(governed_models())
 
 
 @pytest.mark.parametrize(("kept", "base"), [(Kept.APPEND_ONLY, AppendOnly), (Kept.LEDGERED, Ledgered)])
 def test_a_models_class_is_also_its_base(kept, base):
-    named = {name for name, how in classes.KEEPING.items() if how.kept is kept}
+    named = {name for name, how in ledger_registry.KEEPING.items() if how.kept is kept}
     derived = {
         name
         for name, model in governed_models().items()
@@ -69,7 +71,7 @@ def test_querysets_of_the_record_refuse_what_leaves_no_trace():
 
 def test_what_changes_has_a_history_and_no_bare_many_to_many():
     for name, model in governed_models().items():
-        if classes.KEEPING[name].kept is not Kept.LEDGERED:
+        if ledger_registry.KEEPING[name].kept is not Kept.LEDGERED:
             continue
         assert hasattr(model, "history"), name
         assert not model._meta.local_many_to_many, name
@@ -84,15 +86,15 @@ WHEELS = {"BoardStageTask"}
 def test_every_table_of_the_record_and_of_its_histories_is_guarded():
     """Over what Django itself knows of the app, histories and tables between tables too: a new one that is forgotten is
     named here."""
-    guarded = {model._meta.db_table for model in (*classes.append_only(), *classes.declared())}
+    guarded = {model._meta.db_table for model in (*ledger_registry.append_only(), *ledger_registry.declared())}
     models = apps.get_app_config("governance").get_models(include_auto_created=True)
 
     assert {model.__name__ for model in models if model._meta.db_table not in guarded} == WHEELS
-    assert {name for name, how in classes.KEEPING.items() if how.kept is Kept.FREE} == WHEELS
+    assert {name for name, how in ledger_registry.KEEPING.items() if how.kept is Kept.FREE} == WHEELS
 
 
 def test_every_history_is_append_only_and_no_table_of_another_app():
-    tables = {model._meta.db_table for model in classes.append_only()}
+    tables = {model._meta.db_table for model in ledger_registry.append_only()}
     histories = {
         model._meta.db_table
         for model in apps.get_app_config("governance").get_models()
@@ -101,7 +103,7 @@ def test_every_history_is_append_only_and_no_table_of_another_app():
 
     assert len(histories) > 20
     assert histories < tables
-    assert guards.REVISIONS not in tables
+    assert triggers.REVISIONS not in tables
 
 
 def public_functions(module):
@@ -116,10 +118,10 @@ def is_rule(function):
     return function.__name__.startswith("refusals")
 
 
-@pytest.mark.parametrize("name", gerunds())
+@pytest.mark.parametrize("name", action_modules())
 def test_every_write_names_its_arguments_and_takes_who_did_it(name):
     for function in public_functions(import_module(f"governance.{name}")):
-        if "ledger." not in inspect.getsource(function) or is_rule(function):
+        if "chain." not in inspect.getsource(function) or is_rule(function):
             continue
         parameters = inspect.signature(function).parameters
         assert all(each.kind is each.KEYWORD_ONLY for each in parameters.values()), function
@@ -127,12 +129,12 @@ def test_every_write_names_its_arguments_and_takes_who_did_it(name):
         assert not {"recorded_at", "confirmed_at", "pinned_at", "at"} & set(parameters), "the clock says when"
 
 
-@pytest.mark.parametrize("name", gerunds())
+@pytest.mark.parametrize("name", action_modules())
 def test_every_module_of_writes_says_beforehand_what_stands_in_the_way(name):
     functions = public_functions(import_module(f"governance.{name}"))
 
     # What follows from a decision was judged already; a table is tried beforehand by a dry run.
-    if name not in ("proceeding", "importing_decisions"):
+    if name not in ("approvals.actions.advance", "imports.actions.decisions_csv"):
         assert any(is_rule(function) for function in functions)
 
 
@@ -171,27 +173,16 @@ def writes_past_the_ledger(path):
 
 
 def test_nothing_but_the_ledger_saves_a_row_of_the_record():
-    found = [
-        call for path in sources() if path != GOVERNANCE / f"{THE_PEN}.py" for call in writes_past_the_ledger(path)
-    ]
+    found = [call for path in sources() if path != LEDGER for call in writes_past_the_ledger(path)]
 
     assert found == []
 
 
-def test_only_gerunds_ask_it_to():
-    users = {
-        path.stem
-        for path in sources()
-        if re.search(r"\bledger\.(keep|append|writing)\(", path.read_text()) and path.parent == GOVERNANCE
-    }
-    elsewhere = [
-        path
-        for path in sources()
-        if re.search(r"\bledger\.(keep|append|writing)\(", path.read_text()) and path.parent != GOVERNANCE
-    ]
+def test_only_action_modules_write_to_the_ledger():
+    writers = [path for path in sources() if LEDGER_WRITE.search(path.read_text())]
 
-    assert users <= set(gerunds())
-    assert elsewhere == []
+    assert len(writers) > 20
+    assert [path for path in writers if not is_action_module(path)] == []
 
 
 def test_the_walk_finds_what_it_looks_for(tmp_path):

@@ -5,7 +5,7 @@ import re
 from django.core import mail
 from playwright.sync_api import Page
 
-from governance import confirming
+from governance.decisions.actions import confirm
 from governance.models import Confirmation, Terms
 from tests.browser import checks
 from tests.browser.following import follow
@@ -15,7 +15,7 @@ from tests.factories.governance import board, item, record
 def test_a_chair_confirms_by_a_link(live_demonstration: str, phone: Page) -> None:
     linked = board("Link Board", confirming=Terms.Confirming.LINK)
     decision = record(linked, item(linked), reasons="It is needed.")
-    confirming.send_link(decision=decision, person=linked.chair, by=linked.clerk)
+    confirm.send_link(decision=decision, person=linked.chair, by=linked.clerk)
     address = re.search(r"/decisions/confirm/\d+/", mail.outbox[-1].body)
     code = re.search(r"^(\w{4}-){3}\w{4}$", mail.outbox[-1].body, re.MULTILINE)
     assert address is not None

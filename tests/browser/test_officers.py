@@ -9,10 +9,10 @@ import pytest
 from django.utils import timezone
 from playwright.sync_api import Locator, Page, expect
 
-from governance import convening
+from governance.admin.views import agenda_item_panel
+from governance.meetings.actions import schedule
 from governance.models import Body, Decision, Document, Edition, Meeting, Person, Seat
 from governance.states import EditionState
-from governance.views.admin import agenda_items
 from tests.browser import checks
 from tests.browser.conftest import SIZES
 from tests.browser.following import follow
@@ -28,8 +28,8 @@ def tonight(live_demonstration: str) -> Meeting:
     board = Body.objects.get(name=BOARD)
     clerk = Person.objects.get(user__email="clerk@example.org")
     began = timezone.now() - timedelta(minutes=5)
-    meeting = convening.schedule_meeting(body=board, starts_at=began, in_the_past=True, by=clerk)
-    convening.list_item(meeting=meeting, title="Budget", recommendation="That it be approved.", by=clerk)
+    meeting = schedule.schedule_meeting(body=board, starts_at=began, in_the_past=True, by=clerk)
+    schedule.list_item(meeting=meeting, title="Budget", recommendation="That it be approved.", by=clerk)
     return meeting
 
 
@@ -191,11 +191,11 @@ def test_a_long_word_moves_nothing_out_of_the_window(officer, tonight):
     long = "Zusammenarbeitsvereinbarung" * 4
     clerk = Person.objects.get(user__email="clerk@example.org")
     member(tonight.body, Seat.NHS, long)
-    item = convening.list_item(meeting=tonight, title=long, recommendation=long, by=clerk)
-    convening.hold_meeting(meeting=tonight, by=clerk)
+    item = schedule.list_item(meeting=tonight, title=long, recommendation=long, by=clerk)
+    schedule.hold_meeting(meeting=tonight, by=clerk)
     page = officer("clerk")
 
-    for address in (agenda_items.address(item), "/admin/governance/", "/admin/governance/ledger/"):
+    for address in (agenda_item_panel.address(item), "/admin/governance/", "/admin/governance/ledger/"):
         page.goto(address)
         for size in ("phone", "desktop"):
             page.set_viewport_size(SIZES[size])
@@ -207,7 +207,7 @@ def test_a_long_word_moves_nothing_out_of_the_window(officer, tonight):
 def test_what_is_typed_outlives_the_session(live_demonstration, officer, tonight):
     """Signed out in another tab, sent, signed in again, sent again: nothing is lost."""
     clerk = officer("clerk")
-    convening.hold_meeting(meeting=tonight, by=Person.objects.get(user__email="clerk@example.org"))
+    schedule.hold_meeting(meeting=tonight, by=Person.objects.get(user__email="clerk@example.org"))
     item = tonight.agenda.get()
     clerk.goto(f"/admin/governance/meetings/{tonight.pk}/?item={item.pk}")
     form = clerk.locator(f"#item-{item.pk}")
@@ -230,7 +230,7 @@ def test_what_is_typed_outlives_the_session(live_demonstration, officer, tonight
 
 def test_attendance_that_is_not_saved_is_not_lost_by_sending_an_item(officer, tonight):
     clerk = officer("clerk")
-    convening.hold_meeting(meeting=tonight, by=Person.objects.get(user__email="clerk@example.org"))
+    schedule.hold_meeting(meeting=tonight, by=Person.objects.get(user__email="clerk@example.org"))
     clerk.goto(f"/admin/governance/meetings/{tonight.pk}/")
     clerk.on("dialog", lambda dialog: dialog.dismiss())
     press(clerk.locator("#attendance input[type=radio]:checked").first, "Space")

@@ -11,7 +11,9 @@ from django.urls import reverse
 from django.utils import timezone
 from playwright.sync_api import Locator, Page
 
-from governance import confirming, convening, programming
+from governance.admin.views import agenda_item_panel
+from governance.decisions.actions import confirm
+from governance.meetings.actions import schedule, work_programme
 from governance.models import (
     AgendaItem,
     Body,
@@ -25,7 +27,6 @@ from governance.models import (
     Terms,
     WorkItem,
 )
-from governance.views.admin import agenda_items
 from tests.browser import checks
 from tests.browser.keyboard import open_by_tab, tab_to, type_by_tab
 from tests.factories.governance import board, item, record
@@ -63,7 +64,7 @@ def test_a_decision_between_meetings_is_recorded_by_keyboard_only(officer: Calla
 def test_what_a_text_means_is_set_out_and_words_are_erased_by_keyboard_only(
     officer: Callable[..., Page], clerk_person: Person
 ) -> None:
-    programmed = programming.plan_item(
+    programmed = work_programme.plan_item(
         body=_board(),
         title="Places at the holiday club",
         note="Ring the family of Ash Merrow.",
@@ -82,7 +83,7 @@ def test_what_a_text_means_is_set_out_and_words_are_erased_by_keyboard_only(
 def test_a_chair_confirms_by_code_by_keyboard_only(live_demonstration: str, phone: Page) -> None:
     linked = board("Link Board", confirming=Terms.Confirming.LINK)
     decision = record(linked, item(linked))
-    confirming.send_link(decision=decision, person=linked.chair, by=linked.clerk)
+    confirm.send_link(decision=decision, person=linked.chair, by=linked.clerk)
     text = mail.outbox[-1].body
     address, code = re.search(r"/decisions/confirm/\d+/", text), re.search(r"^(\w{4}-){3}\w{4}$", text, re.MULTILINE)
     assert address is not None
@@ -102,13 +103,13 @@ def test_a_chair_confirms_by_code_by_keyboard_only(live_demonstration: str, phon
 
 def begun(clerk: Person) -> AgendaItem:
     """The one item of a meeting of the board that began five minutes ago."""
-    meeting = convening.schedule_meeting(
+    meeting = schedule.schedule_meeting(
         body=_board(),
         starts_at=timezone.now() - timedelta(minutes=5),
         in_the_past=True,
         by=clerk,
     )
-    return convening.list_item(meeting=meeting, title="Lease of the centre", by=clerk)
+    return schedule.list_item(meeting=meeting, title="Lease of the centre", by=clerk)
 
 
 def answer_scrutiny(clerk: Page) -> None:
@@ -130,14 +131,14 @@ def ask_for_two_duties(clerk: Page, tonight: AgendaItem) -> None:
 
 
 def agree_to_two_duties(monitoring: Page, tonight: AgendaItem) -> None:
-    monitoring.goto(agenda_items.address(tonight))
+    monitoring.goto(agenda_item_panel.address(tonight))
     open_by_tab(monitoring.get_by_role("link", name="Agree that one person does two duties"))
     checks.in_the_window(monitoring, ".governance-form")
     done(monitoring, "Agree that one person does two duties", "Agreed that one person")
 
 
 def take_in_private(clerk: Page, tonight: AgendaItem) -> None:
-    clerk.goto(agenda_items.address(tonight))
+    clerk.goto(agenda_item_panel.address(tonight))
     open_by_tab(clerk.get_by_role("link", name="Take it in private"))
     type_by_tab(clerk.get_by_label("On which ground"), "Not")
     type_by_tab(clerk.get_by_label("A title that everyone may read"), "A lease")

@@ -9,7 +9,7 @@ from django.test import Client
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from governance.decision_register import FILTERS
+from governance.public.presenters.decision_list import FILTERS
 from localoffer.comment_forms import CommentForm
 from localoffer.whats_on_asked import NARROWING
 

@@ -13,9 +13,12 @@ from django.urls import reverse
 from wagtail.documents import get_document_model
 from wagtail.documents.forms import get_document_form
 
-from governance import filing, importing_decisions, moderngov, registering
-from governance.forms.importing import ImportForm
-from governance.forms.proceedings import a_file
+from governance.admin.forms.imports import ImportForm
+from governance.admin.forms.meeting_actions import a_file
+from governance.bodies.actions import registers
+from governance.files import actions as file_actions
+from governance.imports import moderngov
+from governance.imports.actions import decisions_csv
 from localoffer import importing_guides, markdown, outgoing
 from localoffer.import_forms import ReadForm
 from localoffer.imports import feeds
@@ -100,8 +103,8 @@ def test_an_oversized_mapping_file_is_rejected(tmp_path):
 def test_an_oversized_decisions_file_is_rejected(tmp_path, size, message):
     file = write(tmp_path / "decisions.csv", b"body,outcome,source\nBoard,approved," + b"x" * size * MB)
 
-    with pytest.raises(importing_decisions.Unreadable, match=message):
-        list(importing_decisions.rows(file))
+    with pytest.raises(decisions_csv.Unreadable, match=message):
+        list(decisions_csv.rows(file))
 
 
 @pytest.mark.parametrize(
@@ -134,7 +137,7 @@ def test_long_minutes_with_unfinished_tags_keep_their_text():
 
 
 def test_an_oversized_meeting_file_is_rejected(tmp_path, monkeypatch):
-    monkeypatch.setattr(registering, "find_body", lambda name: object())
+    monkeypatch.setattr(registers, "find_body", lambda name: object())
 
     with pytest.raises(CommandError, match="larger than 20 MB"):
         call_command("import_meeting", str(write(tmp_path / "meeting.xml", b" " * 21 * MB)), body="Board")
@@ -176,7 +179,7 @@ def test_a_word_file_that_unpacks_to_too_much_xml_is_not_parsed(monkeypatch):
     with zipfile.ZipFile(data, "w", zipfile.ZIP_DEFLATED) as archive:
         archive.writestr("word/document.xml", "<p/>" * MB)
 
-    assert "more than 1 MB of text" in filing.refusals(name="paper.docx", data=data.getvalue())[0]
+    assert "more than 1 MB of text" in file_actions.refusals(name="paper.docx", data=data.getvalue())[0]
 
 
 @pytest.mark.django_db

@@ -2,7 +2,7 @@
 
 import pytest
 
-from governance import closing
+from governance.meetings.actions import private_session
 from governance.models import Access
 from tests.factories import governance as making
 
@@ -13,7 +13,7 @@ def test_the_sitemap_names_public_decisions_and_none_that_is_private(client):
     send = making.board()
     public, private = making.record(send, making.item(send)), making.item(send, days_ago=3)
     ground = {"access": Access.NOT_FOR_PUBLICATION, "public_title": "A person", "closed_reason": "One child."}
-    hidden = making.record(send, closing.close_item(agenda_item=private, by=send.clerk, **ground))
+    hidden = making.record(send, private_session.close_item(agenda_item=private, by=send.clerk, **ground))
     making.draft(send)
 
     text = client.get("/sitemap.xml").content.decode()

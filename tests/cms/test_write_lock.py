@@ -12,9 +12,12 @@ from django.core.mail.backends.locmem import EmailBackend
 from django.db import connection
 
 from cms.models import User
-from governance import audit, importing_decisions, importing_meetings, moderngov, registering
+from governance.audit import integrity
+from governance.bodies.actions import registers
+from governance.exceptions import Refused
+from governance.imports import moderngov
+from governance.imports.actions import decisions_csv, meetings
 from governance.models import AgendaItem, Body, Decision, Meeting
-from governance.refusals import Refused
 from localoffer import applying_imports, importing, undoing_imports
 from localoffer.importing import import_services
 from localoffer.models import ImportPlan, Organization, ReviewRule, Sector, Service, Source
@@ -44,8 +47,8 @@ def two_rows_per_transaction(monkeypatch):
     monkeypatch.setattr(importing, "LISTINGS_PER_TRANSACTION", 2)
     monkeypatch.setattr(applying_imports, "LISTINGS_PER_TRANSACTION", 2)
     monkeypatch.setattr(undoing_imports, "CHUNK", 2)
-    monkeypatch.setattr(importing_decisions, "AT_ONCE", 2)
-    monkeypatch.setattr(importing_meetings, "ROWS_PER_TRANSACTION", 2)
+    monkeypatch.setattr(decisions_csv, "AT_ONCE", 2)
+    monkeypatch.setattr(meetings, "ROWS_PER_TRANSACTION", 2)
 
 
 @pytest.fixture
@@ -64,7 +67,7 @@ def counts_in_pauses(monkeypatch):
 
 @pytest.fixture
 def body():
-    return registering.enter(row=Body(name="Board", slug="board", official_record=Body.OfficialRecord.ELSEWHERE), by=BY)
+    return registers.enter(row=Body(name="Board", slug="board", official_record=Body.OfficialRecord.ELSEWHERE), by=BY)
 
 
 def clubs(**values):
@@ -81,7 +84,7 @@ def import_long_meeting(body, last_minute_number="5", **options):
     published = moderngov.read(xml.encode())
     *first, last = published.items
     published = replace(published, items=(*first, replace(last, minute_number=last_minute_number)))
-    return importing_meetings.import_meeting(published=published, body=body, by=BY, **options)
+    return meetings.import_meeting(published=published, body=body, by=BY, **options)
 
 
 def test_back_to_back_batches_pause_for_longer_than_sqlite_polls(monkeypatch):
@@ -132,7 +135,7 @@ def test_a_dry_run_never_takes_the_lock_and_reports_what_the_import_does(monkeyp
 def test_importing_decisions(counts_in_pauses, body):
     table = [{"body": "Board", "outcome": "Noted", "source": "Minutes", "title": f"Item {n}"} for n in range(5)]
 
-    assert counts_in_pauses(lambda: importing_decisions.import_decisions(table=table, by=BY), Decision) == [0, 2, 4]
+    assert counts_in_pauses(lambda: decisions_csv.import_decisions(table=table, by=BY), Decision) == [0, 2, 4]
 
 
 def test_importing_a_long_meeting(counts_in_pauses, body):
@@ -163,7 +166,7 @@ def test_an_interrupted_meeting_import_is_finished_by_running_it_again(body, mon
 
     assert import_long_meeting(body).items == 5
     assert (Meeting.objects.count(), Decision.objects.count()) == (1, 5)
-    assert not audit.verify().problems
+    assert not integrity.verify().problems
 
 
 def test_hiding_overdue_listings(counts_in_pauses):

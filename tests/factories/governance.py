@@ -14,23 +14,15 @@ from django.utils.text import slugify
 from wagtail.models import Page
 
 from cms.models import StrategyPage
-from governance import (
-    acting,
-    actors,
-    appointing,
-    attending,
-    confirming,
-    convening,
-    deciding,
-    discharging,
-    drafting,
-    grounds,
-    minuting,
-    overriding,
-    registering,
-    submitting,
-)
-from governance.actors import Command
+from governance.approvals.actions import submit as submit_actions
+from governance.bodies.actions import appointments, registers
+from governance.decisions.actions import conditions, confirm, delegated, duty_overrides
+from governance.decisions.actions import record as record_actions
+from governance.documents.actions import editions
+from governance.ledger import actors
+from governance.ledger.actors import Command
+from governance.meetings.actions import attendance, schedule
+from governance.meetings.actions import minutes as minutes_actions
 from governance.models import (
     AgendaItem,
     Attendance,
@@ -53,7 +45,8 @@ from governance.models import (
     Submission,
     Terms,
 )
-from governance.particulars import OPEN, Mandate, NewCondition, Privacy, Resolution
+from governance.rules import exempt_information
+from governance.rules.types import OPEN, Mandate, NewCondition, Privacy, Resolution
 from governance.states import Outcome, SubmissionState
 
 Row = TypeVar("Row", bound=models.Model)
@@ -90,13 +83,13 @@ def clock(moment: datetime) -> Iterator[None]:
 def person(name: str, *, signs_in: bool = False) -> Person:
     email = f"{slugify(name)}@example.org"
     user = get_user_model().objects.create_user(email) if signs_in else None
-    return registering.enter(row=Person(name=name, user=user), by=BY)
+    return registers.enter(row=Person(name=name, user=user), by=BY)
 
 
 def council_officer(post: Post) -> Person:
     """Who holds a post for the whole council, and signs in."""
     holder = person(post.label, signs_in=True)
-    appointing.appoint(person=holder, body=None, post=post, valid_from=LONG_AGO, by=BY)
+    appointments.appoint(person=holder, body=None, post=post, valid_from=LONG_AGO, by=BY)
     return holder
 
 
@@ -111,8 +104,8 @@ def board(
 ) -> Board:
     """A board without a quorum in its terms, or with the given rule and a member for each of `seats`; `terms` is
     what else they say."""
-    body = registering.enter(row=Body(name=name, slug=slugify(name), official_record=official_record), by=BY)
-    appointing.agree_terms(
+    body = registers.enter(row=Body(name=name, slug=slugify(name), official_record=official_record), by=BY)
+    appointments.agree_terms(
         body=body,
         legal_kind=kind,
         quorum_setting=Terms.Quorum.RULE if rule else Terms.Quorum.NONE,
@@ -125,7 +118,7 @@ def board(
         post: person(f"{name} {post.label}", signs_in=True) for post in (Post.LEAD_OFFICER, Post.CLERK, Post.CHAIR)
     }
     for post, holder in posts.items():
-        appointing.appoint(person=holder, body=body, post=post, valid_from=LONG_AGO, by=BY)
+        appointments.appoint(person=holder, body=body, post=post, valid_from=LONG_AGO, by=BY)
     return Board(
         body,
         lead=posts[Post.LEAD_OFFICER],
@@ -136,7 +129,7 @@ def board(
 
 
 def member(body: Body, seat: Seat, name: str, *, voting: bool = True, valid_from: date = LONG_AGO) -> Membership:
-    return appointing.seat_member(
+    return appointments.seat_member(
         person=person(name), body=body, seat=seat, voting=voting, valid_from=valid_from, by=BY
     )
 
@@ -148,7 +141,7 @@ def cabinet(name: str = "Cabinet") -> Board:
 
 def councillors(*names: str) -> list[Person]:
     """Councillors of the scrutiny board, who may call in what the executive decided."""
-    council = registering.body_named(name="Council", by=BY)
+    council = registers.body_named(name="Council", by=BY)
     return [member(council, Seat.COUNCILLOR, name).person for name in names]
 
 
@@ -159,9 +152,9 @@ def route(
     amending: RouteStage.Amending = RouteStage.Amending.CONCUR,
     named: str = "",
 ) -> Route:
-    made = registering.enter(row=Route(name=named or ", then ".join(board.body.name for board in boards)), by=BY)
+    made = registers.enter(row=Route(name=named or ", then ".join(board.body.name for board in boards)), by=BY)
     for number, each in enumerate(boards, start=1):
-        registering.enter(
+        registers.enter(
             row=RouteStage(
                 route=made,
                 number=number,
@@ -189,14 +182,14 @@ def draft(
     page.body = [("heading", "What we will do"), ("paragraph", f"<p>{text}</p>")]
     Page.get_first_root_node().add_child(instance=page)
     page.save_revision(user=(author or overseer.lead).user)
-    document = Document.objects.first() or drafting.create_document(
+    document = Document.objects.first() or editions.create_document(
         title=titled or "SEND Strategy",
         slug="send-strategy",
         kind=Document.Kind.STRATEGY,
         overseen_by=overseer.body,
         by=BY,
     )
-    return drafting.create_edition(document=document, slug=slug, title=page.title, page=page, by=overseer.lead)
+    return editions.create_edition(document=document, slug=slug, title=page.title, page=page, by=overseer.lead)
 
 
 def write(edition: Edition, text: str, *, author: Person) -> None:
@@ -207,7 +200,7 @@ def write(edition: Edition, text: str, *, author: Person) -> None:
 
 
 def submit(edition: Edition, along: Route, overseer: Board) -> Submission:
-    return submitting.submit_edition(edition=edition, route=along, by=overseer.lead)
+    return submit_actions.submit_edition(edition=edition, route=along, by=overseer.lead)
 
 
 def waiting(edition: Edition) -> Submission:
@@ -226,15 +219,15 @@ def begun() -> datetime:
 
 def item(before: Board, submission: Submission | None = None, *, held: bool = True, days_ago: int = 0) -> AgendaItem:
     """An item of a meeting that has begun, `days_ago` days before today."""
-    meeting = convening.schedule_meeting(
+    meeting = schedule.schedule_meeting(
         body=before.body,
         starts_at=begun() - timedelta(days=days_ago),
         in_the_past=True,
         by=before.clerk,
     )
-    listed = convening.list_item(meeting=meeting, title="The strategy", submission=submission, by=before.clerk)
+    listed = schedule.list_item(meeting=meeting, title="The strategy", submission=submission, by=before.clerk)
     if held:
-        convening.hold_meeting(meeting=meeting, by=before.clerk)
+        schedule.hold_meeting(meeting=meeting, by=before.clerk)
     return AgendaItem.objects.get(pk=listed.pk)
 
 
@@ -247,7 +240,7 @@ def attend(
     left_at: time | None = None,
 ) -> None:
     for each in members:
-        attending.record_attendance(
+        attendance.record_attendance(
             meeting=agenda_item.meeting,
             membership=each,
             state=Attendance.State.PRESENT,
@@ -267,7 +260,7 @@ def record_decision(
     **resolved: object,
 ) -> Decision:
     """The same, with what was resolved word by word."""
-    return deciding.record_decision(
+    return record_actions.record_decision(
         agenda_item=agenda_item, by=by, submission=submission, replaces=replaces, resolution=Resolution(**resolved)
     )
 
@@ -282,7 +275,7 @@ def why_not_recorded(
         "decided_on": timezone.localdate(agenda_item.meeting.starts_at),
     }
     resolution = Resolution(**usual | resolved) if resolved else None
-    return deciding.refusals(agenda_item=agenda_item, by=by, replaces=replaces, resolution=resolution)
+    return record_actions.refusals(agenda_item=agenda_item, by=by, replaces=replaces, resolution=resolution)
 
 
 def decide_between_meetings(
@@ -300,7 +293,7 @@ def decide_between_meetings(
     **resolved: object,
 ) -> Decision:
     """The clerk records what was decided for the body between its meetings."""
-    return acting.decide_outside_a_meeting(
+    return delegated.decide_outside_a_meeting(
         body=body,
         mandate=Mandate(basis=basis, decided_by=decided_by, authorised_by=authorised_by, clause=clause),
         resolution=Resolution(**resolved),
@@ -322,10 +315,10 @@ def override(
     reason: str = "One clerk.",
 ) -> Override:
     """One officer asks that somebody do two duties, another agrees."""
-    proposal = overriding.propose_override(
+    proposal = duty_overrides.propose_override(
         agenda_item=agenda_item, person=person, duty=duty, reason=reason, by=asked_by
     )
-    return overriding.agree_override(agenda_item=agenda_item, proposal=proposal, by=by)
+    return duty_overrides.agree_override(agenda_item=agenda_item, proposal=proposal, by=by)
 
 
 def record(before: Board, agenda_item: AgendaItem, outcome: Outcome = Outcome.APPROVED, **changed: object) -> Decision:
@@ -338,7 +331,7 @@ def record(before: Board, agenda_item: AgendaItem, outcome: Outcome = Outcome.AP
         "by": before.clerk,
         **needed(outcome),
     }
-    if grounds.is_private(AgendaItem.objects.get(pk=agenda_item.pk)):
+    if exempt_information.is_private(AgendaItem.objects.get(pk=agenda_item.pk)):
         usual["public_wording"] = "It was agreed."
     return record_decision(**usual | changed)
 
@@ -364,7 +357,7 @@ def condition(**changed: object) -> NewCondition:
 
 def record_met(before: Board, owed: Condition) -> Decision:
     """The chair says between meetings that a condition is met; that is still to be confirmed."""
-    return discharging.discharge_condition(
+    return conditions.discharge_condition(
         condition=owed,
         wording="The condition is met.",
         decided_on=timezone.localdate(),
@@ -376,13 +369,13 @@ def record_met(before: Board, owed: Condition) -> Decision:
 
 def minutes(before: Board, meeting: Meeting, text: str) -> Minutes:
     """The draft of its minutes, which anyone may read."""
-    written = minuting.write_minutes(meeting=meeting, text=text, by=before.clerk)
-    return minuting.publish_minutes(minutes=written, by=before.clerk)
+    written = minutes_actions.write_minutes(meeting=meeting, text=text, by=before.clerk)
+    return minutes_actions.publish_minutes(minutes=written, by=before.clerk)
 
 
 def settle(before: Board, decision: Decision) -> Decision:
     """The chair confirms."""
-    confirming.confirm_decision(decision=decision, by=before.chair)
+    confirm.confirm_decision(decision=decision, by=before.chair)
     return Decision.objects.get(pk=decision.pk)
 
 

@@ -7,11 +7,11 @@ from pathlib import Path
 import pytest
 from wagtail.documents import get_document_model
 
-from governance import checkpoints
+from governance.ledger import checkpoints
 from governance.models import Post
 from tests import databases
 from tests.factories import governance as making
-from tests.governance import officers, passages
+from tests.governance.support import approval_rounds, officers
 
 # What is made once for a module
 
@@ -43,8 +43,8 @@ def under_way(once_a_module):
 @pytest.fixture(scope="module")
 def before_a_quorum(once_a_module):
     """For modules whose tests begin with a text before the first of two boards, which has a quorum; with their people."""
-    cast = passages.boards()
-    submission = passages.submit(cast, passages.draft(cast))
+    cast = approval_rounds.boards()
+    submission = approval_rounds.submit(cast, approval_rounds.draft(cast))
     return {"cast": cast, "members": officers.with_quorum(cast.board), "submission": submission}
 
 
@@ -149,7 +149,7 @@ def upload(beginning):
 @pytest.fixture
 def cast(beginning):
     """The people of two boards, with the screens they work in."""
-    return beginning.get("cast") or passages.boards()
+    return beginning.get("cast") or approval_rounds.boards()
 
 
 @pytest.fixture

@@ -4,9 +4,11 @@ import threading
 
 from django.db import connections
 
-from governance import audit, confirming, ledger
+from governance.audit import integrity
+from governance.decisions.actions import confirm
+from governance.exceptions import Refused
+from governance.ledger import chain
 from governance.models import Decision, LedgerEntry
-from governance.refusals import Refused
 from governance.states import Outcome
 from tests.factories.governance import board, draft, item, record, route, submit
 
@@ -45,17 +47,17 @@ def test_w08_two_recorders_at_once(committed):
     (refused,) = (result for result in results if isinstance(result, Refused))
     assert "already recorded by the clerk" in refused.reasons[0]
     assert Decision.objects.count() == 1
-    assert audit.verify().is_whole
+    assert integrity.verify().is_whole
 
 
 def test_two_confirmations_at_once(committed):
     send = board()
     decision = record(send, item(send, submit(draft(send), route(send), send)))
 
-    results = at_once(*[lambda: confirming.confirm_decision(decision=decision, by=send.chair)] * 2)
+    results = at_once(*[lambda: confirm.confirm_decision(decision=decision, by=send.chair)] * 2)
 
     assert sorted(type(result).__name__ for result in results) == ["Confirmation", "Refused"]
-    assert audit.verify().is_whole
+    assert integrity.verify().is_whole
 
 
 def test_two_submissions_at_once(committed):
@@ -70,10 +72,10 @@ def test_two_submissions_at_once(committed):
 def test_many_entries_at_once_have_no_gap(committed):
     def write():
         for number in range(10):
-            with ledger.writing():
-                ledger.append(actor="command:tests", action="test", subject=f"test:{number}", payload={})
+            with chain.writing():
+                chain.append(actor="command:tests", action="test", subject=f"test:{number}", payload={})
 
     assert at_once(*[write] * 4) == [None] * 4
 
     assert list(LedgerEntry.objects.order_by("seq").values_list("seq", flat=True)) == list(range(1, 41))
-    assert audit.verify().is_whole
+    assert integrity.verify().is_whole

@@ -4,7 +4,7 @@ import pytest
 from hypothesis import HealthCheck, settings
 from hypothesis.stateful import run_state_machine_as_test
 
-from .random_walks import ExecutiveWalk, RandomWalk
+from tests.governance.support.random_walks import ExecutiveWalk, RandomWalk
 
 UNHURRIED = [HealthCheck.too_slow, HealthCheck.data_too_large, HealthCheck.filter_too_much]
 

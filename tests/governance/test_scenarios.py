@@ -8,31 +8,18 @@ from django.db.models import ProtectedError
 from django.utils import timezone
 from wagtail.documents import get_document_model
 
-from governance import (
-    aftermath,
-    amending,
-    assigning,
-    attending,
-    calling_in,
-    circulating,
-    closing,
-    confirming,
-    convening,
-    deadlines,
-    desk,
-    differences,
-    discharging,
-    importing,
-    obligations,
-    pinned_files,
-    pinning,
-    publication,
-    publishing,
-    recommending,
-    reviews,
-    shelf,
-    timeline,
-)
+from governance.admin.dashboard import todo
+from governance.audit import timeline
+from governance.decisions import follow_up
+from governance.decisions import selectors as decision_selectors
+from governance.decisions.actions import amend, conditions, confirm, publish
+from governance.documents import approval_status, review_dates, text_diff
+from governance.documents import selectors as document_selectors
+from governance.documents.actions import snapshots
+from governance.exceptions import Refused
+from governance.files import storage
+from governance.imports.actions import historic
+from governance.meetings.actions import action_items, attendance, papers, private_session, schedule
 from governance.models import (
     Access,
     Basis,
@@ -47,9 +34,11 @@ from governance.models import (
     Seat,
     WorkItem,
 )
-from governance.models.governed import UngovernedWrite
-from governance.notice import LONDON
-from governance.refusals import Refused
+from governance.models.base import UngovernedWrite
+from governance.rules import notice_periods
+from governance.rules.notice_periods import LONDON
+from governance.scrutiny.actions import call_in as call_in_actions
+from governance.scrutiny.actions import recommendations
 from governance.states import RESOLVABLE, CallInState, EditionState, Outcome
 from tests.factories.governance import (
     BY,
@@ -73,22 +62,22 @@ from tests.factories.governance import (
     why_not_recorded,
     write,
 )
-from tests.governance import passages
-from tests.governance.refusing import refused
+from tests.governance.support import approval_rounds
+from tests.governance.support.rejections import refused
 
 
 def test_scenario_01_a_typo_after_approval_is_never_published_silently(send, wellbeing):
     edition = adopted(send, wellbeing)
-    approved = publication.public_pin(edition)
+    approved = approval_status.public_pin(edition)
     decision = Decision.objects.get(body=wellbeing.body)
 
     write(edition, "Every child is heard!", author=send.lead)
-    assert publication.public_pin(edition) == approved
-    corrected = amending.amend_under(decision=decision, by=send.lead)
-    assert differences.between(approved, corrected).sentence == "1 paragraph changed."
+    assert approval_status.public_pin(edition) == approved
+    corrected = amend.amend_under(decision=decision, by=send.lead)
+    assert text_diff.between(approved, corrected).sentence == "1 paragraph changed."
     settle(
         wellbeing,
-        amending.correct_text(
+        amend.correct_text(
             decision=decision,
             amended=corrected,
             wording="The slip is corrected.",
@@ -99,7 +88,7 @@ def test_scenario_01_a_typo_after_approval_is_never_published_silently(send, wel
         ),
     )
 
-    assert publication.public_pin(edition) == corrected
+    assert approval_status.public_pin(edition) == corrected
 
 
 def test_scenario_02_the_second_of_two_officers_learns_what_was_recorded(send, item):
@@ -110,8 +99,8 @@ def test_scenario_02_the_second_of_two_officers_learns_what_was_recorded(send, i
 
 def test_scenario_03_a_meeting_cancelled_after_its_papers_decides_nothing(send, edition, submission):
     agenda_item = item(send, submission, held=False)
-    circulating.publish_papers(meeting=agenda_item.meeting, short_notice_reason="It cannot wait.", by=send.clerk)
-    convening.cancel_meeting(meeting=agenda_item.meeting, reason="Snow.", by=send.clerk)
+    papers.publish_papers(meeting=agenda_item.meeting, short_notice_reason="It cannot wait.", by=send.clerk)
+    schedule.cancel_meeting(meeting=agenda_item.meeting, reason="Snow.", by=send.clerk)
     agenda_item.refresh_from_db()
 
     assert waiting(edition) == submission
@@ -127,12 +116,12 @@ def test_scenario_04_recorded_three_weeks_late_the_call_in_runs_from_publication
         agenda_item = item(executive)
     with clock(held_on + timedelta(days=21)):
         late = record(executive, agenda_item, reasons="It is needed.", alternatives="None.")
-        publishing.publish_notice(decision=late, by=executive.clerk)
+        publish.publish_notice(decision=late, by=executive.clerk)
 
-        found = aftermath.of(late)
+        found = follow_up.of(late)
         assert late.decided_on == held_on.date()
         assert found.days_late == 21
-        assert "It was recorded 21 days after it was decided." in aftermath.sentences(found)
+        assert "It was recorded 21 days after it was decided." in follow_up.sentences(found)
         assert found.window.closes == datetime(2026, 3, 30, 16, tzinfo=LONDON)
 
 
@@ -141,7 +130,7 @@ def test_scenario_05_a_member_who_leaves_on_an_interest_makes_one_item_inquorate
     touched, untouched = item(short), item(short, days_ago=1)
     for each in (touched, untouched):
         attend(each, short.clerk, *short.members)
-    attending.declare_interest(agenda_item=touched, membership=short.members[0], by=short.clerk)
+    attendance.declare_interest(agenda_item=touched, membership=short.members[0], by=short.clerk)
 
     (sentence,) = why_not_recorded(agenda_item=touched, by=short.clerk, outcome=Outcome.APPROVED)
     assert "No NHS representative" in sentence
@@ -165,9 +154,9 @@ def test_scenario_07_approved_subject_to_finance_blocks_the_next_body(send, well
     subject_to = condition(suspensive=True, discharging=Condition.Discharging.CHAIR)
     decision = decide(send, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[subject_to])
     assert not edition.passages.get().submissions.filter(body=wellbeing.body).exists()
-    assert [each.holds_up for each in obligations.conditions()] == [True]
+    assert [each.holds_up for each in decision_selectors.conditions()] == [True]
 
-    met = discharging.discharge_condition(
+    met = conditions.discharge_condition(
         condition=decision.conditions.get(),
         wording="The finance officer agrees.",
         evidence="A letter of 3 March.",
@@ -186,16 +175,16 @@ def test_scenario_08_wording_changed_in_the_meeting_goes_back_to_who_has_not_see
     decide(send, edition)
     agenda_item = item(wellbeing, waiting(edition))
     write(edition, "Every child is heard, and so is every parent.", author=send.lead)
-    amended = amending.amend_in_meeting(agenda_item=agenda_item, by=send.lead)
+    amended = amend.amend_in_meeting(agenda_item=agenda_item, by=send.lead)
     settle(wellbeing, record(wellbeing, agenda_item, amended=amended))
 
     asked = waiting(edition)
-    shown = differences.since_own_decision(send.body, asked.pin)
+    shown = text_diff.since_own_decision(send.body, asked.pin)
     assert (asked.body, asked.pin, asked.passage.change) == (send.body, amended, Passage.Change.AGAIN)
     assert (shown.before, shown.sentence) == (submission.pin, "1 paragraph changed.")
     decide(send, edition)
 
-    assert publication.public_pin(edition) == amended
+    assert approval_status.public_pin(edition) == amended
 
 
 def test_scenario_09_a_new_edition_takes_the_place_of_the_old_which_stays_at_its_address(send, wellbeing):
@@ -204,14 +193,14 @@ def test_scenario_09_a_new_edition_takes_the_place_of_the_old_which_stays_at_its
 
     old.refresh_from_db()
     assert (old.state, new.state) == (EditionState.SUPERSEDED, EditionState.IN_FORCE)
-    found = shelf.public_edition(old)
+    found = document_selectors.public_edition(old)
     assert (found.is_in_force, found.in_force) == (False, new)
     assert found.standing == "No longer in force: a later edition took its place."
     assert Edition.objects.filter(document=old.document, state=EditionState.IN_FORCE).count() == 1
 
 
 def test_scenario_10_a_strategy_past_its_end_is_in_the_register_and_says_so(send):
-    edition = importing.import_edition(
+    edition = historic.import_edition(
         document=draft(send).document,
         slug="2019",
         title="The strategy, 2019 to 2022",
@@ -221,7 +210,7 @@ def test_scenario_10_a_strategy_past_its_end_is_in_the_register_and_says_so(send
         by=BY,
     )
 
-    (review,) = reviews.due(date(2025, 3, 13))
+    (review,) = review_dates.due(date(2025, 3, 13))
     assert (review.edition, review.is_past_its_end) == (edition, True)
     assert review.sentence == "In force, its end date passed in 2022."
 
@@ -232,10 +221,10 @@ def test_scenario_11_called_in_on_the_fifth_day_over_a_bank_holiday(db, hour, mi
     executive = cabinet()
     with clock(datetime(2026, 4, 30, 11, tzinfo=UTC)):
         decision = record(executive, item(executive), reasons="It is needed.", alternatives="None.")
-        publishing.publish_notice(decision=settle(executive, decision), by=executive.clerk)
+        publish.publish_notice(decision=settle(executive, decision), by=executive.clerk)
     at = datetime(2026, 5, 8, hour, minute, tzinfo=LONDON)
     with clock(at):
-        call_in = calling_in.receive_call_in(
+        call_in = call_in_actions.receive_call_in(
             decision=decision,
             received_at=at,
             grounds="No alternatives were weighed.",
@@ -243,7 +232,7 @@ def test_scenario_11_called_in_on_the_fifth_day_over_a_bank_holiday(db, hour, mi
             by=executive.clerk,
         )
 
-    assert (calling_in.refusals_to_accept(call_in=call_in, by=executive.clerk) == []) is in_time
+    assert (call_in_actions.refusals_to_accept(call_in=call_in, by=executive.clerk) == []) is in_time
 
 
 def test_scenario_12_reversed_after_a_call_in_both_decisions_stay(db):
@@ -252,17 +241,17 @@ def test_scenario_12_reversed_after_a_call_in_both_decisions_stay(db):
     submit(draft(executive), route(executive), executive)
     edition = Edition.objects.get()
     first = decide(executive, edition, **why)
-    publishing.publish_notice(decision=first, by=executive.clerk)
-    call_in = calling_in.receive_call_in(
+    publish.publish_notice(decision=first, by=executive.clerk)
+    call_in = call_in_actions.receive_call_in(
         decision=first,
         received_at=timezone.now(),
         grounds="No alternatives were weighed.",
         signatories=councillors("Ada", "Bayo"),
         by=executive.clerk,
     )
-    calling_in.accept_call_in(call_in=call_in, by=executive.clerk)
+    call_in_actions.accept_call_in(call_in=call_in, by=executive.clerk)
     with clock(timezone.now() + timedelta(days=1)):
-        calling_in.answer_call_in(
+        call_in_actions.answer_call_in(
             call_in=call_in,
             state=CallInState.REFERRED_BACK,
             heard_at=item(scrutiny).meeting,
@@ -273,25 +262,25 @@ def test_scenario_12_reversed_after_a_call_in_both_decisions_stay(db):
 
     assert list(Decision.objects.standing().order_by("pk")) == [first, second]
     assert second.concerns == first
-    assert aftermath.of(first).is_struck_through
+    assert follow_up.of(first).is_struck_through
     assert CallIn.objects.get().state == CallInState.REFERRED_BACK
-    assert publication.adopted_pin(edition) is None
+    assert approval_status.adopted_pin(edition) is None
 
 
 def test_scenario_13_nothing_that_a_decision_rests_on_can_be_deleted(send, wellbeing):
     edition = adopted(send, wellbeing)
-    text = publication.public_pin(edition).content
+    text = approval_status.public_pin(edition).content
     page, author = edition.page, send.lead.user
 
     with pytest.raises(ProtectedError):
         page.delete()
     with pytest.raises(ProtectedError):
-        publication.public_pin(edition).revision.delete()
+        approval_status.public_pin(edition).revision.delete()
     author.delete()
     passage = edition.passages.get()
     route_now = send.body.documents.get()
 
-    assert publication.public_pin(edition).content == text
+    assert approval_status.public_pin(edition).content == text
     assert [stage["body"] for stage in passage.stages] == [send.body.pk, wellbeing.body.pk]
     assert Person.objects.filter(pk=send.lead.pk).exists()
     assert route_now.editions.get() == edition
@@ -318,24 +307,24 @@ def test_scenario_14_a_wrong_outcome_is_corrected_and_stays_struck_through(send)
         ),
     )
 
-    assert aftermath.of(wrong).corrected_by == right
+    assert follow_up.of(wrong).corrected_by == right
     assert (right.outcome, right.reasons) == (Outcome.APPROVED, "The clerk misheard.")
 
 
 def test_scenario_15_what_the_board_saw_is_shown_after_everything_changed(db):
-    cast = passages.boards()
-    attachment = passages.document("plan.txt", b"the plan as it was")
-    edition = passages.draft(cast, "Every child is heard.", attachment=attachment)
-    passages.submit(cast, edition)
-    decision = passages.decide(cast, edition)
+    cast = approval_rounds.boards()
+    attachment = approval_rounds.document("plan.txt", b"the plan as it was")
+    edition = approval_rounds.draft(cast, "Every child is heard.", attachment=attachment)
+    approval_rounds.submit(cast, edition)
+    decision = approval_rounds.decide(cast, edition)
 
     write(edition, "Something else.", author=cast.lead)
     get_document_model().objects.all().delete()
 
     pin = Decision.objects.get(pk=decision.pk).pin
     assert "Every child is heard." in pin.html
-    assert [pinned_files.path(file.sha256).read_bytes() for file in pin.files.all()] == [b"the plan as it was"]
-    assert pinning.faults(pin) == []
+    assert [storage.path(file.sha256).read_bytes() for file in pin.files.all()] == [b"the plan as it was"]
+    assert snapshots.faults(pin) == []
 
 
 def test_scenario_16_the_chairs_urgent_action_is_put_before_the_next_meeting(send):
@@ -352,61 +341,59 @@ def test_scenario_16_the_chairs_urgent_action_is_put_before_the_next_meeting(sen
     )
 
     assert WorkItem.objects.get(body=send.body).title == "Decided between meetings: Lease of the centre"
-    assert confirming.confirm_decision(decision=action, by=send.chair)
+    assert confirm.confirm_decision(decision=action, by=send.chair)
 
 
 def test_scenario_17_what_is_exempt_is_in_no_public_list(db):
     committee = board("Committee", kind=LegalKind.COUNCIL_COMMITTEE)
     with_closed = item(committee, held=False)
-    private = convening.list_item(meeting=with_closed.meeting, title="A contract with Larkspur", by=committee.clerk)
+    private = schedule.list_item(meeting=with_closed.meeting, title="A contract with Larkspur", by=committee.clerk)
     ground = {"exempt_paragraph": 3, "public_title": "A contract", "closed_reason": "It would show the price."}
-    closing.close_item(agenda_item=private, access=Access.EXEMPT, by=committee.clerk, **ground)
-    convening.hold_meeting(meeting=with_closed.meeting, by=committee.clerk)
+    private_session.close_item(agenda_item=private, access=Access.EXEMPT, by=committee.clerk, **ground)
+    schedule.hold_meeting(meeting=with_closed.meeting, by=committee.clerk)
     private.refresh_from_db()
     decision = settle(committee, record(committee, private))
 
     assert decision not in Decision.objects.open()
-    assert "write a summary that anyone may read" in " ".join(
-        publishing.refusals(decision=decision, by=committee.clerk)
-    )
+    assert "write a summary that anyone may read" in " ".join(publish.refusals(decision=decision, by=committee.clerk))
 
 
 def test_scenario_18_scrutiny_unanswered_for_two_months_is_on_both_desks_and_the_board_closes_it(db):
     scrutiny, executive = board("Scrutiny", kind=LegalKind.SCRUTINY), cabinet()
     asked_at = item(scrutiny, days_ago=90)
     day = timezone.localdate(asked_at.meeting.starts_at)
-    asked = recommending.recommend(
+    asked = recommendations.recommend(
         agenda_item=asked_at, to=executive.body, text="Publish waiting times.", received_on=day, by=scrutiny.clerk
     )
 
-    assert asked.due_on == deadlines.response_due(day) < timezone.localdate()
+    assert asked.due_on == notice_periods.response_due(day) < timezone.localdate()
     late = "Overdue: answer the Scrutiny: Publish waiting times. (Cabinet)"
-    assert late in [each.sentence for each in desk.due(executive.clerk)]
+    assert late in [each.sentence for each in todo.due(executive.clerk)]
     assert "Overdue, from Cabinet: Publish waiting times." in " ".join(
-        each.sentence for each in desk.due(scrutiny.clerk)
+        each.sentence for each in todo.due(scrutiny.clerk)
     )
 
     today = timezone.localdate()
-    recommending.answer(action=asked, answer="From May.", answered_on=today, by=executive.clerk)
-    assert [each for each in desk.due(executive.clerk) if each.subject == asked] == []
+    recommendations.answer(action=asked, answer="From May.", answered_on=today, by=executive.clerk)
+    assert [each for each in todo.due(executive.clerk) if each.subject == asked] == []
     closing = {"state": MeetingAction.State.DONE, "at_meeting": item(scrutiny).meeting}
     with pytest.raises(Refused, match="Only the clerk of the Scrutiny does this"):
-        assigning.close_action(action=asked, by=executive.clerk, **closing)
-    closed = assigning.close_action(action=asked, progress="Noted.", by=scrutiny.clerk, **closing)
+        action_items.close_action(action=asked, by=executive.clerk, **closing)
+    closed = action_items.close_action(action=asked, progress="Noted.", by=scrutiny.clerk, **closing)
     assert (closed.answer, closed.progress) == ("From May.", "Noted.")
 
 
 def test_scenario_19_nothing_is_reassigned_in_bulk_without_a_trace(send):
     leaving, staying = person("Sam Leaver"), person("Jo Stayer")
     theirs = [
-        assigning.assign_action(body=send.body, text=text, owner=leaving, by=send.clerk) for text in ("One.", "Two.")
+        action_items.assign_action(body=send.body, text=text, owner=leaving, by=send.clerk) for text in ("One.", "Two.")
     ]
 
     with pytest.raises(UngovernedWrite):
         MeetingAction.objects.filter(body=send.body).update(owner=staying)
     with pytest.raises(Refused, match="Say why somebody else does it"):
-        assigning.hand_over(body=send.body, owner=leaving, to=staying, reason=" ", by=send.clerk)
-    assigning.hand_over(body=send.body, owner=leaving, to=staying, reason="They left.", by=send.clerk)
+        action_items.hand_over(body=send.body, owner=leaving, to=staying, reason=" ", by=send.clerk)
+    action_items.hand_over(body=send.body, owner=leaving, to=staying, reason="They left.", by=send.clerk)
 
     for action in theirs:
         told = timeline.of_record(action)[-1]
@@ -420,7 +407,7 @@ def test_scenario_19_nothing_is_reassigned_in_bulk_without_a_trace(send):
 def test_scenario_20_an_imported_decision_says_when_it_was_entered(send):
     edition = draft(send)
 
-    imported = importing.record_imported_decision(
+    imported = historic.record_imported_decision(
         edition=edition,
         body=send.body,
         outcome=Outcome.APPROVED,
@@ -431,4 +418,4 @@ def test_scenario_20_an_imported_decision_says_when_it_was_entered(send):
 
     assert (imported.basis, imported.decided_on) == (Basis.IMPORTED, date(2019, 6, 3))
     assert timezone.localdate(imported.recorded_at) == timezone.localdate()
-    assert aftermath.days_late(imported) is None
+    assert follow_up.days_late(imported) is None

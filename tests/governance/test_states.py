@@ -6,8 +6,12 @@ from itertools import pairwise
 
 import pytest
 
-from governance import confirming, convening, diagrams, routes, states
+from governance import states
+from governance.decisions.actions import confirm
+from governance.management import state_diagrams
+from governance.meetings.actions import schedule
 from governance.models import Edition, Submission
+from governance.rules import approval_routes
 from tests import databases
 from tests.databases import ROOT
 from tests.factories import governance as making
@@ -41,7 +45,7 @@ def test_every_state_can_be_reached(kind, transitions, owners):
     assert reached == set(kind)
 
 
-@pytest.mark.parametrize(("heading", "drawing"), diagrams.drawings().items())
+@pytest.mark.parametrize(("heading", "drawing"), state_diagrams.drawings().items())
 def test_the_documentation_draws_the_tables(heading, drawing):
     text = (ROOT / "docs" / "governance.md").read_text()
 
@@ -49,11 +53,11 @@ def test_the_documentation_draws_the_tables(heading, drawing):
 
 
 def test_the_documentation_lists_every_transition():
-    assert f"\n\n{diagrams.table()}\n" in (ROOT / "docs" / "governance.md").read_text()
+    assert f"\n\n{state_diagrams.table()}\n" in (ROOT / "docs" / "governance.md").read_text()
 
 
 def function(name):
-    module, _, called = name.partition(".")
+    module, _, called = name.rpartition(".")
     return getattr(import_module(f"governance.{module}"), called)
 
 
@@ -79,12 +83,12 @@ def test_the_record_moves_only_along_the_tables(send, wellbeing):
     edition = making.draft(send)
     submission = making.submit(edition, along, send)
     called_off = making.item(send, submission, held=False)
-    convening.cancel_meeting(meeting=called_off.meeting, reason="Snow.", by=send.clerk)
+    schedule.cancel_meeting(meeting=called_off.meeting, reason="Snow.", by=send.clerk)
     held = making.item(send, submission)
 
     for outcome in possible_at(held):
         with databases.standing():
-            confirming.confirm_decision(decision=making.record(send, held, outcome), by=send.chair)
+            confirm.confirm_decision(decision=making.record(send, held, outcome), by=send.chair)
 
             for model, table in ((Edition, states.EDITION_TRANSITIONS), (Submission, states.SUBMISSION_TRANSITIONS)):
                 allowed = {(state.value, each.value) for state, following in table.items() for each in following}
@@ -92,5 +96,5 @@ def test_the_record_moves_only_along_the_tables(send, wellbeing):
 
 
 def possible_at(item):
-    stage = routes.stage(item.submission.passage, item.submission.stage)
-    return routes.outcomes(stage, quorum_met=None)
+    stage = approval_routes.stage(item.submission.passage, item.submission.stage)
+    return approval_routes.outcomes(stage, quorum_met=None)

@@ -14,8 +14,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from governance import verify
-from governance.canonical import canonical, digest
-from governance.entries import BEFORE_THE_FIRST, HASHED
+from governance.ledger.canonical_json import canonical, digest
+from governance.ledger.serializers import BEFORE_THE_FIRST, HASHED
 
 ACTIONS = ["meeting.held", "decision.recorded", "decision.confirmed", "edition.adopted"]
 

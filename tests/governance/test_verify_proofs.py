@@ -11,9 +11,10 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from hypothesis import given
 from hypothesis import strategies as st
 
-from governance import merkle, verify
-from governance.canonical import digest
-from governance.entries import BEFORE_THE_FIRST
+from governance import verify
+from governance.ledger import merkle
+from governance.ledger.canonical_json import digest
+from governance.ledger.serializers import BEFORE_THE_FIRST
 from tests.governance.test_verify import checkpoint_line, line_of
 
 ORIGIN = "council.example/ledger"

@@ -16,8 +16,9 @@ from hypothesis import strategies as st
 from cms.accounts.groups import make_roles
 from cms.bootstrap.site import make_home, make_strategies
 from cms.models import LocalOfferReportPage, StrategiesPage, User
-from governance import drafting, registering
-from governance.actors import Command
+from governance.bodies.actions import registers
+from governance.documents.actions import editions
+from governance.ledger.actors import Command
 from governance.models import Body, Document, Edition
 from governance.states import EditionState
 from localoffer.commenting import withdraw
@@ -100,8 +101,8 @@ def figures(year: AcademicYear = LAST) -> dict[tuple[str, str, str], str]:
 
 def a_document() -> Document:
     make_strategies(make_home())
-    board = registering.enter(row=Body(name="Board", slug="board"), by=Command("test"))
-    return drafting.create_document(
+    board = registers.enter(row=Body(name="Board", slug="board"), by=Command("test"))
+    return editions.create_document(
         title="Local Offer annual report",
         slug="local-offer-report",
         kind=Document.Kind.LOCAL_OFFER_REPORT,

@@ -9,8 +9,9 @@ from jsonschema import Draft202012Validator
 from cms.accounts.groups import make_roles
 from cms.bootstrap.site import make_home, make_strategies
 from cms.models import ShortBreaksStatementPage, User
-from governance import drafting, registering
-from governance.actors import Command
+from governance.bodies.actions import registers
+from governance.documents.actions import editions
+from governance.ledger.actors import Command
 from governance.models import Body, Document, Edition
 from localoffer.coverage import Standing, checklist
 from localoffer.importing import import_services
@@ -52,8 +53,8 @@ def written() -> ShortBreaksStatement:
 
 def a_document() -> Document:
     make_strategies(make_home())
-    board = registering.enter(row=Body(name="Board", slug="board"), by=Command("test"))
-    return drafting.create_document(
+    board = registers.enter(row=Body(name="Board", slug="board"), by=Command("test"))
+    return editions.create_document(
         title="Short breaks statement",
         slug="short-breaks",
         kind=Document.Kind.SHORT_BREAKS,

@@ -9,8 +9,8 @@ from typing import Any
 
 from django.db import connection, connections
 
-from governance import ledger
-from governance.refusals import Refused
+from governance.exceptions import Refused
+from governance.ledger import chain
 
 FORKING = multiprocessing.get_context("fork")
 SECONDS_TO_FINISH = 60
@@ -114,6 +114,6 @@ def _watched(act: Callable[[], Any], statements: Statements) -> int:
 
 def _was_killed(process: Any) -> bool:
     assert process.exitcode in (0, -signal.SIGKILL), "the act failed of itself"
-    with ledger.writing():
+    with chain.writing():
         pass  # PostgreSQL ends the transaction of a dead client when it notices, so wait for it
     return process.exitcode != 0

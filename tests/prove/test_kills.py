@@ -16,14 +16,18 @@ from django.core.management import call_command
 from django.test import Client
 from django.utils import timezone
 
-from governance import audit, confirming, convening, publication, submitting
+from governance.approvals.actions import submit
+from governance.audit import integrity
+from governance.decisions.actions import confirm
+from governance.documents import approval_status
+from governance.meetings.actions import schedule
 from governance.models import AgendaItem, Decision, Edition, Route, Submission
 from governance.states import EditionState, MeetingState, SubmissionState
 from search import keeping, outbox
 from search.copies import OfThisMachine
 from search.models import Note
 from tests.factories import governance as making
-from tests.governance.passages import page_of
+from tests.governance.support.approval_rounds import page_of
 
 from .processes import counted, killed_after, killed_at
 
@@ -68,7 +72,7 @@ class Walk:
     def _next(self) -> Callable[[], object] | None:
         match self.now.state:
             case EditionState.DRAFTING:
-                return lambda: submitting.submit_edition(edition=self.now, route=self.route, by=self.boards[0].lead)
+                return lambda: submit.submit_edition(edition=self.now, route=self.route, by=self.boards[0].lead)
             case EditionState.IN_GOVERNANCE:
                 return self._next_of_submission(Submission.objects.filter(passage__edition=self.edition).latest("pk"))
             case EditionState.ADOPTED:
@@ -82,17 +86,17 @@ class Walk:
         item = submission.agenda_items.latest("pk")
         if submission.state == SubmissionState.DECIDED:
             decision = Decision.objects.standing().get(agenda_item=item)
-            return lambda: confirming.confirm_decision(decision=decision, by=board.chair)
+            return lambda: confirm.confirm_decision(decision=decision, by=board.chair)
         if item.meeting.state == MeetingState.SCHEDULED:
-            return lambda: convening.hold_meeting(meeting=item.meeting, by=board.clerk)
+            return lambda: schedule.hold_meeting(meeting=item.meeting, by=board.clerk)
         return lambda: making.record(board, item)
 
     def _list(self, submission: Submission, board: making.Board) -> None:
         """On the agenda of the meeting called for it, which may be all that was done before the kill."""
-        meeting = board.body.meetings.filter(state=MeetingState.SCHEDULED).first() or convening.schedule_meeting(
+        meeting = board.body.meetings.filter(state=MeetingState.SCHEDULED).first() or schedule.schedule_meeting(
             body=board.body, starts_at=timezone.now() - timedelta(hours=1), in_the_past=True, by=board.clerk
         )
-        convening.list_item(meeting=meeting, title="The strategy", submission=submission, by=board.clerk)
+        schedule.list_item(meeting=meeting, title="The strategy", submission=submission, by=board.clerk)
 
     def _bring_into_force(self) -> None:
         with making.clock(self.begins + A_DAY):
@@ -121,7 +125,7 @@ def walks(committed):
 def assert_all_agrees(walk: Walk) -> None:
     """The record, what is published of it and what is found of it, the day after the boards decided."""
     with making.clock(walk.begins + A_DAY):
-        report = audit.verify()
+        report = integrity.verify()
         assert report.problems == ()
         assert report.differences == ()
         assert_no_half(walk)
@@ -139,7 +143,7 @@ def assert_no_half(walk: Walk) -> None:
     assert page.locked == (edition.state == EditionState.IN_GOVERNANCE)
     assert Edition.objects.filter(document=edition.document, state=EditionState.IN_FORCE).count() <= 1
     all_accepted = edition.state in (EditionState.ADOPTED, EditionState.IN_FORCE)
-    assert (publication.adopted_pin(edition) is not None) == all_accepted
+    assert (approval_status.adopted_pin(edition) is not None) == all_accepted
     assert (Client().get(edition.get_absolute_url()).content.count(TEXT.encode()) > 0) == all_accepted
     for submission in Submission.objects.filter(passage__edition=edition):
         assert (submission.state == SubmissionState.DECIDED) == submission.decisions.exists()

@@ -4,7 +4,7 @@ import pytest
 from hypothesis import seed, settings
 from hypothesis.stateful import run_state_machine_as_test
 
-from tests.governance.random_walks import ExecutiveWalk, RandomWalk
+from tests.governance.support.random_walks import ExecutiveWalk, RandomWalk
 from tests.governance.test_random_walks import UNHURRIED
 
 pytestmark = pytest.mark.prove

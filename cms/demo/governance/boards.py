@@ -25,19 +25,14 @@ from cms.demo.governance.texts import (
     Text,
 )
 from cms.models import ActionPlanPage, StrategiesPage, StrategyPage, User
-from governance import (
-    appointing,
-    attending,
-    circulating,
-    confirming,
-    convening,
-    deciding,
-    drafting,
-    importing,
-    registering,
-    submitting,
-)
-from governance.actors import Command
+from governance.approvals.actions import submit
+from governance.bodies.actions import appointments, registers
+from governance.decisions.actions import confirm, record
+from governance.documents.actions import editions
+from governance.documents.pages import GovernedPage
+from governance.imports.actions import historic
+from governance.ledger.actors import Command
+from governance.meetings.actions import attendance, papers, schedule
 from governance.models import (
     AgendaItem,
     Attendance,
@@ -54,8 +49,7 @@ from governance.models import (
     Submission,
     Terms,
 )
-from governance.pages import GovernedPage
-from governance.particulars import NewCondition, Resolution
+from governance.rules.types import NewCondition, Resolution
 from governance.states import EditionState, Outcome
 
 PAPER = "Briefing note to the Education and Children’s Services Scrutiny Board (2), 13 March 2025"
@@ -116,7 +110,7 @@ def load(today: date) -> None:
 def _people() -> dict[str, Person]:
     """A person for each account of the cast that takes part in governance, by e-mail's first word."""
     return {
-        account.email.split("@")[0]: registering.enter(
+        account.email.split("@")[0]: registers.enter(
             row=Person(
                 name=f"{account.first_name} {account.last_name}",
                 organisation="Coventry City Council (demonstration)",
@@ -186,10 +180,10 @@ def _bodies(people: dict[str, Person]) -> dict[str, Body]:
         ("scrutiny", Post.SCRUTINY_OFFICER, "scrutiny"),
         ("responder", Post.RESPONDER, "cabinet"),
     ):
-        appointing.appoint(person=people[person], body=bodies[body], post=post, valid_from=SINCE, by=COMMAND)
+        appointments.appoint(person=people[person], body=bodies[body], post=post, valid_from=SINCE, by=COMMAND)
     for person, post in (("monitoring", Post.MONITORING_OFFICER), ("dpo", Post.DATA_PROTECTION_OFFICER)):
-        appointing.appoint(person=people[person], body=None, post=post, valid_from=SINCE, by=COMMAND)
-    appointing.seat_member(
+        appointments.appoint(person=people[person], body=None, post=post, valid_from=SINCE, by=COMMAND)
+    appointments.seat_member(
         person=people["cabinet"],
         body=bodies["cabinet"],
         seat=Seat.COUNCILLOR,
@@ -197,16 +191,16 @@ def _bodies(people: dict[str, Person]) -> dict[str, Body]:
         valid_from=SINCE,
         by=COMMAND,
     )
-    appointing.seat_member(
+    appointments.seat_member(
         person=people["member"], body=bodies["board"], seat=Seat.VOLUNTARY, voting=False, valid_from=SINCE, by=COMMAND
     )
     return bodies
 
 
 def _body(name: str, slug: str, kind: LegalKind, quorum_rule: dict | None = None, **particulars: Any) -> Body:
-    body = registering.enter(row=Body(name=name, slug=slug, **particulars), by=COMMAND)
+    body = registers.enter(row=Body(name=name, slug=slug, **particulars), by=COMMAND)
     can_be_called_in = kind in (LegalKind.EXECUTIVE, LegalKind.INDIVIDUAL_MEMBER)
-    appointing.agree_terms(
+    appointments.agree_terms(
         body=body,
         legal_kind=kind,
         quorum_setting=Terms.Quorum.RULE if quorum_rule else Terms.Quorum.NOT_RECORDED,
@@ -223,11 +217,11 @@ def _body(name: str, slug: str, kind: LegalKind, quorum_rule: dict | None = None
 
 def _seat(body: Body, seats: tuple[tuple[Seat, str, str], ...], *, chair: Person) -> None:
     """Fills the seats with invented people; the chair has a seat too."""
-    seat_member = partial(appointing.seat_member, body=body, valid_from=SINCE, by=COMMAND)
+    seat_member = partial(appointments.seat_member, body=body, valid_from=SINCE, by=COMMAND)
     seat_member(person=chair, seat=Seat.COUNCILLOR, public_form=Membership.PublicForm.NAME)
     for seat, post_title, name in seats:
         seat_member(
-            person=registering.enter(row=Person(name=name), by=COMMAND),
+            person=registers.enter(row=Person(name=name), by=COMMAND),
             seat=seat,
             post_title=post_title,
             public_form=_public_form(seat, post_title),
@@ -268,7 +262,7 @@ def _documents(bodies: dict[str, Body]) -> dict[str, Document]:
         ),
     }
     return {
-        slug: drafting.create_document(
+        slug: editions.create_document(
             title=title,
             slug=slug,
             kind=kind,
@@ -284,12 +278,12 @@ def _documents(bodies: dict[str, Body]) -> dict[str, Document]:
 def _route(bodies: dict[str, Body], *, name: str, assumption: str) -> Route:
     accepts = [Outcome.APPROVED, Outcome.APPROVED_WITH_CONDITIONS, Outcome.ENDORSED]
     asked = [{"body": bodies[body], "accepts": accepts} for body in ("board", "health")]
-    return registering.enter_route(name=name, assumption=assumption, stages=asked, by=COMMAND)
+    return registers.enter_route(name=name, assumption=assumption, stages=asked, by=COMMAND)
 
 
 def _what_the_paper_says(bodies: dict[str, Body], documents: dict[str, Document], people: dict[str, Person]) -> None:
     """What the paper reports, and nothing more: what it does not state is not stated here."""
-    importing.import_edition(
+    historic.import_edition(
         document=documents["strategy"],
         slug="2019-to-2022",
         title="SEND Strategy 2019 to 2022: lifting the cloud of limitation",
@@ -300,7 +294,7 @@ def _what_the_paper_says(bodies: dict[str, Body], documents: dict[str, Document]
         source=PAPER,
         by=COMMAND,
     )
-    importing.import_edition(
+    historic.import_edition(
         document=documents["jsna"],
         slug="2024",
         title="SEND and AP Joint Strategic Needs Assessment 2024",
@@ -310,7 +304,7 @@ def _what_the_paper_says(bodies: dict[str, Body], documents: dict[str, Document]
         source=PAPER,
         by=COMMAND,
     )
-    evaluation = importing.import_edition(
+    evaluation = historic.import_edition(
         document=documents["sef"],
         slug="2024",
         title="Revised SEND and AP Self Evaluation Framework",
@@ -321,7 +315,7 @@ def _what_the_paper_says(bodies: dict[str, Body], documents: dict[str, Document]
         by=COMMAND,
     )
     for body, date_stated in (("board", "June 2024"), ("health", "")):
-        importing.record_imported_decision(
+        historic.record_imported_decision(
             edition=evaluation,
             body=bodies[body],
             outcome=Outcome.APPROVED,
@@ -330,7 +324,7 @@ def _what_the_paper_says(bodies: dict[str, Body], documents: dict[str, Document]
             source=PAPER,
             by=COMMAND,
         )
-    importing.import_edition(
+    historic.import_edition(
         document=documents["action-plan"],
         slug="2024-25",
         title="Local area SEND and AP action plan for the academic year 2024/25",
@@ -341,10 +335,10 @@ def _what_the_paper_says(bodies: dict[str, Body], documents: dict[str, Document]
         source=PAPER,
         by=COMMAND,
     )
-    scrutiny = convening.report_meeting(
+    scrutiny = schedule.report_meeting(
         body=bodies["scrutiny"], starts_at=moment(date(2025, 3, 13)), source=PAPER, by=people["clerk"]
     )
-    convening.list_item(
+    schedule.list_item(
         meeting=scrutiny,
         title="SEND and Alternative Provision Strategy Refresh",
         recommendation=SCRUTINY_IS_ASKED_TO,
@@ -369,7 +363,7 @@ def _a_plan_in_force(
             period_ends=date(year + 1, 8, 31),
             author=people["lead"],
         )
-        submitting.submit_edition(edition=edition, route=route, by=people["lead"])
+        submit.submit_edition(edition=edition, route=route, by=people["lead"])
     for body, chair, day in (("board", "chair", first), ("health", "hwb-chair", first + timedelta(weeks=3))):
         submission = edition.passages.get().submissions.latest("stage")
         item = _meeting_with(submission, bodies[body], day, people["clerk"], title=f"Approval of the {edition.title}")
@@ -394,17 +388,17 @@ def _a_strategy_on_its_route(
             author=people["lead"],
             predecessor=documents["strategy"].editions.get(slug="2019-to-2022"),
         )
-        workshop = convening.report_meeting(
+        workshop = schedule.report_meeting(
             body=bodies["workshop"], starts_at=moment(date(2025, 3, 11)), source=PAPER, by=people["clerk"]
         )
-        convening.list_item(
+        schedule.list_item(
             meeting=workshop,
             title="Shared priorities for the new SEND and AP strategy",
             purpose=AgendaItem.Purpose.DISCUSS,
             edition=edition,
             by=people["clerk"],
         )
-        submission = submitting.submit_edition(edition=edition, route=route, by=people["lead"])
+        submission = submit.submit_edition(edition=edition, route=route, by=people["lead"])
     item = _meeting_with(
         submission,
         bodies["board"],
@@ -468,7 +462,7 @@ def _draft(
         )
     )
     page.save_revision(user=author.user)
-    return drafting.create_edition(
+    return editions.create_edition(
         document=document,
         slug=slug,
         title=title,
@@ -496,7 +490,7 @@ def _meeting_with(
     """
     prepared_at = moment(day - timedelta(days=4 if late_reason else 16)) if is_held else timezone.now()
     with as_of(prepared_at):
-        meeting = convening.schedule_meeting(
+        meeting = schedule.schedule_meeting(
             body=body,
             starts_at=moment(day),
             place="Council House, Committee Room 2",
@@ -504,8 +498,8 @@ def _meeting_with(
             by=clerk,
         )
         for usual in ("Apologies and declarations of interest", "Minutes of the last meeting and matters arising"):
-            convening.list_item(meeting=meeting, title=usual, by=clerk)
-        item = convening.list_item(
+            schedule.list_item(meeting=meeting, title=usual, by=clerk)
+        item = schedule.list_item(
             meeting=meeting,
             submission=submission,
             title=title,
@@ -513,7 +507,7 @@ def _meeting_with(
             by=clerk,
         )
         if is_held:
-            circulating.publish_papers(meeting=meeting, short_notice_reason=late_reason, by=clerk)
+            papers.publish_papers(meeting=meeting, short_notice_reason=late_reason, by=clerk)
     return item
 
 
@@ -529,24 +523,24 @@ def _decide(
 ) -> None:
     """The meeting held, attendance taken, the item taken, the decision recorded and confirmed."""
     with as_of(item.meeting.starts_at + timedelta(hours=3)):
-        convening.hold_meeting(meeting=item.meeting, by=clerk)
+        schedule.hold_meeting(meeting=item.meeting, by=clerk)
         item.refresh_from_db()
         members = list(item.meeting.body.memberships.order_by("pk"))
         for number, member in enumerate(members):
-            attending.record_attendance(
+            attendance.record_attendance(
                 meeting=item.meeting,
                 membership=member,
                 state=Attendance.State.APOLOGIES if number in {4, 9} else Attendance.State.PRESENT,
                 arrived_at=time(14, 25) if late_member and number == 2 else None,
                 by=clerk,
             )
-        attending.take_item(agenda_item=item, taken_at=time(14, 40), by=clerk)
+        attendance.take_item(agenda_item=item, taken_at=time(14, 40), by=clerk)
         if interest:
             voluntary = next(member for member in members if member.seat == Seat.VOLUNTARY)
-            attending.declare_interest(
+            attendance.declare_interest(
                 agenda_item=item, membership=voluntary, nature="Works for a charity named in the draft.", by=clerk
             )
-        decision = deciding.record_decision(
+        decision = record.record_decision(
             agenda_item=item,
             submission=item.submission,
             resolution=Resolution(
@@ -562,7 +556,7 @@ def _decide(
             ),
             by=clerk,
         )
-        confirming.confirm_decision(decision=decision, by=chair)
+        confirm.confirm_decision(decision=decision, by=chair)
 
 
 def moment(day: date, hour: int = 14) -> datetime:

@@ -5,9 +5,12 @@ from datetime import date, timedelta
 
 from cms.demo.dates import as_of
 from cms.demo.governance.boards import INVENTED, moment
-from governance import acting, calling_in, confirming, convening, planning, publishing
+from governance.decisions.actions import confirm, delegated, publish
+from governance.forward_plan import actions as forward_plan_actions
+from governance.meetings.actions import schedule
 from governance.models import Access, Basis, Body, CallIn, Decision, Membership, Person, PlannedDecision, Post, Seat
-from governance.particulars import Formalities, Mandate, Privacy, Resolution
+from governance.rules.types import Formalities, Mandate, Privacy, Resolution
+from governance.scrutiny.actions import call_in as call_in_actions
 from governance.states import CallInState, Outcome
 
 TITLE = "Overnight short breaks: two more places"
@@ -33,7 +36,7 @@ def load(today: date) -> None:
 
 
 def _tell_the_public(cabinet: Body, decided_on: date, clerk: Person) -> PlannedDecision:
-    planned = planning.plan_decision(
+    planned = forward_plan_actions.plan_decision(
         body=cabinet,
         title=TITLE,
         about="Whether to pay for two more places where disabled children can stay overnight.",
@@ -43,12 +46,12 @@ def _tell_the_public(cabinet: Body, decided_on: date, clerk: Person) -> PlannedD
         contact="The clerk",
         by=clerk,
     )
-    return planning.give_notice(planned=planned, by=clerk)
+    return forward_plan_actions.give_notice(planned=planned, by=clerk)
 
 
 def _decide(cabinet: Body, planned: PlannedDecision, clerk: Person) -> Decision:
     member = cabinet.memberships.get().person
-    decision = acting.decide_outside_a_meeting(
+    decision = delegated.decide_outside_a_meeting(
         body=cabinet,
         title=TITLE,
         mandate=Mandate(
@@ -66,15 +69,15 @@ def _decide(cabinet: Body, planned: PlannedDecision, clerk: Person) -> Decision:
         ),
         by=clerk,
     )
-    confirming.confirm_decision(decision=decision, by=member)
-    publishing.publish_notice(decision=decision, by=clerk)
+    confirm.confirm_decision(decision=decision, by=member)
+    publish.publish_notice(decision=decision, by=clerk)
     return decision
 
 
 def _decide_in_private(cabinet: Body, on: date, clerk: Person) -> None:
     """What one provider is paid: anyone reads that it was agreed and on which ground, and nobody outside how much."""
     member = cabinet.memberships.get().person
-    decision = acting.decide_outside_a_meeting(
+    decision = delegated.decide_outside_a_meeting(
         body=cabinet,
         title="Fee of Larkspur Minibuses for 2026",
         mandate=Mandate(basis=Basis.INDIVIDUAL_EXECUTIVE, decided_by=member, clause=CLAUSE),
@@ -95,25 +98,25 @@ def _decide_in_private(cabinet: Body, on: date, clerk: Person) -> None:
         ),
         by=clerk,
     )
-    confirming.confirm_decision(decision=decision, by=member)
-    publishing.publish_notice(decision=decision, by=clerk)
+    confirm.confirm_decision(decision=decision, by=member)
+    publish.publish_notice(decision=decision, by=clerk)
 
 
 def _call_in(decision: Decision, on: date, clerk: Person) -> CallIn:
     """Two councillors who do not sit with the Cabinet Member ask for it."""
     others = Membership.objects.filter(seat=Seat.COUNCILLOR, body__slug="send-and-ap-partnership-board")
-    call_in = calling_in.receive_call_in(
+    call_in = call_in_actions.receive_call_in(
         decision=decision,
         received_at=moment(on),
         grounds="It does not say where the places are to be, so nobody can tell which families can reach them.",
         signatories=[each.person for each in others.exclude(person__user__isnull=False).order_by("pk")[:2]],
         by=clerk,
     )
-    return calling_in.accept_call_in(call_in=call_in, by=clerk)
+    return call_in_actions.accept_call_in(call_in=call_in, by=clerk)
 
 
 def _hear(call_in: CallIn, scrutiny: Body, clerk: Person) -> None:
-    meeting = convening.schedule_meeting(
+    meeting = schedule.schedule_meeting(
         body=scrutiny,
         starts_at=call_in.received_at + timedelta(days=12),
         place="Council House, Committee Room 1",
@@ -121,11 +124,11 @@ def _hear(call_in: CallIn, scrutiny: Body, clerk: Person) -> None:
         in_the_past=True,
         by=clerk,
     )
-    convening.list_item(meeting=meeting, title=f"Call-in: {TITLE}", by=clerk)
-    calling_in.answer_call_in(
+    schedule.list_item(meeting=meeting, title=f"Call-in: {TITLE}", by=clerk)
+    call_in_actions.answer_call_in(
         call_in=call_in,
         state=CallInState.UPHELD,
-        heard_at=convening.hold_meeting(meeting=meeting, by=clerk),
+        heard_at=schedule.hold_meeting(meeting=meeting, by=clerk),
         answer="That the decision stand. The Board heard that one place is in the north of the city and one in the south.",
         by=clerk,
     )

@@ -3,26 +3,17 @@ taken in private, a condition that was met. All of it invented."""
 
 from datetime import date, timedelta
 
-from governance import (
-    assessing,
-    assigning,
-    circulating,
-    closing,
-    confirming,
-    convening,
-    discharging,
-    drafting,
-    minuting,
-    planning,
-    programming,
-    registering,
-    reviewing,
-    submitting,
-)
-from governance.actors import Command
+from governance.approvals.actions import submit
+from governance.bodies.actions import registers
+from governance.decisions.actions import conditions, confirm
+from governance.documents.actions import editions, implications, reviews
+from governance.exports.minutes import begun
+from governance.forward_plan import actions as forward_plan_actions
+from governance.ledger.actors import Command
+from governance.meetings.actions import action_items, papers, private_session, schedule, work_programme
+from governance.meetings.actions import minutes as minutes_actions
 from governance.models import Access, AgendaItem, Body, Condition, Document, Edition, Meeting, Person, Post
-from governance.particulars import Privacy
-from governance.printing.minutes import begun
+from governance.rules.types import Privacy
 from governance.states import EditionState, MeetingState, Outcome
 
 INVENTED = "Invented for the demonstration"
@@ -58,19 +49,19 @@ def load(today: date) -> None:
     _submit_in_private(board, health, lead)
     _send_out_the_papers(health.meetings.get(state=MeetingState.SCHEDULED), clerk)
     in_force = Edition.objects.filter(state=EditionState.IN_FORCE, pins__isnull=False).distinct().get()
-    reviewing.set_review(edition=in_force, review_by=today + timedelta(weeks=26), by=lead)
+    reviews.set_review(edition=in_force, review_by=today + timedelta(weeks=26), by=lead)
 
 
 def _introduce_the_bodies() -> None:
     for body in Body.objects.filter(slug__in=ABOUT):
         body.about, body.how_to_attend = ABOUT[body.slug], ANYONE_MAY_COME
-        registering.enter(row=body, by=Command("demo"))
+        registers.enter(row=body, by=Command("demo"))
 
 
 def _meet_a_condition(clerk: Person, chair: Person, today: date) -> None:
     """The chair found the condition on the draft strategy met, two weeks after the Board set it."""
     condition = Condition.objects.get(number=1)
-    met = discharging.discharge_condition(
+    met = conditions.discharge_condition(
         condition=condition,
         wording="That the finance sign-off has been given, and the condition is met.",
         decided_on=today - timedelta(weeks=4),
@@ -78,16 +69,16 @@ def _meet_a_condition(clerk: Person, chair: Person, today: date) -> None:
         evidence="Letter of the Head of Finance",
         by=clerk,
     )
-    confirming.confirm_decision(decision=met, by=chair)
+    confirm.confirm_decision(decision=met, by=chair)
 
 
 def _write_the_minutes(held: list[Meeting], clerk: Person) -> None:
     """The first meeting's minutes were confirmed at the second; those of the second are a draft."""
     for meeting in held:
-        draft = minuting.write_minutes(meeting=meeting, text=begun(meeting), by=clerk)
-        minuting.publish_minutes(minutes=draft, by=clerk)
+        draft = minutes_actions.write_minutes(meeting=meeting, text=begun(meeting), by=clerk)
+        minutes_actions.publish_minutes(minutes=draft, by=clerk)
     first, second = held[0].minutes.get(), held[-1]
-    minuting.confirm_minutes(minutes=first, at_meeting=second, by=clerk)
+    minutes_actions.confirm_minutes(minutes=first, at_meeting=second, by=clerk)
 
 
 def _leave_things_to_do(meeting: Meeting, clerk: Person, today: date) -> None:
@@ -97,7 +88,7 @@ def _leave_things_to_do(meeting: Meeting, clerk: Person, today: date) -> None:
         ("Ask the youth forum what they think of the draft", member, "Voluntary sector", today - timedelta(weeks=1)),
         ("Send the draft to the head teachers’ group", owner, "Head of SEND", today + timedelta(weeks=2)),
     ):
-        assigning.assign_action(
+        action_items.assign_action(
             agenda_item=strategy, text=text, owner=whose, owner_title=owner_title, due_on=due_on, by=clerk
         )
 
@@ -107,10 +98,10 @@ def _plan_ahead(board: Body, cabinet: Body, clerk: Person, today: date) -> None:
         ("Progress on the action plan", AgendaItem.Purpose.NOTE, 8),
         ("Yearly look at the self-evaluation", AgendaItem.Purpose.DECIDE, 12),
     ):
-        programming.plan_item(
+        work_programme.plan_item(
             body=board, title=title, purpose=purpose, wanted_by=today + timedelta(weeks=weeks), by=clerk
         )
-    planned = planning.plan_decision(
+    planned = forward_plan_actions.plan_decision(
         body=cabinet,
         title="Short breaks: new contracts from April",
         about="Which organisations run short breaks for disabled children for the next three years.",
@@ -120,7 +111,7 @@ def _plan_ahead(board: Body, cabinet: Body, clerk: Person, today: date) -> None:
         contact="The clerk",
         by=clerk,
     )
-    planning.give_notice(planned=planned, by=clerk)
+    forward_plan_actions.give_notice(planned=planned, by=clerk)
 
 
 def _say_what_the_strategy_means(health: Body, lead: Person, clerk: Person, today: date) -> None:
@@ -135,8 +126,8 @@ def _say_what_the_strategy_means(health: Body, lead: Person, clerk: Person, toda
         ("Finance", {"text": "Its cost is within the agreed budget for three years."}, "Head of Finance"),
         ("Data protection", {"none_needed_because": "Nothing in it is about a person."}, "Data protection officer"),
     ):
-        kind = assessing.ask_for(body=health, name=name, document_kind=Document.Kind.STRATEGY, by=clerk)
-        assessing.set_out(
+        kind = implications.ask_for(body=health, name=name, document_kind=Document.Kind.STRATEGY, by=clerk)
+        implications.set_out(
             edition=edition,
             kind=kind,
             signed_off_by_post=post,
@@ -148,25 +139,25 @@ def _say_what_the_strategy_means(health: Body, lead: Person, clerk: Person, toda
 
 def _submit_in_private(board: Body, health: Body, lead: Person) -> None:
     """What waits for the Health and Wellbeing Board and only its people, the Board's and the council's officers read."""
-    document = drafting.create_document(
+    document = editions.create_document(
         title="Places at the school on Larkspur Road",
         slug="places-at-larkspur-road",
         kind=Document.Kind.ACTION_PLAN,
         overseen_by=board,
         by=lead,
     )
-    edition = drafting.begin_edition(document=document, title="Offer for new places", period="2026 to 2028", by=lead)
+    edition = editions.begin_edition(document=document, title="Offer for new places", period="2026 to 2028", by=lead)
     assert edition.page is not None  # it was begun with one
     page = edition.page.specific
     page.summary = "What the owner of the site asks for, and what the council could pay."
     page.save_revision(user=lead.user)
-    route = registering.enter_route(
+    route = registers.enter_route(
         name="Health and Wellbeing Board alone",
         assumption=INVENTED,
         stages=[{"body": health, "accepts": [Outcome.APPROVED]}],
         by=Command("demo"),
     )
-    submitting.submit_edition(
+    submit.submit_edition(
         edition=edition,
         route=route,
         privacy=Privacy(
@@ -181,16 +172,16 @@ def _submit_in_private(board: Body, health: Body, lead: Person) -> None:
 
 def _send_out_the_papers(meeting: Meeting, clerk: Person) -> None:
     """The Health and Wellbeing Board's papers are out, one item in private among them; one came off before that."""
-    mistake = convening.list_item(meeting=meeting, title="School bus times", by=clerk)
-    convening.take_off_item(agenda_item=mistake, reason="It is for the Schools Forum, not for this board.", by=clerk)
-    private = convening.list_item(
+    mistake = schedule.list_item(meeting=meeting, title="School bus times", by=clerk)
+    schedule.take_off_item(agenda_item=mistake, reason="It is for the Schools Forum, not for this board.", by=clerk)
+    private = schedule.list_item(
         meeting=meeting,
         title="Fees of one provider of short breaks",
         recommendation="That the fees be agreed.",
         presented_by="Director of Commissioning",
         by=clerk,
     )
-    closing.close_item(
+    private_session.close_item(
         agenda_item=private,
         access=Access.EXEMPT,
         exempt_paragraph=3,
@@ -198,4 +189,4 @@ def _send_out_the_papers(meeting: Meeting, clerk: Person) -> None:
         closed_reason="Naming the fees would harm the council’s bargaining with others.",
         by=clerk,
     )
-    circulating.publish_papers(meeting=meeting, by=clerk)
+    papers.publish_papers(meeting=meeting, by=clerk)

@@ -4,7 +4,9 @@ good, a note says what is not right, and scrutiny waits for an answer. All of it
 from datetime import date, datetime, time, timedelta
 from zoneinfo import ZoneInfo
 
-from governance import assigning, convening, erasing, overriding, recommending, rectifying, withholding
+from governance.data_protection.actions import erase, rectify
+from governance.decisions.actions import duty_overrides
+from governance.meetings.actions import action_items, schedule
 from governance.models import (
     Body,
     Condition,
@@ -15,6 +17,8 @@ from governance.models import (
     Post,
     Withholding,
 )
+from governance.redaction import actions as redaction_actions
+from governance.scrutiny.actions import recommendations
 from governance.states import MeetingState
 
 INVENTED = "Invented for the demonstration"
@@ -34,7 +38,7 @@ def load(today: date) -> None:
     first = board.meetings.filter(state=MeetingState.HELD).earliest("starts_at")
     _one_person_does_two_duties(lead, monitoring)
     _erase_what_names_a_child(first, clerk, protection, monitoring)
-    rectifying.add_note(
+    rectify.add_note(
         about=first,
         note="The school leader who sent apologies came at 3pm, and asked us to say so. It changes no decision.",
         asked_on=today - timedelta(weeks=2),
@@ -49,40 +53,40 @@ def _one_person_does_two_duties(lead: Person, monitoring: Person) -> None:
     assert condition.owner is not None
     assert condition.decision.agenda_item is not None
     item = condition.decision.agenda_item
-    asked = overriding.propose_override(
+    asked = duty_overrides.propose_override(
         agenda_item=item,
         person=condition.owner,
         duty=Override.Duty.DISCHARGE,
         reason="The Board has no vice chair at present, so nobody else can say that the condition is met.",
         by=lead,
     )
-    overriding.agree_override(agenda_item=item, proposal=asked, by=monitoring)
+    duty_overrides.agree_override(agenda_item=item, proposal=asked, by=monitoring)
 
 
 def _erase_what_names_a_child(meeting: Meeting, clerk: Person, protection: Person, monitoring: Person) -> None:
     """An action that named a child by mistake: withheld at once, then erased by two officers."""
     item = meeting.agenda.latest("number")
-    action = assigning.assign_action(
+    action = action_items.assign_action(
         agenda_item=item,
         text="Ring the family of Kit Fallow about the place at the holiday club.",
         owner_title="Participation officer",
         by=clerk,
     )
-    withholding.withhold(subject=action, part="text", ground=Withholding.Ground.PERSONAL, by=monitoring)
-    asked = erasing.ask_erasure(
+    redaction_actions.withhold(subject=action, part="text", ground=Withholding.Ground.PERSONAL, by=monitoring)
+    asked = erase.ask_erasure(
         subject=action,
         part="text",
         basis=ErasureRequest.Basis.PERSON,
         reason="A parent asked: an action of this meeting named a child.",
         by=protection,
     )
-    erasing.agree_erasure(request=asked, by=monitoring)
+    erase.agree_erasure(request=asked, by=monitoring)
 
 
 def _scrutiny_waits(scrutiny: Body, cabinet: Body, clerk: Person, today: date) -> None:
     """Ten weeks ago scrutiny recommended something, and the two months to answer are over."""
     day = today - timedelta(weeks=10)
-    meeting = convening.schedule_meeting(
+    meeting = schedule.schedule_meeting(
         body=scrutiny,
         starts_at=datetime.combine(day, time(14), tzinfo=LONDON),
         place="Council House, Committee Room 1",
@@ -90,9 +94,9 @@ def _scrutiny_waits(scrutiny: Body, cabinet: Body, clerk: Person, today: date) -
         in_the_past=True,
         by=clerk,
     )
-    convening.list_item(meeting=meeting, title="Waiting times for EHC plans", by=clerk)
-    held = convening.hold_meeting(meeting=meeting, by=clerk)
-    recommending.recommend(
+    schedule.list_item(meeting=meeting, title="Waiting times for EHC plans", by=clerk)
+    held = schedule.hold_meeting(meeting=meeting, by=clerk)
+    recommendations.recommend(
         agenda_item=held.agenda.get(),
         to=cabinet,
         text="That waiting times for EHC plans be published every three months.",

@@ -7,8 +7,8 @@ from datetime import date, timedelta
 from typing import Any
 
 from cms.models import User
-from governance import drafting
-from governance.actors import Command
+from governance.documents.actions import editions
+from governance.ledger.actors import Command
 from governance.models import Body, Document
 from localoffer.comment_subjects import subject
 from localoffer.models import Comment, CommentState, Consultation, ConsultedGroup, OfferReview, OfferSettings
@@ -31,7 +31,7 @@ def load(day: date) -> None:
         asking = Asking(codes, row["age_band"], row["area"])
         count_unmet_need(asking=asking, month=months_before(year.first, -row["month"]), times=row["times"])
     _review(held, year)
-    drafting.create_document(
+    editions.create_document(
         title="Local Offer annual report",
         slug="local-offer-report",
         kind=Document.Kind.LOCAL_OFFER_REPORT,

@@ -3,8 +3,8 @@
 from datetime import date, timedelta
 
 from cms.models import User
-from governance import drafting
-from governance.actors import Command
+from governance.documents.actions import editions
+from governance.ledger.actors import Command
 from governance.models import Body, Document
 from localoffer.models import Service, ShortBreakKind, ShortBreaksStatement
 from localoffer.reporting.freezing import place_statement
@@ -41,7 +41,7 @@ def load(day: date) -> None:
         service.save()
     reviewed_on = day - timedelta(days=70)
     ShortBreaksStatement.objects.create(**WORDS, reviewed_on=reviewed_on, review_by=reviewed_on + timedelta(days=365))
-    drafting.create_document(
+    editions.create_document(
         title="Short breaks statement",
         slug="short-breaks",
         kind=Document.Kind.SHORT_BREAKS,

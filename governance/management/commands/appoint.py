@@ -7,10 +7,11 @@ from django.contrib.auth import get_user_model
 from django.core.management.base import BaseCommand, CommandError, CommandParser
 from django.utils import timezone
 
-from governance import appointing, authority, registering
-from governance.actors import Command as ByCommand
+from governance import permissions
+from governance.bodies.actions import appointments, registers
+from governance.exceptions import Refused
+from governance.ledger.actors import Command as ByCommand
 from governance.models import COUNCIL_WIDE, Appointment, Post
-from governance.refusals import Refused
 
 
 class Command(BaseCommand):
@@ -41,25 +42,25 @@ class Command(BaseCommand):
         if end:
             self._end(user, held, body, by=by)
             return
-        person = registering.person_of_account(user=user, by=by)
-        at = registering.body_named(name=body, by=by) if body else None
+        person = registers.person_of_account(user=user, by=by)
+        at = registers.body_named(name=body, by=by) if body else None
         today, where = timezone.localdate(), f"the {at}" if at else "the council"
-        if authority.holds(person, post=held, body=at, on=today):
+        if permissions.holds(person, post=held, body=at, on=today):
             self.stdout.write(f"{person} is {held.label.lower()} of {where} already.")
             return
         try:
-            appointing.appoint(person=person, body=at, post=held, by=by, valid_from=today)
+            appointments.appoint(person=person, body=at, post=held, by=by, valid_from=today)
         except Refused as refused:
             raise CommandError(str(refused)) from refused
         self.stdout.write(f"{person} is {held.label.lower()} of {where} from today.")
 
     def _end(self, user: Any, held: Post, body: str | None, *, by: ByCommand) -> None:
         today = timezone.localdate()
-        at = registering.find_body(body) if body else None
+        at = registers.find_body(body) if body else None
         if body and at is None:
             raise CommandError(f"There is no body called “{body}”.", returncode=2)
         appointment = Appointment.objects.on(today).filter(body=at, person__user=user, post=held).first()
         if appointment is None:
             raise CommandError(f"{user} is not {held.label.lower()} of the {body or 'council'} today.", returncode=2)
-        appointing.end(dated=appointment, on=today, by=by)
+        appointments.end(dated=appointment, on=today, by=by)
         self.stdout.write(f"Today is the last day of: {appointment}.")

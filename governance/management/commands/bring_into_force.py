@@ -5,8 +5,9 @@ from typing import Any
 
 from django.core.management.base import BaseCommand
 
-from governance import adopting, reviewing
-from governance.actors import Command as Actor
+from governance.approvals.actions import adopt
+from governance.documents.actions import reviews as review_actions
+from governance.ledger.actors import Command as Actor
 
 
 class Command(BaseCommand):
@@ -14,7 +15,7 @@ class Command(BaseCommand):
 
     def handle(self, *args: Any, **options: Any) -> None:
         by = Actor("bring_into_force")
-        editions, reviews = adopting.bring_due_into_force(by=by), reviewing.begin_due_reviews(by=by)
+        editions, reviews = adopt.bring_due_into_force(by=by), review_actions.begin_due_reviews(by=by)
         for edition in editions:
             self.stdout.write(f"in force: {edition.document}, {edition}")
         for edition in reviews:

@@ -2,7 +2,7 @@
 
 from simple_history.management.commands import clean_old_history
 
-from governance.management.refusing import Refusing
+from governance.management.disabled_command import Refusing
 
 
 class Command(Refusing, clean_old_history.Command):

@@ -7,8 +7,8 @@ from typing import Any
 from django.core.management.base import BaseCommand, CommandParser
 from tqdm import tqdm
 
-from governance.actors import Command as ByCommand
-from governance.importing_decisions import HEADINGS, Imported, Unreadable, import_decisions, rows
+from governance.imports.actions.decisions_csv import HEADINGS, Imported, Unreadable, import_decisions, rows
+from governance.ledger.actors import Command as ByCommand
 
 
 class Command(BaseCommand):

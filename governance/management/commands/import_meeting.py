@@ -6,10 +6,11 @@ from typing import Any
 import requests
 from django.core.management.base import BaseCommand, CommandError, CommandParser
 
-from governance import moderngov, registering
-from governance.actors import Command as ByCommand
-from governance.importing_meetings import import_meeting
-from governance.refusals import Refused
+from governance.bodies.actions import registers
+from governance.exceptions import Refused
+from governance.imports import moderngov
+from governance.imports.actions.meetings import import_meeting
+from governance.ledger.actors import Command as ByCommand
 from signpost import bounded_readers, limits
 from signpost.limits import LimitError
 
@@ -25,7 +26,7 @@ class Command(BaseCommand):
         parser.add_argument("--dry-run", action="store_true", help="say what would happen and change nothing")
 
     def handle(self, *args: Any, place: str, body: str, dry_run: bool, **options: Any) -> None:
-        whose = registering.find_body(body)
+        whose = registers.find_body(body)
         if whose is None:
             raise CommandError(f"There is no body called “{body}”.", returncode=2)
         try:

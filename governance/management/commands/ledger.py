@@ -11,7 +11,9 @@ from django.core.management.base import BaseCommand, CommandError, CommandParser
 from django.db import DatabaseError
 from tqdm import tqdm
 
-from governance import audit, checkpoint_keys, checkpoints, guards, last_check, ledger, verify
+from governance import verify
+from governance.audit import integrity, last_check
+from governance.ledger import chain, checkpoints, signing_keys, triggers
 from signpost import bounded_readers, limits
 from signpost.limits import LimitError
 
@@ -55,7 +57,7 @@ class Command(BaseCommand):
             sys.exit(code)
 
     def verify(self, *, quiet: bool, **options: Any) -> int:
-        report = last_check.keep(audit.verify(progress=BAR)).report
+        report = last_check.keep(integrity.verify(progress=BAR)).report
         if quiet and report.is_whole:
             return 0
         for sentence in (*report.erased, *report.problems, *report.differences):
@@ -68,7 +70,7 @@ class Command(BaseCommand):
 
     def export(self, *, file: Path, **options: Any) -> int:
         try:
-            last = ledger.export(file, progress=BAR)
+            last = chain.export(file, progress=BAR)
         except OSError as error:
             raise CommandError(f"{file} cannot be written: {error.strerror}", returncode=2) from error
         except (TypeError, ValueError) as error:
@@ -77,7 +79,7 @@ class Command(BaseCommand):
         return 0
 
     def tables(self, **options: Any) -> int:
-        standing = guards.tables()
+        standing = triggers.tables()
         for table in standing:
             self.stdout.write(f"{table.table} {'guarded' if table.stands else 'NOT GUARDED'}")
         guarded = sum(table.stands for table in standing)
@@ -120,7 +122,7 @@ class Command(BaseCommand):
         return 0
 
     def key(self, **options: Any) -> int:
-        key = checkpoint_keys.make()
+        key = signing_keys.make()
         self.stdout.write("Checkpoints are signed. Who checks the signature needs this public key:")
         self.stdout.write(key.public)
         return 0

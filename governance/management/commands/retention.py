@@ -4,8 +4,8 @@ from typing import Any
 
 from django.core.management.base import BaseCommand
 
-from governance import retention
-from governance.entries import subject_of
+from governance.data_protection import retention
+from governance.ledger.serializers import subject_of
 
 
 class Command(BaseCommand):

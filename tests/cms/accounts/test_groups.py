@@ -20,7 +20,7 @@ from governance.models import CLOSED, AgendaItem, Edition
 from governance.states import EditionState
 from tests.cms.support.admin_urls import addresses
 from tests.cms.support.rendering import unrendered
-from tests.governance import guarded, officers, passages
+from tests.governance.support import approval_rounds, governed_page, officers
 
 ROLES = ("Editor", "Governance officer", "Lead officer", "Chair", "Auditor", "Administrator")
 # Who may write the draft of a governed page, and how its edition stands then. Whoever sees the record may prepare
@@ -41,12 +41,12 @@ NOT_WALKED = ("governance_admin:ledger-verify", "wagtailadmin_error_test")
 
 def edition_in(state: EditionState) -> Edition:
     """An edition that came to its state through the record, with its page."""
-    cast = passages.boards()
-    edition = passages.draft(cast, guarded.DECIDED)
+    cast = approval_rounds.boards()
+    edition = approval_rounds.draft(cast, governed_page.DECIDED)
     if state == EditionState.IN_GOVERNANCE:
-        passages.submit(cast, edition)
+        approval_rounds.submit(cast, edition)
     elif state == EditionState.IN_FORCE:
-        passages.adopt(cast, edition)
+        approval_rounds.adopt(cast, edition)
     edition.refresh_from_db()
     assert edition.state == state
     return edition
@@ -80,10 +80,15 @@ def forms(method: str, address: str, page: StrategyPage) -> Iterator[dict[str, s
     if method != "post":
         yield {}
         return
-    yield guarded.editor_form(page) | {"new_title": "Copy", "new_slug": "copy", "copy_subpages": "1", "alias": "1"}
+    yield governed_page.editor_form(page) | {
+        "new_title": "Copy",
+        "new_slug": "copy",
+        "copy_subpages": "1",
+        "alias": "1",
+    }
     if address.endswith("/edit/"):
         for intent in ("publish", "unpublish", "submit", "restart-workflow", "cancel-workflow"):
-            yield guarded.editor_form(page) | {f"action-{intent}": "1"}
+            yield governed_page.editor_form(page) | {f"action-{intent}": "1"}
 
 
 @pytest.mark.prove
@@ -92,8 +97,8 @@ def forms(method: str, address: str, page: StrategyPage) -> Iterator[dict[str, s
 @pytest.mark.parametrize("role", ROLES)
 def test_a_governed_text_is_written_only_by_who_may_and_never_decided_on_by_a_page_s_form(role, state):
     edition = edition_in(state)
-    page, client, before = passages.page_of(edition), of_role(role), record()
-    words, public = text_of(page), guarded.what_the_public_sees(edition)
+    page, client, before = approval_rounds.page_of(edition), of_role(role), record()
+    words, public = text_of(page), governed_page.what_the_public_sees(edition)
     draft, written_at = latest_draft(page), set()
 
     for name, address in addresses(page).items():
@@ -112,7 +117,7 @@ def test_a_governed_text_is_written_only_by_who_may_and_never_decided_on_by_a_pa
     allowed = {reverse("wagtailadmin_pages:edit", args=[page.pk])} if (role, state) in WRITERS else set()
     assert written_at == allowed
     assert record() == before
-    assert guarded.what_the_public_sees(edition) == public
+    assert governed_page.what_the_public_sees(edition) == public
     assert StrategyPage.objects.get(pk=page.pk).live == page.live
     assert not StrategyPage.objects.exclude(pk=page.pk).filter(live=True).exists()
 

@@ -12,7 +12,7 @@ from wagtail.log_actions import log
 from wagtail.models import Page
 
 from localoffer.models import Service
-from tests.governance import officers
+from tests.governance.support import officers
 
 EXPORTS = [
     "/admin/reports/site-history/",

@@ -5,12 +5,13 @@ from django.urls import reverse
 from django.utils import timezone
 
 from cms.models import User
-from governance import audit, effect
+from governance.audit import integrity
 from governance.models import Access, Appointment, Basis, Body, Decision, Post
+from governance.rules import effective_dates
 from governance.states import CallInState
 from localoffer.models import Service
 from localoffer.providers.questions import FOURTEEN
-from tests.governance import officers
+from tests.governance.support import officers
 
 
 def test_the_clerk_can_take_in_a_meeting_whose_record_is_elsewhere(demonstration, client):
@@ -38,14 +39,14 @@ def test_one_member_of_the_executive_decided_alone_and_was_called_in(demonstrati
 
     assert decision.is_key
     assert decision.confirmation.confirmed_by.user.email == "cabinet@example.org"
-    assert (call_in.state, effect.starts_on(decision)) == (
+    assert (call_in.state, effective_dates.starts_on(decision)) == (
         CallInState.UPHELD,
         timezone.localdate(call_in.heard_at.starts_at),
     )
     shown = officers.text(client.get(f"/decisions/{decision.pk}/"))
     assert "called in" in shown.lower()
     assert "key decision" in shown.lower()
-    assert audit.verify().is_whole
+    assert integrity.verify().is_whole
 
 
 def test_what_was_decided_in_private_between_meetings_shows_its_lawful_public_part_alone(demonstration, client):

@@ -1,0 +1,1 @@
+"""The Governance section of the Wagtail admin."""

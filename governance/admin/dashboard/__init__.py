@@ -1,0 +1,1 @@
+"""Each officer's tasks, and what is blocking an edition."""

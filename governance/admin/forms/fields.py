@@ -1,0 +1,99 @@
+"""What the forms are made of."""
+
+from collections.abc import Iterable
+from typing import Any, cast
+
+from django import forms
+from django.db.models import QuerySet
+from django.utils import timezone
+from django.utils.formats import date_format
+
+from governance.models import Decision, Meeting, Person
+from governance.models.redaction.reader import ERASED
+from governance.rules import exempt_information
+from governance.states import RESOLVABLE
+from signpost import limits
+from signpost.uploads import FileSizeValidator
+
+# What can be chosen as what was resolved.
+OUTCOMES = [(each.value, each.label) for each in RESOLVABLE]
+
+
+class DayInput(forms.DateInput):
+    input_type = "date"
+
+    def __init__(self) -> None:
+        super().__init__(format="%Y-%m-%d")
+
+
+class ClockInput(forms.TimeInput):
+    input_type = "time"
+
+    def __init__(self) -> None:
+        super().__init__(format="%H:%M")
+
+
+def a_paragraph(*, of: str) -> forms.TypedChoiceField:
+    """Under which paragraph of Schedule 12A to the Local Government Act 1972 something is exempt."""
+    return forms.TypedChoiceField(
+        choices=[
+            ("", "None"),
+            *((number, f"{number}: {about}") for number, about in exempt_information.PARAGRAPHS.items()),
+        ],
+        required=False,
+        coerce=int,
+        empty_value=None,
+        label="Paragraph of Schedule 12A",
+        help_text=f"Of an exempt {of}.",
+    )
+
+
+def a_closed_reason() -> forms.CharField:
+    return forms.CharField(
+        required=False,
+        widget=lines(2),
+        label="Why keeping it private outweighs the public interest",
+        help_text="Everyone may read this, so say nothing that is private.",
+    )
+
+
+class MeetingOfTheBody(forms.ModelChoiceField):
+    """Those of one body, by day and hour: whose meetings they are stands above."""
+
+    def label_from_instance(self, meeting: Meeting) -> str:
+        return meeting.date_stated or date_format(timezone.localtime(meeting.starts_at), "j F Y, H:i")
+
+
+class EarlierDecision(forms.ModelChoiceField):
+    """Those of one body, by day and item: what it takes each year is called the same."""
+
+    def label_from_instance(self, decision: Decision) -> str:
+        day = date_format(decision.decided_on, "j F Y") if decision.decided_on else decision.date_stated
+        number = f"item {decision.agenda_item.number}" if decision.agenda_item else ""
+        where = ", ".join(filter(None, (day, number)))
+        return f"{where}: {decision.get_outcome_display().lower()}, {decision.title}"
+
+
+def lines(rows: int) -> forms.Textarea:
+    return forms.Textarea({"rows": rows})
+
+
+def people() -> QuerySet[Person]:
+    """Who can be given something new to do or to be: nobody whose name was erased."""
+    return Person.objects.exclude(name=ERASED)
+
+
+def offer(form: forms.BaseForm, name: str, found: QuerySet[Any]) -> None:
+    """What can be chosen in a field depends on what the form is about."""
+    cast(forms.ModelChoiceField, form.fields[name]).queryset = found
+
+
+def offer_choices(form: forms.BaseForm, name: str, choices: Iterable[tuple[str, str]]) -> None:
+    """The same, of a field whose choices are no rows."""
+    cast(forms.ChoiceField, form.fields[name]).choices = list(choices)
+
+
+class DocumentField(forms.FileField):
+    """An upload for the governance record. Its size is checked before the view reads it into memory."""
+
+    default_validators = [FileSizeValidator(limits.MAX_DOCUMENT_BYTES)]

@@ -1,0 +1,1 @@
+"""One generic confirmation view, and the registry of actions that it serves."""

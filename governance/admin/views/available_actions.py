@@ -1,0 +1,117 @@
+"""What can happen to an edition now: each possibility with the form that does it, or with the sentences
+that say what stands in its way."""
+
+from collections.abc import Iterator
+
+from django.db.models import Prefetch, QuerySet
+from django.urls import reverse
+from django.utils.formats import date_format
+
+from governance.admin.base import Possibility, why_not
+from governance.admin.forms import AgendaOfForm, RouteForm
+from governance.admin.views import agenda_item_panel
+from governance.approvals.actions import submit
+from governance.decisions.actions import conditions, confirm, record
+from governance.meetings.actions import schedule
+from governance.models import Decision, Edition, Meeting, Person, Route, RouteStage, Submission
+from governance.states import ConditionState, EditionState, MeetingState, SubmissionState
+
+
+def possibilities(edition: Edition, by: Person | None) -> list[Possibility]:
+    """In the order in which they are likely to be wanted."""
+    match edition.state:
+        case EditionState.DRAFTING:
+            return [_submit(edition, by)]
+        case EditionState.IN_GOVERNANCE:
+            return list(_next_step(edition, by))
+    return []
+
+
+def meetings_for(submission: Submission) -> QuerySet[Meeting]:
+    """The meetings at which the submission's body could decide on it."""
+    scheduled = Meeting.objects.filter(body=submission.body_id, state=MeetingState.SCHEDULED)
+    return scheduled.select_related("body").order_by("starts_at")
+
+
+def _submit(edition: Edition, by: Person | None) -> Possibility:
+    """One way, along any route that stands open to it."""
+    label = "Submit it for approval"
+    routes = Route.objects.prefetch_related(Prefetch("stages", RouteStage.objects.standing())).order_by("name")
+    if not routes:
+        return Possibility(label, ["No route is set up: it has nowhere to go."])
+    refusals = {route: why_not(submit.refusals, edition=edition, route=route, by=by) for route in routes}
+    is_open = [route for route, found in refusals.items() if not found]
+    if not is_open:
+        return Possibility(label, list(dict.fromkeys(each for found in refusals.values() for each in found)))
+    ways = [_way(route) for route in is_open]
+    if len(is_open) > 1:
+        ways = [f"{route.name}: {way[0].lower()}{way[1:]}" for route, way in zip(is_open, ways, strict=True)]
+    return Possibility(
+        label,
+        [],
+        reverse("governance_admin:edition-submit", args=[edition.pk]),
+        RouteForm(routes=Route.objects.filter(pk__in=[route.pk for route in is_open]).order_by("name")),
+        " ".join(ways) + " Its text is pinned as it stands now, and the page is locked until they have decided.",
+    )
+
+
+def _way(route: Route) -> str:
+    """Where a route leads, in a sentence, and what of it is assumed."""
+    bodies = ", then ".join(str(stage.body) for stage in route.stages.all())
+    return f"It goes to {bodies}." + (f" {route.assumption}" if route.assumption else "")
+
+
+def _next_step(edition: Edition, by: Person | None) -> Iterator[Possibility]:
+    submission = Submission.objects.filter(passage__edition=edition, passage__ended_at__isnull=True).last()
+    if submission is None:
+        return
+    match submission.state:
+        case SubmissionState.PROPOSED:
+            yield _put_on_agenda(edition, submission, by)
+        case SubmissionState.SCHEDULED | SubmissionState.PUBLISHED:
+            yield from _record(submission, by)
+        case SubmissionState.DECIDED:
+            yield from _confirm(submission, by)
+
+
+def _put_on_agenda(edition: Edition, submission: Submission, by: Person | None) -> Possibility:
+    diary = meetings_for(submission)
+    refusals = why_not(schedule.refusals, body=submission.body, by=by)
+    label = f"Put it on an agenda of the {submission.body}"
+    if not refusals and not diary:
+        note = f"The {submission.body} has no meeting in the diary whose papers are not out yet."
+        return Possibility("Schedule a meeting", [], reverse("governance_admin:meeting-new"), note=note)
+    url = reverse("governance_admin:edition-list", args=[edition.pk])
+    return Possibility(label, refusals, url, AgendaOfForm(meetings=diary))
+
+
+def _record(submission: Submission, by: Person | None) -> Iterator[Possibility]:
+    item = submission.agenda_items.select_related("meeting__body").order_by("pk").last()
+    if item:
+        url = agenda_item_panel.address(item)
+        refusals = why_not(record.refusals, agenda_item=item, by=by)
+        yield Possibility("Record the decision", refusals, url, note=f"Item {item.number}: {item.meeting}")
+
+
+def _confirm(submission: Submission, by: Person | None) -> Iterator[Possibility]:
+    decision = Decision.objects.standing().filter(submission=submission).order_by("pk").last()
+    if decision and decision.is_settled:
+        yield from _meet_conditions(decision, by)
+    elif decision and decision.agenda_item:
+        url = agenda_item_panel.address(decision.agenda_item)
+        refusals = why_not(confirm.refusals_to_confirm, decision=decision, by=by)
+        note = f"Recorded: {decision.get_outcome_display().lower()}."
+        yield Possibility("Confirm the decision", refusals, url, note=note)
+
+
+def _meet_conditions(decision: Decision, by: Person | None) -> Iterator[Possibility]:
+    """A confirmed decision holds the edition up only by what must be done first."""
+    for condition in decision.conditions.filter(suspensive=True, state=ConditionState.OPEN).order_by("number"):
+        who = condition.owner_title or str(condition.owner or "nobody named")
+        due = f", by {date_format(condition.due_on, 'j F Y')}" if condition.due_on else ""
+        yield Possibility(
+            "Record that its condition is met",
+            why_not(conditions.refusals, condition=condition, by=by),
+            reverse("governance_admin:act", args=["condition", condition.pk, "discharge"]),
+            note=f"The {decision.body} approved it on a condition, and it waits until that is met: {condition.text} ({who}{due})",
+        )

@@ -1,0 +1,1 @@
+"""The meeting list and the page from which a clerk runs a meeting."""

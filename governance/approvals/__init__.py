@@ -1,0 +1,1 @@
+"""An edition's progress along its approval route, from submission to adoption."""

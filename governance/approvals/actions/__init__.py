@@ -1,0 +1,1 @@
+"""Submit an edition, advance it to the next stage and adopt it."""

@@ -1,0 +1,1 @@
+"""The integrity check, and the ledger and change history in readable form."""

@@ -1,0 +1,1 @@
+"""Committees and boards, their members and their officers."""

@@ -1,0 +1,1 @@
+"""Maintain bodies, people, terms of reference, seats and appointments."""

@@ -1,0 +1,1 @@
+"""Subject access, rectification, erasure and retention."""

@@ -1,0 +1,1 @@
+"""Rectify, erase and dispose of personal data."""

@@ -1,0 +1,1 @@
+"""Decisions, their conditions and what happened to them later."""

@@ -1,0 +1,1 @@
+"""Record, confirm, amend and publish decisions."""

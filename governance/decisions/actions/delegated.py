@@ -1,0 +1,504 @@
+"""Somebody decides for a body between its meetings: an officer, its chair, a member of the executive, or all its
+members in writing. It rests on a resolution held here or on a clause of the constitution, and is put before the body's
+next meeting to be noted."""
+
+from datetime import date
+
+from django.utils import timezone
+
+from governance import permissions
+from governance.decisions import shortfalls
+from governance.decisions.actions import base as decision_base
+from governance.exceptions import refuse_for
+from governance.ledger import chain
+from governance.meetings.actions import private_session, work_programme
+from governance.models import (
+    CLOSED,
+    OPEN_STATES,
+    AgendaItem,
+    Appointment,
+    Basis,
+    Body,
+    Decision,
+    LegalKind,
+    Meeting,
+    Override,
+    Person,
+    Pin,
+    Post,
+    Submission,
+    WorkItem,
+)
+from governance.models.decisions import OUTSIDE_A_MEETING, Fate
+from governance.redaction import actions as redaction_actions
+from governance.rules import (
+    approval_routes,
+    exempt_information,
+    resolutions,
+    separation_of_duties,
+    terms_of_reference,
+    voting,
+)
+from governance.rules.resolutions import cannot, in_words, when
+from governance.rules.types import OPEN, Mandate, Privacy, Resolution, columns
+from governance.signals import announce
+from governance.states import DELEGATING, GRANTING, MeetingState, Outcome, SubmissionState
+
+# What the law leaves to somebody between the meetings of a body, by its legal kind. A committee of the council acts
+# together or through an officer (section 101 of the Local Government Act 1972), an executive also through one of its
+# members (section 9E of the Local Government Act 2000); a partnership as its own terms say.
+_BY_ITS_TERMS = frozenset({Basis.DELEGATED, Basis.CHAIRS_ACTION, Basis.WRITTEN_PROCEDURE})
+LAWFUL: dict[LegalKind | None, frozenset[Basis]] = {
+    LegalKind.COUNCIL_COMMITTEE: frozenset({Basis.DELEGATED}),
+    LegalKind.SCRUTINY: frozenset({Basis.DELEGATED}),
+    LegalKind.EXECUTIVE: frozenset({Basis.DELEGATED, Basis.INDIVIDUAL_EXECUTIVE}),
+    LegalKind.INDIVIDUAL_MEMBER: frozenset({Basis.DELEGATED, Basis.INDIVIDUAL_EXECUTIVE}),
+    LegalKind.OFFICER: frozenset({Basis.DELEGATED}),
+    LegalKind.PARTNERSHIP: _BY_ITS_TERMS,
+    LegalKind.ORGANISATION: _BY_ITS_TERMS,
+    LegalKind.WORKSHOP: frozenset(),
+    None: _BY_ITS_TERMS,
+}
+CHAIRS = (Post.CHAIR, Post.VICE_CHAIR)
+# Posts that no officer holds.
+NO_OFFICERS = frozenset(CHAIRS)
+NO_QUORUM = "It was decided outside a meeting, so no quorum applies."
+# What is read of a decision that nobody made.
+MISTAKEN = "Nothing was decided: this was entered by mistake."
+NOBODY = "Nobody decided this."
+
+
+def decide_outside_a_meeting(
+    *,
+    body: Body,
+    mandate: Mandate,
+    resolution: Resolution,
+    by: Person,
+    title: str = "",
+    submission: Submission | None = None,
+    privacy: Privacy = OPEN,
+    replaces: Decision | None = None,
+) -> Decision:
+    """The clerk records what was decided for the body: by whom and on what power (`mandate`), and what. Of one taken in
+    private (`privacy`) everyone reads its public title and wording, and the ground."""
+    with chain.writing():
+        if submission:
+            submission = Submission.objects.select_for_update().get(pk=submission.pk)
+        refuse_for(
+            refusals(
+                body=body,
+                mandate=mandate,
+                resolution=resolution,
+                by=by,
+                title=title,
+                submission=submission,
+                privacy=privacy,
+                replaces=replaces,
+            )
+        )
+        decision = Decision(
+            body=body,
+            submission=submission,
+            pin=decision_base.text_of(submission, resolution),
+            title=_title(title, submission, resolution),
+            authority=mandate.clause,
+            quorum={
+                "present": None,
+                "members": None,
+                "required": None,
+                "met": None,
+                "sentences": [_who_answered(body, mandate, resolution)],
+            },
+            shortfalls=shortfalls.find_missing_implications(submission),
+            replaces=replaces,
+            **columns(mandate),
+            **columns(privacy),
+        )
+        decision_base.enter_decision(decision=decision, resolution=resolution, by=by)
+        if replaces is None:
+            _list_for_noting(decision, by=by)
+        else:
+            _note_in_its_place(decision, by=by)
+            redaction_actions.tell(replaces)
+        if submission and privacy.access in CLOSED:
+            for name, value in columns(privacy).items():
+                setattr(submission, name, value)
+            submission.public_title = resolution.public_title
+            chain.keep(submission, action="submission.closed", by=by)
+            announce("edition", submission.passage.edition_id)
+        if submission and submission.state in OPEN_STATES:
+            decision_base.mark_decided(submission=submission, by=by, basis=mandate.basis)
+        return decision
+
+
+def record_anew(
+    *,
+    replaces: Decision,
+    mandate: Mandate,
+    resolution: Resolution,
+    by: Person,
+    title: str = "",
+    privacy: Privacy = OPEN,
+) -> Decision:
+    """Until it is confirmed, who recorded such a decision puts it right; both entries stay."""
+    refuse_for(refusals_to_record_anew(replaces=replaces, by=by))
+    return decide_outside_a_meeting(
+        body=replaces.body,
+        mandate=mandate,
+        resolution=resolution,
+        by=by,
+        title=title,
+        submission=replaces.submission,
+        privacy=privacy,
+        replaces=replaces,
+    )
+
+
+def strike_out(*, replaces: Decision, reason: str, by: Person) -> Decision:
+    """Until it is confirmed, who recorded such a decision says that nobody made it: on the wrong text, or by a slip. Both
+    entries stay. Its text is as public as before at once, and waits for the body as before once whoever was to confirm the
+    first confirms this."""
+    with chain.writing():
+        replaces = Decision.objects.select_for_update().get(pk=replaces.pk)
+        refuse_for(refusals_to_strike_out(replaces=replaces, by=by, reason=reason))
+        is_private = replaces.access in CLOSED
+        decision = Decision(
+            body=replaces.body,
+            # Of no text: nobody decided on one.
+            submission=replaces.submission,
+            title=replaces.title,
+            basis=replaces.basis,
+            # Who is said to have decided it knows that they did not.
+            decided_by=replaces.decided_by,
+            access=replaces.access,
+            exempt_paragraph=replaces.exempt_paragraph,
+            closed_reason=replaces.closed_reason,
+            quorum={"present": None, "members": None, "required": None, "met": None, "sentences": [NOBODY]},
+            replaces=replaces,
+        )
+        resolution = Resolution(
+            outcome=Outcome.ENTERED_BY_MISTAKE,
+            wording=MISTAKEN,
+            reasons=reason,
+            # The day under which it was to be found.
+            decided_on=replaces.decided_on or timezone.localdate(replaces.recorded_at),
+            public_title=replaces.public_title,
+            public_wording=MISTAKEN if is_private else "",
+        )
+        decision_base.enter_decision(decision=decision, resolution=resolution, by=by)
+        _note_in_its_place(decision, by=by)
+        private_session.read_text_as_before(mistake=decision, by=by)
+        return decision
+
+
+def refusals_to_strike_out(*, replaces: Decision, by: Person, reason: str | None = None) -> list[str]:
+    """Why `by` may not say that nobody made the decision."""
+    found = refusals_to_record_anew(replaces=replaces, by=by)
+    if replaces.is_mistake:
+        found.append("It says already that nobody decided this.")
+    if reason is not None and not reason.strip():
+        found.append("Say why it is not so.")
+    return found
+
+
+def refusals_to_record_anew(*, replaces: Decision, by: Person) -> list[str]:
+    """Why `by` may not record it anew as a decision between meetings."""
+    if replaces.basis not in OUTSIDE_A_MEETING:
+        return ["It was decided at a meeting: record it anew there, on its item."]
+    corrects_a_text = replaces.pin is not None and replaces.submission is None
+    if replaces.kind != Decision.Kind.RESOLUTION or corrects_a_text:
+        return ["It is about another decision: record it anew from there."]
+    return refusals(body=replaces.body, by=by, submission=replaces.submission, replaces=replaces)
+
+
+def refusals(
+    *,
+    body: Body,
+    by: Person,
+    mandate: Mandate | None = None,
+    resolution: Resolution | None = None,
+    title: str = "",
+    submission: Submission | None = None,
+    privacy: Privacy = OPEN,
+    replaces: Decision | None = None,
+) -> list[str]:
+    """Why `by` may not record this decision of the body between its meetings. What is not given is not judged, so that
+    a screen can ask before the form is filled in."""
+    text = decision_base.text_of(submission, resolution)
+    found = permissions.lacks(by, post=Post.CLERK, body=body, on=timezone.localdate())
+    found += separation_of_duties.refusals(by, duty=Override.Duty.RECORD, pin=text, item=None)
+    found += decision_base.refusals_to_replace(replaces, by=by)
+    if mandate is not None:
+        day = resolution.decided_on if resolution else timezone.localdate()
+        found += refusals_of_mandate(
+            body, mandate, on=day, text=text, concerns=resolution.concerns if resolution else None
+        )
+        if mandate.decided_by == by:
+            found.append("You decided this yourself, so another officer must record it.")
+    if resolution is None:
+        return found
+    if mandate is not None:
+        found += _not_agreed_so(body, mandate, resolution)
+    found += exempt_information.refusals_between_meetings(
+        body,
+        privacy,
+        public_title=resolution.public_title,
+        public_wording=resolution.public_wording,
+        on=resolution.decided_on,
+    )
+    if not _title(title, submission, resolution):
+        found.append("Say what was decided on: give it a title.")
+    if submission is None and replaces is None:
+        found += _recorded_before(body, _title(title, submission, resolution), resolution, mandate)
+    if submission:
+        found += _not_waiting(submission, body, resolution.outcome, replaces)
+        if submission.access in CLOSED and privacy.access not in CLOSED:
+            found.append("The text is private, so what is decided on it is too: say on which ground, or open it first.")
+        stage = approval_routes.stage(submission.passage, submission.stage)
+        if resolution.outcome not in approval_routes.outcomes(stage, quorum_met=None):
+            found.append(cannot(body, resolution.outcome))
+    return found + decision_base.refusals(body=body, resolution=resolution, replaces=replaces)
+
+
+def _not_agreed_so(body: Body, mandate: Mandate, resolution: Resolution) -> list[str]:
+    votes, outcome = resolution.votes, Outcome(resolution.outcome)
+    if mandate.basis == Basis.WRITTEN_PROCEDURE:
+        return voting.refusals_in_writing(body=body, votes=votes, outcome=outcome, on=resolution.decided_on)
+    return ["One person decided this. Leave the answers of members empty."] if voting.was_voted_on(votes) else []
+
+
+def _who_answered(body: Body, mandate: Mandate, resolution: Resolution) -> str:
+    if mandate.basis != Basis.WRITTEN_PROCEDURE:
+        return NO_QUORUM
+    return voting.answers_in_words(body, resolution.votes, resolution.decided_on)
+
+
+def refusals_of_mandate(
+    body: Body, mandate: Mandate, *, on: date, text: Pin | None = None, concerns: Decision | None = None
+) -> list[str]:
+    """Why nobody had that power on the day: who decides on which basis, what gives it, and since when. What a decision
+    itself leaves to somebody (a condition, a slip in its text) it authorises by that."""
+    basis, rests_on = Basis(mandate.basis), mandate.authorised_by
+    if basis not in OUTSIDE_A_MEETING:
+        return [f"“{basis.label}” is no basis for a decision between meetings."]
+    is_left_to_them = rests_on is not None and rests_on == concerns
+    found = _not_in_terms(body, on) or ([] if is_left_to_them else _not_by_law(body, basis, on))
+    found += _not_theirs_to_decide(body, mandate, on, is_left_to_them=is_left_to_them)
+    found += _not_authorised(body, mandate, on, is_left_to_them=is_left_to_them)
+    if text and timezone.localdate(text.pinned_at) > on:
+        found.append(
+            f"The text was pinned on {in_words(timezone.localdate(text.pinned_at))}, so nobody decided on it on "
+            f"{in_words(on)}. Put the day right, or decide on it again."
+        )
+    if mandate.decided_by:
+        found += _not_theirs_to_judge(mandate.decided_by, text)
+    return found
+
+
+def _title(title: str, submission: Submission | None, resolution: Resolution) -> str:
+    concerns = resolution.concerns
+    about = submission.passage.edition.title if submission else concerns.title if concerns else ""
+    return title.strip() or about
+
+
+def _recorded_before(body: Body, title: str, resolution: Resolution, mandate: Mandate | None) -> list[str]:
+    """What is sent twice is recorded once. Two slips in one text may be corrected in the same words."""
+    same = Decision.objects.standing().filter(
+        body=body,
+        basis__in=OUTSIDE_A_MEETING,
+        kind=resolution.kind,
+        outcome=resolution.outcome,
+        title=title,
+        wording=resolution.wording,
+        decided_on=resolution.decided_on,
+        decided_by=mandate.decided_by if mandate else None,
+        concerns=resolution.concerns,
+        pin=resolution.amended,
+    )
+    last = same.order_by("pk").last()
+    return [f"This was recorded already, {when(last.recorded_at)}. Find it under “Decisions”."] if last else []
+
+
+def _safe_title(decision: Decision) -> str:
+    """The agenda is public, whatever was decided in private."""
+    return exempt_information.safe_title(decision) if exempt_information.covers(decision) else decision.title
+
+
+def _list_for_noting(decision: Decision, *, by: Person) -> None:
+    """The body hears at its next meeting what was decided for it."""
+    to_come = Meeting.objects.filter(body=decision.body_id, state=MeetingState.SCHEDULED, starts_at__gt=timezone.now())
+    work_programme.plan_item(
+        body=decision.body,
+        title=_noted_as(decision),
+        purpose=AgendaItem.Purpose.NOTE,
+        meeting=to_come.order_by("starts_at").first(),
+        note=f"{decision.get_basis_display()}. See {decision.get_absolute_url()}.",
+        decision=decision,
+        by=by,
+    )
+
+
+def _note_in_its_place(decision: Decision, *, by: Person) -> None:
+    """What was recorded anew may be private now: then so is what was planned, and no agenda to come says what it was
+    called. On those that are there everyone reads its public title (`made_private`). Of what nobody decided there is
+    nothing to note."""
+    was_struck_out = decision.replaces is not None and decision.replaces.is_mistake
+    for planned in WorkItem.objects.filter(decision=decision.replaces):
+        planned.decision = decision
+        if decision.is_mistake and planned.state == WorkItem.State.PLANNED:
+            planned.state = WorkItem.State.DROPPED
+        elif was_struck_out and planned.state == WorkItem.State.DROPPED:
+            planned.state = WorkItem.State.PLANNED
+        if planned.state == WorkItem.State.PLANNED:
+            planned.title = _noted_as(decision)
+        chain.keep(planned, action="work.renamed", by=by)
+
+
+def _noted_as(decision: Decision) -> str:
+    return f"Decided between meetings: {_safe_title(decision)}"[:255]
+
+
+def _not_in_terms(body: Body, day: date) -> list[str]:
+    first = body.terms.order_by("valid_from").first()
+    if first is None or day >= first.valid_from:
+        return []
+    return [
+        f"The {body} has had terms of reference since {in_words(first.valid_from)}. Nobody could decide for it before."
+    ]
+
+
+def _not_by_law(body: Body, basis: Basis, day: date) -> list[str]:
+    """What the legal kind of the body leaves to somebody between its meetings."""
+    in_force = terms_of_reference.in_force(body, day)
+    kind = LegalKind(in_force.legal_kind) if in_force else None
+    if basis in lawful(body, day):
+        return []
+    if basis == Basis.CHAIRS_ACTION:
+        why = "Its chair cannot decide for it alone. Record which officer decided, or put it before a meeting."
+    elif basis == Basis.WRITTEN_PROCEDURE:
+        why = "It decides in a meeting, not in writing. Record which officer decided, or put it before a meeting."
+    elif basis == Basis.INDIVIDUAL_EXECUTIVE:
+        why = "Only a member of the executive decides alone (section 9E of the Local Government Act 2000)."
+    else:
+        why = "It has no power that it could leave to an officer."
+    named = f"the {body} is a {kind.label.lower()}" if kind else f"what kind of body the {body} is, is not recorded"
+    return [f"“{basis.label}” is not open here: {named}. {why}"]
+
+
+def _not_theirs_to_decide(body: Body, mandate: Mandate, day: date, *, is_left_to_them: bool) -> list[str]:
+    """Who decides on which basis."""
+    basis, decided_by = mandate.basis, mandate.decided_by
+    if basis == Basis.WRITTEN_PROCEDURE:
+        return ["In a written procedure all members decide. Leave out who decided."] if decided_by else []
+    if decided_by is None:
+        return ["Say who decided."]
+    if basis == Basis.CHAIRS_ACTION and not is_chair(decided_by, body, day):
+        return [f"Only the chair of the {body} takes such action, and {decided_by} did not chair it that day."]
+    if basis == Basis.INDIVIDUAL_EXECUTIVE:
+        is_member = body.memberships.on(day).filter(person=decided_by).exists()
+        if not (is_member and resolutions.is_executive(body, day)):
+            return [f"Only a member of the executive decides alone, and {decided_by} was none of the {body} that day."]
+    if basis == Basis.DELEGATED and not is_left_to_them and not is_officer(decided_by, body, day):
+        return [
+            f"Only an officer of the {body} decides under delegated powers, and {decided_by} held no such post on "
+            f"{in_words(day)}. Appoint them first, or name who decided."
+        ]
+    return []
+
+
+def lawful(body: Body, day: date) -> frozenset[Basis]:
+    """On which bases somebody may decide for the body on the day."""
+    in_force = terms_of_reference.in_force(body, day)
+    return LAWFUL[LegalKind(in_force.legal_kind) if in_force else None]
+
+
+def is_officer(person: Person, body: Body, day: date) -> bool:
+    """Whether `person` held a post of an officer at the body, or for the whole council, on the day."""
+    return any(permissions.holds(person, post=post, body=body, on=day) for post in Post if post not in NO_OFFICERS)
+
+
+def is_chair(person: Person, body: Body, day: date) -> bool:
+    """Whether `person` chairs the body on the day, or in the chair's place."""
+    return any(permissions.holds(person, post=post, body=body, on=day) for post in CHAIRS)
+
+
+def chairs(body: Body, day: date) -> list[Person]:
+    """Everyone who chairs the body on the day, or in the chair's place."""
+    held = Appointment.objects.on(day).filter(body=body, post__in=CHAIRS)
+    return list(Person.objects.filter(appointments__in=held).select_related("user").distinct().order_by("name"))
+
+
+def _not_authorised(body: Body, mandate: Mandate, day: date, *, is_left_to_them: bool) -> list[str]:
+    """Why the resolution or the clause gives no such power on the day."""
+    rests_on = mandate.authorised_by
+    if rests_on is None:
+        if mandate.clause.strip():
+            return []
+        return ["Say what gives the power: the resolution that delegates it, or the clause of the constitution."]
+    if mandate.clause.strip():
+        return ["Say one thing that gives the power: the resolution or the clause. Leave the other empty."]
+    found = []
+    if rests_on.body_id != body.pk:
+        found.append(
+            f"That is a resolution of the {rests_on.body}, which cannot give away the power of the {body}. Choose one "
+            "of its own, or name the clause of the constitution."
+        )
+    if not _held_on(rests_on, day):
+        found.append("The resolution that should give the power is not confirmed, or no longer holds.")
+    if rests_on.outcome not in (GRANTING if is_left_to_them else DELEGATING):
+        found.append(
+            f"That resolution reads “{rests_on.get_outcome_display().lower()}”, so it gives no power. Choose one that "
+            "was approved."
+        )
+    since = max(filter(None, (rests_on.decided_on, rests_on.effective_on)), default=None)
+    if since is not None and day < since:
+        found.append(f"That resolution gives the power from {in_words(since)}, and this was decided before.")
+    return found if is_left_to_them else found + _not_delegated(rests_on, mandate.basis, day)
+
+
+def _held_on(resolution: Decision, day: date) -> bool:
+    """A body that takes a power back takes back nothing that was decided under it before."""
+    if Decision.objects.holding().filter(pk=resolution.pk).exists():
+        return True
+    rescinded = resolution.later.settled().filter(kind=Decision.Kind.RESCISSION, outcome__in=GRANTING).first()
+    return resolution.fate == Fate.RESCINDED and bool(rescinded and rescinded.decided_on and day < rescinded.decided_on)
+
+
+def _not_delegated(resolution: Decision, basis: Basis, day: date) -> list[str]:
+    """A resolution delegates what it says that it delegates, and for as long."""
+    if not resolution.delegates:
+        return [
+            "That resolution delegates nothing by what was recorded of it. Choose the one that gives the power, or name "
+            "the clause of the constitution."
+        ]
+    if resolution.delegates != basis:
+        given = Basis(resolution.delegates).label.lower()
+        return [f"That resolution gives power for “{given}”, not for “{Basis(basis).label.lower()}”."]
+    if resolution.delegates_until and day > resolution.delegates_until:
+        return [
+            f"That resolution gave the power until {in_words(resolution.delegates_until)}. Ask the body for another."
+        ]
+    return []
+
+
+def _not_theirs_to_judge(decided_by: Person, pin: Pin | None) -> list[str]:
+    if separation_of_duties.refusals_of_author(decided_by, duty=Override.Duty.RECORD, pin=pin, item=None):
+        return [f"{decided_by} wrote some of this text, so another person must decide on it."]
+    return []
+
+
+def _not_waiting(submission: Submission, body: Body, outcome: Outcome, replaces: Decision | None) -> list[str]:
+    """Between meetings a body decides on what is on no agenda yet; its chair may also let go what is on one."""
+    found = decision_base.refusals_of_text(submission)
+    if submission.body_id != body.pk:
+        found.append(f"It waits for the {submission.body}, not for the {body}.")
+    if replaces is not None:
+        return found
+    waiting = OPEN_STATES if outcome == Outcome.WITHDRAWN else (SubmissionState.PROPOSED,)
+    if submission.state in OPEN_STATES and submission.state not in waiting:
+        found.append(f"It is on an agenda of the {body}, which decides on it there. Take it off the agenda first.")
+    elif submission.state not in waiting:
+        last = submission.decisions.standing().order_by("-pk").first()
+        outcome_then = f": {last.get_outcome_display().lower()}, recorded {when(last.recorded_at)}" if last else ""
+        found.append(f"It is {submission.get_state_display().lower()} already{outcome_then}.")
+    return found

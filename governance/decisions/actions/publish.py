@@ -1,0 +1,39 @@
+"""A decision is published: from then on it can be called in, for as long as the body's terms say."""
+
+from django.utils import timezone
+
+from governance import permissions
+from governance.approvals.actions import adopt
+from governance.exceptions import refuse_for
+from governance.ledger import chain
+from governance.models import Decision, DecisionNotice, Person, Post
+from governance.rules import exempt_information
+from governance.signals import announce
+
+
+def publish_notice(*, decision: Decision, by: Person) -> DecisionNotice:
+    """The clerk publishes a decision. It need not be confirmed yet: then it is published as a draft, and the time for
+    calling it in runs all the same."""
+    with chain.writing():
+        decision = Decision.objects.select_for_update().get(pk=decision.pk)
+        refuse_for(refusals(decision=decision, by=by))
+        notice = DecisionNotice(decision=decision, published_at=timezone.now(), published_by=by)
+        chain.keep(notice, action="decision.published", by=by)
+        if decision.submission:
+            adopt.date_edition(edition=decision.submission.passage.edition, by=by)
+        announce("decision", decision.pk)
+        return notice
+
+
+def refusals(*, decision: Decision, by: Person) -> list[str]:
+    """Why the decision is not published."""
+    found = permissions.lacks(by, post=Post.CLERK, body=decision.body, on=timezone.localdate())
+    if notice := DecisionNotice.objects.filter(decision=decision).first():
+        found.append(f"It was published on {timezone.localtime(notice.published_at):%-d %B %Y at %H:%M}.")
+    if Decision.objects.filter(replaces=decision).exists():
+        found.append("It was recorded anew. Publish the new entry.")
+    if item := decision.agenda_item:
+        found += exempt_information.refusals_to_publish_outcome(item)
+        if exempt_information.is_private(item) and not decision.public_wording.strip():
+            found.append("It was decided in private: write the part of the resolution that anyone may read.")
+    return found

@@ -1,0 +1,84 @@
+"""All that the word on a decision makes final, as whoever gives it reads it first: the same by mail and signed in."""
+
+from collections.abc import Iterator
+
+from governance.decisions import shortfalls
+from governance.models import Basis, Condition, Decision
+from governance.models.decisions import OUTSIDE_A_MEETING
+from governance.rules import attendance, exempt_information, voting
+from governance.rules.resolutions import in_words, when
+
+NOT_WRITTEN = "Not written down"
+
+
+def made_final(decision: Decision) -> list[tuple[str, str]]:
+    """What was recorded, each part with its name. Of what a chair would miss, it says that nothing is written down."""
+    found = shortfalls.describe(decision)
+    warning = [("Procedural shortfall", " ".join(found))] if found else []
+    always = [
+        ("Date", in_words(decision.decided_on) if decision.decided_on else NOT_WRITTEN),
+        ("Outcome", decision.get_outcome_display()),
+        (f"{decision.heading_of_words}, word for word", decision.wording),
+        ("Reasons", decision.reasons or NOT_WRITTEN),
+        ("Who was there", " ".join(decision.quorum.get("sentences", [])) or NOT_WRITTEN),
+        ("How it was agreed", voting.in_words(decision) or NOT_WRITTEN),
+        ("Interests", " ".join(attendance.interests_in(decision)) or NOT_WRITTEN),
+    ]
+    owed = decision.conditions.select_related("owner", "discharger")
+    conditions = [(f"Condition {each.number}", _condition(each)) for each in owed]
+    formal = [(name, words) for name, words in _formal(decision) if words]
+    return [*warning, *_about(decision), *always, *conditions, *formal]
+
+
+def _about(decision: Decision) -> Iterator[tuple[str, str]]:
+    """What it is about, where that is an earlier decision."""
+    earlier = decision.concerns
+    if earlier and decision.kind != Decision.Kind.RESOLUTION:
+        day = f" on {in_words(earlier.decided_on)}" if earlier.decided_on else ""
+        was = f"what was decided{day}: {earlier.title}, {earlier.get_outcome_display().lower()}"
+        yield "What it is", f"{decision.get_kind_display()}. It is about {was}."
+
+
+def _why_private(decision: Decision) -> str:
+    """On which ground it is private, and why that outweighs the public interest; empty for one that is open."""
+    ground = exempt_information.reason(decision)
+    # Of what is not for publication the ground says why.
+    return ground if decision.closed_reason in ground else f"{ground} {decision.closed_reason}"
+
+
+def _condition(condition: Condition) -> str:
+    """Its words, who must meet it and by when, who says that it is met, and whether the text waits."""
+    owner = condition.owner_title or str(condition.owner or "nobody named")
+    due = f", by {in_words(condition.due_on)}" if condition.due_on else ", by no set day"
+    says = str(condition.discharger or condition.get_discharging_display())
+    waits = "The text waits until it is met." if condition.suspensive else "The text does not wait for it."
+    return f"{condition.text.rstrip('.')}. To be met by: {owner}{due}. {says} says whether it is met. {waits}"
+
+
+def _formal(decision: Decision) -> Iterator[tuple[str, str]]:
+    """What most decisions have none of."""
+    if decision.pin:
+        yield "The text", f"“{decision.pin.title}”, as it stood {when(decision.pin.pinned_at)}"
+    if decision.kind == Decision.Kind.CORRECTION:
+        yield "Who was there when it was decided first", " ".join(decision.quorum_of_outcome.get("sentences", []))
+    yield "Other choices that were considered", decision.alternatives
+    yield "Minute", decision.minute_number
+    if decision.basis in OUTSIDE_A_MEETING:
+        power = decision.authority or (f"“{decision.authorised_by.title}”" if decision.authorised_by else "")
+        who = f", {decision.decided_by}" if decision.decided_by else ""
+        yield "Decided between meetings", f"{decision.get_basis_display()}{who}" + (f", under {power}" if power else "")
+    if decision.effective_on:
+        yield "Has effect from", in_words(decision.effective_on)
+    if decision.delegates:
+        until = f", until {in_words(decision.delegates_until)}" if decision.delegates_until else ", until it is ended"
+        yield "Lets others decide between meetings", f"{Basis(decision.delegates).label}{until}"
+    if decision.is_key:
+        agreed = (
+            f" {decision.get_urgency_display()}, agreed by {decision.urgency_agreed_by}." if decision.urgency else ""
+        )
+        yield "Key decision", f"Yes.{agreed}"
+    yield "Conflicts of interest", decision.conflicts
+    yield "Dispensations", decision.dispensations
+    yield "Taken in private", _why_private(decision)
+    yield "Title that everyone reads", decision.public_title
+    yield "Part that everyone reads", decision.public_wording

@@ -1,0 +1,1 @@
+"""Governed documents: editions, their Wagtail pages, and the snapshots that boards approve."""

@@ -1,0 +1,1 @@
+"""Create editions, take snapshots, and record implications and reviews."""

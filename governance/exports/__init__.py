@@ -1,0 +1,1 @@
+"""Agendas, minutes, notices and action sheets as web pages, PDF and Word files."""

@@ -1,0 +1,106 @@
+"""The agenda of a meeting, and the pack: the agenda with every paper in full."""
+
+from collections.abc import Iterator
+
+from governance.documents import implications
+from governance.exports import formatting
+from governance.exports.outline import Bullets, Heading, Outline, Paragraph, Part, PinnedText, Table, paragraphs
+from governance.meetings import papers, work_programme
+from governance.models import AgendaItem, Meeting, MeetingAction, Paper
+from governance.rules import exempt_information
+from governance.states import CALLED_OFF
+
+
+def agenda(meeting: Meeting) -> Outline:
+    """What the body is going to take, in order. Nothing private is in it but what anyone may read."""
+    return Outline("Agenda", formatting.heading(meeting), tuple(_agenda(meeting)), _standing(meeting))
+
+
+def pack(meeting: Meeting) -> Outline:
+    """The agenda, and after it the text of each open paper."""
+    return Outline(
+        "Agenda pack", formatting.heading(meeting), (*_agenda(meeting), *_papers(meeting)), _standing(meeting)
+    )
+
+
+def _standing(meeting: Meeting) -> str:
+    if meeting.state in CALLED_OFF:
+        goes_on = meeting.continued_as
+        instead = f" Its items are taken on {formatting.when(goes_on.starts_at)}." if goes_on else ""
+        return f"{meeting.get_state_display()}: nothing is decided at this meeting.{instead}"
+    if meeting.papers_published_at:
+        return f"Published on {formatting.when(meeting.papers_published_at)}"
+    return "Draft, not published yet"
+
+
+def _agenda(meeting: Meeting) -> Iterator[Part]:
+    yield Paragraph(formatting.when(meeting.starts_at), "When")
+    if meeting.place:
+        yield Paragraph(meeting.place, "Where")
+    if meeting.body.how_to_attend:
+        yield Paragraph(meeting.body.how_to_attend, "How to attend")
+    if meeting.short_notice_reason:
+        yield Paragraph(meeting.short_notice_reason, "Why papers came out late")
+    if left_over := work_programme.brought_forward(meeting):
+        yield Heading("Actions from earlier meetings")
+        yield Table(
+            "Open actions", ("What", "Who", "By"), tuple((each.text, each.owner_title, _by(each)) for each in left_over)
+        )
+    standing = list(papers.standing(meeting).for_the_public())
+    related = "submission__passage__edition__document", "work_item__decision"
+    agenda = meeting.agenda.order_by("number").select_related(*related)
+    for item in agenda.for_the_public():
+        yield from _item(item, [each for each in standing if each.agenda_item_id == item.pk])
+
+
+def _by(action: MeetingAction) -> str:
+    return formatting.short_day(action.due_on) if action.due_on else "No day set"
+
+
+def _item(item: AgendaItem, its_papers: list[Paper]) -> Iterator[Part]:
+    yield Heading(f"{item.number}. {exempt_information.title(item)}")
+    yield Paragraph(item.get_purpose_display(), "Purpose")
+    if urgent := exempt_information.why_urgent(item):
+        yield Paragraph(urgent, "Urgent: why the chair takes it without notice")
+    if exempt_information.is_private(item):
+        yield Paragraph(exempt_information.sentence(item))
+        return
+    if item.presented_by:
+        yield Paragraph(item.presented_by, "Presented by")
+    if item.is_withdrawn:
+        yield Paragraph("Withdrawn: it is not before this meeting any more.")
+    else:
+        yield from paragraphs(item.recommendation, label="The body is asked to resolve")
+    if open_ones := [each for each in its_papers if not exempt_information.hides(each)]:
+        yield Bullets(tuple(map(formatting.paper, open_ones)))
+    if item.submission:
+        for each in implications.before_meeting(item.meeting, item.submission.passage.edition):
+            yield Paragraph(f"{each.text} {each.signed_off}".strip(), f"What it means for: {each.name}")
+
+
+def _papers(meeting: Meeting) -> Iterator[Part]:
+    for paper in papers.standing(meeting).for_the_public():
+        if exempt_information.hides(paper):
+            continue
+        yield Heading(formatting.paper(paper))
+        if paper.pin:
+            yield from _changes(paper, meeting.body_name)
+            yield PinnedText(paper.pin.html)
+            yield Paragraph(paper.pin.fingerprint, "Fingerprint of this text")
+        elif file := papers.file_of(paper):
+            yield Paragraph(f"{file.name}, {file.size:,} bytes", "File")
+            yield Paragraph(file.sha256, "Fingerprint of this file (SHA-256)")
+        elif papers.is_to_follow(paper):
+            yield Paragraph("This paper is to follow.")
+
+
+def _changes(paper: Paper, body: str) -> Iterator[Part]:
+    """What its readers need not read again: the text beside the one that the body decided on before. Where more is new
+    than stands as it was, the text itself says it better."""
+    difference = papers.difference(paper)
+    if difference is None:
+        return
+    yield Paragraph(difference.sentence, f"Since the {body} decided on it before")
+    if 0 < 2 * len(difference.changed) <= len(difference.paragraphs):
+        rows = tuple((each.before or "(new)", each.after or "(taken out)") for each in difference.changed)
+        yield Table("What changed", ("It read", "It reads now"), rows)

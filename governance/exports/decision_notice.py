@@ -1,0 +1,54 @@
+"""The notice of what a meeting decided, and from when it may be acted on."""
+
+from collections.abc import Iterator
+
+from governance.decisions import shortfalls
+from governance.exports import formatting
+from governance.exports.outline import Heading, Outline, Paragraph, Part, paragraphs
+from governance.models import Decision, Meeting
+from governance.rules import exempt_information, voting
+from governance.states import Outcome
+
+
+def notice(meeting: Meeting) -> Outline:
+    """The decisions of a meeting, in the order of its agenda."""
+    decisions = Decision.objects.standing().with_fate().filter(agenda_item__meeting=meeting).for_the_public()
+    related = "agenda_item__meeting__body", "confirmation", "mover__person", "seconder__person", "concerns__agenda_item"
+    found = decisions.select_related(*related).prefetch_related("conditions").order_by("agenda_item__number", "pk")
+    parts = [part for decision in found for part in _decision(decision)]
+    return Outline("Decision notice", formatting.heading(meeting), tuple(parts or [Paragraph("Nothing was decided.")]))
+
+
+def _of_words(decision: Decision) -> str:
+    is_resolved = decision.outcome != Outcome.REJECTED and not decision.is_for_information
+    return "Resolved" if is_resolved else decision.heading_of_words
+
+
+def _decision(decision: Decision) -> Iterator[Part]:
+    item = decision.agenda_item
+    is_private = exempt_information.covers(decision)
+    title = exempt_information.title(item) if item else decision.title
+    yield Heading(f"{item.number}. {title}" if item else title)
+    yield Paragraph(decision.get_outcome_display(), "Outcome")
+    if decision.taken_back:
+        yield Paragraph(decision.taken_back, "It no longer holds")
+    if item and is_private:
+        yield Paragraph(exempt_information.sentence(item))
+    yield from paragraphs(decision.public_wording if is_private else decision.wording, label=_of_words(decision))
+    if not is_private:
+        for condition in decision.conditions.all():
+            yield Paragraph(formatting.condition(condition), f"Condition {condition.number}")
+        yield from paragraphs(decision.reasons, label="Reasons")
+        yield from paragraphs(decision.alternatives, label="Other choices that were considered")
+        yield from paragraphs(decision.conflicts, label="Conflicts of interest")
+        if how := voting.in_words(decision):
+            yield Paragraph(how, "How")
+    yield from paragraphs(" ".join(shortfalls.describe(decision, is_private=is_private)), label="Procedural shortfall")
+    if decision.is_key:
+        yield Paragraph("This is a key decision.")
+    if decision.urgency:
+        yield Paragraph(f"{decision.get_urgency_display()}, agreed by {decision.urgency_agreed_by}", "Urgency")
+    if decision.effective_on:
+        yield Paragraph(formatting.day(decision.effective_on), "Has effect from")
+    if not decision.is_settled:
+        yield Paragraph("Draft, not yet confirmed.")

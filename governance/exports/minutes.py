@@ -1,0 +1,186 @@
+"""The minutes of a meeting, from the record: who came, and for each item who was there for it, what was
+resolved and what is to be done."""
+
+from collections.abc import Iterator
+from contextlib import suppress
+from datetime import time
+
+from django.db.models import Prefetch, QuerySet
+
+from governance.data_protection import retention
+from governance.decisions import shortfalls
+from governance.exports import formatting
+from governance.exports.outline import Bullets, Heading, Outline, Paragraph, Part, Table, as_text, paragraphs
+from governance.exports.outline import written as as_parts
+from governance.ledger import checkpoints
+from governance.meetings.actions import minutes as minutes_actions
+from governance.models import AgendaItem, Attendance, Condition, Decision, Interest, Meeting, MeetingAction, Minutes
+from governance.rules import attendance as attendance_rules
+from governance.rules import exempt_information, quorum, voting
+from governance.rules.attendance import Stretch
+from governance.states import Outcome
+
+_DRAFT, _CONFIRMED = "Draft, not yet confirmed", "Confirmed at the meeting of "
+_RECORD, _CHECKPOINT = "The record", "Checkpoint of the ledger"
+
+
+def minutes(meeting: Meeting) -> Outline:
+    """The minutes as they stand: what the clerk wrote, or else what the record says; so also as long as what was written says
+    all of an item that was taken in private since."""
+    written = meeting.minutes.order_by("-version").for_the_public().first()
+    said = None if written and minutes_actions.closed_since(written) else written
+    parts = (*_heading(meeting), *_body(meeting, said), *_closing())
+    return Outline("Minutes", formatting.heading(meeting), parts, _standing(written))
+
+
+def of_version(written: Minutes) -> Outline:
+    """One version of them, without what changes with each print."""
+    meeting = written.meeting
+    return Outline("Minutes", formatting.heading(meeting), (*_heading(meeting), *_body(meeting, written)))
+
+
+def is_of_the_print(line: str) -> bool:
+    """Whether a line of the printed minutes says nothing of the meeting, and changes with each print."""
+    return line in (_DRAFT, _RECORD) or line.startswith((_CONFIRMED, f"{_CHECKPOINT}: "))
+
+
+def begun(meeting: Meeting) -> str:
+    """What the record says of a meeting, as text for the clerk to write its minutes on from."""
+    return as_text(Outline("Minutes", formatting.heading(meeting), tuple(_body(meeting, None))))
+
+
+def _standing(written: Minutes | None) -> str:
+    if written is None or written.state == Minutes.State.DRAFT:
+        return _DRAFT
+    at = written.confirmed_at_meeting
+    said = f"{_CONFIRMED}{formatting.heading(at).rpartition(', ')[2]}" if at else "Confirmed"
+    return f"{said}, and corrected since" if written.state == Minutes.State.CORRECTED else said
+
+
+def _heading(meeting: Meeting) -> Iterator[Part]:
+    yield Paragraph(formatting.when(meeting.starts_at), "When")
+    if meeting.place:
+        yield Paragraph(meeting.place, "Where")
+    if meeting.body.official_record == meeting.body.OfficialRecord.ELSEWHERE:
+        yield Paragraph("The signed minutes are the official record; they are kept elsewhere.")
+
+
+def _body(meeting: Meeting, written: Minutes | None) -> Iterator[Part]:
+    if written and written.text.strip():
+        yield from as_parts(written.text)
+        if written.correction:
+            yield Paragraph(written.correction, "Corrected")
+        return
+    yield from _attendance(meeting)
+    for item in _agenda(meeting):
+        yield from _item(item)
+
+
+def _agenda(meeting: Meeting) -> QuerySet[AgendaItem]:
+    """The items with all that is said of them: as many questions to the database for one as for thirty."""
+    seats = "mover__person", "seconder__person"
+    conditions = Prefetch("conditions", Condition.objects.for_the_public())
+    decisions = Decision.objects.standing().select_related("confirmation", "concerns__agenda_item", *seats)
+    return (
+        meeting.agenda.order_by("number")
+        .for_the_public()
+        .prefetch_related(
+            Prefetch("interests", Interest.objects.standing().select_related("membership__person").for_the_public()),
+            Prefetch("decisions", decisions.order_by("pk").prefetch_related(conditions).for_the_public()),
+            Prefetch("actions", MeetingAction.objects.for_the_public()),
+        )
+    )
+
+
+def _attendance(meeting: Meeting) -> Iterator[Part]:
+    related = "membership__person", "in_place_of__person"
+    recorded = meeting.attendance.select_related(*related).order_by("membership__seat", "pk")
+    present = [each for each in recorded if each.state == Attendance.State.PRESENT]
+    yield Heading("Who came")
+    if present:
+        yield Table(
+            "Members present",
+            ("Member", "Was there"),
+            tuple((_came_as(each), _was_there(each)) for each in present),
+        )
+    if removed := retention.removed_attendance(meeting):
+        yield Paragraph(removed)
+    elif not present:
+        yield Paragraph("Who came is not recorded here.")
+    for state, label in ((Attendance.State.APOLOGIES, "Apologies"), (Attendance.State.ABSENT, "Absent")):
+        if named := [attendance_rules.named(each.membership) for each in recorded if each.state == state]:
+            yield Paragraph("; ".join(named), label)
+
+
+def _was_there(attendance: Attendance) -> str:
+    """From when to when, with every time they left and came back: “In the room, from the start to 2pm; online, from
+    2.30pm to the end”."""
+    said = "; ".join(map(_stretch, attendance_rules.stretches(attendance)))
+    return f"{said[0].upper()}{said[1:]}"
+
+
+def _stretch(stretch: Stretch) -> str:
+    mode = Attendance.Mode.ONLINE if stretch.online else Attendance.Mode.IN_ROOM
+    how = mode.label.lower()
+    if stretch.arrived is None and stretch.left is None:
+        return f"{how}, throughout"
+    return f"{how}, from {_time(stretch.arrived, 'start')} to {_time(stretch.left, 'end')}"
+
+
+def _time(at: time | None, otherwise: str) -> str:
+    return formatting.clock(at) if at else f"the {otherwise}"
+
+
+def _came_as(attendance: Attendance) -> str:
+    name = attendance_rules.named(attendance.membership)
+    return f"{name}, in the place of {attendance.in_place_of.public_name}" if attendance.in_place_of else name
+
+
+def _item(item: AgendaItem) -> Iterator[Part]:
+    yield Heading(f"{item.number}. {exempt_information.title(item)}")
+    if exempt_information.is_private(item):
+        yield Paragraph(exempt_information.sentence(item))
+        yield from paragraphs(item.exclusion_resolution, label="Resolution to exclude the public")
+        yield from paragraphs(item.public_summary, label="Summary")
+    else:
+        for each in item.interests.all():
+            yield Paragraph(attendance_rules.declared(each), "Interest")
+    for decision in item.decisions.all():
+        yield from _decision(decision, is_private=exempt_information.covers(decision))
+    if not exempt_information.is_private(item) and (to_do := [_action(each) for each in item.actions.all()]):
+        yield Bullets(tuple(to_do))
+
+
+def _decision(decision: Decision, *, is_private: bool) -> Iterator[Part]:
+    label = f"{decision.get_kind_display()}: {decision.get_outcome_display().lower()}"
+    if decision.minute_number:
+        label = f"Minute {decision.minute_number}. {label}"
+    if decision.is_for_information:
+        yield Paragraph("Noted for information: nothing was decided.")
+    if decision.outcome == Outcome.REJECTED:
+        label = f"{label}. {decision.heading_of_words}"
+    yield from paragraphs(decision.public_wording if is_private else decision.wording, label=label)
+    yield from paragraphs(" ".join(shortfalls.describe(decision, is_private=is_private)), label="Procedural shortfall")
+    if is_private:
+        return
+    yield from paragraphs(decision.reasons, label="Reasons")
+    for who, sentences in quorum.told(decision):
+        if sentences:
+            yield Paragraph(sentences, who)
+    if votes := voting.in_words(decision):
+        yield Paragraph(votes, "How")
+    for condition in decision.conditions.all():
+        yield Paragraph(formatting.condition(condition), f"Condition {condition.number}")
+
+
+def _action(action: MeetingAction) -> str:
+    due = f", by {formatting.short_day(action.due_on)}" if action.due_on else ""
+    who = f" ({action.owner_title})" if action.owner_title else ""
+    return f"Action: {action.text}{who}{due}"
+
+
+def _closing() -> Iterator[Part]:
+    """With a checkpoint that is written down elsewhere anybody can prove each of these decisions, whatever becomes of the
+    ledger."""
+    with suppress(checkpoints.Inconsistent):
+        yield from (Heading(_RECORD), Paragraph(checkpoints.in_a_line(), _CHECKPOINT))

@@ -1,0 +1,53 @@
+"""What the signed minutes say otherwise than the text that stands here: clerks take the draft out as a Word file, amend it
+there, and hand that in as what was signed."""
+
+from collections.abc import Iterable, Iterator
+from io import BytesIO
+
+from docx import Document
+from docx.oxml.ns import qn
+from docx.oxml.xmlchemy import BaseOxmlElement
+
+from governance.documents import text_diff
+from governance.documents.text_diff import Change, Paragraph
+from governance.exports import to_docx
+from governance.exports.letterhead import Letterhead
+from governance.exports.minutes import is_of_the_print, of_version
+from governance.files import storage
+from governance.models import Minutes
+from governance.models.redaction.reader import as_the_public
+
+
+def can_be_compared(minutes: Minutes) -> bool:
+    """Whether words can be read from what was signed: a scan has none."""
+    return minutes.signed is not None and minutes.signed.name.lower().endswith(".docx")
+
+
+def otherwise(minutes: Minutes, letterhead: Letterhead) -> list[Paragraph]:
+    """The paragraphs that differ, from how they are printed here to how they were signed."""
+    assert minutes.signed is not None
+    with as_the_public():
+        printed = to_docx.written(of_version(Minutes.objects.get(pk=minutes.pk)), letterhead)
+    signed = storage.path(minutes.signed.sha256).read_bytes()
+    compared = text_diff.between_lines(*(_said(each) for each in (printed, signed)))
+    return [each for each in compared if each.change != Change.SAME]
+
+
+def _said(word: bytes) -> list[str]:
+    """The paragraphs of a Word file and the rows of its tables, without what changes with each print."""
+    body = Document(BytesIO(word)).element.body
+    lines = (" ".join(line.split()) for line in _lines(body.xpath("w:p | w:tbl | w:sdt/w:sdtContent/w:p")))
+    return [line for line in lines if line and not is_of_the_print(line)]
+
+
+def _lines(blocks: Iterable[BaseOxmlElement]) -> Iterator[str]:
+    for block in blocks:
+        if block.tag == qn("w:tbl"):
+            yield from (", ".join(map(_text, row.xpath("w:tc"))) for row in block.xpath("w:tr"))
+        else:
+            yield _text(block)
+
+
+def _text(block: BaseOxmlElement) -> str:
+    """With what was put in while changes were tracked, and without what was taken out."""
+    return "".join(each.text or " " for each in block.xpath(".//w:t | .//w:br | .//w:tab[not(ancestor::w:pPr)]"))

@@ -1,0 +1,1 @@
+"""Storage and validation of attachments, addressed by their hash."""

@@ -1,0 +1,95 @@
+"""Validators for uploaded files, by content and not by name.
+
+A PDF must open without a password and contain nothing that runs by itself. A decision's signed sheet must be a scan or
+a PDF that has not been used for another decision."""
+
+import io
+from collections.abc import Iterator
+
+from pypdf import PdfReader
+from pypdf.errors import PyPdfError
+from pypdf.generic import ArrayObject, DictionaryObject, IndirectObject
+
+from governance.files import storage
+from governance.models import Confirmation, Decision, KeptFile, Minutes, Paper
+
+# What a file that is cut short or made by hand makes the reader stumble over, besides its own errors.
+_BROKEN = (PyPdfError, ValueError, KeyError, TypeError, AttributeError, IndexError, RecursionError, OverflowError)
+# Actions that run a program (ISO 32000-1, 12.6.4).
+_PROGRAMS = ("/JavaScript", "/Launch")
+
+
+def faults(name: str, data: bytes) -> list[str]:
+    """Why the file is not kept, with what to do: it does not open, asks for a password, or runs a program."""
+    try:
+        reader = PdfReader(io.BytesIO(data), strict=False)
+        if reader.is_encrypted:
+            return [
+                f"“{name}” is locked, so in years to come nobody may be able to open it. Open it, print it to a new PDF "
+                "without a password, and choose that."
+            ]
+        if not len(reader.pages):
+            return [_does_not_open(name)]
+        runs_a_program = any("/JS" in each or each.get("/S") in _PROGRAMS for each in _dictionaries(reader))
+    except _BROKEN:
+        return [_does_not_open(name)]
+    if not runs_a_program:
+        return []
+    return [
+        f"“{name}” has a program in it (JavaScript). Print it to a new PDF, which leaves that out, and choose that."
+    ]
+
+
+def _does_not_open(name: str) -> str:
+    return f"“{name}” does not open as a PDF: it is damaged or cut short. Save or scan it anew and choose it again."
+
+
+def _dictionaries(reader: PdfReader) -> Iterator[DictionaryObject]:
+    """Every dictionary that can be reached from the document, each once; what streams hold is not unpacked."""
+    seen: set[int] = set()
+    waiting: list[object] = [reader.trailer]
+    while waiting:
+        found = waiting.pop()
+        if isinstance(found, IndirectObject):
+            if found.idnum in seen:
+                continue
+            seen.add(found.idnum)
+            found = found.get_object()
+        if isinstance(found, DictionaryObject):
+            yield found
+            waiting.extend(found.values())
+        elif isinstance(found, ArrayObject):
+            waiting.extend(found)
+
+
+# What a scan begins with.
+BEGINS = (b"%PDF-", b"\x89PNG\r\n\x1a\n", b"\xff\xd8\xff")
+
+
+def refusals(*, decision: Decision, sheet: KeptFile) -> list[str]:
+    """Why the file cannot be the sheet that was signed for the decision."""
+    if not storage.is_intact(sheet.sha256):
+        return ["The signed sheet is missing from the store or was changed. Attach it again."]
+    found = []
+    data = storage.path(sheet.sha256).read_bytes()
+    if not data.startswith(BEGINS):
+        found.append(f"“{sheet.name}” is no scan. Attach the signed sheet as a PDF, a PNG or a JPEG.")
+    if data.startswith(BEGINS[0]):
+        found += faults(sheet.name, data)
+    if sheet.kept_at < decision.recorded_at:
+        found.append("That file was handed in before this decision was recorded. Attach the sheet signed for it.")
+    if (
+        Paper.objects.filter(file__sha256=sheet.sha256).exists()
+        or Minutes.objects.filter(signed__sha256=sheet.sha256).exclude(meeting=_meeting_of(decision)).exists()
+    ):
+        found.append("That very file is held as a paper or as the minutes of another meeting. Attach the signed sheet.")
+    others = Confirmation.objects.filter(sheet__sha256=sheet.sha256).exclude(decision=decision)
+    if meeting := _meeting_of(decision):
+        others = others.exclude(decision__agenda_item__meeting=meeting)
+    if others.exists():
+        found.append("That very file is the signed sheet of a decision elsewhere. Attach the one for this decision.")
+    return found
+
+
+def _meeting_of(decision: Decision) -> int | None:
+    return decision.agenda_item.meeting_id if decision.agenda_item else None

@@ -1,0 +1,1 @@
+"""The statutory forward plan of key decisions."""

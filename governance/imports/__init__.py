@@ -1,0 +1,1 @@
+"""Import past decisions from CSV and meetings from Modern.gov."""

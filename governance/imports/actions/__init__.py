@@ -1,0 +1,1 @@
+"""Write imported decisions and meetings."""

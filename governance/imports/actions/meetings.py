@@ -1,0 +1,236 @@
+"""A meeting whose official record is elsewhere comes in as it was published there: agenda, who came, what was
+resolved. What cannot be told for sure is left to the clerk, named, and entered by hand."""
+
+import re
+from collections.abc import Callable
+from dataclasses import dataclass
+
+from django.db import transaction
+from django.utils import timezone
+
+from governance import permissions
+from governance.exceptions import refuse_for
+from governance.imports import moderngov
+from governance.imports.actions.historic import record_imported_decision
+from governance.ledger import chain
+from governance.ledger.actors import Actor
+from governance.ledger.serializers import subject_of
+from governance.models import AgendaItem, Attendance, Body, Decision, LedgerEntry, Meeting, Membership, Person, Post
+from governance.rules.resolutions import when
+from governance.states import MeetingState, Outcome
+from signpost.transactions import batch_transaction, batched, discard_writes
+
+_TITLES = re.compile(r"\b(councillor|cllr|dr|mr|mrs|ms|miss|prof|professor|rev)\b\.?", re.IGNORECASE)
+
+# Items of an agenda, and people who came: a meeting with more is none.
+MOST = 500
+# Agenda items or attendees written in one transaction.
+ROWS_PER_TRANSACTION = 40
+STARTED, IMPORTED = "meeting.import_started", "meeting.imported"
+
+
+@dataclass(frozen=True, slots=True)
+class ImportedMeeting:
+    """The meeting, and what of it came in; `agenda` says it of each item."""
+
+    meeting: Meeting
+    items: int
+    decisions: int
+    attendance: int
+    agenda: tuple[str, ...]
+
+    def __str__(self) -> str:
+        counts = {"item": self.items, "decision": self.decisions, "attendance": self.attendance}
+        return ", ".join(f"{count} {word}{'' if count == 1 else 's'}" for word, count in counts.items())
+
+
+def import_meeting(
+    *,
+    published: moderngov.PublishedMeeting,
+    body: Body,
+    by: Actor,
+    source: str = "",
+    dry_run: bool = False,
+    say: Callable[[str], None] = lambda line: None,
+) -> ImportedMeeting:
+    """Takes in a meeting that the record does not hold. `source` is the address that it was fetched from, if it
+    was; what a person must still enter is given to `say`, a line each. A `dry_run` leaves nothing behind."""
+    if len(published.items) + len(published.attendees) <= ROWS_PER_TRANSACTION:
+        with chain.writing():
+            meeting = _start(published, body, source, action=IMPORTED, by=by)
+            done = _import_rows(meeting, published, by=by, say=say)
+            transaction.set_rollback(dry_run)
+            return done
+    # A long meeting takes several transactions. Try it first, so that a rejected item leaves nothing behind.
+    with discard_writes():
+        done = _import_in_batches(published, body, source, by=by, say=say if dry_run else lambda line: None)
+    return done if dry_run else _import_in_batches(published, body, source, by=by, say=say)
+
+
+def _import_in_batches(
+    published: moderngov.PublishedMeeting, body: Body, source: str, *, by: Actor, say: Callable[[str], None]
+) -> ImportedMeeting:
+    """Import a long meeting, or continue an import that was interrupted."""
+    meeting = _start(published, body, source, action=STARTED, by=by)
+    done = _import_rows(meeting, published, by=by, say=say)
+    with batch_transaction(), chain.writing():
+        meeting.refresh_from_db()
+        chain.keep(meeting, action=IMPORTED, by=by)
+    return done
+
+
+def _start(published: moderngov.PublishedMeeting, body: Body, source: str, *, action: str, by: Actor) -> Meeting:
+    with chain.writing():
+        refuse_for(refusals(published=published, body=body, by=by))
+        if unfinished := Meeting.objects.filter(body=body, modern_gov_id=published.id).first():
+            return unfinished
+        meeting = Meeting(
+            body=body,
+            starts_at=published.starts_at,
+            place=published.place,
+            state=MeetingState.REPORTED if published.starts_at <= timezone.now() else MeetingState.SCHEDULED,
+            source=source[:300] or f"Modern.gov, meeting {published.id}",
+            modern_gov_id=published.id,
+            official_record_url=_address(body, published.id),
+        )
+        return chain.keep(meeting, action=action, by=by)
+
+
+def _import_rows(
+    meeting: Meeting, published: moderngov.PublishedMeeting, *, by: Actor, say: Callable[[str], None]
+) -> ImportedMeeting:
+    """Add the agenda items, decisions and attendance that the meeting does not have yet."""
+    past = meeting.state == MeetingState.REPORTED
+    items = AgendaItem.objects.filter(meeting=meeting).order_by("number")
+    for numbered in batched(enumerate(published.items, start=1), ROWS_PER_TRANSACTION):
+        with batch_transaction(), chain.writing():
+            stored = set(items.values_list("number", flat=True))
+            new = [(_item(meeting, number, each, by=by), each) for number, each in numbered if number not in stored]
+            for item, each in new:
+                if past and each.resolution:
+                    _decision(item, each, by=by, say=say)
+    for attendees in batched(published.attendees if past else (), ROWS_PER_TRANSACTION):
+        with batch_transaction(), chain.writing():
+            for attendee in attendees:
+                _attendance(meeting, attendee, by=by, say=say)
+    decisions = Decision.objects.filter(agenda_item__meeting=meeting)
+    outcomes = {each.agenda_item_id: f": {each.get_outcome_display().lower()}" for each in decisions}
+    agenda = tuple(f"{item.number}. {item.title}{outcomes.get(item.pk, '')}" for item in items)
+    return ImportedMeeting(meeting, len(agenda), len(outcomes), meeting.attendance.count(), agenda)
+
+
+def _can_resume(meeting: Meeting, published: moderngov.PublishedMeeting) -> bool:
+    """Return whether an import of this same agenda was started and not finished."""
+    entries = LedgerEntry.objects.filter(subject=subject_of(meeting), action__in=(STARTED, IMPORTED))
+    if set(entries.values_list("action", flat=True)) != {STARTED}:
+        return False
+    stored = list(AgendaItem.objects.filter(meeting=meeting).order_by("number").values_list("modern_gov_id", flat=True))
+    return stored == [each.id for each in published.items[: len(stored)]]
+
+
+def refusals(*, published: moderngov.PublishedMeeting, body: Body, by: Actor) -> list[str]:
+    """Why the meeting cannot be taken in: the body's clerk does it, or a command."""
+    reasons = []
+    if isinstance(by, Person):
+        reasons += permissions.lacks(by, post=Post.CLERK, body=body, on=timezone.localdate())
+    if body.official_record != Body.OfficialRecord.ELSEWHERE:
+        reasons.append(f"The official record of the {body} is kept here, so its meetings are not imported.")
+    if published.committee and body.modern_gov_id and published.committee != body.modern_gov_id:
+        reasons.append(
+            f"It is a meeting of committee {published.committee}, and the {body} is committee {body.modern_gov_id}."
+        )
+    for held, of in ((published.items, "items"), (published.attendees, "people who came")):
+        if len(held) > MOST:
+            reasons.append(
+                f"It has {len(held):,} {of}, and a meeting has {MOST} at most. Save the answer of one meeting."
+            )
+    existing = Meeting.objects.filter(body=body, modern_gov_id=published.id).first()
+    if existing and not _can_resume(existing, published):
+        reasons.append(f"Meeting {published.id} is in the record already. Enter what changed as a correction.")
+    return reasons
+
+
+def _address(body: Body, number: int) -> str:
+    """Where Modern.gov shows the meeting, if the body says where its record is."""
+    base = body.official_record_url.rpartition("/")[0]
+    if not base or body.modern_gov_id is None:
+        return body.official_record_url
+    return f"{base}/ieListDocuments.aspx?CId={body.modern_gov_id}&MId={number}"
+
+
+def _item(meeting: Meeting, number: int, published: moderngov.PublishedItem, *, by: Actor) -> AgendaItem:
+    item = AgendaItem(
+        meeting=meeting,
+        number=number,
+        title=published.title[:255] or "Title not stated",
+        modern_gov_id=published.id,
+    )
+    return chain.keep(item, action="item.imported", by=by)
+
+
+def _decision(
+    item: AgendaItem, published: moderngov.PublishedItem, *, by: Actor, say: Callable[[str], None]
+) -> Decision | None:
+    outcome: Outcome | None = moderngov.outcome_of(published.resolution)
+    if outcome is None:
+        say(f"Item {item.number}, {item.title}: what was decided is not clear from its words. Enter it on the item.")
+        return None
+    return _record(item, outcome=outcome, wording=published.resolution, minute_number=published.minute_number, by=by)
+
+
+def _record(item: AgendaItem, *, outcome: Outcome, wording: str, minute_number: str, by: Actor) -> Decision:
+    return record_imported_decision(
+        body=item.meeting.body,
+        agenda_item=item,
+        title=item.title,
+        outcome=outcome,
+        wording=wording,
+        decided_on=timezone.localdate(item.meeting.starts_at),
+        minute_number=minute_number,
+        source=item.meeting.official_record_url[:300] or item.meeting.source,
+        by=by,
+    )
+
+
+def enter_outcome(
+    *, agenda_item: AgendaItem, outcome: Outcome, wording: str, by: Person, minute_number: str = ""
+) -> Decision:
+    """What was resolved on an item of such a meeting, as the clerk reads it in the signed minutes."""
+    with chain.writing():
+        item = AgendaItem.objects.select_for_update().get(pk=agenda_item.pk)
+        refuse_for(refusals_to_enter(agenda_item=item, wording=wording, by=by))
+        return _record(item, outcome=outcome, wording=wording, minute_number=minute_number, by=by)
+
+
+def refusals_to_enter(*, agenda_item: AgendaItem, by: Person, wording: str | None = None) -> list[str]:
+    """Why no outcome is entered from the minutes of a meeting that is known from elsewhere."""
+    meeting = agenda_item.meeting
+    if meeting.state != MeetingState.REPORTED:
+        return ["What this meeting resolves is recorded on its item."]
+    found = permissions.lacks(by, post=Post.CLERK, body=meeting.body, on=timezone.localdate())
+    if entered := Decision.objects.standing().filter(agenda_item=agenda_item).first():
+        found.append(f"This item was already entered {when(entered.recorded_at)}: {entered.resolved}.")
+    if wording is not None and not wording.strip():
+        found.append("Give the resolution, word for word.")
+    return found
+
+
+def _attendance(
+    meeting: Meeting, published: moderngov.PublishedAttendee, *, by: Actor, say: Callable[[str], None]
+) -> None:
+    """Record the attendance, if the attendee holds a seat that day."""
+    seats = Membership.objects.on(timezone.localdate(meeting.starts_at)).filter(body=meeting.body)
+    named = [seat for seat in seats.select_related("person") if _bare(seat.person.name) == _bare(published.name)]
+    if len(named) != 1 or published.state is None:
+        say(f"{published.name}: holds no seat here that day under this name, or how they came is not clear.")
+        return
+    if meeting.attendance.filter(membership=named[0]).exists():
+        say(f"{published.name}: is named twice; the first stands.")
+        return
+    attendance = Attendance(meeting=meeting, membership=named[0], state=published.state)
+    chain.keep(attendance, action="attendance.imported", by=by)
+
+
+def _bare(name: str) -> str:
+    """A name without titles, so that “Cllr Ann Lee” is “Ann Lee”."""
+    return " ".join(_TITLES.sub(" ", name).split()).casefold()

@@ -1,0 +1,1 @@
+"""Meetings, agendas, papers, attendance, minutes and work programmes."""

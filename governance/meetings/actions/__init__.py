@@ -1,0 +1,1 @@
+"""Schedule and hold meetings, and maintain their agendas, papers and minutes."""

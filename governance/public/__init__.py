@@ -1,0 +1,1 @@
+"""The public pages for strategies, decisions, meetings and bodies."""

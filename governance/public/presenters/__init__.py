@@ -1,0 +1,1 @@
+"""Data prepared for the public templates."""

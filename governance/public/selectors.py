@@ -1,0 +1,397 @@
+"""What readers and other programs are told of the record: the edition in force, the route of an
+edition, and each decision in the shape of interchange 4. Only what anyone may see."""
+
+from collections.abc import Collection
+from dataclasses import dataclass
+from datetime import date, datetime
+from typing import Any
+
+from django.db.models import Prefetch, Q, QuerySet
+from django.urls import reverse
+from django.utils import timezone
+from django.utils.formats import date_format
+
+from governance.decisions import follow_up
+from governance.documents import approval_status
+from governance.documents import selectors as document_selectors
+from governance.documents.approval_status import Reading
+from governance.imports.actions.historic import NOT_STATED
+from governance.meetings import papers
+from governance.models import (
+    CLOSED,
+    Access,
+    Basis,
+    Body,
+    Confirmation,
+    Decision,
+    Document,
+    Edition,
+    LedgerEntry,
+    Passage,
+    Pin,
+    Submission,
+    Terms,
+)
+from governance.models.decisions import RECORDING, DecisionQuerySet
+from governance.rules import approval_routes, attendance, exempt_information
+from governance.states import (
+    HAS_MET,
+    ON_AN_AGENDA,
+    ConditionState,
+    EditionState,
+    MeetingState,
+    Outcome,
+    SubmissionState,
+)
+
+
+@dataclass(frozen=True, slots=True)
+class InForce:
+    """The edition in force on a day. Without a pin no text is held here."""
+
+    edition: Edition
+    pin: Pin | None
+
+    @property
+    def text_is_held(self) -> bool:
+        return self.pin is not None
+
+
+@dataclass(frozen=True, slots=True)
+class Step:
+    """One step of an edition's route: `state` is done, here, ahead or stopped."""
+
+    title: str
+    state: str
+    date: date | str | None = None
+    detail: str = ""
+    href: str = ""
+
+
+def edition_in_force(document: Document, on: date) -> InForce | None:
+    """The edition of `document` that is in force on the day, if any."""
+    edition = document_selectors.shelf(document, on).in_force
+    return InForce(edition, approval_status.public_pin(edition, on)) if edition else None
+
+
+def decisions_register() -> DecisionQuerySet:
+    """Every decision anyone may see, the latest first."""
+    related = ("body", "pin", "submission__passage__edition__document", "confirmation")
+    return Decision.objects.open().standing().with_fate().select_related(*related)
+
+
+def route_of(edition: Edition, public: document_selectors.PublicEdition | None = None) -> tuple[Step, ...]:
+    """The latest passage of an edition as steps: who spoke of it before, the bodies in order, then the day
+    it is in force and, once that is over, the day a later one took its place. Whoever has read `public` hands it over."""
+    passage = edition.latest_passage
+    before = _spoken_of(edition, until=passage.started_at if passage else timezone.now())
+    if passage is None:
+        return before
+    standing = Decision.objects.entered().standing().with_fate().select_related("confirmation", "agenda_item")
+    asked = Prefetch("decisions", standing.order_by("-pk")), "agenda_items__meeting"
+    submissions = {submission.stage: submission for submission in _put_before(passage).prefetch_related(*asked)}
+    stages = approval_routes.stages(passage)
+    bodies = Body.objects.in_bulk([stage.body for stage in stages])
+    steps = [_step(passage, bodies[stage.body], stage, submissions.get(stage.number)) for stage in stages]
+    in_force = (_in_force(edition), *_replaced(edition, public)) if edition.pins.exists() else ()
+    return (*before, *steps, *in_force)
+
+
+def _put_before(passage: Passage) -> QuerySet[Submission]:
+    """What its bodies had before them. One that goes on from another begins with those whose decision there still counts."""
+    if passage.change not in approval_status.CONTINUING:
+        return passage.submissions.all()
+    counting = [decision.submission_id for decision in approval_status.acceptances(passage).values()]
+    found = Submission.objects.filter(Q(passage=passage) | Q(pk__in=counting))
+    return found.order_by("passage__number", "stage")
+
+
+def _spoken_of(edition: Edition, *, until: datetime) -> tuple[Step, ...]:
+    """Meetings that spoke of the edition without being asked to decide on it, such as a workshop."""
+    items = edition.discussed.filter(
+        submission=None, meeting__state__in=[*HAS_MET, MeetingState.REPORTED], meeting__starts_at__lt=until
+    )
+    return tuple(
+        Step(
+            item.meeting.body_name,
+            "done",
+            item.meeting.date_stated or timezone.localdate(item.meeting.starts_at),
+            "Known from a paper" if item.meeting.state == MeetingState.REPORTED else "Spoke of it",
+            reverse("governance:meeting", args=[item.meeting_id]),
+        )
+        for item in items.exclude(access__in=CLOSED).select_related("meeting__body").order_by("meeting__starts_at")
+    )
+
+
+def public_summaries(decisions: Collection[Decision]) -> list[dict[str, Any]]:
+    """Decisions as the lines of `/decisions.json`: their entries are read together, and each edition once. Raises
+    LookupError for a row that was never entered."""
+    subjects = [f"decision:{decision.pk}" for decision in decisions]
+    entries = LedgerEntry.objects.filter(subject__in=subjects, action__in=RECORDING).order_by("-seq")
+    records = dict(entries.values_list("subject", "hash"))
+    editions = {edition for decision in decisions if (edition := _edition(decision))}
+    readings = approval_status.readings(editions)
+    return [
+        _summary(
+            decision,
+            readings[edition.pk] if (edition := _edition(decision)) else None,
+            record=records[f"decision:{decision.pk}"],
+        )
+        for decision in decisions
+    ]
+
+
+def _summary(decision: Decision, reading: Reading | None, *, record: str) -> dict[str, Any]:
+    summary: dict[str, Any] = {
+        "id": decision.pk,
+        "title": decision.title,
+        "body": decision.body_name,
+        "meeting_date": _date_of(decision),
+        "outcome": decision.outcome,
+        "adopted": reading is not None and _is_adopted(reading, decision),
+        "page_url": _page_url(decision, reading),
+        "record": record,
+    }
+    summary |= {"fingerprint": decision.pin.fingerprint} if decision.pin else {"text": "not held"}
+    standing = [] if decision.is_settled else [follow_up.DRAFT]
+    if decision.taken_back:
+        standing.append(_sentence(decision.taken_back))
+    return summary | ({"notice": standing} if standing else {})
+
+
+def public_record(
+    decision: Decision, came_of_it: follow_up.Aftermath | None = None, reading: Reading | None = None
+) -> dict[str, Any]:
+    """A decision in full, as `/decisions/<id>.json`; with what came of it and what anyone may read of its edition, where
+    that is known already."""
+    reading = reading or _reading(decision)
+    record = _summary(decision, reading, record=record_of(decision)) | {
+        "wording": decision.wording or NOT_STATED,
+        "basis": decision.basis,
+        "quorum": decision.quorum,
+        "since": _since(decision, reading),
+        "notice": _notices(decision, came_of_it or follow_up.of(decision)),
+    }
+    named = {
+        "reasons": decision.reasons,
+        "alternatives": decision.alternatives,
+        "shortfalls": decision.shortfalls,
+        "shortfall_reason": decision.shortfall_reason,
+        "decided_by": attendance.decider(decision),
+        "minute_number": decision.minute_number,
+        "source": decision.source,
+    }
+    record |= {name: text for name, text in named.items() if text}
+    if before_it := papers.for_decision(decision):
+        record["papers"] = [
+            {"number": each.number, "title": each.title, "sha256": each.file.sha256} for each in before_it if each.file
+        ]
+    notes = [each.sentence for each in decision.rectifications.for_the_public()]
+    return record | ({"rectifications": notes} if notes else {})
+
+
+def public_part(decision: Decision) -> dict[str, Any]:
+    """Of a decision taken in private, all that anyone may read: the same on its page and as data (sections 100B and
+    100C of the Local Government Act 1972; SI 2012/2089, regulations 13 and 20)."""
+    item = decision.agenda_item
+    part: dict[str, Any] = {
+        "id": decision.pk,
+        "title": exempt_information.safe_title(decision),
+        "body": decision.body_name,
+        "meeting_date": _date_of(decision),
+        "outcome": decision.outcome,
+        "page_url": decision.get_absolute_url(),
+        "record": record_of(decision),
+        "ground": exempt_information.reason(decision),
+        "wording": decision.public_wording,
+        "basis": decision.basis,
+        "notice": follow_up.sentences(follow_up.of(decision)),
+    }
+    if decision.shortfalls:
+        part["shortfalls"] = decision.shortfalls
+    at_meeting = (
+        {"item": item.number, "summary": item.public_summary, "exclusion_resolution": item.exclusion_resolution}
+        if item
+        else {}
+    )
+    return part | {name: told for name, told in at_meeting.items() if told}
+
+
+def record_of(decision: Decision) -> str:
+    """The hash of the decision's entry in the ledger. Raises LookupError for a row that was never entered."""
+    return entry_of(decision).hash
+
+
+def entry_of(decision: Decision) -> LedgerEntry:
+    """The entry that stands for the decision. Raises LookupError for a row that was never entered."""
+    entry = LedgerEntry.objects.filter(subject=f"decision:{decision.pk}", action__in=RECORDING).order_by("seq").first()
+    if entry is None:
+        raise LookupError(f"The ledger does not know decision {decision.pk}.")
+    return entry
+
+
+def _step(passage: Passage, body: Body, stage: approval_routes.Stage, submission: Submission | None) -> Step:
+    """Where the edition stands with one body. What is exempt is told no further than that it is there."""
+    if submission is None:
+        return Step(body.name, "stopped" if passage.ended_at else "ahead")
+    if submission.access in CLOSED:
+        return Step(body.name, "here" if passage.ended_at is None else "done")
+    decision = _last_decision(submission)
+    if decision is None:
+        return _waiting(body, submission)
+    accepted = approval_routes.lets_go_on(
+        stage, outcome=decision.outcome, quorum_met=decision.quorum_of_outcome.get("met")
+    )
+    state = "done" if decision.is_settled and accepted else "stopped" if passage.ended_at else "here"
+    detail = decision.get_outcome_display() + (f", {decision.taken_back}" if decision.taken_back else "")
+    if decision.taken_back:
+        state = "stopped" if passage.ended_at else "here"
+    return Step(
+        body.name_on(decision.decided_on or timezone.localdate(decision.recorded_at)),
+        state,
+        decision.decided_on or decision.date_stated,
+        detail if decision.is_settled else f"{detail}, not yet confirmed",
+        decision.get_absolute_url() if _is_open(decision) else "",
+    )
+
+
+def _waiting(body: Body, submission: Submission) -> Step:
+    if submission.state == SubmissionState.WITHDRAWN:
+        return Step(body.name, "stopped", detail="Withdrawn")
+    item = max(submission.agenda_items.all(), key=lambda each: each.pk, default=None)
+    if item and submission.state in ON_AN_AGENDA:
+        return Step(body.name, "here", timezone.localdate(item.meeting.starts_at), "On the agenda")
+    return Step(body.name, "here", detail="Waits for a meeting")
+
+
+def _last_decision(submission: Submission) -> Decision | None:
+    """The last of those that stand, as they were asked for with it, unless it only led to another meeting that has not decided yet."""
+    if submission.state != SubmissionState.DECIDED:
+        return None
+    return next(iter(submission.decisions.all()), None)
+
+
+def _in_force(edition: Edition) -> Step:
+    match edition.state:
+        case EditionState.SUPERSEDED if edition.was_overtaken:
+            return Step("In force", "stopped")
+        case EditionState.IN_FORCE | EditionState.SUPERSEDED:
+            return Step("In force", "done", edition.effective_on)
+        case EditionState.ADOPTED:
+            has_begun = edition.effective_on is not None and edition.effective_on <= timezone.localdate()
+            return Step("In force", "done" if has_begun else "ahead", edition.effective_on)
+        case EditionState.IN_GOVERNANCE:
+            return Step("In force", "ahead")
+    return Step("In force", "stopped")
+
+
+def _replaced(edition: Edition, public: document_selectors.PublicEdition | None) -> tuple[Step, ...]:
+    """That a later edition took the place of one that was in force, with the way to what is in force now."""
+    if edition.state != EditionState.SUPERSEDED or edition.was_overtaken:
+        return ()
+    public = public or document_selectors.public_edition(edition)
+    if public is None:
+        return ()
+    address = public.in_force.get_absolute_url() if public.in_force else ""
+    return (Step("Replaced by a later edition", "done", public.until, href=address),)
+
+
+def _edition(decision: Decision) -> Edition | None:
+    return decision.submission.passage.edition if decision.submission else None
+
+
+def _reading(decision: Decision) -> Reading | None:
+    edition = _edition(decision)
+    return approval_status.reading(edition) if edition else None
+
+
+def _page_url(decision: Decision, reading: Reading | None) -> str:
+    """Where anyone can read what became of it: until the edition is public, its document's page."""
+    if reading is None:
+        return decision.get_absolute_url()
+    return (reading.edition if reading.is_public else reading.edition.document).get_absolute_url()
+
+
+def _is_adopted(reading: Reading, decision: Decision) -> bool:
+    """Whether the edition, with the very text of this decision, has been adopted."""
+    if reading.edition.state not in approval_status.BEGUN or decision.outcome == Outcome.ENTERED_BY_MISTAKE:
+        return False
+    if decision.pin is None:
+        return True
+    return reading.adopted is not None and reading.adopted.fingerprint == decision.pin.fingerprint
+
+
+def _sentence(words: str) -> str:
+    return f"{words[0].upper()}{words[1:]}."
+
+
+def _date_of(decision: Decision) -> str:
+    return decision.decided_on.isoformat() if decision.decided_on else decision.date_stated or NOT_STATED
+
+
+def _is_open(decision: Decision) -> bool:
+    return decision.agenda_item is None or decision.agenda_item.access == Access.OPEN
+
+
+def _confirmed(confirmation: Confirmation) -> str:
+    """Who confirmed a decision, by post, and when."""
+    day = _day(timezone.localdate(confirmation.confirmed_at))
+    if confirmation.manner == Terms.Confirming.SHEET:
+        return f"A second officer compared it with the signed sheet on {day}."
+    decided_it = confirmation.decision.decided_by_id == confirmation.confirmed_by_id
+    return f"{'Who decided it' if decided_it else 'The chair'} confirmed it on {day}."
+
+
+def _since(decision: Decision, reading: Reading | None) -> list[str]:
+    """What came after the decision was recorded, in sentences."""
+    came = []
+    if hasattr(decision, "confirmation"):
+        came.append(_confirmed(decision.confirmation))
+    met = decision.conditions.filter(state=ConditionState.MET).select_related("discharge")
+    came.extend(f"Condition {each.number} was met{_on(each.discharge)}." for each in met)
+    if decision.submission is None or reading is None or not decision.is_settled:
+        return came
+    later = (
+        Decision.objects.open()
+        .standing()
+        .made()
+        .filter(submission__passage=decision.submission.passage_id, submission__stage__gt=decision.submission.stage)
+    )
+    came.extend(
+        f"{each.body_name}: {each.get_outcome_display().lower()}, {_in_words(each)}."
+        for each in later.select_related("body").order_by("submission__stage")
+    )
+    edition = reading.edition
+    if edition.state in approval_status.BEGUN and edition.effective_on and _is_adopted(reading, decision):
+        verb = "came" if edition.effective_on <= timezone.localdate() else "comes"
+        came.append(f"It {verb} into force on {_day(edition.effective_on)}.")
+    if edition.state == EditionState.SUPERSEDED:
+        came.append("A later edition has taken its place.")
+    return came
+
+
+def _notices(decision: Decision, came_of_it: follow_up.Aftermath) -> list[str]:
+    """What a reader must know to read the record rightly: how it stands comes first."""
+    notices = follow_up.sentences(came_of_it)
+    if decision.basis == Basis.IMPORTED:
+        notices.append(f"This comes from an earlier record: {decision.source}")
+    if decision.pin and attendance.is_after(decision.pin.pinned_at, decision):
+        pinned = timezone.localtime(decision.pin.pinned_at)
+        notices.append(
+            f"The text was entered here on {_day(pinned.date())} at {pinned:%H:%M}, after it was decided on."
+        )
+    if decision.body.official_record == decision.body.OfficialRecord.ELSEWHERE:
+        notices.append("The signed minutes are the official record.")
+    return notices
+
+
+def _on(decision: Decision | None) -> str:
+    return f" on {_day(decision.decided_on)}" if decision and decision.decided_on else ""
+
+
+def _in_words(decision: Decision) -> str:
+    return _day(decision.decided_on) if decision.decided_on else f"date {decision.date_stated or NOT_STATED}"
+
+
+def _day(day: date) -> str:
+    return date_format(day, "j F Y")

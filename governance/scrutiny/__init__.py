@@ -1,0 +1,1 @@
+"""Overview and scrutiny: call-ins and recommendations."""

@@ -1,0 +1,1 @@
+"""Call in a decision, and record recommendations and responses."""

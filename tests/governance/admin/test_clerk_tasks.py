@@ -1,0 +1,375 @@
+"""What is due from a clerk before, at and after a meeting."""
+
+from datetime import timedelta
+
+import pytest
+from django.utils import timezone
+
+from governance.admin.dashboard import blockers, todo
+from governance.approvals.actions import submit as submit_actions
+from governance.bodies.actions import appointments, registers
+from governance.data_protection.actions import erase
+from governance.decisions import follow_up
+from governance.decisions.actions import confirm, duty_overrides, publish
+from governance.exceptions import Refused
+from governance.files import actions as file_actions
+from governance.forward_plan import actions as forward_plan_actions
+from governance.meetings.actions import action_items, papers, schedule
+from governance.meetings.actions import minutes as minutes_actions
+from governance.models import Condition, ImplicationType, LegalKind, Override, Post, Seat, Terms, Withholding
+from governance.redaction import actions as redaction_actions
+from governance.scrutiny.actions import call_in as call_in_actions
+from governance.states import Outcome
+from tests.factories import governance as making
+from tests.factories.governance import (
+    adopted,
+    cabinet,
+    clock,
+    condition,
+    councillors,
+    decide,
+    draft,
+    item,
+    record,
+    route,
+    settle,
+    submit,
+    waiting,
+)
+
+
+@pytest.fixture
+def coming(send):
+    """A meeting in two weeks with one item on its agenda."""
+    meeting = schedule.schedule_meeting(body=send.body, starts_at=timezone.now() + timedelta(days=14), by=send.clerk)
+    schedule.list_item(meeting=meeting, title="Short breaks", recommendation="To note.", by=send.clerk)
+    return meeting
+
+
+def told(person):
+    return [(each.action, each.sentence.partition(":")[0]) for each in todo.due(person)]
+
+
+def test_papers_are_due_with_their_clear_days_until_they_are_out(send, coming):
+    due = todo.due(send.clerk)
+    assert told(send.clerk) == [("Publish", "Publish the papers")]
+    assert due[0].on < timezone.localdate(coming.starts_at) - timedelta(days=5)
+
+    papers.publish_papers(meeting=coming, by=send.clerk)
+
+    assert told(send.clerk) == [("Prepare", "Meeting coming up")]
+
+
+def test_a_paper_that_was_added_once_they_were_out_is_due_until_it_is_out_as_well(send, coming):
+    papers.publish_papers(meeting=coming, by=send.clerk)
+    file = file_actions.keep_file(name="costs.txt", data=b"Ten pounds.", by=send.clerk)
+    papers.attach_paper(agenda_item=coming.agenda.get(), file=file, title="Costs", by=send.clerk)
+    assert told(send.clerk) == [("Publish", "Publish what was added to the papers")]
+
+    papers.publish_papers(meeting=coming, by=send.clerk)
+
+    assert told(send.clerk) == [("Prepare", "Meeting coming up")]
+
+
+def test_the_items_of_a_meeting_called_off_are_due_until_they_are_on_another_agenda(send, coming):
+    schedule.cancel_meeting(meeting=coming, reason="Snow.", by=send.clerk)
+    assert told(send.clerk) == [("Relist", "Put the items of this cancelled meeting on another agenda")]
+
+    onto = schedule.schedule_meeting(body=send.body, starts_at=timezone.now() + timedelta(days=60), by=send.clerk)
+    schedule.relist(meeting=coming, onto=onto, by=send.clerk)
+
+    assert told(send.clerk) == []
+
+
+def test_a_past_meeting_that_nobody_said_was_held_is_named(send):
+    meeting = item(send, held=False, days_ago=3).meeting
+
+    assert todo.due(send.clerk)[0].sentence == f"Say whether this meeting was held: {meeting}"
+
+
+def test_minutes_are_due_once_a_later_meeting_could_have_confirmed_them(send):
+    minutes = minutes_actions.write_minutes(meeting=item(send, days_ago=14).meeting, text="All came.", by=send.clerk)
+    assert told(send.clerk) == [("Publish", "Publish the draft")]
+    minutes_actions.publish_minutes(minutes=minutes, by=send.clerk)
+    assert told(send.clerk) == []
+
+    later = item(send).meeting
+
+    assert told(send.clerk) == [("Confirm", "Say whether they were confirmed")]
+    minutes_actions.confirm_minutes(minutes=minutes, at_meeting=later, by=send.clerk)
+    assert told(send.clerk) == []
+
+
+def test_a_draft_is_to_be_published_though_a_later_meeting_was_held(send):
+    """A board that meets every week would never be asked for it, and nobody outside would read what it did."""
+    minutes = minutes_actions.write_minutes(meeting=item(send, days_ago=14).meeting, text="All came.", by=send.clerk)
+    item(send)
+    to_confirm = ("Confirm", "Say whether they were confirmed")
+    assert told(send.clerk) == [("Publish", "Publish the draft"), to_confirm]
+
+    minutes_actions.publish_minutes(minutes=minutes, by=send.clerk)
+
+    assert told(send.clerk) == [to_confirm]
+
+
+def test_minutes_that_nobody_wrote_are_asked_for_a_week_after_the_meeting(send):
+    in_time, late = item(send, days_ago=6).meeting, item(send, days_ago=8).meeting
+    assert [each.sentence for each in todo.due(send.clerk)] == [f"Write the minutes: {late}"]
+
+    minutes_actions.write_minutes(meeting=late, text="All came.", by=send.clerk)
+
+    assert "Write" not in [each.action for each in todo.due(send.clerk) if each.subject != in_time]
+
+
+def test_minutes_are_put_right_after_a_decision_was_recorded_anew(send, item):
+    """The chair found a slip once they were written: what everyone reads of the meeting would say otherwise for good."""
+    first = record(send, item)
+    minutes = minutes_actions.write_minutes(meeting=item.meeting, text="Nine voted for it.", by=send.clerk)
+    assert told(send.clerk) == []
+
+    record(send, item, replaces=first, wording="That it be approved, and sent to schools.")
+
+    assert [each.action for each in todo.due(send.clerk)] == ["Put right"]
+    assert "before the decision on item 1 was recorded" in minutes_actions.behind(minutes)
+    minutes_actions.write_minutes(meeting=item.meeting, text="Eight voted for it.", by=send.clerk)
+    assert told(send.clerk) == []
+
+
+def test_confirmed_minutes_that_lack_what_was_recorded_after_them_are_corrected(send):
+    late, later = item(send, days_ago=14), item(send)
+    minutes = minutes_actions.write_minutes(meeting=late.meeting, text="All came.", by=send.clerk)
+    minutes = minutes_actions.confirm_minutes(minutes=minutes, at_meeting=later.meeting, by=send.clerk)
+    settle(send, record(send, late, wording="That it be approved, and sent to schools."))
+
+    found = [each.sentence for each in todo.due(send.clerk) if each.action == "Correct"]
+    assert found == [f"Correct the minutes, which lack the words of the decision on item 1: {late.meeting}"]
+
+    minutes_actions.correct_minutes(
+        minutes=minutes,
+        text="All came.\n\n- That it be approved,\n- and sent to schools.",
+        correction="The decision on item 1 was missing.",
+        at_meeting=later.meeting,
+        by=send.clerk,
+    )
+    assert "Correct" not in [each.action for each in todo.due(send.clerk)]
+
+
+def test_minutes_are_put_right_after_it_was_put_right_who_came(send):
+    member = making.member(send.body, Seat.NHS, "Asha Nurse")
+    listed = item(send)
+    minutes = minutes_actions.write_minutes(meeting=listed.meeting, text="Nobody came from the NHS.", by=send.clerk)
+    assert told(send.clerk) == []
+
+    making.attend(listed, send.clerk, member)
+
+    assert [each.action for each in todo.due(send.clerk)] == ["Put right"]
+    assert minutes_actions.behind(minutes).endswith("written before it was last recorded who came")
+    minutes_actions.write_minutes(meeting=listed.meeting, text="Asha Nurse came.", by=send.clerk)
+    assert told(send.clerk) == []
+
+
+def test_terms_that_end_with_none_after_them_are_asked_for_and_nothing_is_decided_without(send):
+    listed, today = item(send), timezone.localdate()
+    appointments.end(dated=send.body.terms.get(), on=today - timedelta(days=1), by=making.BY)
+
+    assert [each.action for each in todo.due(send.clerk)] == ["Enter"]
+    with pytest.raises(Refused, match="nobody knows by which rules it decided"):
+        record(send, listed)
+
+    appointments.agree_terms(body=send.body, legal_kind=LegalKind.PARTNERSHIP, valid_from=today, by=making.BY)
+
+    assert record(send, listed)
+    assert told(send.clerk) == []
+
+
+def test_nobody_owes_a_condition_of_a_text_that_was_given_up(send, edition, submission):
+    decide(send, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[condition(due_on=timezone.localdate())])
+    assert [each.sentence.partition(",")[0] for each in todo.due(send.clerk)] == ["A condition falls due"]
+
+    submit_actions.withdraw_edition(edition=edition, reason="There is no money.", by=send.lead)
+
+    assert todo.due(send.clerk) == []
+
+
+def test_a_condition_of_a_text_is_owed_no_more_once_the_body_is_asked_about_another(
+    send, wellbeing, route, edition, submission
+):
+    decide(send, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[condition(due_on=timezone.localdate())])
+    decide(wellbeing, edition, Outcome.REFERRED_BACK, reasons="Say more of schools.")
+    assert "A condition falls due" in todo.due(send.clerk)[0].sentence
+
+    making.submit(edition, route, send)
+
+    assert [each.sentence.partition(" ")[0] for each in todo.due(send.clerk)] == ["Put"]
+
+
+def test_an_overdue_action_is_named_with_its_owner(send):
+    action_items.assign_action(
+        text="Send the figures.",
+        owner_title="Head of SEND",
+        due_on=timezone.localdate() - timedelta(days=2),
+        body=send.body,
+        by=send.clerk,
+    )
+
+    assert [each.sentence for each in todo.due(send.clerk)] == [
+        "Overdue, from Head of SEND: Send the figures. (SEND Board)"
+    ]
+
+
+def test_a_condition_is_asked_for_no_more_once_it_is_recorded_that_it_is_met(send, item):
+    owed = condition(due_on=timezone.localdate(), discharging=Condition.Discharging.CHAIR)
+    approved = settle(send, record(send, item, Outcome.APPROVED_WITH_CONDITIONS, conditions=[owed])).conditions.get()
+    asked = ("See", f"A condition falls due, from {approved.owner_title}")
+    assert asked in told(send.clerk)
+
+    making.record_met(send, approved)
+
+    approved.refresh_from_db()
+    assert approved.standing == "Open until what was found is confirmed"
+    assert asked not in told(send.clerk)
+
+
+def test_a_condition_is_due_from_the_clerk_a_week_before_its_day(send, wellbeing, submission):
+    today = timezone.localdate()
+    owed = condition(due_on=today + timedelta(days=8), suspensive=True)
+    edition = submission.passage.edition
+    decide(send, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[owed])
+    assert told(send.clerk) == []
+
+    tomorrow = todo.due(send.clerk, on=today + timedelta(days=1))
+    late = todo.due(send.clerk, on=today + timedelta(days=9))
+
+    assert [each.sentence.partition(",")[0] for each in tomorrow] == ["A condition falls due"]
+    assert [each.sentence.partition(",")[0] for each in late] == ["A condition is overdue"]
+    assert "That the finance officer agrees" in blockers.of(edition)[-1]
+
+
+def test_a_decision_that_nobody_confirmed_in_time_is_asked_for_again(send):
+    record(send, item(send))
+    in_time, late = (todo.due(send.clerk, on=timezone.localdate() + timedelta(days=days)) for days in (14, 15))
+
+    assert "Ask again" not in [each.action for each in in_time]
+    assert "Ask again" in [each.action for each in late]
+
+
+def test_what_can_be_called_in_is_due_until_it_is_published(db):
+    """Before that it has no effect, and the edition waits: the desk says so, and so does the public page."""
+    executive = cabinet()
+    edition = draft(executive)
+    submission = submit(edition, route(executive), executive)
+    decision = record(executive, item(executive, submission), reasons="It is needed.", alternatives="None.")
+    settle(executive, decision)
+    edition.refresh_from_db()
+    assert [each.subject for each in todo.due(executive.clerk) if each.action == "Publish"] == [decision]
+    assert "is not published yet" in blockers.of(edition)[0]
+    assert "It has no effect yet" in " ".join(follow_up.sentences(follow_up.of(decision)))
+
+    publish.publish_notice(decision=decision, by=executive.clerk)
+
+    edition.refresh_from_db()
+    assert told(executive.clerk) == []
+    assert "It waits for" in blockers.of(edition)[0]
+    assert "It has no effect yet" not in " ".join(follow_up.sentences(follow_up.of(decision)))
+
+
+def test_a_chair_who_confirms_by_a_link_is_sent_one(db):
+    linked = making.board(confirming=Terms.Confirming.LINK)
+    decision = record(linked, item(linked))
+    assert [each.action for each in todo.due(linked.clerk)] == ["Send"]
+
+    confirm.send_link(decision=decision, person=linked.chair, by=linked.clerk)
+
+    assert told(linked.clerk) == []
+
+
+def test_the_forward_plan_is_due_while_its_notice_is_in_time_and_once_its_day_went_by(db):
+    executive, today = cabinet(), timezone.localdate()
+    planned = forward_plan_actions.plan_decision(
+        body=executive.body, title="New buses", decide_from=today + timedelta(days=40), is_key=True, by=executive.clerk
+    )
+    (due,) = todo.due(executive.clerk)
+    assert (due.action, due.on) == ("Give notice", today + timedelta(days=11))
+
+    forward_plan_actions.give_notice(planned=planned, by=executive.clerk)
+
+    assert told(executive.clerk) == []
+    assert [each.action for each in todo.due(executive.clerk, on=today + timedelta(days=41))] == ["Open"]
+
+
+def test_the_lead_officer_is_asked_for_what_a_body_wants_set_out(send, submission):
+    assert "Write" not in [each.action for each in todo.due(send.lead)]
+
+    registers.enter(row=ImplicationType(body=send.body, code="equality", name="Equality"), by=making.BY)
+
+    (due,) = [each for each in todo.due(send.lead) if each.action == "Write"]
+    assert due.subject == submission.passage.edition
+    assert due.sentence.endswith("means for: Equality")
+
+
+def test_a_call_in_is_due_from_the_clerk_until_it_is_answered(db):
+    executive = cabinet()
+    now = timezone.now()
+    with clock(now - timedelta(hours=1)):
+        edition = draft(executive)
+        submission = submit(edition, route(executive), executive)
+        made = {"reasons": "It is needed.", "alternatives": "Not to have one."}
+        decision = settle(executive, record(executive, item(executive, submission), **made))
+        publish.publish_notice(decision=decision, by=executive.clerk)
+    call_in = call_in_actions.receive_call_in(
+        decision=decision,
+        received_at=timezone.now(),
+        grounds="No one was asked.",
+        signatories=councillors("Ash Rowe", "Bea Moss", "Cy Holt"),
+        by=executive.clerk,
+    )
+
+    assert ("Answer", "Say whether this call-in is valid") in told(executive.clerk)
+
+    call_in_actions.refuse_call_in(call_in=call_in, reason="It names no ground.", by=executive.clerk)
+    assert told(executive.clerk) == []
+
+
+def test_the_second_officer_is_asked_to_agree_and_the_first_is_not(send, item, monitoring, protection):
+    duty_overrides.propose_override(
+        agenda_item=item, person=send.chair, duty=Override.Duty.RECORD, reason="The clerk is ill.", by=send.clerk
+    )
+    action = action_items.assign_action(text="Ring Sam Jones.", owner_title="Head", body=send.body, by=send.clerk)
+    redaction_actions.withhold(subject=action, ground=Withholding.Ground.PERSONAL, by=monitoring)
+    erase.ask_erasure(subject=action, basis="person", reason="He asked.", by=protection)
+    overridden = ("Look", "Agree, or not, that one person does two duties")
+    erased = ("Look", "Agree, or not, that this is erased")
+
+    assert "Agree, or not, that this is erased: Ring Sam Jones." in [each.sentence for each in todo.due(monitoring)]
+    assert overridden in told(send.lead)
+    assert {overridden, erased} <= set(told(monitoring))
+    assert not {overridden, erased} & {*told(send.clerk), *told(protection)}
+
+
+def test_a_review_is_due_from_the_lead_officer_of_its_document(send):
+    edition = adopted(send)
+    edition.review_by = timezone.localdate() + timedelta(days=90)
+    making.slip_in(edition)
+
+    assert [each.subject for each in todo.due(send.lead)] == [edition]
+    assert edition not in [each.subject for each in todo.due(send.clerk)]
+
+
+def test_an_edition_before_a_body_without_a_clerk_says_that_nobody_lists_it(send, submission):
+    clerk = send.body.appointments.get(person=send.clerk, post=Post.CLERK)
+
+    appointments.end(dated=clerk, on=timezone.localdate() - timedelta(days=1), by=making.BY)
+
+    assert "has no clerk who could put it on one" in blockers.of(submission.passage.edition)[1]
+
+
+def test_what_stops_an_edition_follows_it_along_its_route(send, wellbeing, submission):
+    edition = submission.passage.edition
+    assert blockers.of(edition) == [f"It is on no agenda of the {send.body} yet."]
+
+    decision = record(send, item(send, waiting(edition)))
+    assert blockers.of(edition) == [f"What the {send.body} decided is not confirmed yet."]
+
+    settle(send, decision)
+    edition.refresh_from_db()
+    assert blockers.of(edition) == [f"It is on no agenda of the {wellbeing.body} yet."]

@@ -1,0 +1,238 @@
+"""The screens of withholding, erasure and disposal: asked, agreed by another officer, done, with a receipt."""
+
+import re
+from datetime import date, timedelta
+
+import pytest
+from django.core.management import call_command
+from django.urls import reverse
+from django.utils import timezone
+
+from governance.admin.views import data_protection
+from governance.bodies.actions import appointments
+from governance.data_protection.actions import dispose, erase
+from governance.meetings.actions import minutes as minutes_actions
+from governance.models import Basis, Decision, ErasureRequest, LegalHold, Person, Post, Seat, Withholding
+from governance.redaction import actions as redaction_actions
+from governance.states import Outcome
+from tests.factories import governance as making
+from tests.factories.governance import BY, LONG_AGO
+from tests.governance.support import officers
+
+pytestmark = pytest.mark.django_db
+
+SECRET = "Sam Jones of Elm Street"
+
+
+def browser(person):
+    return officers.signed_in(person, role="Data protection officer")
+
+
+def act(kind, pk, name):
+    return reverse("governance_admin:act", args=[kind, pk, name])
+
+
+@pytest.fixture(scope="module")
+def standing(once_a_module):
+    """What a board decided on somebody is withheld, and there are the two officers who can erase it."""
+    send, monitoring = making.board("SEND Board"), making.council_officer(Post.MONITORING_OFFICER)
+    protection = making.council_officer(Post.DATA_PROTECTION_OFFICER)
+    decision = making.settle(send, making.record(send, making.item(send), wording=f"That {SECRET} be placed."))
+    redaction_actions.withhold(subject=decision, ground=Withholding.Ground.PERSONAL, by=monitoring)
+    return {"send": send, "monitoring": monitoring, "protection": protection, "decision": decision}
+
+
+def test_an_erasure_is_asked_for_agreed_and_shown_with_its_receipt(protection, monitoring, decision):
+    asked = browser(protection).post(
+        act("decision", decision.pk, "erase"), {"part": "", "basis": "person", "reason": "The family asked."}
+    )
+    assert asked.status_code == 302
+    request = ErasureRequest.objects.get()
+    second = browser(monitoring)
+    assert "The family asked." in officers.text(second.get(reverse("governance_admin:disposal")))
+
+    second.post(act("erasure", request.pk, "agree"), {"seen": "on"})
+
+    assert SECRET not in Decision.objects.get().wording
+    shown = officers.text(second.get(reverse("governance_admin:erasure-receipt", args=[request.pk])))
+    assert f"decision:{decision.pk}" in shown
+    assert "The person asked (UK GDPR, article 17)" in shown
+    register = officers.text(second.get(reverse("governance_admin:register-erasures")))
+    assert reverse("governance_admin:erasure-receipt", args=[request.pk]) in register
+    assert second.get(reverse("governance_admin:record", args=["decision", decision.pk])).status_code == 200
+    assert SECRET not in officers.text(second.get(reverse("governance_admin:record", args=["decision", decision.pk])))
+
+
+def test_the_text_of_an_edition_is_withheld_from_the_page_of_the_edition(send, monitoring):
+    edition = making.adopted(send, text=SECRET)
+    withhold = act("pin", edition.pins.get().pk, "withhold")
+
+    assert withhold in officers.text(browser(monitoring).get(reverse("governance_admin:edition", args=[edition.pk])))
+    assert '<option value="html">Text</option>' in officers.text(browser(monitoring).get(withhold))
+
+
+def test_the_second_officer_is_told_that_a_text_in_force_would_lose_its_title(send, protection, monitoring):
+    edition = making.draft(send)
+    decided = making.decide_between_meetings(
+        body=send.body,
+        submission=making.submit(edition, making.route(send), send),
+        basis=Basis.CHAIRS_ACTION,
+        decided_by=send.chair,
+        clause="Constitution, part 3",
+        outcome=Outcome.APPROVED,
+        wording="Approved.",
+        decided_on=timezone.localdate(),
+        by=send.clerk,
+    )
+    making.settle(send, decided)
+    for row in (edition, decided):
+        redaction_actions.withhold(subject=row, ground=Withholding.Ground.PERSONAL, by=monitoring)
+    request = erase.ask_erasure(subject=decided, basis="person", reason="They asked.", by=protection)
+
+    shown = officers.text(browser(monitoring).get(act("erasure", request.pk, "agree")))
+
+    assert f"What is still needed loses its title or other words for good: “{edition.title}”" in shown
+
+
+def test_where_others_have_the_name_the_officer_says_which_texts_mean_this_person(send, protection, monitoring):
+    gone, chair = making.person("David Smith"), making.person("David Smith")
+    means_gone, means_chair = (
+        minutes_actions.write_minutes(meeting=making.item(send).meeting, text="David Smith spoke.", by=send.clerk)
+        for _ in range(2)
+    )
+    form = officers.text(browser(protection).get(act("person", gone.pk, "erase")))
+    assert all(f'name="also_in" value="minutes:{each.pk}"' in form for each in (means_gone, means_chair))
+    assert f'value="person:{chair.pk}"' not in form
+
+    typed = {"basis": "person", "reason": "They asked.", "also_in": [f"minutes:{means_gone.pk}"]}
+    browser(protection).post(act("person", gone.pk, "erase"), typed)
+
+    shown = officers.text(browser(monitoring).get(act("erasure", ErasureRequest.objects.get().pk, "agree")))
+    assert "Others have the same name" in shown
+    assert f"(minutes:{means_gone.pk})" in shown
+    assert f"(minutes:{means_chair.pk})" not in shown
+
+
+def test_the_second_officer_is_told_from_where_else_the_words_go(send, protection, monitoring, decision):
+    meeting = decision.agenda_item.meeting
+    minutes = minutes_actions.write_minutes(meeting=meeting, text=decision.wording, by=send.clerk)
+    request = erase.ask_erasure(subject=decision, part="wording", basis="person", reason="They asked.", by=protection)
+
+    shown = officers.text(browser(monitoring).get(act("erasure", request.pk, "agree")))
+
+    assert f"The same words go from: {minutes} (minutes:{minutes.pk})" in shown
+    assert f'href="{reverse("governance_admin:record", args=["decision", decision.pk])}"' in shown
+
+
+def test_who_asked_is_told_that_another_officer_agrees(protection, decision):
+    request = erase.ask_erasure(subject=decision, basis="person", reason="They asked.", by=protection)
+
+    shown = officers.text(browser(protection).get(act("erasure", request.pk, "agree")))
+
+    assert "another officer must agree" in shown
+
+
+def test_a_hold_is_said_before_anyone_tries(protection, decision):
+    dispose.hold(subject=decision, reason="An inquiry sits.", by=protection)
+
+    assert "An inquiry sits." in officers.text(browser(protection).get(act("decision", decision.pk, "erase")))
+
+
+@pytest.fixture
+def seat(send):
+    dispose.enter_rules(by=BY)
+    return appointments.seat_member(
+        person=making.person("Nia Nurse"),
+        body=send.body,
+        seat=Seat.NHS,
+        valid_from=LONG_AGO,
+        valid_to=date(2020, 2, 1),
+        by=BY,
+    )
+
+
+def test_a_batch_is_looked_through_put_forward_and_agreed(protection, monitoring, seat):
+    first = browser(protection)
+    shown = officers.text(first.get(reverse("governance_admin:disposal")))
+    assert "Nia Nurse" in shown
+    assert "kept 72 months" in shown
+    assert "its fingerprint in the chain" in shown
+
+    first.post(
+        reverse("governance_admin:disposal-put-forward"),
+        {"rows": [f"membership:{seat.pk}", f"person:{seat.person_id}"], "reason": "Six years are over."},
+    )
+    assert Person.objects.get(pk=seat.person_id).name == "Nia Nurse"
+    desk = officers.text(browser(monitoring).get(reverse("governance_admin:desk")))
+    assert "what is put forward for disposal: 2" in desk
+    assert reverse("governance_admin:disposal") in desk
+    browser(monitoring).post(
+        reverse("governance_admin:disposal-agree"),
+        {"requests": list(ErasureRequest.objects.values_list("pk", flat=True))},
+    )
+
+    assert Person.objects.get(pk=seat.person_id).name == "[erased]"
+    assert "Nothing is due." in officers.text(first.get(reverse("governance_admin:disposal")))
+
+
+def test_all_that_is_due_is_put_forward_and_agreed_at_once_and_no_other_erasure_with_it(
+    protection, monitoring, seat, decision
+):
+    other = erase.ask_erasure(subject=decision, basis="person", reason="They asked.", by=protection)
+
+    browser(protection).post(reverse("governance_admin:disposal-put-forward"), {"every": "on", "reason": "It is over."})
+    second = browser(monitoring)
+    last = re.search(r'name="every" value="(\d+)"', officers.text(second.get(reverse("governance_admin:disposal"))))
+    second.post(reverse("governance_admin:disposal-agree"), {"every": last.group(1)})
+
+    assert Person.objects.get(pk=seat.person_id).name == "[erased]"
+    assert ErasureRequest.objects.get(state="asked") == other
+
+
+def test_more_than_somebody_looks_through_at_once_follows(protection, seat, monkeypatch):
+    monkeypatch.setattr(data_protection, "AT_ONCE", 1)
+
+    shown = officers.text(browser(protection).get(reverse("governance_admin:disposal")))
+
+    assert shown.count('name="rows"') == 1
+    assert "1 more is due, and shown once these are done." in shown
+
+
+def test_a_batch_without_a_choice_keeps_what_was_typed(protection, seat):
+    shown = browser(protection).post(
+        reverse("governance_admin:disposal-put-forward"), {"reason": "Six years are over."}
+    )
+
+    assert shown.status_code == 422
+    assert "Six years are over." in officers.text(shown)
+
+
+def test_it_is_kept_longer_from_its_own_page_and_the_hold_is_lifted(protection, seat):
+    officer_of_data = browser(protection)
+    officer_of_data.post(act("membership", seat.pk, "hold"), {"reason": "A claim.", "until": ""})
+    assert "A claim." in officers.text(officer_of_data.get(reverse("governance_admin:disposal")))
+
+    day = timezone.localdate() + timedelta(days=9)
+    officer_of_data.post(act("hold", LegalHold.objects.get().pk, "keep"), {"reason": "It goes on.", "until": day})
+    assert LegalHold.objects.get().until == day
+    officer_of_data.post(act("hold", LegalHold.objects.get().pk, "lift"), {"reason": "It is settled."})
+
+    assert LegalHold.objects.get().lifted_at
+
+
+def test_an_auditor_reads_and_cannot_choose(seat):
+    shown = officers.text(officers.of_role("Auditor").get(reverse("governance_admin:disposal")))
+
+    assert "Nia Nurse" in shown
+    assert "Put these forward" not in shown
+
+
+def test_the_command_reports_what_is_due_without_a_name(seat, protection, capsys):
+    dispose.hold(subject=seat, reason="A claim.", until=timezone.localdate() + timedelta(days=9), by=protection)
+
+    call_command("retention")
+
+    said = capsys.readouterr().out
+    assert f"membership:{seat.pk} members since 2026-02-01" in said
+    assert said.splitlines()[-1] == "2 due for disposal, 1 to be put forward, 1 held or asked for"
+    assert "Nia" not in said

@@ -1,0 +1,149 @@
+"""On which day an adopted edition comes into force, and whose place it takes then."""
+
+from datetime import date, timedelta
+
+import pytest
+from django.utils import timezone
+
+from governance.approvals.actions import adopt
+from governance.decisions.actions import publish
+from governance.documents import selectors as document_selectors
+from governance.exceptions import Refused
+from governance.imports.actions import historic
+from governance.ledger.actors import Command
+from governance.models import Decision, Route
+from governance.states import EditionState, Outcome
+from tests.factories.governance import (
+    BY,
+    adopted,
+    cabinet,
+    clock,
+    decide,
+    draft,
+    item,
+    record,
+    route,
+    settle,
+    submit,
+)
+
+
+def test_it_waits_for_the_day_that_the_route_says(send, wellbeing):
+    edition = adopted(send, wellbeing, after_days=14)
+
+    assert edition.state == EditionState.ADOPTED
+    assert edition.effective_on == timezone.localdate() + timedelta(days=14)
+    with pytest.raises(Refused, match="comes into force on"):
+        adopt.bring_into_force(edition=edition, by=Command("tests"))
+
+
+def test_on_its_day_it_replaces_the_edition_before_it(send, wellbeing):
+    before = adopted(send, wellbeing, slug="2023", after_days=14)
+    with clock(timezone.now() + timedelta(days=14)):
+        adopt.bring_due_into_force(by=Command("tests"))
+    after = adopted(send, wellbeing, slug="2026")
+
+    with clock(timezone.now() + timedelta(days=15)):
+        assert adopt.bring_due_into_force(by=Command("tests")) == [after]
+        assert adopt.bring_due_into_force(by=Command("tests")) == []
+
+    before.refresh_from_db()
+    after.refresh_from_db()
+    assert (before.state, after.state) == (EditionState.SUPERSEDED, EditionState.IN_FORCE)
+
+
+def test_what_waited_too_long_takes_no_newer_edition_s_place(db, client):
+    executive = cabinet()
+    along = route(executive)
+    older, newer = (draft(executive, slug=slug) for slug in ("2026", "2027"))
+    decisions = []
+    for edition in (older, newer):
+        submit(edition, along, executive)
+        decisions.append(decide(executive, edition, reasons="It is due.", alternatives="None."))
+    publish.publish_notice(decision=decisions[1], by=executive.clerk)
+    with clock(timezone.now() + timedelta(days=30)):
+        adopt.bring_due_into_force(by=Command("tests"))
+        publish.publish_notice(decision=decisions[0], by=executive.clerk)
+
+    with clock(timezone.now() + timedelta(days=60)):
+        assert adopt.bring_due_into_force(by=Command("tests")) == []
+        older.refresh_from_db()
+        newer.refresh_from_db()
+        assert (older.state, newer.state) == (EditionState.SUPERSEDED, EditionState.IN_FORCE)
+        assert older.standing.startswith("It never came into force")
+        assert client.get(older.get_absolute_url()).status_code == 404
+
+
+def test_an_older_edition_that_is_entered_afterwards_keeps_its_day_and_takes_nobody_s_place(send, client):
+    newer = adopted(send, slug="2026")
+    older = draft(send, "Every child was heard.", slug="2025")
+
+    decide_long_ago(send, submit(older, Route.objects.get(), send))
+
+    older.refresh_from_db()
+    newer.refresh_from_db()
+    assert (older.state, newer.state) == (EditionState.SUPERSEDED, EditionState.IN_FORCE)
+    assert older.effective_on == timezone.localdate() - timedelta(days=300)
+    assert older.standing == "No longer in force: a later edition took its place."
+    assert "Every child was heard." in client.get(older.get_absolute_url()).content.decode()
+    with_older = document_selectors.shelf(older.document, timezone.localdate() - timedelta(days=100))
+    assert with_older.in_force == older
+
+
+def test_nobody_brings_back_what_was_replaced(send):
+    before, after = adopted(send, slug="2025"), adopted(send)
+    decided = Decision.objects.get(submission__passage__edition=after)
+    rescinding = {"kind": Decision.Kind.RESCISSION, "concerns": decided, "reasons": "The figures were wrong."}
+    settle(send, record(send, item(send), **rescinding))
+    after.refresh_from_db()
+    assert after.state == EditionState.LAPSED
+
+    with pytest.raises(Refused, match="is superseded, not adopted"):
+        adopt.bring_into_force(edition=before, by=BY)
+
+
+def test_past_decisions_that_are_entered_meanwhile_make_no_older_edition_the_newer(send, wellbeing):
+    before = historic.import_edition(
+        document=draft(send, slug="2020").document,
+        slug="2019",
+        title="2019 to 2022",
+        state=EditionState.IN_FORCE,
+        source="Council papers",
+        by=BY,
+    )
+    after = adopted(send, wellbeing, after_days=14)
+    historic.record_imported_decision(
+        body=send.body,
+        edition=before,
+        outcome=Outcome.APPROVED,
+        source="Minutes of 2019",
+        decided_on=date(2019, 3, 1),
+        by=BY,
+    )
+
+    with clock(timezone.now() + timedelta(days=15)):
+        assert adopt.bring_due_into_force(by=BY) == [after]
+
+
+def decide_long_ago(board, submission):
+    """As the clerk enters what a meeting of last year decided."""
+    return settle(board, record(board, item(board, submission, days_ago=300)))
+
+
+@pytest.mark.parametrize("names_its_day", [False, True])
+def test_a_newer_edition_that_is_in_force_first_is_replaced_only_on_a_day_that_was_named(
+    send, wellbeing, names_its_day
+):
+    older, newer = (draft(send, slug=slug) for slug in ("2026", "2027"))
+    submit(older, route(wellbeing, effective_after_days=30), send)
+    decide(wellbeing, older, effective_on=timezone.localdate() + timedelta(days=30) if names_its_day else None)
+    submit(newer, route(send), send)
+    decide(send, newer)
+
+    with clock(timezone.now() + timedelta(days=31)):
+        adopt.bring_due_into_force(by=Command("tests"))
+
+    older.refresh_from_db()
+    newer.refresh_from_db()
+    in_force, superseded = (older, newer) if names_its_day else (newer, older)
+    assert (in_force.state, superseded.state) == (EditionState.IN_FORCE, EditionState.SUPERSEDED)

@@ -1,0 +1,190 @@
+"""The ledger in sentences that anyone can read, whatever was entered."""
+
+import re
+from datetime import timedelta
+
+import pytest
+from django.utils import timezone
+
+from governance.audit import timeline
+from governance.bodies.actions import registers
+from governance.data_protection.actions import erase, rectify
+from governance.documents.actions import snapshots
+from governance.files import actions as file_actions
+from governance.forward_plan import actions as forward_plan_actions
+from governance.ledger import actors, chain
+from governance.meetings.actions import action_items, attendance
+from governance.models import Attendance, LedgerEntry, Person, Seat
+from governance.models.redaction.reader import ERASED
+from governance.redaction import actions as redaction_actions
+from governance.states import EditionState, MeetingState
+from tests.databases import ROOT
+from tests.factories import governance as making
+
+SOURCE = ROOT / "governance"
+STATES = {"edition": EditionState, "meeting": MeetingState}
+
+
+@pytest.fixture(scope="module")
+def standing(under_way):
+    """The edition is in force."""
+    for board in (under_way["send"], under_way["wellbeing"]):
+        making.decide(board, under_way["edition"])
+    return under_way
+
+
+def test_every_deed_that_is_entered_has_its_sentence():
+    source = "".join(path.read_text() for path in SOURCE.rglob("*.py") if "actions" in str(path.relative_to(SOURCE)))
+    entered = set(re.findall(r'action="([^"{]+)"', source)) - {"append"}
+
+    assert len(entered) > 25
+    assert entered - set(timeline.DEEDS) == set()
+
+
+def test_every_line_of_a_whole_passage_reads_as_a_sentence(edition):
+    lines = timeline.sentences(LedgerEntry.objects.all())
+
+    assert len(lines) == LedgerEntry.objects.count()
+    assert not [
+        line.sentence for line in lines if "{" in line.sentence or "gone" in line.sentence or "did “" in line.sentence
+    ]
+
+
+def test_an_edition_is_told_from_its_beginning_to_its_end(edition):
+    told = [line.sentence for line in timeline.of_edition(edition) if line.seq]
+
+    assert told[0] == "SEND Board Lead officer began the edition Strategy 2026."
+    assert told[-1] == "Health and Wellbeing Board Chair brought Strategy 2026 into force."
+
+
+def test_a_name_that_was_erased_is_told_no_more(edition):
+    person = Person.objects.get(name="SEND Board Lead officer")
+    person.name = ERASED
+    registers.enter(row=person, by=making.BY)
+
+    entered = [line for line in timeline.of_edition(edition) if line.seq]
+    assert entered[0].sentence.startswith("Someone whose name is no longer held began")
+
+
+@pytest.mark.parametrize(
+    ("actor", "named"),
+    [
+        (actors.System("accounts"), "The site itself "),
+        (actors.Migration("governance.0003"), "An update of the program (governance.0003) "),
+    ],
+)
+def test_what_a_program_did_is_not_told_as_of_somebody_whose_name_was_erased(db, actor, named):
+    person = registers.enter(row=Person(name="Ash Merrow"), by=actor)
+
+    (line,) = timeline.sentences(LedgerEntry.objects.filter(subject=f"person:{person.pk}"))
+    assert line.sentence.startswith(named)
+
+
+def test_the_lines_are_read_with_a_few_queries(edition, django_assert_max_num_queries):
+    with django_assert_max_num_queries(36):
+        timeline.sentences(LedgerEntry.objects.all())
+
+
+def test_who_wrote_on_the_draft_stands_between_the_entries(edition):
+    told = timeline.of_edition(edition)
+
+    assert [line.at for line in told] == sorted(line.at for line in told)
+    assert any("on the draft’s page" in line.sentence for line in told if not line.seq)
+
+
+def test_attendance_that_changes_says_from_how_many_to_how_many_and_whose_seat(send):
+    meeting = making.item(send, days_ago=1).meeting
+    nurse = making.member(send.body, Seat.NHS, "Asha Nurse")
+    head = making.member(send.body, Seat.SCHOOL, "Bola Head")
+    there = {"meeting": meeting, "state": Attendance.State.PRESENT, "by": send.clerk}
+    for membership in (nurse, head):
+        attendance.record_attendance(membership=membership, **there)
+    soon = (timezone.localtime(meeting.starts_at) + timedelta(minutes=1)).time()
+
+    attendance.record_attendance(membership=nurse, left_at=soon, **there)
+
+    told = timeline.of_meeting(meeting)[-1]
+    assert told.sentence.endswith("Attendance changed from 2 to 1: the NHS representative left.")
+    assert [each.sentence for each in told.changes] == [f"left: from “nothing” to “{soon.isoformat()}”"]
+
+
+def test_a_meeting_is_told_with_what_it_asked_for_and_the_notes_beside_it(send, protection):
+    item = making.item(send)
+    action_items.assign_action(agenda_item=item, text="Ask the schools", owner_title="Head of SEND", by=send.clerk)
+    rectify.add_note(about=item.meeting, note="I was there.", asked_on=timezone.localdate(), by=protection)
+
+    told = " ".join(line.sentence for line in timeline.of_meeting(item.meeting))
+
+    assert "noted what is to be done for the SEND Board: Ask the schools." in told
+    assert "added a note" in told
+
+
+def test_a_change_of_a_long_text_shows_its_words(send):
+    item = making.item(send, held=False)
+    long = "That the Board agrees the plan for short breaks as it was put before it"
+    for when in ("today", "in May"):
+        item.recommendation = f"{long} {when}."
+        chain.keep(item, action="item.amended", by=send.clerk)
+
+    changed = timeline.of_record(item)[-1].changes[0]
+    assert [(each.text, each.change.value) for each in changed.words if each.change.value != "same"] == [
+        ("today.", "removed"),
+        ("in May.", "added"),
+    ]
+
+
+def test_what_stands_in_the_ledger_by_digests_only_is_told_from_its_history(db):
+    person = registers.enter(row=Person(name="Asha Nurse"), by=making.BY)
+    person.name = "Asha Carer"
+    registers.enter(row=person, by=making.BY)
+
+    entered, changed = timeline.of_record(person)
+
+    assert "entered Asha Carer" in entered.sentence
+    assert [each.sentence for each in changed.changes] == ["name: from “Asha Nurse” to “Asha Carer”"]
+
+
+def test_the_entries_of_one_person_and_of_one_record_are_found(edition):
+    lead = Person.objects.get(name="SEND Board Lead officer")
+
+    of_lead = timeline.entries(by=lead)
+    of_record = timeline.entries(subject=f"edition:{edition.pk}")
+
+    assert {entry.actor for entry in of_lead} == {f"person:{lead.pk}"}
+    assert {entry.subject for entry in of_record} == {f"edition:{edition.pk}"}
+
+
+def test_a_pin_says_what_changed_in_the_text_since_the_pin_before_it(send):
+    edition = making.draft(send, "Every child is heard.", slug="2030")
+    first = snapshots.pin_edition(edition=edition, by=making.BY)
+    making.write(edition, "Every child is heard and asked.", author=send.lead)
+    second = snapshots.pin_edition(edition=edition, by=making.BY)
+
+    told = {line.subject: line for line in timeline.of_edition(edition)}
+
+    assert told[f"pin:{first.pk}"].changes == ()
+    (changed,) = told[f"pin:{second.pk}"].changes
+    assert changed.sentence == "the text: from “Every child is heard.” to “Every child is heard and asked.”"
+
+
+@pytest.mark.django_db
+def test_an_entry_of_the_forward_plan_is_told_by_its_title():
+    executive = making.cabinet()
+    planned = forward_plan_actions.plan_decision(
+        body=executive.body, title="The lease", decide_from=timezone.localdate(), by=executive.clerk
+    )
+
+    assert [line.sentence for line in timeline.of_record(planned)] == [
+        f"{executive.clerk} entered in the forward plan: The lease."
+    ]
+
+
+@pytest.mark.django_db
+def test_an_erasure_is_told_in_the_history_of_what_lost_words(send, monitoring, protection):
+    file = file_actions.keep_file(name="letter.txt", data=b"A letter.", by=send.clerk)
+    redaction_actions.withhold(subject=file, ground="personal", by=monitoring)
+    request = erase.ask_erasure(subject=file, basis="person", reason="They asked.", by=protection)
+
+    erase.agree_erasure(request=request, by=monitoring)
+
+    assert f"{monitoring} erased words of [erased]." in [line.sentence for line in timeline.of_record(file)]

@@ -1,0 +1,575 @@
+"""Words, files and names are erased for good: two officers, a basis, and nothing left but the receipt."""
+
+from datetime import date, timedelta
+from pathlib import Path
+
+import pytest
+from django.db import DatabaseError, connection, transaction
+from django.utils import timezone
+
+from governance.admin.dashboard import todo
+from governance.approvals.actions import submit
+from governance.audit import integrity
+from governance.bodies.actions import appointments, registers
+from governance.data_protection import retention
+from governance.data_protection.actions import dispose, erase
+from governance.decisions.actions import confirm
+from governance.exceptions import Refused
+from governance.files import actions as file_actions
+from governance.files import storage
+from governance.ledger import chain, erasure_triggers
+from governance.meetings.actions import minutes as minutes_actions
+from governance.meetings.actions import papers
+from governance.models import (
+    Decision,
+    Erasure,
+    ErasureRequest,
+    LedgerPayload,
+    Membership,
+    Minutes,
+    Person,
+    Pin,
+    Post,
+    Seat,
+    Terms,
+    Withholding,
+)
+from governance.models.redaction.reader import ERASED, plainly
+from governance.redaction import actions as redaction_actions
+from tests.factories import governance as making
+from tests.factories.files import pdf
+from tests.factories.governance import BY, LONG_AGO
+from tests.governance.support import approval_rounds
+from tests.governance.support.database_dump import dumped, where
+
+pytestmark = pytest.mark.django_db
+
+SECRET = "Sam Jones of Elm Street"
+OTHER = "Ada Brown of Oak Road"
+Basis = ErasureRequest.Basis
+ASKED = {"basis": Basis.PERSON, "reason": "The family asked in writing."}
+
+
+@pytest.fixture(scope="module")
+def standing(once_a_module):
+    """A board has decided on somebody, and there are the two officers who can erase that."""
+    send = making.board("SEND Board")
+    said = {"wording": f"That {SECRET} be placed.", "reasons": f"{SECRET} needs it."}
+    return {
+        "send": send,
+        "monitoring": making.council_officer(Post.MONITORING_OFFICER),
+        "protection": making.council_officer(Post.DATA_PROTECTION_OFFICER),
+        "decision": making.settle(send, making.record(send, making.item(send), **said)),
+    }
+
+
+@pytest.fixture
+def minutes(decision):
+    """Minutes that repeat what was decided."""
+    meeting = decision.agenda_item.meeting
+    written = Minutes(meeting=meeting, text=f"All agreed.\n{decision.wording}\nThanks.", written_at=timezone.now())
+    return chain.keep(written, action="minutes.written", by=BY)
+
+
+def withheld(row, by, part=""):
+    return redaction_actions.withhold(subject=row, part=part, ground=Withholding.Ground.PERSONAL, by=by)
+
+
+def erased(row, monitoring, protection, **asked):
+    request = erase.ask_erasure(subject=row, by=protection, **ASKED | asked)
+    return erase.agree_erasure(request=request, by=monitoring)
+
+
+def test_nothing_goes_before_a_second_officer_agrees(monitoring, protection, decision):
+    withheld(decision, monitoring)
+
+    request = erase.ask_erasure(subject=decision, by=protection, **ASKED)
+
+    assert SECRET in Decision.objects.get().wording
+    with pytest.raises(Refused, match="another officer must agree"):
+        erase.agree_erasure(request=request, by=protection)
+
+
+def test_the_words_of_a_decision_are_nowhere_in_the_database_and_the_chain_verifies(
+    monitoring, protection, decision, minutes
+):
+    withheld(decision, monitoring)
+    assert where(SECRET)
+
+    receipts = erased(decision, monitoring, protection)
+
+    assert where(SECRET) == []
+    assert {receipt.subject for receipt in receipts} >= {f"decision:{decision.pk}", f"minutes:{minutes.pk}"}
+    assert Minutes.objects.get().text == f"All agreed.\n{ERASED}\nThanks."
+    report = integrity.verify()
+    assert report.problems == ()
+    assert any("erased on" in line and "UK GDPR" in line for line in report.erased)
+
+
+def test_what_was_recorded_anew_without_the_words_is_erased_too(monitoring, protection, send):
+    item = making.item(send)
+    first = making.record(send, item, wording=f"That {OTHER} be placed.")
+    withheld(first, monitoring)
+    with pytest.raises(Refused, match="record it anew without the words"):
+        erase.ask_erasure(subject=first, by=protection, **ASKED)
+    making.settle(send, making.record(send, item, wording="That a child be placed.", replaces=first))
+
+    erased(first, monitoring, protection)
+
+    assert where(OTHER) == []
+    assert integrity.verify().problems == ()
+
+
+def test_words_go_however_they_are_typed_where_they_are_repeated(monitoring, protection, decision):
+    """What withholding knows again, erasing knows again: other capitals, spaces, apostrophes and hyphens,
+    and marked up in the middle."""
+    meeting = decision.agenda_item.meeting
+    typed = (
+        "That SAM\u00a0JONES of  Elm Street be placed.",
+        "that sam jones of elm\nstreet be placed.",
+        'That <a href="/sam">Sam</a> Jones of <b>Elm</b> Street be placed.',
+    )
+    for number, words in enumerate(typed, start=1):
+        said = Minutes(meeting=meeting, version=number, text=f"Said: {words} Thanks.", written_at=timezone.now())
+        chain.keep(said, action="minutes.written", by=BY)
+    withheld(decision, monitoring)
+
+    erased(decision, monitoring, protection)
+
+    assert {each.text for each in Minutes.objects.all()} == {f"Said: {ERASED} Thanks."}
+    left = [line for line in dumped() if "elm street" in plainly(line.replace("\\xa0", " "))]
+    assert left == []
+    assert integrity.verify().is_whole
+
+
+def test_the_public_reads_when_and_on_which_basis(client, monitoring, protection, decision):
+    withheld(decision, monitoring, "reasons")
+    erased(decision, monitoring, protection, part="reasons")
+
+    page = client.get(f"/decisions/{decision.pk}/").content.decode()
+
+    assert "Erased on" in page
+    assert "the person asked" in page.lower()
+    assert ERASED not in page
+    assert f"That {SECRET} be placed" in page
+
+
+def test_a_payload_that_goes_after_the_erasure_is_noticed(monitoring, protection, decision):
+    withheld(decision, monitoring)
+    erased(decision, monitoring, protection)
+    last = LedgerPayload.objects.filter(entry__subject=f"decision:{decision.pk}").order_by("-entry").first()
+
+    with (
+        pytest.raises(DatabaseError, match="append-only"),
+        transaction.atomic(),
+        connection.cursor() as cursor,
+        erasure_triggers.declared(f"decision:{decision.pk}"),
+    ):
+        cursor.execute("DELETE FROM governance_ledgerpayload WHERE entry_id = %s", [last.pk])
+
+
+class TestTheDatabaseGuards:
+    def tampered(self, statement, *parameters, subject="", words=""):
+        with transaction.atomic(), connection.cursor() as cursor, erasure_triggers.declared(subject, words):
+            cursor.execute(statement, parameters)
+
+    def test_a_declaration_alone_opens_nothing(self, decision):
+        with pytest.raises(DatabaseError, match="append-only"):
+            self.tampered(
+                "UPDATE governance_decision SET wording = replace(wording, %s, %s)",
+                SECRET,
+                ERASED,
+                subject=f"decision:{decision.pk}",
+                words=SECRET,
+            )
+
+    @pytest.mark.parametrize(
+        "change",
+        [
+            "wording = 'Another decision'",
+            "outcome = 'rejected'",
+            "decided_on = '2020-01-01'",
+            "wording = replace(wording, 'be', '[erased]')",
+        ],
+    )
+    def test_an_erasure_opens_its_words_and_nothing_else(self, monitoring, protection, decision, change):
+        withheld(decision, monitoring, "reasons")
+        erased(decision, monitoring, protection, part="reasons")
+
+        with pytest.raises(DatabaseError, match="append-only"):
+            self.tampered(f"UPDATE governance_decision SET {change}", subject=f"decision:{decision.pk}", words=SECRET)
+
+    def test_nor_another_row(self, monitoring, protection, decision, send):
+        other = making.record(send, making.item(send), wording=f"{SECRET} again")
+        withheld(decision, monitoring, "reasons")
+        erased(decision, monitoring, protection, part="reasons")
+
+        with pytest.raises(DatabaseError, match="append-only"):
+            self.tampered(
+                "UPDATE governance_decision SET wording = replace(wording, %s, %s) WHERE id = %s",
+                SECRET,
+                ERASED,
+                other.pk,
+                subject=f"decision:{decision.pk}",
+                words=SECRET,
+            )
+
+    def test_a_row_is_not_deleted(self, monitoring, protection, decision):
+        withheld(decision, monitoring)
+        erased(decision, monitoring, protection)
+
+        with pytest.raises(DatabaseError, match="append-only"):
+            self.tampered("DELETE FROM governance_confirmation", subject=f"decision:{decision.pk}")
+
+
+def test_an_erasure_that_nobody_entered_is_found(decision):
+    request = ErasureRequest(subject=f"decision:{decision.pk}", basis=Basis.PERSON, reason="x")
+    request.asked_by_id, request.asked_at = decision.recorded_by_id, timezone.now()
+    making.slip_in(request)
+    making.slip_in(
+        Erasure(request=request, subject=f"decision:{decision.pk}", sha256="", up_to=9999, at=timezone.now())
+    )
+    with (
+        transaction.atomic(),
+        connection.cursor() as cursor,
+        erasure_triggers.declared(f"decision:{decision.pk}", SECRET),
+    ):
+        cursor.execute("UPDATE governance_decision SET wording = replace(wording, %s, %s)", [SECRET, ERASED])
+
+    problems = integrity.verify().problems
+
+    assert any("erasure:" in each and "not in the ledger" in each for each in problems)
+    assert any(f"decision:{decision.pk} is not what entry" in each for each in problems)
+
+
+def test_the_bytes_of_a_file_are_deleted(monitoring, protection, send, django_capture_on_commit_callbacks):
+    kept = file_actions.keep_file(name="letter.txt", data=SECRET.encode(), by=send.clerk)
+    withheld(kept, monitoring)
+
+    with django_capture_on_commit_callbacks(execute=True):
+        erased(kept, monitoring, protection)
+
+    assert not storage.path(kept.sha256).exists()
+    assert integrity.verify().problems == ()
+
+
+def test_a_withdrawn_text_goes_with_its_pins_drafts_and_revisions(monitoring, protection, send):
+    edition = making.draft(send, OTHER)
+    making.submit(edition, making.route(send), send)
+    submit.withdraw_edition(edition=edition, reason="A slip.", by=send.lead)
+    edition.refresh_from_db()
+    if edition.state == "drafting":
+        edition.state = "withdrawn"
+        chain.keep(edition, action="edition.withdrawn", by=BY)
+    pin = edition.pins.get()
+    withheld(pin, monitoring)
+
+    erased(pin, monitoring, protection)
+
+    assert where(OTHER) == []
+    assert integrity.verify().problems == ()
+
+
+class TestRefusals:
+    def test_what_the_public_still_reads(self, protection, decision):
+        with pytest.raises(Refused, match="Withhold it first"):
+            erase.ask_erasure(subject=decision, by=protection, **ASKED)
+
+    def test_minutes_are_withheld_first_only_once_they_are_published(self, protection, send):
+        minutes = minutes_actions.write_minutes(
+            meeting=making.item(send).meeting, text=f"{SECRET} came.", by=send.clerk
+        )
+        assert erase.refusals(subject=minutes, basis=Basis.PERSON, by=protection) == []
+
+        minutes = minutes_actions.publish_minutes(minutes=minutes, by=send.clerk)
+
+        assert "Withhold it first" in erase.refusals(subject=minutes, basis=Basis.PERSON, by=protection)[0]
+
+    def test_a_hold(self, monitoring, protection, decision):
+        withheld(decision, monitoring)
+        placed = dispose.hold(subject=decision.agenda_item.meeting, reason="An inquiry sits.", by=protection)
+        with pytest.raises(Refused, match="An inquiry sits"):
+            erase.ask_erasure(subject=decision, by=protection, **ASKED)
+
+        dispose.lift_hold(placed=placed, why="It is over.", by=protection)
+
+        assert erase.ask_erasure(subject=decision, by=protection, **ASKED)
+
+    def test_a_hold_whose_day_has_passed_until_somebody_lifts_it(self, protection, decision):
+        meeting = decision.agenda_item.meeting
+        day = timezone.localdate() + timedelta(days=9)
+        placed = dispose.hold(subject=meeting, reason="An inquiry sits.", until=day, by=protection)
+        assert todo.due(protection) == []
+
+        with making.clock(timezone.now() + timedelta(days=10)):
+            with pytest.raises(Refused, match="An inquiry sits"):
+                erase.ask_erasure(subject=decision, by=protection, **ASKED)
+            (due,) = todo.due(protection)
+            assert due.subject == placed
+            assert due.sentence == f"Say whether this must still be kept: {meeting} (An inquiry sits.)"
+
+            later = timezone.localdate() + timedelta(days=30)
+            dispose.keep_hold(placed=placed, until=later, why="It still sits.", by=protection)
+
+            assert todo.due(protection) == []
+            assert "An inquiry sits" in erase.refusals(subject=decision, by=protection)[0]
+        assert integrity.verify().problems == ()
+
+    def test_a_hold_placed_after_it_was_asked_for(self, monitoring, protection, decision):
+        withheld(decision, monitoring)
+        request = erase.ask_erasure(subject=decision, by=protection, **ASKED)
+        dispose.hold(subject=decision, reason="A claim came in.", by=monitoring)
+
+        with pytest.raises(Refused, match="A claim came in"):
+            erase.agree_erasure(request=request, by=monitoring)
+
+    def test_a_hold_on_another_row_that_would_lose_the_words(self, monitoring, protection, send):
+        person = registers.enter(row=Person(name="Nia Nurse"), by=BY)
+        minutes = minutes_actions.write_minutes(
+            meeting=making.item(send).meeting, text="Nia Nurse spoke.", by=send.clerk
+        )
+        placed = dispose.hold(subject=minutes, reason="An inquiry sits.", by=protection)
+        with pytest.raises(Refused, match=rf"minutes:{minutes.pk}, .*An inquiry sits"):
+            erase.ask_erasure(subject=person, by=protection, **ASKED)
+
+        dispose.lift_hold(placed=placed, why="It is over.", by=protection)
+        request = erase.ask_erasure(subject=person, by=protection, **ASKED)
+        dispose.hold(subject=minutes, reason="A claim came in.", by=protection)
+
+        with pytest.raises(Refused, match="A claim came in"):
+            erase.agree_erasure(request=request, by=monitoring)
+
+    def test_a_hold_on_another_paper_that_is_the_same_file(self, monitoring, protection, send):
+        file, same = (file_actions.keep_file(name="letter.txt", data=SECRET.encode(), by=send.clerk) for _ in range(2))
+        paper, other = (
+            papers.attach_paper(agenda_item=making.item(send), title=title, file=each, by=send.clerk)
+            for title, each in (("What the family wrote", file), ("Evidence", same))
+        )
+        withheld(paper, monitoring)
+        placed = dispose.hold(subject=other, reason="An inquiry sits.", by=protection)
+        with pytest.raises(Refused, match=rf"paper:{other.pk}, .*An inquiry sits"):
+            erase.ask_erasure(subject=paper, by=protection, **ASKED)
+
+        dispose.lift_hold(placed=placed, why="It is over.", by=protection)
+        request = erase.ask_erasure(subject=paper, by=protection, **ASKED)
+        dispose.hold(subject=other.meeting, reason="A claim came in.", by=protection)
+
+        with pytest.raises(Refused, match="A claim came in"):
+            erase.agree_erasure(request=request, by=monitoring)
+        assert storage.path(same.sha256).exists()
+
+    def test_a_hold_on_the_decision_that_a_signed_sheet_proves(self, monitoring, protection):
+        board = making.board("Sheet Board", confirming=Terms.Confirming.SHEET)
+        decision = making.record(board, making.item(board))
+        sheet = file_actions.keep_file(name="signed.pdf", data=pdf("signed"), by=board.lead)
+        confirm.confirm_against_sheet(decision=decision, sheet=sheet, by=board.lead)
+        withheld(sheet, monitoring)
+        dispose.hold(subject=decision, reason="An inquiry sits.", by=protection)
+
+        with pytest.raises(Refused, match="An inquiry sits"):
+            erase.ask_erasure(subject=sheet, by=protection, **ASKED)
+
+    def test_a_text_in_force(self, monitoring, protection, send):
+        pin = making.adopted(send).pins.get()
+        withheld(pin, monitoring)
+
+        with pytest.raises(Refused, match="its text is still needed"):
+            erase.ask_erasure(subject=pin, by=protection, **ASKED)
+
+    def test_somebody_who_still_sits(self, protection, send):
+        seat = making.member(send.body, Seat.NHS, "Nia Nurse")
+
+        with pytest.raises(Refused, match="They have a seat on the SEND Board today"):
+            erase.ask_erasure(subject=seat.person, by=protection, **ASKED)
+
+    def test_a_reason_that_repeats_the_words(self, monitoring, protection, decision):
+        withheld(decision, monitoring)
+
+        with pytest.raises(Refused, match="say it without them"):
+            erase.ask_erasure(
+                subject=decision, by=protection, basis=Basis.PERSON, reason=f"“That {SECRET} be placed.” is wrong."
+            )
+
+    def test_the_clerk(self, send, decision):
+        with pytest.raises(Refused, match="Only the data protection officer"):
+            erase.ask_erasure(subject=decision, by=send.clerk, **ASKED)
+
+    def test_twice(self, monitoring, protection, decision):
+        withheld(decision, monitoring)
+        erased(decision, monitoring, protection)
+
+        with pytest.raises(Refused, match="erased already"):
+            erase.ask_erasure(subject=decision, by=protection, **ASKED)
+
+    def test_it_stays_withheld(self, monitoring, protection, decision):
+        standing = withheld(decision, monitoring)
+        erased(decision, monitoring, protection)
+
+        with pytest.raises(Refused, match="nothing is left to show"):
+            redaction_actions.lift(withholding=standing, why="Better so.", by=monitoring)
+
+    def test_a_refusal_gives_its_reason(self, monitoring, protection, decision):
+        withheld(decision, monitoring)
+        request = erase.ask_erasure(subject=decision, by=protection, **ASKED)
+
+        erase.refuse_erasure(request=request, why="The law keeps it.", by=monitoring)
+
+        assert SECRET in Decision.objects.get().wording
+        assert ErasureRequest.objects.get().state == ErasureRequest.State.REFUSED
+
+
+class TestDisposal:
+    @pytest.fixture
+    def seat(self, send):
+        dispose.enter_rules(by=BY)
+        person = making.person("Nia Nurse")
+        return appointments.seat_member(
+            person=person, body=send.body, seat=Seat.NHS, valid_from=LONG_AGO, valid_to=date(2020, 2, 1), by=BY
+        )
+
+    def test_a_batch_is_put_forward_agreed_and_gone(self, monitoring, protection, seat):
+        rows = [line.row for line in retention.due() if line.row in (seat, seat.person)]
+        assert len(rows) == 2
+
+        requests = dispose.put_forward(rows=rows, reason="Six years are over.", by=protection)
+        dispose.dispose(requests=requests, by=monitoring)
+
+        assert where("Nia Nurse") == []
+        assert retention.due() == []
+        assert integrity.verify().problems == ()
+
+    def test_minutes_keep_a_name_whose_time_is_over(self, monitoring, protection, send, seat):
+        minutes = minutes_actions.write_minutes(
+            meeting=making.item(send).meeting, text="Nia Nurse spoke.", by=send.clerk
+        )
+
+        requests = dispose.put_forward(rows=[seat.person], reason="Six years are over.", by=protection)
+        dispose.dispose(requests=requests, by=monitoring)
+
+        minutes.refresh_from_db()
+        assert minutes.text == "Nia Nurse spoke."
+        assert Person.objects.get(pk=seat.person_id).name == ERASED
+        assert integrity.verify().problems == ()
+
+    def test_who_the_public_reads_by_name_is_so_for_good_and_who_by_post_by_the_seat_in_the_end(
+        self, monitoring, protection, send
+    ):
+        dispose.enter_rules(by=BY)
+        over = {"body": send.body, "valid_from": LONG_AGO, "valid_to": date(2020, 2, 1), "by": BY}
+        by_name, by_post = (
+            appointments.seat_member(
+                person=making.person(name), seat=Seat.NHS, post_title="Head of Nursing", public_form=form, **over
+            )
+            for name, form in (("Nia Nurse", Membership.PublicForm.NAME), ("Bo Matron", Membership.PublicForm.POST))
+        )
+        rows = [line.row for line in retention.due()]
+        assert by_name.person not in rows
+        with pytest.raises(Refused, match="are kept for good"):
+            dispose.put_forward(rows=[by_name.person], reason="Over.", by=protection)
+
+        dispose.dispose(requests=dispose.put_forward(rows=rows, reason="Over.", by=protection), by=monitoring)
+
+        read = [Membership.objects.get(pk=each.pk).public_name for each in (by_name, by_post)]
+        assert read == ["Nia Nurse", "an NHS representative"]
+
+    def test_attendance_leaves_only_its_receipt(self, monitoring, protection, send, seat):
+        item, member = making.item(send), making.member(send.body, Seat.SCHOOL, "Bola Head")
+        making.attend(item, send.clerk, member)
+        meeting = item.meeting
+        meeting.starts_at = timezone.now() - timedelta(days=3000)
+        chain.keep(meeting, action="meeting.moved", by=BY)
+        row = meeting.attendance.get()
+
+        requests = dispose.put_forward(rows=[row], reason="Over.", by=protection)
+        dispose.dispose(requests=requests, by=monitoring)
+
+        assert not meeting.attendance.exists()
+        assert integrity.verify().problems == ()
+
+    def test_an_edition_that_was_given_up_goes_with_its_texts_page_and_files(
+        self, monitoring, protection, send, django_capture_on_commit_callbacks
+    ):
+        dispose.enter_rules(by=BY)
+        edition = making.draft(send, OTHER)
+        page = edition.page.specific
+        page.body = approval_rounds.body_of(OTHER, approval_rounds.document("plan.txt", OTHER.encode()))
+        page.save_revision(user=send.lead.user)
+        making.submit(edition, making.route(send), send)
+        edition = submit.withdraw_edition(edition=edition, reason="It is over.", by=send.lead)
+        file = Pin.objects.get().files.get()
+
+        with making.clock(timezone.now() + timedelta(days=800)):
+            requests = dispose.put_forward(rows=[edition], reason="Over.", by=protection)
+            assert Pin.objects.get() in erase.loses_words_too(requests[0])
+            with django_capture_on_commit_callbacks(execute=True):
+                dispose.dispose(requests=requests, by=monitoring)
+
+        assert where(OTHER) == []
+        assert not storage.path(file.sha256).exists()
+        assert integrity.verify().problems == ()
+
+    def test_a_draft_that_was_never_submitted_is_due_too(self, send):
+        dispose.enter_rules(by=BY)
+        edition = making.draft(send)
+        submit.withdraw_edition(edition=edition, reason="Nobody wants it.", by=send.lead)
+
+        assert [line.row for line in retention.due(timezone.localdate() + timedelta(days=800))] == [edition]
+
+    def test_a_text_on_which_a_body_decided_stays_with_the_decision(self, send, wellbeing):
+        dispose.enter_rules(by=BY)
+        edition = making.draft(send)
+        making.submit(edition, making.route(send, wellbeing), send)
+        making.decide(send, edition)
+        submit.withdraw_edition(edition=edition, reason="It is over.", by=send.lead)
+
+        assert retention.due(timezone.localdate() + timedelta(days=800)) == []
+
+    def test_background_papers_are_due_though_nothing_of_their_meeting_was_published(self, send):
+        dispose.enter_rules(by=BY)
+        agenda_item = making.item(send)
+        file = file_actions.keep_file(name="letter.txt", data=SECRET.encode(), by=send.clerk)
+        paper = papers.attach_paper(
+            agenda_item=agenda_item, title="A letter", file=file, is_background=True, by=send.clerk
+        )
+
+        assert paper.published_at is None
+        assert [line.row for line in retention.due(timezone.localdate() + timedelta(days=1500))] == [paper]
+
+    def test_what_is_not_due_is_refused(self, protection, decision):
+        dispose.enter_rules(by=BY)
+        with pytest.raises(Refused, match="time is not over"):
+            dispose.put_forward(rows=[decision], reason="Tidy up.", by=protection)
+
+    def test_a_hold_takes_it_off_the_batch(self, protection, seat):
+        dispose.hold(subject=seat, reason="A claim.", until=timezone.localdate() + timedelta(days=9), by=protection)
+
+        line = next(line for line in retention.due() if line.row == seat)
+
+        assert line.kept_because[0].startswith("It is kept until")
+        with pytest.raises(Refused, match="A claim"):
+            dispose.put_forward(rows=[seat], reason="Over.", by=protection)
+
+
+def test_the_upload_goes_with_the_text_that_was_pinned_from_it(
+    send, monitoring, protection, client, django_capture_on_commit_callbacks
+):
+    upload = approval_rounds.document(f"{OTHER}.txt", f"{OTHER} is to be placed.".encode())
+    edition = making.draft(send)
+    page = edition.page.specific
+    page.title, page.body = f"What {OTHER} needs", approval_rounds.body_of("What we will do.", upload)
+    page.save_revision(user=send.lead.user, log_action=True)
+    page.title = "What a child needs"
+    page.save_revision(user=send.lead.user, log_action=True)
+    making.submit(edition, making.route(send), send)
+    submit.withdraw_edition(edition=edition, reason="It is over.", by=send.lead)
+    pin = Pin.objects.get()
+    withheld(pin, monitoring)
+    address, stored = upload.url, Path(upload.file.path)
+
+    with django_capture_on_commit_callbacks(execute=True):
+        erased(pin, monitoring, protection)
+
+    assert client.get(address).status_code == 404
+    assert not stored.exists()
+    assert where(OTHER) == []
+    assert integrity.verify().is_whole

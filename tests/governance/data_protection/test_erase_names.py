@@ -1,0 +1,174 @@
+"""A name is erased for good, wherever it stands; the texts in which it stood are still decided on."""
+
+import re
+from datetime import date
+
+import pytest
+from django.db import connection
+from django.urls import reverse
+from django.utils import timezone
+
+from governance.admin.forms import AppointmentForm
+from governance.approvals.actions import submit
+from governance.audit import integrity
+from governance.bodies.actions import appointments, registers
+from governance.data_protection.actions import erase
+from governance.decisions.actions import base as decision_base
+from governance.decisions.actions import confirm
+from governance.documents.actions import snapshots
+from governance.exceptions import Refused
+from governance.ledger import chain
+from governance.meetings.actions import minutes as minutes_actions
+from governance.meetings.actions import schedule
+from governance.models import (
+    Membership,
+    Minutes,
+    Person,
+    Seat,
+)
+from governance.models.redaction.reader import ERASED, as_the_public
+from governance.states import EditionState
+from tests.factories import governance as making
+from tests.factories.governance import BY, LONG_AGO
+from tests.governance.data_protection.test_erase import ASKED, erased
+from tests.governance.support import approval_rounds
+from tests.governance.support.database_dump import where
+
+pytestmark = pytest.mark.django_db
+
+
+def test_a_name_is_erased_from_people_history_and_texts(monitoring, protection, send, item):
+    person = registers.enter(row=Person(name="Nia Nurse", organisation="Nia Nurse Ltd"), by=BY)
+    seat = appointments.seat_member(
+        person=person, body=send.body, seat=Seat.NHS, valid_from=LONG_AGO, valid_to=date(2021, 1, 1), by=BY
+    )
+    chain.keep(
+        Minutes(meeting=item.meeting, text="Nia Nurse spoke.", written_at=timezone.now()),
+        action="minutes.written",
+        by=BY,
+    )
+
+    erased(person, monitoring, protection)
+
+    assert where("Nia Nurse") == []
+    assert where(person.salt) == []
+    assert person not in AppointmentForm().fields["person"].queryset
+    assert Minutes.objects.get().text == f"{ERASED} spoke."
+    with as_the_public():
+        assert re.fullmatch(r"\(name erased on \d+ \w+ \d{4}\) spoke\.", Minutes.objects.get().text)
+    assert Membership.objects.get(pk=seat.pk).person_id == person.pk
+    assert integrity.verify().problems == ()
+
+
+def test_another_person_of_the_same_name_keeps_it_and_what_means_them(monitoring, protection, send):
+    gone, chair = (registers.enter(row=Person(name="David Smith"), by=BY) for _ in range(2))
+    said_by_gone, said_by_chair = (
+        minutes_actions.write_minutes(meeting=making.item(send).meeting, text="David Smith spoke.", by=send.clerk)
+        for _ in range(2)
+    )
+
+    erased(gone, monitoring, protection, also_in=[f"minutes:{said_by_gone.pk}"])
+
+    for row in (gone, chair, said_by_gone, said_by_chair):
+        row.refresh_from_db()
+    assert (gone.name, said_by_gone.text) == (ERASED, f"{ERASED} spoke.")
+    assert (chair.name, said_by_chair.text) == ("David Smith", "David Smith spoke.")
+    assert integrity.verify().problems == ()
+
+
+@pytest.mark.parametrize("since", ["a text", "a namesake"])
+def test_whom_a_name_means_is_said_of_every_text_before_it_goes(monitoring, protection, send, since):
+    """Also of one that was written after the erasure was asked for, or when nobody else had the name yet."""
+    gone, meeting = registers.enter(row=Person(name="David Smith"), by=BY), making.item(send).meeting
+
+    def enter_a_namesake():
+        registers.enter(row=Person(name="David Smith"), by=BY)
+
+    def write():
+        minutes_actions.write_minutes(meeting=meeting, text="David Smith spoke.", by=send.clerk)
+
+    first, then = (enter_a_namesake, write) if since == "a text" else (write, enter_a_namesake)
+    first()
+    request = erase.ask_erasure(subject=gone, by=protection, **ASKED)
+    then()
+    minutes = Minutes.objects.get()
+    with pytest.raises(Refused, match=rf"whether it means this person in: .* \(minutes:{minutes.pk}\)"):
+        erase.agree_erasure(request=request, by=monitoring)
+
+    erase.refuse_erasure(request=request, why="To be asked anew.", by=monitoring)
+    erased(gone, monitoring, protection, also_in=[f"minutes:{minutes.pk}"])
+
+    assert Minutes.objects.get().text == f"{ERASED} spoke."
+
+
+def test_a_name_in_a_text_goes_from_its_page_too_which_can_be_submitted_anew(monitoring, protection, cast, lead):
+    person = registers.enter(row=Person(name="Zoé Nurse"), by=BY)
+    edition = approval_rounds.draft(cast, "Zoé Nurse leads. Every child is heard.")
+    submission = approval_rounds.submit(cast, edition)
+
+    erased(person, monitoring, protection)
+
+    assert where("Zoé Nurse") == []
+    assert where("Zo\\u00e9 Nurse") == []
+    submission.refresh_from_db()
+    assert decision_base.refusals_of_text(submission) == []
+    submit.take_back_edition(edition=edition, reason="A name was erased.", by=cast.lead)
+    assert lead.get(reverse("wagtailadmin_pages:edit", args=[edition.page_id])).status_code == 200
+    with pytest.raises(Refused, match=r"Words were erased where “\[erased\]” stands"):
+        approval_rounds.submit(cast, edition)
+    page = approval_rounds.page_of(edition)
+    page.body = approval_rounds.body_of("A nurse leads. Every child is heard.")
+    page.save_revision(user=cast.lead.user)
+    approval_rounds.adopt(cast, edition)
+    assert edition.state == EditionState.IN_FORCE
+    assert "A nurse leads. Every child is heard." in approval_rounds.page_of(edition).readable_html()
+    assert integrity.verify().problems == ()
+
+
+def test_what_a_body_decided_on_a_text_is_confirmed_and_corrected_after_a_name_was_erased_from_it(
+    monitoring, protection, cast
+):
+    person = registers.enter(row=Person(name="Nia Nurse"), by=BY)
+    edition = approval_rounds.draft(cast, "Nia Nurse leads. Every child is heard.")
+    approval_rounds.submit(cast, edition)
+    draft = approval_rounds.decide(cast, edition, confirmed=False)
+
+    erased(person, monitoring, protection)
+
+    again = {"agenda_item": draft.agenda_item, "submission": draft.submission, "replaces": draft}
+    said = {"outcome": draft.outcome, "decided_on": draft.decided_on, "wording": "That it be approved."}
+    decision = making.record_decision(**again, **said, by=cast.clerk)
+    confirm.confirm_decision(decision=decision, by=cast.chair)
+    meeting = schedule.schedule_meeting(body=cast.board, starts_at=making.begun(), in_the_past=True, by=cast.clerk)
+    item = schedule.list_item(meeting=meeting, title="Minutes", by=cast.clerk)
+    schedule.hold_meeting(meeting=meeting, by=cast.clerk)
+    corrected = making.record_decision(
+        agenda_item=item, **said, kind="correction", concerns=decision, reasons="A slip.", by=cast.clerk
+    )
+    assert confirm.confirm_decision(decision=corrected, by=cast.chair)
+    assert integrity.verify().problems == ()
+
+
+def test_a_text_that_was_changed_past_an_erasure_is_decided_on_by_nobody(monitoring, protection, cast):
+    person = registers.enter(row=Person(name="Nia Nurse"), by=BY)
+    edition = approval_rounds.draft(cast, "Nia Nurse leads. Every child is heard.")
+    pin = approval_rounds.submit(cast, edition).pin
+    erased(person, monitoring, protection)
+    pin.refresh_from_db()
+    assert snapshots.faults(pin) == []
+
+    making.drop_guards("governance_pin")
+    with connection.cursor() as cursor:
+        cursor.execute("UPDATE governance_pin SET html = replace(html, 'Every', 'No')")
+    pin.refresh_from_db()
+
+    assert snapshots.faults(pin) == [f"The pinned text of {pin.title} is not what it was."]
+
+
+def test_who_erases_a_name_is_told_which_seats_the_public_reads_it_with(protection, send):
+    person = registers.enter(row=Person(name="Nia Nurse"), by=BY)
+    over = {"valid_from": LONG_AGO, "valid_to": date(2021, 1, 1), "public_form": Membership.PublicForm.NAME}
+    seat = appointments.seat_member(person=person, body=send.body, seat=Seat.NHS, by=BY, **over)
+
+    with pytest.raises(Refused, match=rf"{send.body} \(membership:{seat.pk}\)\. Withhold it first"):
+        erase.ask_erasure(subject=person, basis="person", reason="They asked.", by=protection)

@@ -1,0 +1,112 @@
+"""How long each class of record is kept, and what is due for disposal."""
+
+from datetime import date, timedelta
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from governance.audit import integrity
+from governance.bodies.actions import appointments, registers
+from governance.data_protection import retention
+from governance.data_protection.actions import dispose
+from governance.exceptions import Refused
+from governance.exports import minutes as printed
+from governance.exports.outline import Paragraph
+from governance.meetings.actions import minutes as minutes_actions
+from governance.models import AgendaItem, Attendance, Person, RetentionRule, Seat
+from tests.factories import governance as making
+from tests.governance.support import officers
+
+pytestmark = pytest.mark.django_db
+
+
+def test_the_rules_are_entered_once_and_what_the_council_changed_stays(protection):
+    dispose.enter_rules(by=making.BY)
+    assert integrity.verify().is_whole
+    rule = RetentionRule.objects.get(record_class="attendance")
+    officer = officers.signed_in(protection, role="Data protection officer")
+    address = reverse("governance_admin:act", args=["retention-rule", rule.pk, "change"])
+    record = reverse("governance_admin:record", args=["retentionrule", rule.pk])
+    assert address in officers.text(officer.get(record))
+
+    refused = officer.post(address, {"months": "84", "authority": "Schedule 7", "reason": " "})
+    officer.post(address, {"months": "84", "authority": "Schedule 7", "reason": "Two terms of office."})
+    dispose.enter_rules(by=making.BY)
+
+    assert refused.status_code == 422
+    assert RetentionRule.objects.count() == len(retention.CLASSES)
+    assert RetentionRule.objects.get(record_class="attendance").months == 84
+    assert "Two terms of office." in officers.text(officer.get(record))
+    assert integrity.verify().is_whole
+
+
+def test_what_the_law_keeps_for_good_is_given_no_end_and_only_two_officers_posts_change_a_rule(send, protection):
+    dispose.enter_rules(by=making.BY)
+    minutes = RetentionRule.objects.get(record_class="minutes")
+
+    assert (
+        "Only the data protection officer" in dispose.refusals_to_change_rule(retention_rule=minutes, by=send.clerk)[0]
+    )
+    with pytest.raises(Refused, match="are kept for good"):
+        dispose.change_rule(retention_rule=minutes, months=72, authority="Schedule 7", reason="Space", by=protection)
+    with pytest.raises(Refused, match="by which law"):
+        dispose.change_rule(retention_rule=minutes, months=None, authority=" ", reason="Space", by=protection)
+
+
+def test_a_seat_is_due_once_its_time_is_over_and_so_is_the_name(send):
+    dispose.enter_rules(by=making.BY)
+    person = registers.enter(row=Person(name="Nia Nurse"), by=making.BY)
+    seat = appointments.seat_member(
+        person=person,
+        body=send.body,
+        seat=Seat.NHS,
+        valid_from=making.LONG_AGO,
+        valid_to=date(2020, 8, 31),
+        by=making.BY,
+    )
+
+    before, after = retention.due(date(2026, 8, 30)), retention.due(date(2026, 8, 31))
+
+    assert before == []
+    assert {line.row for line in after} == {seat, person}
+
+
+def test_what_was_disposed_of_is_not_said_to_be_unrecorded(client, send, protection, monitoring):
+    dispose.enter_rules(by=making.BY)
+    listed = making.item(send, days_ago=7 * 365)
+    member = making.member(send.body, Seat.NHS, "Asha Nurse", valid_from=date(2010, 1, 1))
+    making.attend(listed, send.clerk, member)
+    confirmed = making.item(send, days_ago=7 * 365 - 30).meeting
+    written = minutes_actions.write_minutes(meeting=confirmed, text="Asha Nurse came.", by=send.clerk)
+    making.attend(AgendaItem.objects.get(meeting=confirmed), send.clerk, member)
+    minutes_actions.confirm_minutes(minutes=written, at_meeting=making.item(send).meeting, by=send.clerk)
+
+    requests = dispose.put_forward(rows=Attendance.objects.all(), reason="Its time is over.", by=protection)
+    dispose.dispose(requests=requests, by=monitoring)
+
+    said = f"{timezone.localdate():%-d %B %Y}: such records are kept for a limited time."
+    assert said in printed.begun(listed.meeting)
+    assert "not recorded" not in printed.begun(listed.meeting)
+    assert said in client.get(f"/meetings/{listed.meeting_id}/").content.decode()
+    assert Paragraph("Asha Nurse came.") in printed.minutes(confirmed).parts
+    assert integrity.verify().is_whole
+
+
+def test_what_is_kept_for_good_is_never_due(send):
+    dispose.enter_rules(by=making.BY)
+    making.item(send)
+
+    assert "minutes" not in {
+        line.rule.record_class for line in retention.due(timezone.localdate() + timedelta(days=40_000))
+    }
+
+
+def test_the_rules_and_what_is_due_are_on_a_screen():
+    dispose.enter_rules(by=making.BY)
+
+    shown = officers.text(officers.of_role("Data protection officer").get(reverse("governance_admin:disposal")))
+
+    assert "Confirmed minutes" in shown
+    assert "To be confirmed by the council" in shown
+    assert "Nothing is due." in shown

@@ -1,0 +1,92 @@
+"""What the record holds about somebody who asks for it."""
+
+import json
+
+import pytest
+from django.urls import reverse
+
+from governance.approvals.actions import submit
+from governance.bodies.actions import registers
+from governance.data_protection import subject_access
+from governance.meetings.actions import attendance
+from governance.meetings.actions import minutes as minutes_actions
+from governance.models import LedgerPayload, Post, Seat
+from tests.factories import governance as making
+from tests.governance.support import approval_rounds, officers
+
+pytestmark = pytest.mark.django_db
+
+
+def test_when_somebody_came_and_what_they_declared_is_held_about_them(send):
+    item = making.item(send)
+    seat = making.member(send.body, Seat.PARENT_CARER, "Sam Jones")
+    making.attend(item, send.clerk, seat)
+    attendance.declare_interest(agenda_item=item, membership=seat, nature="Works at the school.", by=send.clerk)
+
+    held = {each.subject.partition(":")[0]: each.says for each in subject_access.about("sam jones", body=send.body)}
+
+    assert {"membership", "attendance", "interest"} <= held.keys()
+    assert "Sam Jones" in held["attendance"]
+
+
+def test_what_was_written_at_first_and_under_an_earlier_name_is_held_too(send):
+    """What erasing takes, whoever asks is told of."""
+    person = making.person("Mary Khan")
+    person.name = "Mary Jones"
+    registers.enter(row=person, by=making.BY)
+    meeting = making.item(send).meeting
+    minutes_actions.write_minutes(meeting=meeting, text="Mary Khan asked about a place.", by=send.clerk)
+    minutes_actions.write_minutes(meeting=meeting, text="A parent asked about a place.", by=send.clerk)
+
+    held = {each.kind: each.says for each in subject_access.about("Mary Jones")}
+
+    assert "in an earlier version: Mary Khan asked about a place." in held["minutes"]
+    assert "Mary Khan" in held["person"]
+
+
+def test_a_reason_is_held_and_a_code_a_salt_or_a_digest_says_nothing_of_anybody(send):
+    edition = making.draft(send)
+    submit.withdraw_edition(edition=edition, reason="Sam Jones asked for it.", by=send.lead)
+    entered = LedgerPayload.objects.filter(entry__subject=f"person:{send.clerk.pk}").first()
+    beside = json.loads(entered.canonical)
+
+    held = {each.kind: each.says for each in subject_access.about("Sam Jones")}
+
+    assert held == {"edition": "why it was changed: Sam Jones asked for it."}
+    for number_or_code in (beside["salt"], beside["row"]["name"]["salted"], Post.LEAD_OFFICER):
+        assert subject_access.about(number_or_code) == []
+
+
+def test_the_texts_and_files_of_a_body_are_looked_through_with_it(send, wellbeing, protection):
+    edition = making.draft(send, "Sam Jones leads.")
+    page = edition.page.specific
+    page.body = approval_rounds.body_of("Sam Jones leads.", approval_rounds.document("about-sam.txt", b"Sam Jones"))
+    page.save_revision(user=send.lead.user)
+    making.submit(edition, making.route(send), send)
+    screen = reverse("governance_admin:disclosure")
+    officer = officers.signed_in(protection, role="Data protection officer")
+
+    assert "pin" in {each.kind for each in subject_access.about("Sam Jones", body=send.body)}
+    assert subject_access.about("Sam Jones", body=wellbeing.body) == []
+    assert "about-sam.txt" in officers.text(officer.get(screen, {"name": "Nobody", "body": send.body.pk}))
+    assert "about-sam.txt" not in officers.text(officer.get(screen, {"name": "Nobody", "body": wellbeing.body.pk}))
+
+
+@pytest.mark.parametrize(
+    "typed",
+    [
+        "SAM O'NEIL",
+        "Sam  O’Neil",
+        "Sam\u00a0O'Neíl",
+        'Sam <a href="/x">O\'N</a>eil',
+        '<a href="/x" title="Sam O\'Neil">he</a>',
+    ],
+)
+def test_a_name_is_held_however_it_is_typed(send, typed):
+    """Who asks what is held about them is not told “nothing” for another apostrophe or a link."""
+    minutes_actions.write_minutes(meeting=making.item(send).meeting, text=f"Then {typed} spoke.", by=send.clerk)
+
+    for asked in ("Sam O'Neil", "sam  o’neil"):
+        assert [each.kind for each in subject_access.about(asked)] == ["minutes"]
+    assert subject_access.about("Sam Jones") == []
+    assert subject_access.about("\u200b") == []

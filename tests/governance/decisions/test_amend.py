@@ -1,0 +1,432 @@
+"""A text changes on its way: what a body changed in its meeting, what is agreed to be minor, a slip corrected. Nothing
+else stands for the text that was accepted."""
+
+from copy import deepcopy
+
+import pytest
+from django.utils import timezone
+from wagtail.models import Page
+
+from governance.admin.dashboard import todo
+from governance.audit import integrity
+from governance.decisions.actions import amend as amend_actions
+from governance.decisions.actions import delegated
+from governance.documents import approval_status
+from governance.documents.actions import snapshots
+from governance.ledger import chain
+from governance.models import Decision, Passage, RouteStage
+from governance.public import selectors as public_selectors
+from governance.states import EditionState, Outcome, SubmissionState
+from tests import databases
+from tests.factories.governance import (
+    BY,
+    board,
+    decide,
+    draft,
+    item,
+    record,
+    route,
+    settle,
+    submit,
+    waiting,
+    why_not_recorded,
+    write,
+)
+from tests.governance.support.rejections import refused
+
+AMENDED = "Every child is heard, and so is every parent."
+
+
+@pytest.fixture(scope="module")
+def standing(under_way):
+    return under_way
+
+
+def referred_back(send, wellbeing, edition):
+    """The second body refers the edition back, and the lead officer writes what it asked for."""
+    decide(send, edition)
+    referral = decide(wellbeing, edition, Outcome.REFERRED_BACK)
+    write(edition, AMENDED, author=send.lead)
+    return referral
+
+
+def resubmitted(send, edition):
+    return amend_actions.resubmit_as_minor(edition=edition, reason="Parents are named; nothing else.", by=send.lead)
+
+
+def amend(send, before, edition, words=AMENDED, outcome=Outcome.APPROVED):
+    """The body meets, changes the wording and decides on what it changed."""
+    agenda_item = item(before, waiting(edition))
+    write(edition, words, author=send.lead)
+    amended = amend_actions.amend_in_meeting(agenda_item=agenda_item, by=send.lead)
+    decision = settle(before, record(before, agenda_item, outcome, amended=amended))
+    edition.refresh_from_db()
+    return decision
+
+
+class TestMinorAndMaterial:
+    def test_a_minor_change_goes_on_where_it_was_referred_back(self, send, wellbeing, edition, submission):
+        referral = referred_back(send, wellbeing, edition)
+
+        again = resubmitted(send, edition)
+
+        assert (again.body, again.stage, again.passage.change) == (wellbeing.body, 2, Passage.Change.MINOR)
+        assert (again.pin.amends, again.pin.amended_under) == (submission.pin, referral)
+
+    def test_until_the_clerk_agrees_nobody_decides_on_it(self, send, wellbeing, edition, submission):
+        referred_back(send, wellbeing, edition)
+        agenda_item = item(wellbeing, resubmitted(send, edition))
+        to_judge = f"Say whether what changed in {edition} is minor ({wellbeing.body})"
+
+        assert to_judge in [each.sentence for each in todo.due(wellbeing.clerk)]
+        assert any(
+            "has not agreed yet that what changed is minor" in sentence
+            for sentence in why_not_recorded(agenda_item=agenda_item, by=wellbeing.clerk)
+        )
+
+        amend_actions.agree_minor(passage=agenda_item.submission.passage, by=wellbeing.clerk)
+        agenda_item.refresh_from_db()
+        assert why_not_recorded(agenda_item=agenda_item, by=wellbeing.clerk) == []
+        assert to_judge not in [each.sentence for each in todo.due(wellbeing.clerk)]
+
+    def test_the_bodies_before_keep_their_decisions(self, send, wellbeing, edition, submission):
+        referred_back(send, wellbeing, edition)
+        again = resubmitted(send, edition)
+        amend_actions.agree_minor(passage=again.passage, by=wellbeing.clerk)
+        edition.refresh_from_db()
+        assert [step.state for step in public_selectors.route_of(edition)] == ["done", "here", "ahead"]
+
+        decide(wellbeing, edition)
+
+        assert edition.state == EditionState.IN_FORCE
+        assert approval_status.adopted_pin(edition) == again.pin
+        assert approval_status.public_pin(edition) == again.pin
+        assert Decision.objects.filter(body=send.body).count() == 1
+        assert integrity.verify().is_whole
+
+    def test_a_clerk_who_finds_it_material_starts_it_at_the_first_body(self, send, wellbeing, edition, submission):
+        referred_back(send, wellbeing, edition)
+        again = resubmitted(send, edition)
+
+        material = amend_actions.find_material(passage=again.passage, reason="A new duty.", by=wellbeing.clerk)
+
+        again.refresh_from_db()
+        assert again.state == SubmissionState.WITHDRAWN
+        assert (material.body, material.pin, material.passage.change) == (send.body, again.pin, Passage.Change.MATERIAL)
+        decide(send, edition)
+        decide(wellbeing, edition)
+        assert approval_status.adopted_pin(edition) == again.pin
+
+    @pytest.mark.parametrize("post", ["lead", "chair"])
+    def test_only_the_clerk_of_the_body_that_referred_it_judges(self, send, wellbeing, edition, submission, post):
+        referred_back(send, wellbeing, edition)
+        passage = resubmitted(send, edition).passage
+
+        refused("Only the clerk", amend_actions.agree_minor, passage=passage, by=getattr(wellbeing, post))
+        refused("Only the clerk", amend_actions.agree_minor, passage=passage, by=send.clerk)
+
+    def test_only_the_lead_officer_says_that_it_is_minor(self, send, wellbeing, edition, submission):
+        referred_back(send, wellbeing, edition)
+
+        refused(
+            "Only the lead officer",
+            amend_actions.resubmit_as_minor,
+            edition=edition,
+            reason="A slip.",
+            by=wellbeing.clerk,
+        )
+        refused("why that is minor", amend_actions.resubmit_as_minor, edition=edition, reason=" ", by=send.lead)
+
+    def test_a_first_draft_is_no_minor_change(self, send):
+        first = draft(send, slug="2030")
+
+        refused("was not referred back", amend_actions.resubmit_as_minor, edition=first, reason="A slip.", by=send.lead)
+
+    def test_a_pin_that_says_it_amends_another_stands_for_nothing_by_that(self, send, wellbeing, edition, submission):
+        """What only claims to be a minor amendment is honoured by nothing."""
+        decide(send, edition)
+        write(edition, "Something nobody has seen.", author=send.lead)
+        claimed = snapshots.pin_edition(edition=edition, by=BY, amends=submission.pin, amended_under=None)
+        asked = waiting(edition)
+        asked.pin = claimed
+        chain.keep(asked, action="submission.forged", by=BY)
+
+        agenda_item = item(wellbeing, asked)
+        decision = record(wellbeing, agenda_item)
+        refused(
+            "did not all accept the same text",
+            settle_or_refuse,
+            before=wellbeing,
+            decision=decision,
+        )
+        assert approval_status.adopted_pin(edition) is None
+
+    def test_a_second_minor_change_follows_the_first(self, send, wellbeing, edition, submission):
+        referred_back(send, wellbeing, edition)
+        first = resubmitted(send, edition)
+        amend_actions.agree_minor(passage=first.passage, by=wellbeing.clerk)
+        decide(wellbeing, edition, Outcome.REFERRED_BACK)
+        write(edition, "Every child and every parent is heard.", author=send.lead)
+        second = resubmitted(send, edition)
+        amend_actions.agree_minor(passage=second.passage, by=wellbeing.clerk)
+
+        decide(wellbeing, edition)
+
+        assert second.pin.amends == first.pin
+        assert approval_status.adopted_pin(edition) == second.pin
+
+
+def settle_or_refuse(*, before, decision):
+    settle(before, decision)
+
+
+class TestInTheMeeting:
+    def test_the_body_decides_on_the_text_as_it_changed_it(self, send, wellbeing, edition, submission):
+        decision = amend(send, send, edition)
+
+        assert decision.pin != submission.pin
+        assert decision.pin.amends == submission.pin
+        assert waiting(edition).pin == decision.pin
+
+    def test_the_bodies_before_it_are_asked_again_and_it_is_not(self, send, wellbeing, edition, submission):
+        decide(send, edition)
+        decision = amend(send, wellbeing, edition)
+
+        asked = waiting(edition)
+        assert (asked.body, asked.pin, asked.passage.change) == (send.body, decision.pin, Passage.Change.AGAIN)
+        assert approval_status.adopted_pin(edition) is None
+        decide(send, edition)
+
+        assert edition.state == EditionState.IN_FORCE
+        assert approval_status.adopted_pin(edition) == decision.pin
+        assert Decision.objects.filter(body=wellbeing.body).count() == 1
+
+    def test_minutes_corrected_meanwhile_leave_the_edition_where_it_is(self, send, wellbeing, edition, submission):
+        first = decide(send, edition)
+        amend(send, wellbeing, edition)
+        asked = waiting(edition)
+
+        correction = record(
+            send, item(send), kind=Decision.Kind.CORRECTION, concerns=first, reasons="A name was spelt wrong."
+        )
+        settle(send, correction)
+
+        page = Page.objects.get(pk=edition.page_id)
+        assert waiting(edition) == asked
+        assert page.locked
+        assert page.current_workflow_task.body == send.body
+
+    @pytest.mark.parametrize("is_decided", [False, True])
+    def test_the_body_that_is_asked_again_corrects_only_the_record_of_what_it_decided_first(
+        self, send, wellbeing, edition, submission, is_decided
+    ):
+        """Else the text that both left behind would be before them again."""
+        first = decide(send, edition)
+        amended = amend(send, wellbeing, edition).pin
+        if is_decided:
+            decide(send, edition)
+
+        correction = record(
+            send, item(send), Outcome.DEFERRED, kind=Decision.Kind.CORRECTION, concerns=first, reasons="It was put off."
+        )
+        settle(send, correction)
+
+        edition.refresh_from_db()
+        if is_decided:
+            assert (edition.state, approval_status.public_pin(edition)) == (EditionState.IN_FORCE, amended)
+        else:
+            assert (waiting(edition).body, waiting(edition).pin) == (send.body, amended)
+
+    def test_who_is_asked_again_may_change_it_again_and_then_the_other_looks(
+        self, send, wellbeing, edition, submission
+    ):
+        decide(send, edition)
+        amend(send, wellbeing, edition)
+        last = amend(send, send, edition, words="Every child and every parent is heard.")
+
+        assert (waiting(edition).body, waiting(edition).pin) == (wellbeing.body, last.pin)
+        decide(wellbeing, edition)
+        assert approval_status.adopted_pin(edition) == last.pin
+
+    def test_where_the_route_lets_it_the_amendment_stands_alone(self, send, wellbeing):
+        edition = draft(send, slug="2030")
+        submit(edition, route(send, wellbeing, amending=RouteStage.Amending.ALONE, named="Alone"), send)
+        decide(send, edition)
+
+        decision = amend(send, wellbeing, edition)
+
+        assert edition.state == EditionState.IN_FORCE
+        assert approval_status.adopted_pin(edition) == decision.pin
+
+    def test_where_the_route_does_not_it_refers_back(self, send, wellbeing):
+        edition = draft(send, slug="2030")
+        submit(edition, route(send, wellbeing, amending=RouteStage.Amending.NO, named="As it is"), send)
+        agenda_item = item(send, waiting(edition))
+        write(edition, AMENDED, author=send.lead)
+
+        refused("It refers it back", amend_actions.amend_in_meeting, agenda_item=agenda_item, by=send.lead)
+
+    def test_nothing_is_amended_before_the_meeting(self, send, edition, submission):
+        agenda_item = item(send, submission, held=False)
+
+        refused(
+            "before the meeting is marked as held",
+            amend_actions.amend_in_meeting,
+            agenda_item=agenda_item,
+            by=send.lead,
+        )
+
+    def test_the_clerk_does_not_record_on_another_text(self, send, wellbeing, route, edition, submission):
+        agenda_item = item(send, submission)
+        stranger = snapshots.pin_edition(edition=edition, by=BY)
+
+        found = why_not_recorded(agenda_item=agenda_item, by=send.clerk, amended=stranger)
+
+        assert found == ["That text does not amend the one that was before the body. Pin it again."]
+
+    def test_who_wrote_the_amended_words_does_not_record_them(self, send, edition, submission):
+        agenda_item = item(send, submission)
+        write(edition, AMENDED, author=send.clerk)
+        amended = amend_actions.amend_in_meeting(agenda_item=agenda_item, by=send.lead)
+
+        assert why_not_recorded(agenda_item=agenda_item, by=send.clerk, amended=amended) == [
+            "You wrote some of this text, so another person must record the decision on it."
+        ]
+
+
+class TestASlip:
+    @pytest.fixture(scope="class")
+    def standing(self, standing):
+        """The last body has approved, and the edition is in force."""
+        made = deepcopy(standing)
+        with databases.standing():
+            decide(made["send"], made["edition"])
+            yield made | {"approved": decide(made["wellbeing"], made["edition"])}
+
+    @pytest.fixture
+    def approved(self, beginning):
+        return beginning["approved"]
+
+    def corrected(self, wellbeing, approved, amended, **changed):
+        usual = {
+            "decision": approved,
+            "amended": amended,
+            "wording": "“Chlid” is corrected to “child”.",
+            "reasons": "A slip of the pen.",
+            "decided_on": timezone.localdate(),
+            "decided_by": wellbeing.chair,
+            "by": wellbeing.clerk,
+        }
+        return amend_actions.correct_text(**usual | changed)
+
+    def test_corrected_under_authority_it_stands_for_the_old_text(self, send, wellbeing, edition, submission, approved):
+        write(edition, "Every child is heard!", author=send.lead)
+        amended = amend_actions.amend_under(decision=approved, by=send.lead)
+        decision = self.corrected(wellbeing, approved, amended)
+        assert approval_status.public_pin(edition) == submission.pin
+
+        settle(wellbeing, decision)
+
+        assert (decision.authorised_by, decision.pin.amended_under) == (approved, approved)
+        assert approval_status.public_pin(edition) == amended
+        assert integrity.verify().is_whole
+
+    def test_it_stands_when_the_minutes_of_that_body_are_corrected(
+        self, send, wellbeing, edition, submission, approved
+    ):
+        write(edition, "Every child is heard!", author=send.lead)
+        amended = amend_actions.amend_under(decision=approved, by=send.lead)
+        settle(wellbeing, self.corrected(wellbeing, approved, amended))
+
+        putting_right = {"kind": Decision.Kind.CORRECTION, "concerns": approved, "reasons": "A name was wrong."}
+        settle(wellbeing, record(wellbeing, item(wellbeing), **putting_right))
+
+        assert approval_status.public_pin(edition) == amended
+
+    def test_two_are_corrected_in_the_same_words_and_neither_is_recorded_anew_without_its_text(
+        self, send, wellbeing, edition, submission, approved
+    ):
+        for words in ("Every child is heard!", "Every child is heard?"):
+            write(edition, words, author=send.lead)
+            decision = self.corrected(wellbeing, approved, amend_actions.amend_under(decision=approved, by=send.lead))
+
+        refusals = delegated.refusals_to_record_anew(replaces=decision, by=wellbeing.clerk)
+
+        assert refusals == ["It is about another decision: record it anew from there."]
+
+    def test_recorded_otherwise_than_it_was_decided_it_is_put_right_until_it_is_confirmed(
+        self, send, wellbeing, edition, submission, approved
+    ):
+        write(edition, "Every child is heard!", author=send.lead)
+        amended = amend_actions.amend_under(decision=approved, by=send.lead)
+        mistaken = self.corrected(wellbeing, approved, amended)
+        said = {
+            "amended": amended,
+            "wording": "The text stays.",
+            "reasons": "It was no slip.",
+            "decided_on": timezone.localdate(),
+            "decided_by": wellbeing.chair,
+        }
+
+        anew = amend_actions.record_correction_anew(
+            replaces=mistaken, outcome=Outcome.REJECTED, by=wellbeing.clerk, **said
+        )
+        settle(wellbeing, anew)
+
+        assert approval_status.public_pin(edition) == submission.pin
+        assert not Decision.objects.unconfirmed().exists()
+        refused("confirmed it", amend_actions.record_correction_anew, replaces=anew, by=wellbeing.clerk, **said)
+
+    def test_a_draft_that_nobody_decided_on_is_never_shown(self, send, edition, submission, approved):
+        write(edition, "Every chlid is heard.", author=send.lead)
+        amend_actions.amend_under(decision=approved, by=send.lead)
+
+        assert approval_status.public_pin(edition) == submission.pin
+
+    def test_only_the_last_body_lets_it_be_corrected(self, send, edition, submission, approved):
+        first = Decision.objects.get(body=send.body)
+        write(edition, "Every child is heard!", author=send.lead)
+
+        refused("has had the text before it since", amend_actions.amend_under, decision=first, by=send.lead)
+
+    def test_who_wrote_it_does_not_decide_on_it(self, send, wellbeing, edition, submission, approved):
+        write(edition, "Every child is heard!", author=send.lead)
+        amended = amend_actions.amend_under(decision=approved, by=send.lead)
+
+        refused(
+            "wrote some of this text",
+            self.corrected,
+            wellbeing=wellbeing,
+            approved=approved,
+            amended=amended,
+            decided_by=send.lead,
+        )
+
+    def test_two_slips_follow_each_other(self, send, wellbeing, edition, submission, approved):
+        pins = []
+        for words in ("Every child is heard!", "Every child is heard?"):
+            write(edition, words, author=send.lead)
+            pins.append(amend_actions.amend_under(decision=approved, by=send.lead))
+            settle(wellbeing, self.corrected(wellbeing, approved, pins[-1]))
+
+        assert pins[1].amends == pins[0]
+        assert approval_status.public_pin(edition) == pins[1]
+
+
+def test_the_page_can_be_written_only_when_its_body_has_met(send, edition, submission):
+    page = edition.page
+    assert approval_status.is_before_its_boards(page)
+
+    agenda_item = item(send, submission)
+    assert not approval_status.is_before_its_boards(page)
+
+    record(send, agenda_item)
+    assert approval_status.is_before_its_boards(page)
+
+
+def test_a_board_that_is_no_body_of_the_route_lets_nothing_be_changed(send, edition, submission):
+    stranger = board("Another board")
+
+    refused(
+        "Only the lead officer", amend_actions.amend_in_meeting, agenda_item=item(send, submission), by=stranger.lead
+    )

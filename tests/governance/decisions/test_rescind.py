@@ -1,0 +1,752 @@
+"""What a body takes back or puts right in its record is a new decision; the first stays to be read."""
+
+from datetime import timedelta
+
+import pytest
+from django.utils import timezone
+
+from cms.integrations import decision_search
+from governance.admin.dashboard import todo
+from governance.admin.views import agenda_item_panel
+from governance.approvals.actions import submit as submit_actions
+from governance.audit import integrity
+from governance.decisions import follow_up
+from governance.decisions import selectors as decision_selectors
+from governance.decisions.actions import amend, confirm
+from governance.decisions.actions import record as record_actions
+from governance.documents import approval_status
+from governance.documents import selectors as document_selectors
+from governance.meetings.actions import schedule
+from governance.models import AgendaItem, Condition, Decision, RouteStage, Seat, Submission
+from governance.rules import resolutions
+from governance.states import ConditionState, EditionState, Outcome, SubmissionState
+from tests import databases
+from tests.factories.governance import (
+    attend,
+    board,
+    clock,
+    condition,
+    decide,
+    draft,
+    item,
+    record,
+    record_decision,
+    record_met,
+    route,
+    settle,
+    submit,
+    waiting,
+    why_not_recorded,
+    write,
+)
+from tests.governance.support.rejections import refused
+
+RESCISSION, CORRECTION = Decision.Kind.RESCISSION, Decision.Kind.CORRECTION
+
+
+@pytest.fixture(scope="module")
+def standing(under_way):
+    return under_way
+
+
+def adopt(send, wellbeing, edition, after_days=0):
+    """Both boards approve it; what the second decided."""
+    decide(send, edition)
+    day = {"effective_on": timezone.localdate() + timedelta(days=after_days)} if after_days else {}
+    return decide(wellbeing, edition, **day)
+
+
+def later(before, concerns, kind, outcome=Outcome.APPROVED, **changed):
+    """The body resolves at a later meeting on what it decided, and its chair confirms."""
+    usual = {"kind": kind, "concerns": concerns, "reasons": "The figures were wrong."}
+    return settle(before, record(before, item(before), outcome, **usual | changed))
+
+
+def recording(before, **changed):
+    agenda_item = item(before)
+    return {
+        "agenda_item": agenda_item,
+        "outcome": Outcome.APPROVED,
+        "wording": "Resolved.",
+        "reasons": "The figures were wrong.",
+        "decided_on": timezone.localdate(agenda_item.meeting.starts_at),
+        "by": before.clerk,
+    } | changed
+
+
+def about(first, kind=CORRECTION):
+    return {"kind": kind, "concerns": first, "reasons": "The figures were wrong."}
+
+
+CORRECTING = Outcome.APPROVED
+
+
+@pytest.mark.parametrize("kind", [RESCISSION, CORRECTION])
+def test_who_reads_what_no_longer_holds_is_led_to_what_was_decided_then(client, send, kind):
+    first = settle(send, record(send, item(send)))
+    then = later(send, first, kind)
+
+    assert f'href="{then.get_absolute_url()}"' in client.get(first.get_absolute_url()).content.decode()
+
+
+def test_what_waited_to_be_confirmed_while_the_decision_was_rescinded_changes_nothing(send, edition, submission):
+    first = decide(send, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[condition(discharging="chair")])
+    met = record_met(send, first.conditions.get())
+    again, corrected = (record(send, item(send), **about(first, kind)) for kind in (RESCISSION, CORRECTION))
+    later(send, first, RESCISSION)
+
+    for waits in (met, again, corrected):
+        refused("no longer holds", confirm.confirm_decision, decision=waits, by=send.chair)
+
+    assert first.conditions.get().state == ConditionState.LAPSED
+    in_a_year = timezone.localdate() + timedelta(days=365)
+    assert not decision_selectors.confirmations_overdue(on=in_a_year).exists()
+
+
+@pytest.mark.parametrize("outcome", [Outcome.APPROVED, Outcome.REJECTED])
+def test_what_the_next_body_decided_moves_nothing_once_the_first_took_its_decision_back(
+    send, wellbeing, edition, submission, outcome
+):
+    first = decide(send, edition)
+    waits = record(wellbeing, item(wellbeing, waiting(edition)), outcome)
+    later(send, first, RESCISSION)
+
+    settle(wellbeing, waits)
+
+    edition.refresh_from_db()
+    assert edition.state == EditionState.DRAFTING
+    assert not Submission.objects.filter(passage__edition=edition, state=SubmissionState.PROPOSED).exists()
+
+
+@pytest.fixture
+def three(db):
+    """A board of three, two of whom are its quorum."""
+    return board("Forum", rule={"at_least": 2}, seats=(Seat.NHS, Seat.SCHOOL, Seat.PARENT_CARER))
+
+
+@pytest.fixture
+def quorate():
+    """An item of a meeting held, to which so many came."""
+
+    def of(before, came):
+        found = item(before)
+        for membership in before.members[:came]:
+            attend(found, before.clerk, membership)
+        return found
+
+    return of
+
+
+def test_nobody_rescinds_or_corrects_without_a_quorum(three, quorate):
+    first = settle(three, record(three, quorate(three, 2)))
+    recorded = recording(three, agenda_item=quorate(three, 0))
+
+    for kind in (RESCISSION, CORRECTION):
+        for outcome in (Outcome.APPROVED, Outcome.NOTED, Outcome.DEFERRED):
+            without_quorum = recorded | {"outcome": outcome, **about(first, kind)}
+            refused("can neither take back nor correct", record_decision, **without_quorum)
+    assert Decision.objects.holding().get(pk=first.pk)
+
+
+def test_to_note_a_motion_to_rescind_takes_nothing_back(send):
+    first = settle(send, record(send, item(send)))
+
+    refused(
+        "To rescind is approved or rejected",
+        record_decision,
+        **recording(send, outcome=Outcome.NOTED, **about(first, RESCISSION)),
+    )
+
+
+def test_what_was_recorded_without_a_quorum_before_that_was_refused_is_not_confirmed(three, quorate, monkeypatch):
+    first = settle(three, record(three, quorate(three, 2)))
+    with monkeypatch.context() as before:
+        before.setattr(record_actions, "refusals_without_quorum", lambda *_: [])
+        before.setattr(resolutions, "refusals_to_rescind", lambda *_: [])
+        old = record(three, quorate(three, 0), Outcome.NOTED, **about(first, RESCISSION))
+
+    found = confirm.refusals_to_confirm(decision=old, by=three.chair)
+
+    assert [sentence[:20] for sentence in found] == ["To rescind is approv", "The quorum was not m"]
+
+
+def test_too_few_are_not_offered_to_rescind_or_correct(three, quorate):
+    settle(three, record(three, quorate(three, 2)))
+
+    assert "kind" in agenda_item_panel.forms_of(quorate(three, 2), three.clerk).decision.fields
+    assert "kind" not in agenda_item_panel.forms_of(quorate(three, 0), three.clerk).decision.fields
+
+
+class TestRescission:
+    def test_both_stay_to_be_read(self, send):
+        first = settle(send, record(send, item(send)))
+
+        second = later(send, first, RESCISSION)
+
+        assert list(Decision.objects.standing().filter(pk__in=[first.pk, second.pk]).order_by("pk")) == [first, second]
+        found = follow_up.of(first)
+        assert (found.rescinded_by, found.is_struck_through) == (second, True)
+        assert any("SEND Board rescinded it on" in sentence for sentence in follow_up.sentences(found))
+
+    def test_while_another_body_has_the_edition_it_goes_back_to_its_authors(self, send, wellbeing, edition, submission):
+        first = decide(send, edition)
+
+        later(send, first, RESCISSION)
+
+        edition.refresh_from_db()
+        assert edition.state == EditionState.DRAFTING
+        assert {each.state for each in edition.passages.get().submissions.all()} == {
+            SubmissionState.DECIDED,
+            SubmissionState.WITHDRAWN,
+        }
+
+    def test_before_its_day_the_adoption_falls(self, send, wellbeing, edition):
+        adoption = adopt(send, wellbeing, edition, after_days=14)
+
+        later(wellbeing, adoption, RESCISSION)
+
+        edition.refresh_from_db()
+        assert (edition.state, edition.effective_on) == (EditionState.DRAFTING, None)
+        assert approval_status.adopted_pin(edition) is None
+
+    def test_in_force_it_lapses_and_stays_at_its_address(self, send, wellbeing, edition):
+        adoption = adopt(send, wellbeing, edition)
+        pin = approval_status.public_pin(edition)
+
+        later(wellbeing, adoption, RESCISSION)
+
+        edition.refresh_from_db()
+        public = document_selectors.public_edition(edition)
+        assert edition.state == EditionState.LAPSED
+        assert (public.pin, public.is_in_force) == (pin, False)
+        assert public.standing == "No longer in force: it ended, and no edition took its place."
+        assert document_selectors.shelf(edition.document).in_force is None
+        assert integrity.verify().is_whole
+
+    def test_after_it_went_back_a_new_passage_can_begin(self, send, wellbeing, route, edition, submission):
+        later(send, decide(send, edition), RESCISSION)
+        edition.refresh_from_db()
+        write(edition, "Every child is heard this year.", author=send.lead)
+
+        assert submit(edition, route, send).passage.number == 2
+
+    @pytest.mark.parametrize("outcome", [Outcome.REJECTED, Outcome.WITHDRAWN])
+    def test_what_the_body_ended_its_authors_submit_again_once_it_rescinds_that(
+        self, send, route, edition, submission, outcome
+    ):
+        ended = decide(send, edition, outcome)
+
+        later(send, ended, RESCISSION)
+
+        edition.refresh_from_db()
+        assert edition.state == EditionState.DRAFTING
+        assert submit(edition, route, send).passage.number == 2
+
+    def test_what_another_body_rejected_since_stays_rejected(self, send, wellbeing, edition, submission):
+        first = decide(send, edition)
+        decide(wellbeing, edition, Outcome.REJECTED)
+
+        later(send, first, RESCISSION)
+
+        edition.refresh_from_db()
+        assert edition.state == EditionState.REJECTED
+
+    def test_refused_nothing_follows(self, send, wellbeing, edition):
+        adoption = adopt(send, wellbeing, edition)
+
+        later(wellbeing, adoption, RESCISSION, outcome=Outcome.REJECTED)
+
+        edition.refresh_from_db()
+        assert edition.state == EditionState.IN_FORCE
+
+    def test_its_conditions_are_no_longer_owed(self, send, wellbeing, edition, submission):
+        first = decide(send, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[condition()])
+
+        later(send, first, RESCISSION)
+
+        assert decision_selectors.conditions() == []
+
+    def test_a_resolution_that_names_an_earlier_decision_says_what_it_does_to_it(self, send):
+        """Else a clerk who chose the decision and not the kind would believe that it is rescinded."""
+        first = settle(send, record(send, item(send)))
+
+        refused("Say under “It is” whether", record_decision, **recording(send, concerns=first))
+
+    def test_only_the_same_body_and_only_what_is_confirmed(self, send, wellbeing):
+        unconfirmed = record(send, item(send))
+        confirmed = settle(send, record(send, item(send)))
+        of_send, of_wellbeing = recording(send), recording(wellbeing)
+
+        for kind in ({"kind": RESCISSION}, {"kind": CORRECTION}):
+            refused("is not confirmed yet", record_decision, **of_send | kind, concerns=unconfirmed)
+            refused("Only the SEND Board", record_decision, **of_wellbeing | kind, concerns=confirmed)
+            refused("Say which decision", record_decision, **of_send | kind)
+            refused("Say why the body", record_decision, **of_send | kind | {"reasons": " "}, concerns=confirmed)
+
+    def test_what_no_longer_holds_is_not_taken_back_again(self, send):
+        first = settle(send, record(send, item(send)))
+        later(send, first, RESCISSION)
+
+        refused("no longer holds", record_decision, **recording(send, kind=RESCISSION, concerns=first))
+
+    def test_what_was_corrected_is_rescinded_as_it_was_corrected(self, client, send, edition, submission):
+        """Also where both were resolved in one evening, and the correction was confirmed first."""
+        first = decide(send, edition)
+        rescinded = record(send, item(send), **about(first, RESCISSION))
+        corrected = later(send, first, CORRECTION, wording="That it be approved, with thanks.")
+        refused("record it again, about the correction", confirm.confirm_decision, decision=rescinded, by=send.chair)
+        assert "Record it again, about the corrected decision" in todo.due(send.clerk)[0].sentence
+
+        again = record(send, rescinded.agenda_item, replaces=rescinded, **about(corrected, RESCISSION))
+        settle(send, again)
+
+        edition.refresh_from_db()
+        assert edition.state == EditionState.DRAFTING
+        assert approval_status.acceptances(submission.passage) == {}
+        assert follow_up.of(first).rescinded_by == again
+        assert todo.due(send.clerk) == []
+
+
+class TestCorrection:
+    def test_the_wrong_outcome_is_put_right_and_the_first_stays_struck_through(
+        self, send, wellbeing, edition, submission
+    ):
+        wrong = decide(send, edition)
+
+        right = later(send, wrong, CORRECTION, Outcome.REJECTED)
+
+        found = follow_up.of(wrong)
+        assert (found.corrected_by, found.is_struck_through) == (right, True)
+        assert approval_status.acceptances(submission.passage) == {}
+
+    def test_what_was_deferred_and_recorded_as_approved_waits_for_that_body_again(
+        self, send, wellbeing, edition, submission
+    ):
+        wrong = decide(send, edition)
+        item(wellbeing, waiting(edition), held=False)
+
+        later(send, wrong, CORRECTION, Outcome.DEFERRED)
+
+        edition.refresh_from_db()
+        asked = waiting(edition)
+        assert (edition.state, asked.body, asked.pin) == (EditionState.IN_GOVERNANCE, send.body, submission.pin)
+        decide(send, edition)
+        decide(wellbeing, edition)
+        assert approval_status.public_pin(edition) == submission.pin
+        assert integrity.verify().is_whole
+
+    def test_what_was_approved_and_recorded_on_a_condition_waits_for_it_no_more(
+        self, send, wellbeing, edition, submission
+    ):
+        wrong = decide(send, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[condition(suspensive=True)])
+
+        later(send, wrong, CORRECTION)
+
+        assert waiting(edition).body == wellbeing.body
+        assert decision_selectors.conditions() == []
+
+    @pytest.mark.parametrize("others", [[], [condition(text="That it is printed.", suspensive=True)]])
+    def test_a_condition_that_the_edition_need_not_wait_for_holds_it_up_no_more(
+        self, send, wellbeing, edition, submission, others
+    ):
+        conditional = Outcome.APPROVED_WITH_CONDITIONS
+        wrong = decide(send, edition, conditional, conditions=[condition(suspensive=True), *others])
+
+        later(send, wrong, CORRECTION, conditional, conditions=[condition()])
+
+        assert waiting(edition).body == wellbeing.body
+
+    def test_the_day_from_which_an_adopted_edition_is_in_force_is_put_right_with_the_minutes(
+        self, send, wellbeing, edition
+    ):
+        adoption = adopt(send, wellbeing, edition, after_days=7)
+        meant = timezone.localdate() + timedelta(days=70)
+
+        later(wellbeing, adoption, CORRECTION, effective_on=meant)
+
+        edition.refresh_from_db()
+        assert (edition.state, edition.effective_on) == (EditionState.ADOPTED, meant)
+
+    @pytest.mark.parametrize("outcome", [Outcome.DEFERRED, Outcome.APPROVED])
+    def test_what_was_put_off_and_approved_since_rests_on_the_approval(
+        self, send, wellbeing, edition, submission, outcome
+    ):
+        put_off = decide(send, edition, Outcome.DEFERRED)
+        decide(send, edition)
+
+        later(send, put_off, CORRECTION, outcome, wording="That it be looked at again in June.")
+
+        decide(wellbeing, edition)
+        assert (edition.state, approval_status.public_pin(edition)) == (EditionState.IN_FORCE, submission.pin)
+
+    def test_minutes_that_were_right_at_first_send_the_edition_on_again(self, send, wellbeing, edition, submission):
+        wrongly = later(send, decide(send, edition), CORRECTION, Outcome.REFERRED_BACK)
+
+        later(send, wrongly, CORRECTION)
+
+        assert (waiting(edition).body, waiting(edition).pin) == (wellbeing.body, submission.pin)
+        decide(wellbeing, edition)
+        assert edition.state == EditionState.IN_FORCE
+
+    def test_a_text_that_was_taken_back_stays_with_its_authors(self, send, wellbeing, edition, submission):
+        put_off = decide(send, edition, Outcome.DEFERRED)
+        submit_actions.take_back_edition(edition=edition, reason="The figures are old.", by=send.lead)
+
+        later(send, put_off, CORRECTION)
+
+        edition.refresh_from_db()
+        assert edition.state == EditionState.DRAFTING
+
+    def test_no_correction_gives_an_edition_in_force_a_later_day(self, send, wellbeing, edition):
+        adoption = adopt(send, wellbeing, edition)
+        in_ten_weeks = timezone.localdate() + timedelta(days=70)
+
+        refused(
+            "is in force already",
+            record_decision,
+            **recording(wellbeing, effective_on=in_ten_weeks, **about(adoption)),
+        )
+
+    def test_a_condition_that_was_met_stays_met_and_the_edition_in_force(self, send, wellbeing, edition, submission):
+        owed = condition(suspensive=True, discharging=Condition.Discharging.CHAIR)
+        conditional = Outcome.APPROVED_WITH_CONDITIONS
+        wrong = decide(send, edition, conditional, conditions=[owed])
+        met = record_met(send, wrong.conditions.get())
+        settle(send, met)
+        decide(wellbeing, edition)
+
+        another = condition(text="That parents are asked.", suspensive=True)
+        found = why_not_recorded(
+            agenda_item=item(send), by=send.clerk, outcome=conditional, conditions=[owed, another], **about(wrong)
+        )
+        later(send, wrong, CORRECTION, conditional, conditions=[owed], wording="Resolved: that it be approved.")
+
+        assert [sentence[:30] for sentence in found] == ["Condition 2: the edition went "]
+        edition.refresh_from_db()
+        assert (edition.state, approval_status.public_pin(edition)) == (EditionState.IN_FORCE, submission.pin)
+        assert decision_selectors.conditions() == []
+
+    def test_a_condition_is_written_down_again_with_the_day_that_it_had(self, send):
+        agenda_item = item(send, days_ago=30)
+        decided_on = timezone.localdate(agenda_item.meeting.starts_at)
+        owed = {"outcome": Outcome.APPROVED_WITH_CONDITIONS, "conditions": [condition(due_on=decided_on)]}
+        first = settle(send, record(send, agenda_item, decided_on=decided_on, **owed))
+
+        assert why_not_recorded(agenda_item=item(send), by=send.clerk, **owed, **about(first)) == []
+
+    @pytest.mark.parametrize("recorded", [Outcome.REJECTED, Outcome.WITHDRAWN])
+    def test_what_was_approved_and_recorded_otherwise_goes_on(self, send, wellbeing, edition, submission, recorded):
+        wrong = decide(send, edition, recorded)
+
+        right = later(send, wrong, CORRECTION)
+
+        edition.refresh_from_db()
+        assert edition.state == EditionState.IN_GOVERNANCE
+        assert (right.pin, right.submission) == (submission.pin, submission)
+        assert waiting(edition).body == wellbeing.body
+        decide(wellbeing, edition)
+        assert approval_status.public_pin(edition) == submission.pin
+        assert integrity.verify().is_whole
+
+    def test_words_put_right_change_nothing_else(self, send, wellbeing, edition):
+        adoption = adopt(send, wellbeing, edition)
+        pin = approval_status.public_pin(edition)
+
+        later(wellbeing, adoption, CORRECTION, wording="Resolved: that it be approved.")
+
+        edition.refresh_from_db()
+        assert edition.state == EditionState.IN_FORCE
+        assert approval_status.public_pin(edition) == pin
+
+    def test_the_first_quorum_carries_the_outcome_and_its_own_the_correction(self, client, quorate, three):
+        quorate(three, 3)
+        first = settle(three, record(three, quorate(three, 3), Outcome.REJECTED))
+
+        right = settle(three, record(three, quorate(three, 2), CORRECTING, **about(first)))
+
+        assert (right.quorum["present"], right.quorum_of_outcome["present"]) == (2, 3)
+        page = client.get(right.get_absolute_url()).content.decode()
+        assert "Who corrected the minutes" in page
+        assert all(sentence in page for sentence in (*first.quorum["sentences"], *right.quorum["sentences"]))
+
+    def test_it_gives_no_body_the_quorum_that_it_did_not_have(self, quorate, three):
+        noted = settle(three, record(three, quorate(three, 0), Outcome.NOTED))
+
+        found = why_not_recorded(agenda_item=quorate(three, 2), by=three.clerk, outcome=CORRECTING, **about(noted))
+
+        assert any("so it should have read noted or deferred" in sentence for sentence in found)
+
+    def test_in_force_it_lapses_when_it_was_never_approved(self, send, wellbeing, edition):
+        adoption = adopt(send, wellbeing, edition)
+
+        later(wellbeing, adoption, CORRECTION, Outcome.REJECTED)
+
+        edition.refresh_from_db()
+        assert edition.state == EditionState.LAPSED
+        assert document_selectors.public_edition(edition) is not None
+
+    def test_it_stands_on_an_item_of_its_own(self, send, wellbeing, edition, submission):
+        first = decide(send, edition)
+        agenda_item = item(wellbeing, waiting(edition))
+
+        found = why_not_recorded(agenda_item=agenda_item, by=wellbeing.clerk, kind=CORRECTION, concerns=first)
+
+        assert "This item is about an edition. Put this on an item of its own." in found
+
+
+def nothing(send, wellbeing, edition):
+    """Nobody has done anything since."""
+
+
+def the_body_approved_it(send, wellbeing, edition):
+    decide(send, edition)
+
+
+def its_lead_took_it_back(send, wellbeing, edition):
+    submit_actions.take_back_edition(edition=edition, reason="The figures are old.", by=send.lead)
+
+
+def its_lead_sent_it_again_and_took_it_back(send, wellbeing, edition):
+    write(edition, "Every child and every parent is heard.", author=send.lead)
+    amend.resubmit_as_minor(edition=edition, reason="Parents are named.", by=send.lead)
+    its_lead_took_it_back(send, wellbeing, edition)
+
+
+def its_lead_gave_it_up(send, wellbeing, edition):
+    submit_actions.withdraw_edition(edition=edition, reason="The law changed.", by=send.lead)
+
+
+def the_next_adopted_it(send, wellbeing, edition):
+    decide(wellbeing, edition, effective_on=timezone.localdate() + timedelta(days=14))
+
+
+def the_next_brought_it_into_force(send, wellbeing, edition):
+    decide(wellbeing, edition)
+
+
+def the_next_rejected_it(send, wellbeing, edition):
+    decide(wellbeing, edition, Outcome.REJECTED)
+
+
+def the_next_sent_it_back(send, wellbeing, edition):
+    decide(wellbeing, edition, Outcome.REFERRED_BACK)
+
+
+FIRST, NEXT = "SEND Board", "Health and Wellbeing Board"
+APPROVED, DEFERRED, NOTED = Outcome.APPROVED, Outcome.DEFERRED, Outcome.NOTED
+REFERRED_BACK, REJECTED, WITHDRAWN = Outcome.REFERRED_BACK, Outcome.REJECTED, Outcome.WITHDRAWN
+BEFORE_A_BODY, A_DRAFT = EditionState.IN_GOVERNANCE, EditionState.DRAFTING
+
+
+@pytest.mark.parametrize(
+    ("recorded", "since", "what_follows"),
+    [
+        (
+            APPROVED,
+            nothing,
+            {
+                DEFERRED: (BEFORE_A_BODY, [FIRST]),
+                REFERRED_BACK: (A_DRAFT, []),
+                REJECTED: (EditionState.REJECTED, []),
+                WITHDRAWN: (EditionState.WITHDRAWN, []),
+            },
+        ),
+        (
+            APPROVED,
+            the_next_adopted_it,
+            {
+                DEFERRED: (BEFORE_A_BODY, [FIRST]),
+                REJECTED: (EditionState.REJECTED, []),
+                WITHDRAWN: (EditionState.WITHDRAWN, []),
+            },
+        ),
+        (
+            APPROVED,
+            the_next_brought_it_into_force,
+            {DEFERRED: (EditionState.LAPSED, []), REJECTED: (EditionState.LAPSED, [])},
+        ),
+        (APPROVED, the_next_rejected_it, {DEFERRED: (EditionState.REJECTED, [])}),
+        (APPROVED, the_next_sent_it_back, {DEFERRED: (A_DRAFT, [])}),
+        (APPROVED, its_lead_took_it_back, {REJECTED: (A_DRAFT, [])}),
+        (
+            DEFERRED,
+            nothing,
+            {
+                APPROVED: (BEFORE_A_BODY, [NEXT]),
+                NOTED: (BEFORE_A_BODY, [FIRST]),
+                REJECTED: (EditionState.REJECTED, []),
+            },
+        ),
+        (DEFERRED, the_body_approved_it, {REJECTED: (BEFORE_A_BODY, [NEXT])}),
+        (DEFERRED, its_lead_took_it_back, {APPROVED: (A_DRAFT, [])}),
+        (DEFERRED, its_lead_gave_it_up, {APPROVED: (EditionState.WITHDRAWN, [])}),
+        (REFERRED_BACK, nothing, {APPROVED: (BEFORE_A_BODY, [NEXT])}),
+        (REFERRED_BACK, its_lead_gave_it_up, {APPROVED: (EditionState.WITHDRAWN, [])}),
+        (REFERRED_BACK, its_lead_sent_it_again_and_took_it_back, {APPROVED: (A_DRAFT, [])}),
+        (REJECTED, nothing, {DEFERRED: (BEFORE_A_BODY, [FIRST]), WITHDRAWN: (EditionState.WITHDRAWN, [])}),
+        (WITHDRAWN, nothing, {REFERRED_BACK: (A_DRAFT, [])}),
+    ],
+)
+def test_minutes_put_right_move_an_edition_as_if_that_had_been_recorded(
+    send, wellbeing, edition, recorded, since, what_follows
+):
+    wrong = decide(send, edition, recorded)
+    since(send, wellbeing, edition)
+
+    for meant, expected in what_follows.items():
+        with databases.standing():
+            later(send, wrong, CORRECTION, meant)
+
+            edition.refresh_from_db()
+            wait = Submission.objects.filter(passage__edition=edition, state=SubmissionState.PROPOSED)
+            assert (edition.state, [each.body.name for each in wait]) == expected, meant
+
+
+@pytest.mark.parametrize("meant", [APPROVED, REJECTED])
+def test_the_next_agenda_asks_no_more_for_what_was_decided_before_as_the_minutes_say_now(
+    client, send, edition, submission, meant
+):
+    put_off = decide(send, edition, DEFERRED)
+    listed = item(send, waiting(edition))
+    page = f"/meetings/{listed.meeting_id}/"
+    assert "it is not before this meeting any more" not in client.get(page).content.decode()
+
+    later(send, put_off, CORRECTION, meant)
+
+    assert AgendaItem.objects.get(pk=listed.pk).is_withdrawn
+    assert "it is not before this meeting any more" in client.get(page).content.decode()
+
+
+def test_an_item_of_a_meeting_that_broke_off_is_not_withdrawn_when_the_next_decided_it(send, edition, submission):
+    not_taken = item(send, submission)
+    in_a_week = timezone.now() + timedelta(days=7)
+    meeting = schedule.adjourn_meeting(
+        meeting=not_taken.meeting, starts_at=in_a_week, reason="A fire alarm.", by=send.clerk
+    )
+    with clock(in_a_week + timedelta(hours=1)):
+        schedule.hold_meeting(meeting=meeting, by=send.clerk)
+        first = settle(send, record(send, meeting.agenda.get(submission=submission)))
+    with clock(in_a_week + timedelta(days=1)):
+        later(send, first, CORRECTION, wording="That it be approved, with thanks.")
+
+    assert not AgendaItem.objects.get(pk=not_taken.pk).is_withdrawn
+
+
+def changed_by_the_next(send, wellbeing, edition):
+    """It changes the wording, and need not ask those before it."""
+    agenda_item = item(wellbeing, waiting(edition))
+    write(edition, "Every child and every parent is heard.", author=send.lead)
+    amended = amend.amend_in_meeting(agenda_item=agenda_item, by=send.lead)
+    in_a_while = timezone.localdate() + timedelta(days=14)
+    settle(wellbeing, record(wellbeing, agenda_item, amended=amended, effective_on=in_a_while))
+    return amended
+
+
+@pytest.mark.parametrize(
+    ("meant", "state", "asked"), [(APPROVED, EditionState.ADOPTED, []), (DEFERRED, BEFORE_A_BODY, [FIRST])]
+)
+def test_wording_that_others_agreed_to_is_not_lost_when_the_minutes_are_corrected_twice(
+    send, wellbeing, edition, submission, meant, state, asked
+):
+    decide(send, edition)
+    changed_by_the_next(send, wellbeing, edition)
+    in_a_while = {"effective_on": timezone.localdate() + timedelta(days=14)}
+    decide(send, edition, **in_a_while)
+    assert edition.state == EditionState.ADOPTED
+    rejected = later(wellbeing, Decision.objects.get(body=wellbeing.body), CORRECTION, REJECTED)
+
+    later(wellbeing, rejected, CORRECTION, meant, **(in_a_while if meant == APPROVED else {}))
+
+    edition.refresh_from_db()
+    wait = Submission.objects.filter(passage__edition=edition, state=SubmissionState.PROPOSED)
+    assert (edition.state, [each.body.name for each in wait]) == (state, asked)
+
+
+def changed_for_the_next(send, wellbeing, edition):
+    """It sent the text back, and the lead officer calls minor what changed."""
+    decide(wellbeing, edition, Outcome.REFERRED_BACK)
+    write(edition, "Every child and every parent is heard.", author=send.lead)
+    return amend.resubmit_as_minor(edition=edition, reason="Parents are named.", by=send.lead).pin
+
+
+@pytest.mark.parametrize("changed", [changed_by_the_next, changed_for_the_next])
+def test_what_waits_for_its_body_again_is_the_text_as_it_was_changed_since(send, wellbeing, changed):
+    edition = draft(send, slug="2030")
+    submit(edition, route(send, wellbeing, amending=RouteStage.Amending.ALONE, named="Alone"), send)
+    wrong = decide(send, edition)
+    by_now = changed(send, wellbeing, edition)
+
+    later(send, wrong, CORRECTION, Outcome.DEFERRED)
+
+    asked = waiting(edition)
+    assert (asked.body, asked.pin) == (send.body, by_now)
+
+
+def test_who_let_a_minor_change_go_on_is_not_asked_about_it_when_the_next_decides_again(send, wellbeing, edition):
+    decide(send, edition)
+    changed = changed_for_the_next(send, wellbeing, edition)
+    amend.agree_minor(passage=waiting(edition).passage, by=wellbeing.clerk)
+    wrong = decide(wellbeing, edition, effective_on=timezone.localdate() + timedelta(days=14))
+
+    later(wellbeing, wrong, CORRECTION, Outcome.DEFERRED)
+
+    assert (waiting(edition).body, waiting(edition).pin) == (wellbeing.body, changed)
+    decide(wellbeing, edition)
+    assert (edition.state, approval_status.public_pin(edition)) == (EditionState.IN_FORCE, changed)
+
+
+def test_what_the_body_changed_itself_falls_with_its_decision(send, edition, submission):
+    agenda_item = item(send, submission)
+    write(edition, "Every child and every parent is heard.", author=send.lead)
+    amended = amend.amend_in_meeting(agenda_item=agenda_item, by=send.lead)
+    wrong = settle(send, record(send, agenda_item, amended=amended))
+
+    later(send, wrong, CORRECTION, Outcome.DEFERRED)
+
+    assert waiting(edition).pin == submission.pin
+
+
+@pytest.mark.django_db
+@pytest.mark.parametrize(("kind", "says"), [(RESCISSION, "rescinded since"), (CORRECTION, "corrected since")])
+def test_every_public_list_says_that_it_was_taken_back(client, send, kind, says):
+    first = settle(send, record(send, item(send)))
+    assert says not in client.get("/decisions/").content.decode()
+
+    later(send, first, kind)
+
+    lists = ("/decisions/", f"/meetings/{first.agenda_item.meeting_id}/", f"/bodies/{send.body.slug}/")
+    assert [says in client.get(address).content.decode() for address in lists] == [True, True, True]
+    told = {each["id"]: each.get("notice") for each in client.get("/decisions.json").json()["decisions"]}
+    assert told[first.pk] == [f"{says[0].upper()}{says[1:]}."]
+    assert [notice for pk, notice in told.items() if pk != first.pk] == [None]
+    assert says[1:] in client.get("/decisions.csv").content.decode()
+    assert [
+        each.card["when"].endswith(f", {says}") for each in decision_search.documents_of([f"decision:{first.pk}"])
+    ] == [True]
+
+
+def test_a_list_knows_what_was_taken_back_without_asking_again(send, django_assert_num_queries):
+    first = settle(send, record(send, item(send)))
+    later(send, first, RESCISSION)
+
+    with django_assert_num_queries(1):
+        told = {each.pk: each.taken_back for each in Decision.objects.with_fate()}
+
+    assert (told[first.pk], Decision.objects.get(pk=first.pk).taken_back) == ("rescinded since", "rescinded since")
+
+
+@pytest.mark.parametrize("kind", [RESCISSION, CORRECTION])
+def test_nothing_is_taken_back_at_an_earlier_meeting(send, kind):
+    first = settle(send, record(send, item(send)))
+    earlier = item(send, days_ago=7)
+
+    found = why_not_recorded(
+        agenda_item=earlier,
+        by=send.clerk,
+        kind=kind,
+        concerns=first,
+        reasons="The figures were wrong.",
+        decided_on=timezone.localdate(earlier.meeting.starts_at),
+    )
+
+    assert [sentence for sentence in found if "which is earlier" in sentence]

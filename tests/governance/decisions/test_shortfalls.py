@@ -1,0 +1,243 @@
+"""A decision with late or missing papers, notice or implications is recorded, explained and shown to everyone."""
+
+import re
+from datetime import date, datetime, time, timedelta
+
+import pytest
+from django.core import mail
+from django.urls import reverse
+from django.utils import timezone
+
+from governance import verify
+from governance.admin.forms import ItemForms
+from governance.admin.forms.decisions import BetweenMeetingsForm, DischargeForm
+from governance.audit import integrity
+from governance.data_protection.actions import erase
+from governance.decisions import shortfalls
+from governance.decisions.actions import confirm
+from governance.documents.actions import implications
+from governance.exports.decision_notice import notice
+from governance.exports.minutes import minutes
+from governance.meetings.actions import papers, private_session, schedule
+from governance.models import Access, Basis, Decision, ErasureRequest, LegalKind, Membership, Terms, Withholding
+from governance.public import selectors as public_selectors
+from governance.redaction import actions as redaction_actions
+from governance.states import Outcome
+from tests.factories import governance as making
+from tests.governance.support import officers
+
+pytestmark = pytest.mark.django_db
+
+NO_PAPERS = "The agenda and papers were not published on this website before the meeting."
+REASON = "The funding offer ends on Friday."
+REQUIRED = ("shortfall_reason", "shortfall_reason_required")
+
+
+@pytest.fixture(scope="module")
+def standing(under_way):
+    return under_way
+
+
+def days_before_meeting(days: int) -> datetime:
+    """Count back from Thursday 20 March 2025, which has no bank holiday near it."""
+    return timezone.make_aware(datetime.combine(date(2025, 3, 20) - timedelta(days=days), time(14)))
+
+
+def publish_agenda(board, submission, *, days_before: int, reason: str = ""):
+    with making.clock(days_before_meeting(days_before)):
+        meeting = schedule.schedule_meeting(body=board.body, starts_at=days_before_meeting(0), by=board.clerk)
+        item = schedule.list_item(meeting=meeting, submission=submission, by=board.clerk)
+        papers.publish_papers(meeting=meeting, short_notice_reason=reason, by=board.clerk)
+    item.refresh_from_db()
+    return item
+
+
+def set_out(board, edition, kind):
+    signed_off = {"signed_off_by_post": "Head of Finance", "signed_off_on": timezone.localdate()}
+    implications.set_out(edition=edition, kind=kind, text="Within budget.", by=board.lead, **signed_off)
+
+
+def decision_form(item, data=None):
+    return ItemForms(item, outcomes=Outcome, members=Membership.objects.none(), data=data).decision
+
+
+def test_papers_published_in_time_need_no_reason(send, edition, submission, client):
+    kind = implications.ask_for(body=send.body, name="Finance", by=send.clerk)
+    with making.clock(days_before_meeting(9)):
+        set_out(send, edition, kind)
+    item = publish_agenda(send, submission, days_before=8)
+    schedule.hold_meeting(meeting=item.meeting, by=send.clerk)
+    item.refresh_from_db()
+
+    assert "shortfall_reason" not in decision_form(item).fields
+    decision = making.record(send, item)
+    assert decision.shortfalls == []
+    assert "usual procedure" not in officers.words(client.get(decision.get_absolute_url()))
+
+
+def test_late_papers_are_a_shortfall_and_the_form_suggests_the_reason_already_given(send, submission):
+    form = decision_form(publish_agenda(send, submission, days_before=7, reason=REASON))
+
+    assert form.shortfalls == [
+        "The agenda and papers were published 4 clear days before the meeting, instead of the 5 required."
+    ]
+    assert form["shortfall_reason"].value() == REASON
+
+
+def test_a_late_item_or_missing_paper_affects_only_its_own_item(send, submission):
+    in_time = publish_agenda(send, submission, days_before=14)
+    with making.clock(days_before_meeting(2)):
+        urgent = schedule.list_item(meeting=in_time.meeting, title="Funding", urgent_reason=REASON, by=send.clerk)
+        papers.attach_paper(agenda_item=urgent, title="Report to follow", by=send.clerk)
+
+    assert shortfalls.find_for_item(in_time) == []
+    assert shortfalls.find_for_item(urgent) == [
+        "This agenda item was published 1 clear day before the meeting, instead of the 5 required.",
+        "Paper 2 was not published on this website before the meeting.",
+    ]
+
+
+def test_a_required_implication_added_after_the_meeting_is_still_a_shortfall(send, edition, item):
+    implications.ask_for(body=send.body, name="Equality", by=send.clerk)
+    implications.ask_for(body=send.body, name="Climate", required=False, by=send.clerk)
+    set_out(send, edition, implications.ask_for(body=send.body, name="Finance", by=send.clerk))
+
+    assert shortfalls.find_for_item(item) == [
+        NO_PAPERS,
+        "Required implications were not recorded before the meeting: Equality, Finance.",
+    ]
+
+
+def test_the_clerk_gives_a_reason_which_the_chair_and_the_public_see(send, item, client):
+    clerk = officers.signed_in(send.clerk, role="Governance officer")
+    chair = officers.signed_in(send.chair, role="Chair")
+    meeting_url = reverse("governance_admin:meeting", args=[item.meeting_id]) + f"?item={item.pk}"
+    item_url = reverse("governance_admin:item", args=[item.pk])
+    data = {f"item-{item.pk}-outcome": "approved", f"item-{item.pk}-wording": "Approved.", "record": "yes"}
+    assert NO_PAPERS in officers.words(clerk.get(meeting_url))
+
+    clerk.post(item_url, data)
+    assert decision_form(item, data).has_error(*REQUIRED)
+    assert not Decision.objects.exists()
+
+    clerk.post(item_url, data | {f"item-{item.pk}-shortfall_reason": REASON})
+    decision = Decision.objects.get()
+    statement = f"{NO_PAPERS} Reason given: {REASON}"
+    assert statement in officers.words(chair.get(meeting_url))
+    assert statement in officers.words(
+        chair.get(reverse("governance_admin:act", args=["decision", decision.pk, "confirm"]))
+    )
+
+    making.settle(send, decision)
+    assert statement in officers.words(client.get(decision.get_absolute_url()))
+    assert statement in str(notice(item.meeting))
+    assert statement in str(minutes(item.meeting))
+    record = client.get(reverse("governance:decision-json", args=[decision.pk])).json()
+    assert (record["shortfalls"], record["shortfall_reason"]) == ([NO_PAPERS], REASON)
+    assert not verify.disagreements(record, record["entry"])
+    assert verify.disagreements(record | {"shortfall_reason": "None."}, record["entry"])
+
+
+def test_the_confirmation_link_shows_the_shortfall(client, django_capture_on_commit_callbacks):
+    board = making.board("Link Board", confirming=Terms.Confirming.LINK)
+    decision = making.record(board, making.item(board), shortfall_reason=REASON)
+    with django_capture_on_commit_callbacks(execute=True):
+        link = confirm.send_link(decision=decision, person=board.chair, by=board.clerk)
+    code = re.search(r"(\w{4}-){3}\w{4}", mail.outbox[-1].body).group()
+
+    response = client.post(reverse("governance:decision-confirm", args=[link.pk]), {"code": code})
+
+    assert f"{NO_PAPERS} Reason given: {REASON}" in officers.words(response)
+
+
+def test_the_signed_sheet_form_shows_the_shortfall():
+    board = making.board("Sheet Board", confirming=Terms.Confirming.SHEET)
+    decision = making.record(board, making.item(board), shortfall_reason=REASON)
+    officer = officers.signed_in(board.lead, role="Lead officer")
+
+    response = officer.get(reverse("governance_admin:act", args=["decision", decision.pk, "sheet"]))
+
+    assert f"{NO_PAPERS} Reason given: {REASON}" in officers.words(response)
+
+
+def test_a_program_that_gives_no_reason_still_records_the_decision(send, item, client):
+    decision = making.settle(send, making.record(send, item))
+
+    assert f"{NO_PAPERS} {shortfalls.NO_REASON}" in officers.words(client.get(decision.get_absolute_url()))
+
+
+def test_a_decision_between_meetings_needs_a_reason_for_a_missing_implication(send, submission):
+    assert "shortfall_reason" not in BetweenMeetingsForm(about=send.body).fields
+    implications.ask_for(body=send.body, name="Equality", by=send.clerk)
+
+    assert BetweenMeetingsForm({"submission": submission.pk}, about=send.body).has_error(*REQUIRED)
+    assert not BetweenMeetingsForm({"title": "Another matter"}, about=send.body).has_error(*REQUIRED)
+    decision = making.decide_between_meetings(
+        body=send.body,
+        basis=Basis.CHAIRS_ACTION,
+        decided_by=send.chair,
+        clause="Part 3",
+        submission=submission,
+        outcome=Outcome.APPROVED,
+        wording="Approved.",
+        decided_on=timezone.localdate(),
+        shortfall_reason=REASON,
+        by=send.clerk,
+    )
+    assert shortfalls.describe(decision) == [
+        "Required implications were not recorded before the decision: Equality.",
+        f"Reason given: {REASON}",
+    ]
+
+
+def test_discharging_a_condition_at_a_meeting_without_papers_needs_a_reason(send, edition, submission):
+    condition = making.decide(send, edition, Outcome.APPROVED_WITH_CONDITIONS).conditions.get()
+    data = {"agenda_item": making.item(send).pk, "is_met": "approved", "wording": "Met.", "evidence": "A letter."}
+    data["decided_on"] = timezone.localdate()
+    assert DischargeForm(data, about=condition).has_error(*REQUIRED)
+
+    url = reverse("governance_admin:act", args=["condition", condition.pk, "discharge"])
+    officers.signed_in(send.clerk, role="Governance officer").post(url, data | {"shortfall_reason": REASON})
+
+    assert Decision.objects.get(kind=Decision.Kind.DISCHARGE).shortfall_reason == REASON
+
+
+def test_an_exempt_decision_states_the_shortfall_but_not_the_reason(client):
+    board = making.board("Committee", kind=LegalKind.SCRUTINY)
+    item = making.item(board, held=False)
+    private_session.close_item(
+        agenda_item=item,
+        access=Access.EXEMPT,
+        exempt_paragraph=3,
+        public_title="Fees",
+        closed_reason="It would harm negotiations.",
+        by=board.clerk,
+    )
+    schedule.hold_meeting(meeting=item.meeting, by=board.clerk)
+    item.refresh_from_db()
+    decision = making.settle(board, making.record(board, item, shortfall_reason=REASON))
+
+    for output in (
+        officers.words(client.get(decision.get_absolute_url())),
+        officers.text(client.get(reverse("governance:decision-json", args=[decision.pk]))),
+        str(notice(item.meeting)),
+        str(minutes(item.meeting)),
+    ):
+        assert NO_PAPERS in output
+        assert REASON not in output
+
+
+def test_the_reason_can_be_withheld_and_erased(send, item, monitoring, protection, client):
+    decision = making.settle(send, making.record(send, item, shortfall_reason=REASON))
+    target = {"subject": decision, "part": "shortfall_reason"}
+
+    redaction_actions.withhold(**target, ground=Withholding.Ground.PERSONAL, by=monitoring)
+    page = officers.words(client.get(decision.get_absolute_url()))
+    assert NO_PAPERS in page
+    assert REASON not in page
+    assert REASON not in officers.text(client.get(reverse("governance:decision-json", args=[decision.pk])))
+
+    request = erase.ask_erasure(**target, basis=ErasureRequest.Basis.PERSON, reason="Names a child.", by=protection)
+    erase.agree_erasure(request=request, by=monitoring)
+    assert public_selectors.public_record(Decision.objects.get())["shortfall_reason"] != REASON
+    assert integrity.verify().is_whole

@@ -1,0 +1,134 @@
+"""By when an edition is looked at again, and what is said of one that ran past its end."""
+
+from datetime import date, timedelta
+
+import pytest
+from django.utils import timezone
+
+from governance.admin.dashboard import todo
+from governance.documents import review_dates
+from governance.documents.actions import editions, reviews
+from governance.ledger.actors import Command
+from governance.models import Document, Edition
+from governance.states import EditionState
+from tests.factories.governance import BY, adopted, board, clock
+from tests.governance.support.rejections import refused
+
+NIGHTLY = Command("bring_into_force")
+
+
+@pytest.fixture(scope="module")
+def standing(once_a_module):
+    send = board("SEND Board")
+    editions.create_document(
+        title="SEND Strategy",
+        slug="send-strategy",
+        kind=Document.Kind.STRATEGY,
+        overseen_by=send.body,
+        review_months=12,
+        by=BY,
+    )
+    return {"send": send, "in_force": adopted(send)}
+
+
+@pytest.fixture
+def in_force(beginning):
+    return beginning["in_force"]
+
+
+def test_in_force_it_gets_its_day_from_its_document(in_force):
+    today = timezone.localdate()
+
+    assert in_force.review_by == review_dates.next_review(in_force)
+    assert 364 <= (in_force.review_by - today).days <= 366
+
+
+@pytest.mark.parametrize(
+    ("began", "months", "by"),
+    [
+        (date(2025, 1, 31), 1, date(2025, 2, 28)),
+        (date(2024, 2, 29), 24, date(2026, 2, 28)),
+        (date(2025, 11, 30), 3, date(2026, 2, 28)),
+        (date(2025, 1, 1), 12, date(2026, 1, 1)),
+    ],
+)
+def test_a_month_too_short_ends_on_its_last_day(began, months, by):
+    edition = Edition(document=Document(review_months=months), effective_on=began)
+
+    assert review_dates.next_review(edition) == by
+
+
+def test_without_a_rule_or_a_day_there_is_none():
+    assert review_dates.next_review(Edition(document=Document(), effective_on=date(2025, 1, 1))) is None
+    assert review_dates.next_review(Edition(document=Document(review_months=12))) is None
+
+
+def test_the_review_begins_by_itself_in_good_time_and_once(in_force):
+    assert reviews.begin_due_reviews(by=NIGHTLY) == []
+    lead = in_force.document.overseen_by.appointments.get(post="lead_officer").person
+    reviews.set_review(edition=in_force, review_by=timezone.localdate() + timedelta(days=90), by=lead)
+
+    assert reviews.begin_due_reviews(by=NIGHTLY) == [in_force]
+    assert reviews.begin_due_reviews(by=NIGHTLY) == []
+
+    in_force.refresh_from_db()
+    assert (in_force.state, in_force.under_review_since) == (EditionState.IN_FORCE, timezone.localdate())
+
+
+def test_the_lead_officer_begins_it_earlier(in_force, send):
+    refused("Only the lead officer", reviews.begin_review, edition=in_force, by=send.clerk)
+
+    begun = reviews.begin_review(edition=in_force, by=send.lead)
+
+    refused("It is under review since", reviews.begin_review, edition=begun, by=send.lead)
+
+
+def test_a_review_that_changes_nothing_ends_and_the_next_one_comes(in_force, send):
+    ending = {"reason": "It serves as it is.", "review_by": timezone.localdate() + timedelta(days=365), "by": send.lead}
+    refused("No review of it is under way", reviews.end_review, edition=in_force, **ending)
+    begun = reviews.begin_review(edition=in_force, by=send.lead)
+    refused("Say what was found", reviews.end_review, edition=begun, **ending | {"reason": " "})
+    with clock(timezone.now() + timedelta(days=400)):
+        assert any(each.action == "End its review" for each in todo.due(send.lead))
+
+    ended = reviews.end_review(edition=begun, **ending)
+
+    assert ended.standing == "In force."
+    with clock(timezone.now() + timedelta(days=300)):
+        assert reviews.begin_due_reviews(by=NIGHTLY) == [ended]
+
+
+def test_its_day_is_one_to_come(in_force, send):
+    yesterday = timezone.localdate() - timedelta(days=1)
+
+    refused("Give one to come", reviews.set_review, edition=in_force, review_by=yesterday, by=send.lead)
+
+
+@pytest.mark.parametrize(
+    ("fields", "sentence"),
+    [
+        ({}, "In force."),
+        ({"period_ends": date(2022, 12, 31)}, "In force, its end date passed in 2022."),
+        (
+            {"period_ends": date(2022, 12, 31), "under_review_since": date(2025, 3, 3)},
+            "In force, its end date passed in 2022, under review since 3 March 2025.",
+        ),
+        ({"review_by": date(2025, 3, 1)}, "In force, its review was due on 1 March 2025."),
+        ({"period_ends": date(2025, 3, 13)}, "In force."),
+        (
+            {"state": EditionState.SUPERSEDED, "effective_on": date(2022, 1, 1)},
+            "No longer in force: a later edition took its place.",
+        ),
+        (
+            {"state": EditionState.SUPERSEDED},
+            "It never came into force: a newer edition was in force before its day.",
+        ),
+        ({"state": EditionState.LAPSED}, "No longer in force: it ended, and no edition took its place."),
+        ({"state": EditionState.ADOPTED}, "Adopted, not in force yet."),
+        ({"state": EditionState.DRAFTING}, "Drafting."),
+    ],
+)
+def test_how_it_stands_is_said_plainly(fields, sentence):
+    edition = Edition(**{"state": EditionState.IN_FORCE} | fields)
+
+    assert edition.standing_on(date(2025, 3, 13)) == sentence

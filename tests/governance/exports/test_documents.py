@@ -1,0 +1,339 @@
+"""Agenda, pack, minutes, notice and action sheet: the same words as a page, a PDF and a Word file."""
+
+import os
+from datetime import timedelta
+from io import BytesIO
+
+import pytest
+from django.utils import timezone
+from django.utils.formats import date_format
+from docx import Document as WordFile
+from pypdf import PdfReader
+
+from governance.exports import registry as export_registry
+from governance.exports import to_docx
+from governance.exports.formatting import condition as in_words
+from governance.exports.letterhead import Letterhead
+from governance.exports.minutes import begun
+from governance.exports.outline import Bullets, Heading, Outline, Paragraph, PinnedText, Table
+from governance.ledger import chain, checkpoints
+from governance.meetings.actions import action_items, papers, schedule
+from governance.meetings.actions import minutes as minutes_actions
+from governance.models import Condition, LegalKind, MeetingAction
+from governance.scrutiny.actions import recommendations
+from governance.states import Outcome
+from tests.factories import governance as making
+from tests.factories.governance import BY
+
+pytestmark = pytest.mark.django_db
+
+COUNCIL = Letterhead("Coventry SEND", "Demonstration. Nothing here is real.")
+EVERY_PART = Outline(
+    "Minutes",
+    "SEND Board, 11 June 2026",
+    (
+        Heading("1. The strategy"),
+        Paragraph("That it be approved.", "Resolved"),
+        Bullets(("Paper 1: The strategy",)),
+        Table("Members present", ("Member", "How"), (("A councillor", "In the room"),)),
+        PinnedText("<h2>What we will do</h2><p>Every child is <b>heard</b>.</p><ul><li>At home</li></ul>"),
+    ),
+    "Draft, not yet confirmed",
+)
+
+
+@pytest.fixture(scope="module")
+def standing(under_way):
+    return under_way
+
+
+@pytest.fixture
+def decided(send, item):
+    making.attend(item, send.clerk, *send.members)
+    return making.record(send, item)
+
+
+@pytest.fixture
+def pdf():
+    """The form, where the system has the text layout that it needs; continuous integration has."""
+    if not export_registry.FORMS["pdf"].is_possible():
+        say = pytest.fail if os.environ.get("CI") else pytest.skip
+        say("This system lacks the text layout that PDFs need.")
+    return export_registry.FORMS["pdf"]
+
+
+def words(docx):
+    return "\n".join(paragraph.text for paragraph in WordFile(BytesIO(docx)).paragraphs)
+
+
+def said(outline):
+    return "\n".join(str(part) for part in outline.parts)
+
+
+def test_a_word_file_has_real_headings_and_a_table_with_a_heading_row():
+    file = WordFile(BytesIO(to_docx.written(EVERY_PART, COUNCIL)))
+
+    headings = {
+        paragraph.style.name: paragraph.text for paragraph in file.paragraphs if "Heading" in paragraph.style.name
+    }
+    assert headings["Heading 1"] == "Minutes"
+    assert "What we will do" in headings.values()
+    assert file.core_properties.language == "en-GB"
+    assert file.tables[0].rows[0]._tr.trPr.xpath("w:tblHeader")
+    assert "Every child is heard." in words(to_docx.written(EVERY_PART, COUNCIL))
+
+
+def test_a_word_file_holds_what_was_pasted_with_signs_that_nobody_sees():
+    """Word breaks a line with one, and letters copied from a PDF bring others along."""
+    pasted = "School\x0bmeals\x02"
+    parts = Paragraph(pasted, pasted), Table(pasted, (pasted,), ((pasted,),)), PinnedText(f"<p>{pasted}</p>")
+
+    assert "School meals" in words(to_docx.written(Outline("Minutes", pasted, parts), COUNCIL))
+
+
+def test_a_demonstrations_papers_carry_its_mark():
+    assert "Demonstration. Nothing here is real." in words(to_docx.written(EVERY_PART, COUNCIL))
+
+
+def test_a_template_that_is_no_word_file_is_refused_in_words(settings, tmp_path):
+    settings.DATA_DIR = tmp_path
+    (tmp_path / "template.docx").write_bytes(b"not a Word file")
+
+    with pytest.raises(to_docx.BadTemplate, match="not a Word file"):
+        to_docx.written(EVERY_PART, COUNCIL)
+
+
+def test_the_councils_own_template_gives_the_styles(settings, tmp_path):
+    settings.DATA_DIR = tmp_path
+    own = WordFile()
+    own.add_paragraph("Coventry’s own front page")
+    own.save(str(tmp_path / "template.docx"))
+
+    assert "Coventry’s own front page" in words(to_docx.written(EVERY_PART, COUNCIL))
+
+
+def test_styles_that_a_template_lacks_are_brought_along(settings, tmp_path):
+    """Word saves only the styles that were used."""
+    settings.DATA_DIR = tmp_path
+    own = WordFile()
+    for name in ("Heading 2", "Subtitle", "List Bullet", "Table Grid", "Caption", "Intense Quote"):
+        own.styles[name].delete()
+    own.save(str(tmp_path / "template.docx"))
+
+    file = WordFile(BytesIO(to_docx.written(EVERY_PART, COUNCIL)))
+
+    assert "Paper 1: The strategy" in [each.text for each in file.paragraphs if each.style.name == "List Bullet"]
+
+
+def test_a_pinned_text_keeps_its_lines_in_word():
+    text = PinnedText("<ol><li><b>Notice early</b><br>Ask\nsoon.<ul><li>At home</li></ul></li></ol>")
+
+    said = words(to_docx.written(Outline("Pack", "", (text,)), COUNCIL))
+
+    assert said.endswith("Notice early\nAsk soon.\nAt home")
+
+
+def test_each_numbered_list_of_a_text_counts_from_its_own_first_number_in_word():
+    text = PinnedText("<ol><li>Notice</li><li>Ask<ul><li>At home</li></ul></li></ol><ol start='5'><li>Review</li></ol>")
+
+    file = WordFile(BytesIO(to_docx.written(Outline("Pack", "", (text,)), COUNCIL)))
+
+    lines = [each for each in file.paragraphs if each.style.name.startswith("List")]
+    assert [(each.text, each.style.name) for each in lines] == [
+        ("Notice", "List Number"),
+        ("Ask", "List Number"),
+        ("At home", "List Bullet 2"),
+        ("Review", "List Number"),
+    ]
+    numbering = file.part.numbering_part.element
+    begins = [numbering.num_having_numId(lines[at]._p.pPr.numPr.numId.val).xpath(".//@w:val")[-1] for at in (0, 1, 3)]
+    assert begins == ["1", "1", "5"]
+
+
+def test_a_pdf_is_tagged_and_says_its_language_and_title(pdf):
+    file = PdfReader(BytesIO(pdf.written(EVERY_PART, COUNCIL)))
+
+    root = file.root_object
+    assert root["/MarkInfo"]["/Marked"]
+    assert "/StructTreeRoot" in root
+    assert root["/Lang"] == "en-GB"
+    assert file.metadata.title == "Minutes: SEND Board, 11 June 2026"
+    text = file.pages[0].extract_text()
+    assert "Every child is heard." in text
+    assert "Demonstration. Nothing here is real." in text
+
+
+def test_the_minutes_say_who_decided_and_what(decided):
+    outline = export_registry.KINDS["minutes"].outline(decided.agenda_item.meeting)
+
+    assert outline.standing == "Draft, not yet confirmed"
+    assert decided.wording in said(outline)
+    assert decided.quorum["sentences"][0] in said(outline)
+
+
+def test_minutes_written_from_the_record_keep_its_headings_and_lists(send, decided):
+    meeting = decided.agenda_item.meeting
+    drafted = export_registry.KINDS["minutes"].outline(meeting)
+    minutes_actions.write_minutes(meeting=meeting, text=f"{begun(meeting)}\n- All thanked the clerk.", by=send.clerk)
+
+    written = export_registry.KINDS["minutes"].outline(meeting)
+
+    assert [each for each in written.parts if isinstance(each, Heading)] == [
+        each for each in drafted.parts if isinstance(each, Heading)
+    ]
+    assert Bullets(("All thanked the clerk.",)) in written.parts
+
+
+def test_the_minutes_hold_a_checkpoint_of_the_ledger(decided):
+    assert checkpoints.in_a_line() in said(export_registry.KINDS["minutes"].outline(decided.agenda_item.meeting))
+
+
+def test_members_appear_in_their_public_form(send, decided):
+    outline = said(export_registry.KINDS["minutes"].outline(decided.agenda_item.meeting))
+
+    assert not [member.person.name for member in send.members if member.person.name in outline]
+
+
+def test_the_agenda_lists_the_papers_and_what_is_left_from_before(send, submission):
+    meeting = schedule.schedule_meeting(body=send.body, starts_at=timezone.now() + timedelta(days=21), by=send.clerk)
+    schedule.list_item(meeting=meeting, submission=submission, recommendation="To approve it.", by=send.clerk)
+    chain.keep(MeetingAction(body=send.body, text="Ask the schools"), action="action.added", by=BY)
+
+    agenda = said(export_registry.KINDS["agenda"].outline(meeting))
+
+    assert "Paper 1" in agenda
+    assert "To approve it." in agenda
+    assert "Ask the schools" in agenda
+    assert "Every child is heard." not in agenda
+    assert "Every child is heard." in said(export_registry.KINDS["pack"].outline(meeting))
+
+
+def test_an_agenda_printed_after_its_meeting_lists_the_actions_that_stood_before_it(send, decided):
+    meeting = decided.agenda_item.meeting
+    before = making.item(send, days_ago=30)
+    closed = MeetingAction.State.DONE
+    for action in (
+        MeetingAction(body=send.body, agenda_item=before, text="Ask the schools"),
+        MeetingAction(body=send.body, agenda_item=before, text="Count", state=closed, closed_at_meeting=meeting),
+        MeetingAction(body=send.body, agenda_item=before, text="Call", state=closed, closed_at_meeting=before.meeting),
+        MeetingAction(body=send.body, agenda_item=decided.agenda_item, text="Write to parents"),
+    ):
+        chain.keep(action, action="action.added", by=BY)
+
+    table = next(each for each in export_registry.KINDS["agenda"].outline(meeting).parts if isinstance(each, Table))
+
+    assert {row[0] for row in table.rows} == {"Ask the schools", "Count"}
+
+
+def test_a_body_reads_what_changed_since_it_decided_last(client, send, route, edition, submission):
+    making.decide(send, edition, Outcome.REFERRED_BACK)
+    making.write(edition, "Every child is heard, and every parent.", author=send.lead)
+    again = making.submit(edition, route, send)
+    meeting = schedule.schedule_meeting(body=send.body, starts_at=timezone.now() + timedelta(days=21), by=send.clerk)
+    schedule.list_item(meeting=meeting, submission=again, by=send.clerk)
+    papers.publish_papers(meeting=meeting, by=send.clerk)
+
+    table = next(each for each in export_registry.KINDS["pack"].outline(meeting).parts if isinstance(each, Table))
+    paper = client.get(f"/meetings/{meeting.pk}/papers/1/").content.decode()
+
+    assert table.rows == (("Every child is heard.", "Every child is heard, and every parent."),)
+    assert "<del>heard.</del>" in paper
+    assert "<ins>heard, and every parent.</ins>" in paper
+
+
+def test_the_notice_and_the_action_sheet_have_what_was_decided_and_what_is_to_do(send, decided):
+    chain.keep(
+        MeetingAction(body=send.body, text="Ask the schools", owner_title="Head of SEND"), action="action.added", by=BY
+    )
+    meeting = decided.agenda_item.meeting
+
+    assert decided.wording in said(export_registry.KINDS["notice"].outline(meeting))
+    assert "Head of SEND" in said(export_registry.KINDS["actions"].outline(meeting))
+
+
+def test_the_action_sheet_of_a_meeting_keeps_what_it_asked_for_and_has_nothing_of_later_ones(send):
+    earlier, later = (making.item(send, days_ago=days) for days in (30, 2))
+    asked = [
+        action_items.assign_action(
+            body=send.body, agenda_item=each, text=text, owner_title="Head of SEND", by=send.clerk
+        )
+        for each, text in ((earlier, "Ask the schools"), (later, "Write to parents"))
+    ]
+    action_items.close_action(action=asked[0], at_meeting=later.meeting, state=MeetingAction.State.DONE, by=send.clerk)
+    last = making.item(send)
+
+    sheets = [said(export_registry.KINDS["actions"].outline(each.meeting)) for each in (earlier, later, last)]
+
+    assert [("Ask the schools" in each, "Write to parents" in each) for each in sheets] == [
+        (True, False),
+        (True, True),
+        (False, True),
+    ]
+
+
+def test_the_answer_to_scrutiny_is_still_on_the_action_sheet_when_the_board_has_closed_the_matter(db):
+    scrutiny, executive = making.board("Scrutiny", kind=LegalKind.SCRUTINY), making.cabinet()
+    asked_at, today = making.item(scrutiny, days_ago=30), timezone.localdate()
+    told = {"to": executive.body, "text": "Publish waiting times.", "received_on": today, "by": scrutiny.clerk}
+    asked = recommendations.recommend(agenda_item=asked_at, **told)
+    recommendations.answer(action=asked, answer="They are published from May.", answered_on=today, by=executive.clerk)
+
+    action_items.report_progress(action=asked, progress="The first are out.", by=scrutiny.clerk)
+    closing = {"state": MeetingAction.State.DONE, "progress": "Noted.", "by": scrutiny.clerk}
+    action_items.close_action(action=asked, at_meeting=making.item(scrutiny).meeting, **closing)
+
+    sheet = said(export_registry.KINDS["actions"].outline(asked_at.meeting))
+    assert f"Done. Noted. Answered on {date_format(today, 'j F Y')}: They are published from May." in sheet
+
+
+def test_a_condition_is_a_sentence_however_it_was_typed():
+    typed = (Condition(text=text, owner_title="Head of Finance") for text in ("Finance agrees", "Finance agrees. "))
+
+    assert [in_words(each) for each in typed] == ["Finance agrees. Head of Finance."] * 2
+    assert in_words(Condition(text="Finance agrees.")) == "Finance agrees."
+
+
+def test_the_notice_names_the_conditions_of_an_approval(send, item):
+    making.record(send, item, Outcome.APPROVED_WITH_CONDITIONS)
+
+    notice = said(export_registry.KINDS["notice"].outline(item.meeting))
+
+    assert "That the finance officer agrees to the costs. Director of Education. By " in notice
+
+
+def test_the_agenda_of_a_cancelled_meeting_says_so_and_when_its_items_are_taken(send, submission):
+    meeting = making.item(send, submission, held=False).meeting
+    schedule.cancel_meeting(meeting=meeting, reason="Snow.", by=send.clerk)
+    schedule.relist_anew(meeting=meeting, starts_at=timezone.now() + timedelta(days=21), by=send.clerk)
+
+    standing = export_registry.KINDS["pack"].outline(meeting).standing
+
+    assert standing.startswith("Cancelled: nothing is decided at this meeting. Its items are taken on ")
+
+
+@pytest.mark.parametrize("form", ["pdf", "docx"])
+def test_anyone_downloads_what_is_public(client, decided, pdf, form):
+    meeting = decided.agenda_item.meeting
+
+    response = client.get(f"/meetings/{meeting.pk}/notice.{form}")
+
+    assert response.status_code == 200
+    assert response["Content-Type"] == export_registry.FORMS[form].media_type
+    assert response["Content-Disposition"].startswith('attachment; filename="decision-notice')
+    assert client.get(f"/meetings/{meeting.pk}/notice.odt").status_code == 404
+    assert client.get(f"/meetings/{meeting.pk}/nonsense.{form}").status_code == 404
+
+
+def test_the_page_offers_each_file_that_this_machine_can_make(client, decided):
+    text = client.get(f"/meetings/{decided.agenda_item.meeting.pk}/notice/").content.decode()
+
+    assert "Download as Word" in text
+
+
+def test_a_decision_in_private_prints_only_what_anyone_may_read(send, decided):
+    item = decided.agenda_item
+    item.access = "not_for_publication"
+    chain.keep(item, action="item.closed", by=BY)
+
+    for kind in ("minutes", "notice"):
+        assert decided.wording not in said(export_registry.KINDS[kind].outline(item.meeting))

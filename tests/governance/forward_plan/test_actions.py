@@ -1,0 +1,363 @@
+"""The forward plan, and the key decisions that need it."""
+
+from datetime import UTC, date, datetime, timedelta
+
+import pytest
+from django.utils import timezone
+
+from governance.forward_plan import actions as forward_plan_actions
+from governance.models import CallIn, Decision, PlannedDecision
+from governance.rules.types import Formalities
+from governance.states import CallInState, Outcome
+from tests.factories.governance import (
+    cabinet,
+    clock,
+    decide,
+    draft,
+    item,
+    record,
+    route,
+    settle,
+    slip_in,
+    submit,
+    why_not_recorded,
+)
+from tests.governance.support import officers
+from tests.governance.support.rejections import refused
+
+WHY = {"reasons": "It is needed.", "alternatives": "None."}
+URGENCY = Decision.Urgency
+
+
+@pytest.fixture
+def executive(db):
+    return cabinet()
+
+
+def planned_by(executive, days_ago, *, ahead=29, is_key=True, **notice):
+    """An entry of the forward plan of which notice was given so many days ago, to be decided so many days after that."""
+    with clock(timezone.now() - timedelta(days=days_ago)):
+        entry = forward_plan_actions.plan_decision(
+            body=executive.body,
+            title="The lease of the centre",
+            decide_from=timezone.localdate() + timedelta(days=ahead),
+            is_key=is_key,
+            by=executive.clerk,
+        )
+        return forward_plan_actions.give_notice(planned=entry, by=executive.clerk, **notice)
+
+
+def why_not(executive, formalities, **resolved):
+    agenda_item = item(executive)
+    day = timezone.localdate(agenda_item.meeting.starts_at)
+    return why_not_recorded(
+        agenda_item=agenda_item, by=executive.clerk, decided_on=day, formalities=formalities, **WHY, **resolved
+    )
+
+
+def test_a_key_decision_has_had_28_clear_days(executive):
+    assert why_not(executive, Formalities(is_key=True, planned=planned_by(executive, 29))) == []
+
+
+def test_what_the_forward_plan_calls_a_key_decision_is_not_recorded_as_another(executive):
+    (sentence,) = why_not(executive, Formalities(planned=planned_by(executive, 29)))
+
+    assert "says that it is a key decision" in sentence
+
+
+def test_a_key_decision_is_put_off_for_want_of_notice(executive):
+    formal = Formalities(is_key=True, planned=planned_by(executive, 3))
+
+    put_off = record(executive, item(executive), Outcome.DEFERRED, formalities=formal, **WHY)
+
+    assert put_off.is_key
+    assert "Notice was given" in why_not(executive, formal)[0]
+
+
+def test_a_day_less_is_too_short(executive):
+    (sentence,) = why_not(executive, Formalities(is_key=True, planned=planned_by(executive, 28)))
+
+    assert sentence.startswith("Notice was given 27 clear days before; 28 are needed")
+
+
+@pytest.mark.parametrize("is_key", [True, False])
+def test_nothing_is_decided_before_the_day_that_the_public_was_told(executive, is_key):
+    """However long ago that was: who meant to speak would come too late."""
+    entry = planned_by(executive, 40, ahead=41, is_key=is_key)
+
+    (sentence,) = why_not(executive, Formalities(is_key=is_key, planned=entry))
+
+    assert sentence.startswith(f"The public was told that this is decided from {entry.decide_from:%-d %B %Y}.")
+    assert "special urgency" in sentence
+    urgent = {"urgency": URGENCY.SPECIAL_URGENCY, "urgency_agreed_by": "The chair of scrutiny"}
+    assert why_not(executive, Formalities(is_key=is_key, planned=entry, **urgent)) == []
+    assert "record it as deferred" in sentence
+    assert why_not(executive, Formalities(is_key=is_key, planned=entry), outcome=Outcome.DEFERRED) == []
+
+
+def test_without_notice_there_is_none(executive):
+    (sentence,) = why_not(executive, Formalities(is_key=True))
+
+    assert "The public has not been told of this key decision" in sentence
+
+
+def test_a_general_exception_says_who_was_told(executive):
+    entry = planned_by(
+        executive,
+        14,
+        ahead=14,
+        urgency=URGENCY.GENERAL_EXCEPTION,
+        urgency_reason="The grant ends.",
+        urgency_agreed_by="The chair of scrutiny",
+    )
+    exception = {"is_key": True, "planned": entry, "urgency": URGENCY.GENERAL_EXCEPTION}
+
+    assert why_not(executive, Formalities(urgency_agreed_by="The chair of scrutiny", **exception)) == []
+    assert "Say who agreed that it was urgent, or was told of it." in why_not(executive, Formalities(**exception))
+
+
+def test_special_urgency_says_who_agreed(executive):
+    urgent = Formalities(is_key=True, urgency=URGENCY.SPECIAL_URGENCY, urgency_agreed_by="The chair of scrutiny")
+
+    assert why_not(executive, urgent) == []
+
+
+def test_taken_it_leaves_the_plan_with_its_decision(executive):
+    entry = planned_by(executive, 40)
+
+    decision = record(executive, item(executive), formalities=Formalities(is_key=True, planned=entry), **WHY)
+
+    entry.refresh_from_db()
+    assert (entry.state, entry.decision) == (PlannedDecision.State.TAKEN, decision)
+
+
+def test_what_the_minutes_should_have_called_deferred_is_still_in_the_plan(executive):
+    """Else its notice would be given anew, and the decision wait for another 28 days."""
+    entry = planned_by(executive, 40)
+    formalities = Formalities(is_key=True, planned=entry)
+    wrong = settle(executive, record(executive, item(executive), formalities=formalities, **WHY))
+
+    right = {"kind": Decision.Kind.CORRECTION, "concerns": wrong}
+    settle(executive, record(executive, item(executive), Outcome.DEFERRED, **right, **WHY))
+
+    entry.refresh_from_db()
+    assert (entry.state, entry.decision) == (PlannedDecision.State.PLANNED, None)
+    assert why_not(executive, formalities) == []
+
+
+def test_the_public_plan_tells_the_day_of_the_decision_from_the_day_that_was_planned(client, executive):
+    entry = planned_by(executive, 40)
+    formalities = Formalities(is_key=True, planned=entry, conflicts="None.", dispensations="None.")
+    decision = record(executive, item(executive), formalities=formalities, **WHY)
+
+    plan = officers.words(client.get("/forward-plan/"))
+
+    assert f"Decided on {decision.decided_on:%-d %B %Y} Planned for {entry.decide_from:%-d %B %Y}" in plan
+    page = client.get(decision.get_absolute_url()).content.decode()
+    assert "Conflicts of interest: None." in page
+    assert "Dispensations: None." in page
+
+
+def test_an_entry_whose_day_has_passed_is_not_said_to_come(client, executive):
+    entry = planned_by(executive, 40)
+
+    plan = officers.words(client.get("/forward-plan/"))
+
+    assert "To come No decisions are announced at the moment." in plan
+    assert f"It is not recorded yet whether anything was decided. {entry.title}" in plan
+
+
+def test_what_was_announced_long_ago_is_among_what_was_taken_from_the_day_it_is(client, executive):
+    entry = planned_by(executive, 500)
+    formalities = Formalities(is_key=True, planned=entry)
+    record(executive, item(executive), formalities=formalities, **WHY)
+
+    assert f"Taken in the last twelve months {entry.title}" in officers.words(client.get("/forward-plan/"))
+
+
+def test_everyone_reads_for_a_year_that_an_entry_was_withdrawn(client, executive):
+    entry = planned_by(executive, 1)
+    forward_plan_actions.withdraw_plan(planned=entry, reason="Not needed.", by=executive.clerk)
+
+    plan = officers.words(client.get("/forward-plan/"))
+    assert f"What is still to be decided has an entry of its own. {entry.title}" in plan
+    with clock(timezone.now() + timedelta(days=400)):
+        assert entry.title not in officers.words(client.get("/forward-plan/"))
+
+
+def test_a_board_that_is_no_executive_takes_no_key_decision(send):
+    agenda_item = item(send)
+    day = timezone.localdate(agenda_item.meeting.starts_at)
+
+    assert why_not_recorded(
+        agenda_item=agenda_item, by=send.clerk, decided_on=day, formalities=Formalities(is_key=True)
+    ) == ["Only an executive takes key decisions, and the SEND Board is none."]
+
+
+@pytest.mark.parametrize("missing", ["reasons", "alternatives"])
+def test_the_record_of_an_executive_decision_holds_what_the_law_asks(executive, missing):
+    agenda_item = item(executive)
+
+    found = why_not_recorded(
+        agenda_item=agenda_item,
+        by=executive.clerk,
+        decided_on=timezone.localdate(agenda_item.meeting.starts_at),
+        **WHY | {missing: ""},
+    )
+
+    assert len(found) == 1
+    assert missing in found[0]
+
+
+def test_bad_entries_are_refused(executive, send):
+    today = timezone.localdate()
+    usual = {"body": executive.body, "title": "The lease", "decide_from": today, "by": executive.clerk}
+
+    refused("takes none", forward_plan_actions.plan_decision, **usual | {"body": send.body, "by": send.clerk})
+    refused("Say what is to be decided", forward_plan_actions.plan_decision, **usual | {"title": " "})
+    refused(
+        "on a day to come", forward_plan_actions.plan_decision, **usual | {"decide_from": today - timedelta(days=1)}
+    )
+    refused("Swap them", forward_plan_actions.plan_decision, decide_to=today - timedelta(days=1), **usual)
+    refused("in private", forward_plan_actions.plan_decision, in_private=True, **usual)
+    refused("Only the clerk", forward_plan_actions.plan_decision, **usual | {"by": send.clerk})
+
+
+def test_notice_is_given_once_and_says_why_it_is_urgent(executive):
+    entry = forward_plan_actions.plan_decision(
+        body=executive.body, title="The lease", decide_from=timezone.localdate(), by=executive.clerk
+    )
+
+    refused(
+        "Say why it cannot wait",
+        forward_plan_actions.give_notice,
+        planned=entry,
+        urgency=URGENCY.SPECIAL_URGENCY,
+        urgency_agreed_by="The chair of scrutiny",
+        by=executive.clerk,
+    )
+    forward_plan_actions.give_notice(planned=entry, by=executive.clerk)
+    refused("Notice was given on", forward_plan_actions.give_notice, planned=entry, by=executive.clerk)
+
+
+@pytest.mark.parametrize("private", [{"is_key": True}, {"in_private": True, "private_reason": "It names a price."}])
+def test_notice_that_comes_too_late_is_refused_with_the_day_from_which_it_would_do(executive, private):
+    """Else the clerk hears of it once the decision is taken."""
+    friday = datetime(2026, 12, 18, 11, tzinfo=UTC)
+    with clock(friday):
+        entry = forward_plan_actions.plan_decision(
+            body=executive.body, title="The lease", decide_from=date(2026, 12, 29), by=executive.clerk, **private
+        )
+        giving = {"planned": entry, "by": executive.clerk}
+        why = {"urgency_reason": "The grant ends.", "urgency_agreed_by": "The chair of scrutiny"}
+
+        refused("from 16 January 2027", forward_plan_actions.give_notice, **giving)
+        refused(
+            "from 30 December 2026",
+            forward_plan_actions.give_notice,
+            urgency=URGENCY.GENERAL_EXCEPTION,
+            **giving,
+            **why,
+        )
+        assert forward_plan_actions.give_notice(urgency=URGENCY.SPECIAL_URGENCY, **giving, **why).noticed_at == friday
+
+
+def test_it_moves_to_later_days_and_can_be_withdrawn(executive):
+    entry = planned_by(executive, 1)
+    sooner = entry.decide_from - timedelta(days=1)
+
+    refused(
+        "Notice was given of a later day",
+        forward_plan_actions.move_decision,
+        planned=entry,
+        decide_from=sooner,
+        by=executive.clerk,
+    )
+    moved = forward_plan_actions.move_decision(
+        planned=entry, decide_from=entry.decide_from + timedelta(days=30), by=executive.clerk
+    )
+    assert moved.noticed_at == entry.noticed_at
+
+    refused("Say why", forward_plan_actions.withdraw_plan, planned=entry, reason=" ", by=executive.clerk)
+    forward_plan_actions.withdraw_plan(planned=entry, reason="Not needed.", by=executive.clerk)
+    refused(
+        "withdrawn already", forward_plan_actions.move_decision, planned=entry, decide_from=sooner, by=executive.clerk
+    )
+
+
+def test_what_has_taken_an_entry_keeps_it(executive):
+    formal = Formalities(is_key=True, planned=planned_by(executive, 29))
+    first = record(executive, item(executive), formalities=formal, **WHY)
+
+    (sentence,) = why_not(executive, Formalities(is_key=True, planned=PlannedDecision.objects.get()))
+
+    assert "was taken already" in sentence
+    again = record(executive, first.agenda_item, formalities=formal, replaces=first, **WHY)
+    assert PlannedDecision.objects.get().decision == again
+
+
+@pytest.mark.parametrize("outcome", [Outcome.DEFERRED, Outcome.REFERRED_BACK])
+def test_a_decision_that_is_put_off_is_still_to_come_with_its_notice(executive, outcome):
+    entry = planned_by(executive, 29)
+    put_off = record(executive, item(executive), outcome, formalities=Formalities(planned=entry), **WHY)
+
+    entry.refresh_from_db()
+    assert (entry.state, entry.decision) == (PlannedDecision.State.PLANNED, None)
+
+    formal = Formalities(is_key=True, planned=entry)
+    taken = record(executive, put_off.agenda_item, formalities=formal, replaces=put_off, **WHY)
+    entry.refresh_from_db()
+    assert entry.decision == taken
+
+
+def test_what_was_agreed_in_principle_is_approved_on_the_notice_that_was_given(executive):
+    entry, edition = planned_by(executive, 29), draft(executive)
+    submit(edition, route(executive), executive)
+    formal = Formalities(is_key=True, planned=entry)
+
+    decide(executive, edition, Outcome.AGREED_IN_PRINCIPLE, formalities=formal, **WHY)
+    entry.refresh_from_db()
+    assert entry.state == PlannedDecision.State.PLANNED
+    approved = decide(executive, edition, formalities=formal, **WHY)
+
+    entry.refresh_from_db()
+    assert entry.decision == approved
+
+
+def test_so_is_what_has_no_text(executive):
+    entry = planned_by(executive, 29)
+    formal = Formalities(is_key=True, planned=entry)
+
+    record(executive, item(executive), Outcome.AGREED_IN_PRINCIPLE, formalities=formal, **WHY)
+
+    entry.refresh_from_db()
+    assert entry.state == PlannedDecision.State.PLANNED
+    assert why_not(executive, formal) == []
+
+
+def test_what_was_called_in_is_decided_again_on_the_notice_that_was_given(executive):
+    formal = Formalities(is_key=True, planned=planned_by(executive, 40))
+    first = settle(executive, record(executive, item(executive, days_ago=8), formalities=formal, **WHY))
+    slip_in(CallIn(decision=first, received_at=timezone.now(), grounds="Why?", state=CallInState.REFERRED_BACK))
+    entry = PlannedDecision.objects.get()
+
+    again = record(
+        executive, item(executive), concerns=first, formalities=Formalities(is_key=True, planned=entry), **WHY
+    )
+
+    entry.refresh_from_db()
+    assert entry.decision == again
+
+
+def test_it_does_not_move_to_a_last_day_before_the_first(executive):
+    entry = planned_by(executive, 1)
+    to = timezone.localdate() + timedelta(days=40)
+
+    refused(
+        "The last day is before the first",
+        forward_plan_actions.move_decision,
+        planned=entry,
+        decide_from=to,
+        decide_to=to - timedelta(days=1),
+        by=executive.clerk,
+    )

@@ -1,0 +1,170 @@
+"""What a source says, no more: no text, dates as stated, and “not stated” where it is silent."""
+
+from datetime import date
+
+import pytest
+from django.utils import timezone
+
+from governance.audit import integrity
+from governance.exceptions import Refused
+from governance.imports.actions import historic
+from governance.models import Decision
+from governance.public import selectors as public_selectors
+from governance.redaction import actions as redaction_actions
+from governance.states import EditionState, Outcome
+from tests.factories.governance import BY, item, record, settle
+
+PAPER = "Scrutiny Board, 13 March 2025"
+
+
+@pytest.fixture
+def old(edition):
+    return historic.import_edition(
+        document=edition.document,
+        slug="2019-to-2022",
+        title="SEND Strategy 2019 to 2022",
+        state=EditionState.IN_FORCE,
+        period_ends=date(2022, 12, 31),
+        source=PAPER,
+        by=BY,
+    )
+
+
+def test_an_imported_edition_is_in_force_and_its_text_is_not_held(old, edition):
+    found = public_selectors.edition_in_force(edition.document, timezone.localdate())
+
+    assert found.edition == old
+    assert not found.text_is_held
+
+
+def test_minutes_corrected_to_another_word_that_grants_it_leave_the_edition_in_force(old, send):
+    read = historic.record_imported_decision(edition=old, body=send.body, outcome=Outcome.APPROVED, source=PAPER, by=BY)
+    correction = {"kind": Decision.Kind.CORRECTION, "concerns": read, "reasons": "The minutes said approved."}
+
+    settle(send, record(send, item(send), Outcome.ENDORSED, **correction))
+
+    old.refresh_from_db()
+    assert old.state == EditionState.IN_FORCE
+
+
+def test_a_decision_keeps_the_words_of_its_source(old, send, wellbeing):
+    board = historic.record_imported_decision(
+        edition=old, body=send.body, outcome=Outcome.APPROVED, date_stated="June 2024", source=PAPER, by=BY
+    )
+    health = historic.record_imported_decision(
+        edition=old, body=wellbeing.body, outcome=Outcome.APPROVED, source=PAPER, by=BY
+    )
+
+    assert (board.date_stated, health.date_stated) == ("June 2024", "not stated")
+    assert [step.title for step in public_selectors.route_of(old)] == ["SEND Board", "Health and Wellbeing Board"]
+    assert {step.state for step in public_selectors.route_of(old)} == {"done"}
+    assert public_selectors.public_record(health) == {
+        "id": health.pk,
+        "title": "SEND Strategy 2019 to 2022",
+        "body": "Health and Wellbeing Board",
+        "meeting_date": "not stated",
+        "outcome": "approved",
+        "adopted": True,
+        "page_url": "/strategies/send-strategy/2019-to-2022/",
+        "record": public_selectors.record_of(health),
+        "text": "not held",
+        "wording": "not stated",
+        "basis": "imported",
+        "quorum": health.quorum,
+        "since": [],
+        "notice": [f"This comes from an earlier record: {PAPER}"],
+        "source": PAPER,
+    }
+
+
+def test_what_was_typed_otherwise_than_the_source_says_is_put_right_and_both_stay(client, old, send):
+    told = {"source": PAPER, "date_stated": "June 2024"}
+    wrong = historic.record_imported_decision(
+        edition=old, body=send.body, outcome=Outcome.APPROVED, by=send.clerk, **told
+    )
+
+    right = historic.put_right(decision=wrong, title=wrong.title, outcome=Outcome.NOTED, by=send.clerk, **told)
+
+    assert Decision.objects.count() == 2
+    assert [step.detail for step in public_selectors.route_of(old)] == ["Noted"]
+    assert client.get(f"/decisions/{wrong.pk}/").url == f"/decisions/{right.pk}/"
+    assert [each["id"] for each in client.get("/decisions.json").json()["decisions"]] == [right.pk]
+    assert historic.refusals_to_put_right(decision=wrong, by=send.clerk) == [
+        "It was put right already. Open the entry that took its place."
+    ]
+    assert historic.refusals_to_put_right(decision=right, by=send.lead)
+    assert integrity.verify().is_whole
+
+
+def test_what_is_withheld_does_not_come_back_by_being_put_right(send, monitoring):
+    decision = historic.record_imported_decision(
+        body=send.body, title="A lease", outcome=Outcome.APPROVED, source=PAPER, by=send.clerk
+    )
+
+    redaction_actions.withhold(subject=decision, ground="personal", by=monitoring)
+
+    assert "withheld or erased" in historic.refusals_to_put_right(decision=decision, by=send.clerk)[0]
+
+
+def test_the_record_it_comes_from_is_one_click_away(client, send):
+    decision = historic.record_imported_decision(
+        body=send.body, title="A lease", outcome=Outcome.APPROVED, source="https://example.org/minutes/7", by=BY
+    )
+
+    assert 'href="https://example.org/minutes/7"' in client.get(decision.get_absolute_url()).content.decode()
+
+
+def test_recorded_at_is_the_clock_whatever_the_day_was(old, send):
+    decision = historic.record_imported_decision(
+        edition=old, body=send.body, outcome=Outcome.APPROVED, decided_on=date(2019, 7, 1), source=PAPER, by=BY
+    )
+
+    assert timezone.localdate(decision.recorded_at) == timezone.localdate()
+
+
+@pytest.mark.parametrize(
+    ("changed", "because"),
+    [
+        ({"source": " "}, "Say which paper"),
+        ({"decided_on": date(2999, 1, 1)}, "has not come yet"),
+    ],
+)
+def test_a_decision_is_refused(old, send, changed, because):
+    usual = {"edition": old, "body": send.body, "outcome": Outcome.APPROVED, "source": PAPER, "by": BY}
+
+    with pytest.raises(Refused, match=because):
+        historic.record_imported_decision(**usual | changed)
+
+    assert not Decision.objects.exists()
+
+
+def test_an_edition_on_its_route_here_takes_no_imported_decision(submission, edition, send):
+    with pytest.raises(Refused, match="their decisions are recorded at meetings"):
+        historic.record_imported_decision(
+            edition=edition, body=send.body, outcome=Outcome.APPROVED, source=PAPER, by=BY
+        )
+
+
+@pytest.mark.parametrize(
+    ("changed", "because"),
+    [
+        ({"source": ""}, "Say which paper"),
+        ({"slug": "2026"}, "an edition at “2026” already"),
+        ({"state": EditionState.ADOPTED}, "not by import"),
+        ({"state": EditionState.IN_FORCE}, "Another edition"),
+    ],
+)
+def test_an_edition_is_refused(old, edition, changed, because):
+    usual = {
+        "document": edition.document,
+        "slug": "2016",
+        "title": "2016",
+        "state": EditionState.SUPERSEDED,
+        "source": PAPER,
+        "by": BY,
+    }
+
+    with pytest.raises(Refused, match=because):
+        historic.import_edition(**usual | changed)
+
+    assert historic.import_edition(**usual).state == EditionState.SUPERSEDED

@@ -1,0 +1,19 @@
+"""The ledger of a site on which nobody has entered anything yet."""
+
+from governance import verify
+from governance.audit import integrity
+from governance.ledger import checkpoints
+from governance.ledger.serializers import BEFORE_THE_FIRST
+from governance.models import LedgerPayload
+from tests.governance.ledger.test_chain import exported
+
+
+def test_nothing_is_in_an_empty_ledger(db, tmp_path):
+    assert not LedgerPayload.objects.exists()
+    assert integrity.verify().head == BEFORE_THE_FIRST
+    assert verify.check(exported(tmp_path)).findings == []
+
+
+def test_an_empty_ledger_has_a_checkpoint_too(db):
+    assert checkpoints.issue()[0].size == 0
+    assert integrity.verify().is_whole

@@ -1,0 +1,150 @@
+"""Minutes: a draft, confirmed at a later meeting, corrected by another version."""
+
+import pytest
+
+from governance.exceptions import Refused
+from governance.files import actions as file_actions
+from governance.ledger import visibility
+from governance.meetings.actions import minutes as minutes_actions
+from governance.meetings.actions import schedule
+from governance.models import LedgerEntry, Minutes
+from tests.factories.files import pdf
+from tests.factories.governance import item
+
+
+@pytest.fixture(autouse=True)
+def store(settings, tmp_path):
+    settings.DATA_DIR = tmp_path
+
+
+@pytest.fixture
+def meeting(send):
+    return item(send, days_ago=14).meeting
+
+
+@pytest.fixture
+def next_one(send):
+    return item(send).meeting
+
+
+@pytest.fixture
+def draft(send, meeting):
+    return minutes_actions.write_minutes(meeting=meeting, text="The strategy was discussed.", by=send.clerk)
+
+
+def test_a_draft_is_written_again_until_it_is_confirmed(send, meeting, draft):
+    again = minutes_actions.write_minutes(meeting=meeting, text="The strategy was approved.", by=send.clerk)
+
+    assert (again.pk, again.version, again.state) == (draft.pk, 1, Minutes.State.DRAFT)
+    assert Minutes.history.count() == 2
+
+
+def test_nobody_outside_reads_a_draft_before_it_is_published(client, send, meeting, draft):
+    """Half-written notes may name a child: saved is not published."""
+    page = f"/meetings/{meeting.pk}/"
+    assert "minutes/" not in client.get(page).content.decode()
+    assert client.get(f"{page}minutes/").status_code == 404
+    written = LedgerEntry.objects.get(action="minutes.written")
+
+    minutes_actions.publish_minutes(minutes=draft, by=send.clerk)
+
+    assert "The strategy was discussed." in client.get(f"{page}minutes/").content.decode()
+    assert visibility.Closed().ground_of(written) == "Not published"
+    with pytest.raises(Refused, match="Everyone reads these minutes already"):
+        minutes_actions.publish_minutes(minutes=draft, by=send.clerk)
+
+
+@pytest.mark.parametrize(("text", "said"), [(" ", "say nothing yet"), ("All came.", "Mark it as held first")])
+def test_minutes_are_of_a_meeting_that_was_held_and_say_something(send, text, said):
+    meeting = item(send, held=said.startswith("say")).meeting
+
+    with pytest.raises(Refused, match=said):
+        minutes_actions.write_minutes(meeting=meeting, text=text, by=send.clerk)
+
+
+def test_only_the_clerk_writes_minutes(send, meeting):
+    with pytest.raises(Refused, match="Only the clerk of the SEND Board"):
+        minutes_actions.write_minutes(meeting=meeting, text="All came.", by=send.chair)
+
+
+def test_a_later_meeting_confirms_them(send, draft, next_one):
+    signed = file_actions.keep_file(name="signed.pdf", data=pdf(), by=send.clerk)
+
+    confirmed = minutes_actions.confirm_minutes(
+        minutes=draft, at_meeting=next_one, correction="Item 2: “noted”, not “agreed”.", signed=signed, by=send.clerk
+    )
+
+    assert (confirmed.state, confirmed.confirmed_at_meeting, confirmed.signed) == (
+        Minutes.State.CONFIRMED,
+        next_one,
+        signed,
+    )
+    with pytest.raises(Refused, match="Correct them instead"):
+        minutes_actions.write_minutes(meeting=draft.meeting, text="Something else.", by=send.clerk)
+    assert "so it did not break off" in " ".join(schedule.refusals_to_adjourn(meeting=draft.meeting, by=send.clerk))
+
+
+def test_a_meeting_does_not_confirm_its_own_minutes_nor_those_of_others(send, wellbeing, draft):
+    with pytest.raises(Refused, match="confirmed at a later meeting"):
+        minutes_actions.confirm_minutes(minutes=draft, at_meeting=draft.meeting, by=send.clerk)
+    with pytest.raises(Refused, match="confirms its own minutes"):
+        minutes_actions.confirm_minutes(minutes=draft, at_meeting=item(wellbeing).meeting, by=send.clerk)
+    to_come = item(send, held=False).meeting
+    with pytest.raises(Refused, match="a later meeting that was held"):
+        minutes_actions.confirm_minutes(minutes=draft, at_meeting=to_come, by=send.clerk)
+
+
+def test_a_correction_is_another_version_and_the_one_before_stays(send, draft, next_one):
+    minutes_actions.confirm_minutes(minutes=draft, at_meeting=next_one, by=send.clerk)
+
+    corrected = minutes_actions.correct_minutes(
+        minutes=draft, text="The strategy was noted.", correction="Noted.", at_meeting=next_one, by=send.clerk
+    )
+
+    draft.refresh_from_db()
+    assert (draft.state, draft.text) == (Minutes.State.CORRECTED, "The strategy was discussed.")
+    assert (corrected.version, corrected.state) == (2, Minutes.State.CONFIRMED)
+    assert minutes_actions.latest(draft.meeting) == corrected
+    with pytest.raises(Refused, match="Open the version that stands"):
+        minutes_actions.correct_minutes(minutes=draft, text="No.", correction="No.", at_meeting=next_one, by=send.clerk)
+
+
+def test_a_correction_changes_something_confirmed_and_says_what(send, draft, next_one):
+    told = {"minutes": draft, "at_meeting": next_one, "by": send.clerk}
+    with pytest.raises(Refused, match="only what is confirmed is corrected"):
+        minutes_actions.correct_minutes(text="Other.", correction="A word.", **told)
+    minutes_actions.confirm_minutes(**told)
+
+    with pytest.raises(Refused, match="The text is the same as before"):
+        minutes_actions.correct_minutes(text=draft.text, correction="A word.", **told)
+    with pytest.raises(Refused, match="Say what was corrected"):
+        minutes_actions.correct_minutes(text="Other.", correction=" ", **told)
+
+
+def test_a_wrong_file_that_was_handed_in_as_signed_is_put_right_without_another_text(send, draft, next_one):
+    wrong, right = (
+        file_actions.keep_file(name="minutes.pdf", data=pdf(words), by=send.clerk) for words in ("another", "signed")
+    )
+    minutes_actions.confirm_minutes(minutes=draft, at_meeting=next_one, signed=wrong, by=send.clerk)
+    told = {"text": draft.text, "correction": "The scan was of another meeting.", "at_meeting": next_one}
+
+    with pytest.raises(Refused, match="attach the right signed minutes"):
+        minutes_actions.correct_minutes(minutes=draft, signed=wrong, by=send.clerk, **told)
+    corrected = minutes_actions.correct_minutes(minutes=draft, signed=right, by=send.clerk, **told)
+
+    assert (corrected.text, corrected.signed, corrected.version) == (draft.text, right, 2)
+
+
+def test_what_was_signed_is_handed_in_once(send, draft):
+    signed = file_actions.keep_file(name="signed.pdf", data=pdf(), by=send.clerk)
+    minutes_actions.sign_minutes(minutes=draft, signed=signed, by=send.clerk)
+
+    with pytest.raises(Refused, match="The signed minutes are here already"):
+        minutes_actions.sign_minutes(minutes=draft, signed=signed, by=send.clerk)
+
+
+def test_a_cancelled_meeting_has_no_minutes(send):
+    meeting = item(send, held=False).meeting
+    schedule.cancel_meeting(meeting=meeting, reason="Snow.", by=send.clerk)
+
+    assert minutes_actions.refusals(meeting=meeting, by=send.clerk)

@@ -1,0 +1,724 @@
+"""An exempt part is nowhere in public; its number, safe title, ground and public summary always are."""
+
+from datetime import timedelta
+
+import pytest
+from django.utils import timezone
+
+from governance import verify
+from governance.admin.dashboard import todo
+from governance.admin.forms.meeting_actions import CloseItemForm
+from governance.approvals.actions import submit
+from governance.audit import integrity
+from governance.bodies.actions import appointments
+from governance.decisions.actions import confirm, delegated, publish
+from governance.documents.actions import implications
+from governance.exceptions import Refused
+from governance.exports.minutes import begun
+from governance.files import actions as file_actions
+from governance.ledger import chain, visibility
+from governance.meetings.actions import action_items, private_session, schedule, work_programme
+from governance.meetings.actions import minutes as minutes_actions
+from governance.meetings.actions import papers as paper_actions
+from governance.models import (
+    Access,
+    AgendaItem,
+    Body,
+    Condition,
+    Decision,
+    LedgerEntry,
+    LegalKind,
+    Post,
+    Route,
+    Submission,
+    WorkItem,
+)
+from governance.rules import attendance, exempt_information
+from governance.rules.types import Privacy, Resolution
+from governance.states import EditionState, Outcome
+from tests.factories import governance as making
+from tests.factories.files import pdf
+from tests.factories.governance import record_decision
+from tests.governance.support.rejections import refused
+
+pytestmark = pytest.mark.django_db
+
+SECRET = "The contract with Larkspur"
+EXEMPT = {
+    "access": Access.EXEMPT,
+    "exempt_paragraph": 3,
+    "public_title": "A contract",
+    "closed_reason": "Naming the price would harm the council’s bargaining.",
+}
+
+
+@pytest.fixture(scope="module")
+def standing(once_a_module):
+    return {"committee": making.board("Health Board", kind=LegalKind.COUNCIL_COMMITTEE)}
+
+
+@pytest.fixture
+def secret(committee):
+    """An item of a committee's meeting, held today, that nobody outside may know."""
+    item = making.item(committee)
+    item.title = SECRET
+    return item
+
+
+def close(board, item, **changed):
+    return private_session.close_item(agenda_item=item, by=board.clerk, **EXEMPT | changed)
+
+
+def public(client, item):
+    meeting = item.meeting_id
+    addresses = [f"/meetings/{meeting}/", f"/meetings/{meeting}/minutes/", "/decisions/", "/decisions.json", "/bodies/"]
+    return " ".join(client.get(address).content.decode() for address in addresses)
+
+
+def test_an_exempt_item_shows_its_safe_title_and_ground_and_nothing_else(client, committee, secret):
+    decision = making.record(committee, secret, wording=SECRET)
+    close(committee, secret)
+
+    text = public(client, secret)
+
+    assert SECRET not in text
+    assert "1. A contract" in text
+    assert "the financial or business affairs" in text
+    assert "paragraph 3 of Schedule 12A" in text
+    assert client.get(f"/decisions/{decision.pk}/").status_code == 404
+    assert client.get(f"/decisions/{decision.pk}.json").status_code == 404
+    assert not integrity.verify().problems
+
+
+def test_that_a_private_item_is_urgent_is_public_and_why_is_not(client, committee):
+    first = making.item(committee, held=False)
+    paper_actions.publish_papers(meeting=first.meeting, short_notice_reason="It cannot wait.", by=committee.clerk)
+    urgent = schedule.list_item(
+        meeting=first.meeting,
+        title=SECRET,
+        access=Access.EXEMPT,
+        urgent_reason=f"{SECRET} ends on Friday.",
+        by=committee.clerk,
+    )
+    close(committee, urgent)
+
+    texts = [client.get(f"/meetings/{first.meeting_id}/{part}").content.decode() for part in ("", "agenda/", "pack/")]
+
+    assert not [text for text in texts if SECRET in text]
+    assert all("Private, as the item is." in text for text in texts)
+
+
+def test_minutes_written_before_an_item_was_taken_in_private_say_its_public_part_alone(client, committee, tmp_path):
+    meeting = making.item(committee, days_ago=14, held=False).meeting
+    secret = schedule.list_item(meeting=meeting, title=SECRET, by=committee.clerk)
+    schedule.hold_meeting(meeting=meeting, by=committee.clerk)
+    secret.refresh_from_db()
+    making.record(committee, secret, wording=f"{SECRET} is let.", decided_on=attendance.day_of(secret.meeting))
+    minutes = making.minutes(committee, secret.meeting, f"{begun(secret.meeting)}\nWarmly welcomed.")
+    assert SECRET in public(client, secret)
+
+    close(committee, secret)
+
+    text = public(client, secret)
+    assert SECRET not in text
+    assert "2. A contract" in text
+    chain.export(tmp_path / "chain")
+    assert SECRET not in (tmp_path / "chain").read_text()
+    assert minutes_actions.behind(minutes).endswith("which were written before item 2 was taken in private")
+    next_one = making.item(committee).meeting
+    refused(
+        "Write them anew first",
+        minutes_actions.confirm_minutes,
+        minutes=minutes,
+        at_meeting=next_one,
+        by=committee.clerk,
+    )
+    refused(
+        "Give its public title",
+        minutes_actions.write_minutes,
+        meeting=secret.meeting,
+        text=minutes.text,
+        by=committee.clerk,
+    )
+
+    words = f"{begun(secret.meeting)}\nWarmly welcomed."
+    minutes = minutes_actions.write_minutes(meeting=secret.meeting, text=words, by=committee.clerk)
+
+    assert minutes_actions.behind(minutes) == ""
+    assert "Warmly welcomed." in (text := public(client, secret))
+    assert SECRET not in text
+    chain.export(tmp_path / "chain")
+    assert SECRET not in (tmp_path / "chain").read_text()
+
+
+def test_minutes_are_begun_from_a_public_title_and_part_that_say_no_less(committee):
+    item = making.item(committee)
+    item = close(committee, item, public_title=f"{item.title} (exempt)")
+    making.record(committee, item, wording="The contract was let.", public_wording="The contract was let")
+
+    minutes_actions.write_minutes(meeting=item.meeting, text=begun(item.meeting), by=committee.clerk)
+
+
+def test_an_open_item_is_minuted_in_the_words_in_which_a_private_one_was_resolved_too(committee):
+    usual = "That the recommendations contained in the report be approved."
+    private = close(committee, making.item(committee))
+    making.record(committee, private, wording=usual)
+    item = schedule.list_item(meeting=private.meeting, title="The budget", by=committee.clerk)
+    making.record(committee, item, wording=usual)
+
+    minutes = minutes_actions.write_minutes(meeting=item.meeting, text=begun(item.meeting), by=committee.clerk)
+
+    assert usual in minutes.text
+
+
+def test_what_stands_in_confirmed_minutes_is_not_closed_by_the_clerk(committee):
+    taken = making.item(committee, days_ago=14)
+    minutes = minutes_actions.write_minutes(meeting=taken.meeting, text="The plan was discussed.", by=committee.clerk)
+    minutes_actions.confirm_minutes(minutes=minutes, at_meeting=making.item(committee).meeting, by=committee.clerk)
+
+    with pytest.raises(Refused, match="The minutes of it are confirmed"):
+        close(committee, taken)
+
+
+def test_what_hangs_on_a_private_item_is_private_with_it(client, committee, secret):
+    """Its actions, and a correction of its minutes at another meeting."""
+    close(committee, secret)
+    making.record(committee, secret, wording=SECRET)
+    decision = secret.decisions.get()
+    confirm.confirm_decision(decision=decision, by=committee.chair)
+    action = action_items.assign_action(
+        agenda_item=secret, text=f"Ring about {SECRET}", owner_title="Head", by=committee.clerk
+    )
+    later = making.item(committee)
+    correction = record_decision(
+        agenda_item=later,
+        outcome=Outcome.APPROVED,
+        wording=f"That minute 1 read: {SECRET}.",
+        decided_on=timezone.localdate(later.meeting.starts_at),
+        kind=Decision.Kind.CORRECTION,
+        concerns=decision,
+        reasons="A slip.",
+        by=committee.clerk,
+    )
+
+    texts = [public(client, secret), public(client, later)]
+    texts += [client.get(f"/meetings/{later.meeting_id}/{kind}/").content.decode() for kind in ("actions", "notice")]
+
+    assert not [text for text in texts if SECRET in text]
+    assert client.get(f"/decisions/{correction.pk}/").status_code == 404
+    assert {f"decision:{correction.pk}", f"meetingaction:{action.pk}"} <= set(visibility.grounds())
+
+
+def test_what_was_decided_in_private_is_corrected_again_on_a_private_item_alone(committee, secret):
+    close(committee, secret)
+    correcting = {"kind": Decision.Kind.CORRECTION, "reasons": "A slip."}
+    first = making.settle(committee, making.record(committee, secret, wording=SECRET))
+    corrected = making.settle(committee, making.record(committee, making.item(committee), concerns=first, **correcting))
+    again = making.item(committee)
+    asked = {"by": committee.clerk, "concerns": corrected, "public_wording": "A slip was put right.", **correcting}
+
+    assert [each[:53] for each in making.why_not_recorded(agenda_item=again, **asked)] == [
+        "That decision is about one that was taken in private."
+    ]
+    close(committee, again)
+    assert making.why_not_recorded(agenda_item=AgendaItem.objects.get(pk=again.pk), **asked) == []
+
+
+def test_that_a_condition_is_met_is_private_when_it_was_written_into_private_minutes(client, committee, secret):
+    """The correction stands on an open item, “Minutes of the last meeting”."""
+    chain.keep(secret, action="item.named", by=making.BY)
+    close(committee, secret)
+    first = making.settle(committee, making.record(committee, secret, wording=SECRET))
+    owed = making.condition(text=f"That {SECRET} is signed.", discharging=Condition.Discharging.CHAIR)
+    correcting = {"kind": Decision.Kind.CORRECTION, "reasons": "A slip.", "concerns": first, "conditions": [owed]}
+    outcome = Outcome.APPROVED_WITH_CONDITIONS
+    corrected = making.settle(committee, making.record(committee, making.item(committee), outcome, **correcting))
+    condition = corrected.conditions.get()
+
+    met = making.settle(committee, making.record_met(committee, condition))
+
+    assert SECRET in met.title
+    assert SECRET not in public(client, secret)
+    assert client.get(met.get_absolute_url()).status_code == 404
+    assert SECRET not in WorkItem.objects.get(decision=met).title
+    assert {f"decision:{met.pk}", f"condition:{condition.pk}"} <= visibility.grounds().keys()
+    taking_back = {"kind": Decision.Kind.RESCISSION, "concerns": met, "by": committee.clerk}
+    refused = making.why_not_recorded(agenda_item=making.item(committee), **taking_back)
+    assert "Take this item in private too" in " ".join(refused)
+
+
+def test_what_came_off_an_agenda_in_private_stays_private_in_the_work_programme(committee):
+    planned = work_programme.plan_item(body=committee.body, title=SECRET, by=committee.clerk)
+    meeting = making.item(committee, held=False).meeting
+    item = work_programme.list_planned(work_item=planned, meeting=meeting, by=committee.clerk)
+    close(committee, item)
+
+    schedule.take_off_item(agenda_item=item, reason="Not ready.", by=committee.clerk)
+
+    assert f"workitem:{planned.pk}" in visibility.grounds()
+    again = work_programme.list_planned(work_item=planned, meeting=meeting, by=committee.clerk)
+    assert exempt_information.columns(again) == EXEMPT
+
+
+def test_what_is_referred_from_a_private_item_is_listed_in_private_on_a_ground_of_the_other_body(committee, send):
+    item = making.item(committee)
+    close(committee, item)
+
+    referred = work_programme.refer_item(agenda_item=item, to=send.body, by=committee.clerk)
+    soon = timezone.now() + timedelta(days=20)
+    meeting = schedule.schedule_meeting(body=send.body, starts_at=soon, by=send.clerk)
+    listed = work_programme.list_planned(work_item=referred, meeting=meeting, by=send.clerk)
+
+    assert (listed.access, listed.public_title) == (Access.NOT_FOR_PUBLICATION, "A contract")
+
+
+def test_the_summary_of_a_private_item_is_public(client, committee, secret):
+    close(committee, secret)
+    private_session.summarise_item(
+        agenda_item=secret,
+        public_summary="A contract for school meals was let.",
+        exclusion_resolution="That the public be excluded.",
+        by=committee.clerk,
+    )
+
+    assert "A contract for school meals was let." in public(client, secret)
+
+
+@pytest.mark.parametrize(
+    ("changed", "because"),
+    [
+        ({"public_title": " "}, "a title that anyone may read"),
+        ({"exempt_paragraph": 9}, "which paragraph"),
+        ({"closed_reason": ""}, "outweighs the public interest"),
+        ({"access": Access.OPEN}, "on which ground"),
+        ({"access": Access.NOT_FOR_PUBLICATION}, "exempt or confidential only"),
+    ],
+)
+def test_publishing_without_the_lawful_public_part_is_refused(committee, secret, changed, because):
+    with pytest.raises(Refused, match=because):
+        close(committee, secret, **changed)
+
+
+def test_a_partnership_has_no_exempt_items_but_its_own_reasons(send):
+    item = making.item(send)
+
+    with pytest.raises(Refused, match="not for publication"):
+        close(send, item)
+    closed = close(send, item, access=Access.NOT_FOR_PUBLICATION, exempt_paragraph=None, closed_reason="One child.")
+
+    assert exempt_information.sentence(closed) == "Not for publication. One child."
+
+
+@pytest.mark.parametrize("became_public", ["confirmed", "published"])
+def test_what_was_decided_in_public_is_not_closed_by_the_clerk(client, committee, secret, became_public):
+    decision = making.record(committee, secret)
+    if became_public == "confirmed":
+        making.settle(committee, decision)
+    else:
+        publish.publish_notice(decision=decision, by=committee.clerk)
+
+    with pytest.raises(Refused, match="the monitoring officer"):
+        close(committee, secret)
+
+    assert client.get(f"/decisions/{decision.pk}/").status_code == 200
+
+
+def test_what_was_put_off_in_public_stays_so_when_its_text_comes_back_in_private(client, committee):
+    edition = making.draft(committee)
+    making.submit(edition, making.route(committee), committee)
+    costs = implications.ask_for(body=committee.body, name="Finance", by=committee.clerk)
+    put_off = making.decide(committee, edition, Outcome.DEFERRED)
+    close(committee, making.item(committee, making.waiting(edition), held=False))
+    signed = {"signed_off_by_post": "Head of Finance", "signed_off_on": timezone.localdate()}
+    means = implications.set_out(edition=edition, kind=costs, text=SECRET, by=committee.lead, **signed)
+
+    page = put_off.get_absolute_url()
+    for address in (page, f"{page}text/", edition.document.get_absolute_url()):
+        assert client.get(address).status_code == 200, address
+    for address in (f"/meetings/{put_off.agenda_item.meeting_id}/", "/decisions/"):
+        assert page in client.get(address).content.decode(), address
+    assert client.get(f"/decisions/{put_off.pk}.json").json()["entry"]["payload"]
+    kept_back = visibility.grounds()
+    assert not {f"decision:{put_off.pk}", f"pin:{put_off.pin_id}", f"edition:{edition.pk}"} & kept_back.keys()
+    assert {f"submission:{put_off.submission_id}", f"implication:{means.pk}"} <= kept_back.keys()
+
+
+def test_the_clerk_reads_first_what_stays_public_of_an_item_that_is_taken_in_private(committee):
+    edition = making.draft(committee)
+    making.submit(edition, making.route(committee), committee)
+    first = making.item(committee, making.waiting(edition))
+    assert CloseItemForm(about=first).says == ""
+    making.settle(committee, making.record(committee, first, Outcome.DEFERRED))
+
+    again = making.item(committee, making.waiting(edition), held=False)
+
+    assert "what was decided on this text in public before" in CloseItemForm(about=again).says
+
+
+def test_what_was_put_off_in_public_is_not_closed_once_its_text_was_decided_on_in_private(committee):
+    edition = making.draft(committee)
+    making.submit(edition, making.route(committee), committee)
+    put_off = making.decide(committee, edition, Outcome.DEFERRED)
+    again = close(committee, making.item(committee, making.waiting(edition)))
+    making.record(committee, again)
+
+    with pytest.raises(Refused, match="the monitoring officer"):
+        close(committee, put_off.agenda_item)
+
+
+def test_nothing_is_decided_in_public_on_a_private_text(committee):
+    submission = making.submit(making.draft(committee), making.route(committee), committee)
+    item = making.item(committee, submission)
+    submission.refresh_from_db()
+    submission.access = Access.EXEMPT
+    chain.keep(submission, action="submission.closed", by=making.BY)
+
+    found = making.why_not_recorded(agenda_item=AgendaItem.objects.get(pk=item.pk), by=committee.clerk)
+
+    assert "Take this item in private" in " ".join(found)
+
+
+def test_the_ground_of_what_was_decided_in_private_is_still_put_right(committee, secret):
+    close(committee, secret)
+    making.settle(committee, making.record(committee, secret))
+
+    assert close(committee, secret, exempt_paragraph=5).exempt_paragraph == 5
+
+
+def test_what_anyone_may_read_of_a_private_decision_is_at_its_address_in_the_register_and_at_the_meeting(
+    client, committee, secret
+):
+    secret = close(committee, secret)
+    decision = making.settle(committee, making.record(committee, secret, wording=SECRET, public_wording="It was let."))
+    private_session.summarise_item(
+        agenda_item=secret,
+        public_summary="Two offers were compared.",
+        exclusion_resolution="That the public be excluded.",
+        by=committee.clerk,
+    )
+    publish.publish_notice(decision=decision, by=committee.clerk)
+
+    addresses = decision.get_absolute_url(), f"/meetings/{secret.meeting_id}/", f"/decisions/{decision.pk}.json"
+    for address in addresses:
+        text = client.get(address).content.decode()
+        assert "It was let." in text
+        assert "Two offers were compared." in text
+        assert "paragraph 3 of Schedule 12A" in text
+        assert "A contract" in text
+        assert SECRET not in text
+    of_this_board = f"?body={committee.body.slug}&outcome=approved"
+    for address in ("/decisions/", "/decisions.json", "/decisions.csv", f"/decisions/{of_this_board}"):
+        assert "A contract" in (text := client.get(address).content.decode())
+        assert SECRET not in text
+
+
+def test_nothing_is_recorded_of_a_private_item_without_what_anyone_may_read(committee, secret):
+    secret = close(committee, secret)
+
+    with pytest.raises(Refused, match="the part of the resolution that anyone may read"):
+        making.record(committee, secret, public_wording=" ")
+    decision = making.record(committee, secret)
+    waiting = [each.sentence for each in todo.due(committee.clerk)]
+
+    assert decision.public_title == "A contract"
+    assert any("Write what everyone may read of item 1" in sentence for sentence in waiting)
+
+
+def test_the_address_of_a_draft_that_was_replaced_leads_to_what_took_its_place(client, committee, secret):
+    first = making.record(committee, secret)
+    again = making.record(committee, secret, replaces=first)
+    last = making.record(committee, secret, replaces=again)
+
+    for address in ("/decisions/{}/", "/decisions/{}.json"):
+        response = client.get(address.format(first.pk))
+        assert (response.status_code, response.url) == (301, address.format(last.pk))
+    close(committee, secret)
+    assert client.get(f"/decisions/{first.pk}/").status_code == 404
+
+
+def test_a_draft_that_became_private_is_recorded_again_before_it_is_confirmed(committee, secret):
+    decision = making.record(committee, secret)
+    close(committee, secret)
+
+    with pytest.raises(Refused, match="record it again"):
+        making.settle(committee, decision)
+
+
+def postponed(committee, **listed):
+    """A meeting whose papers are out, and the one to which it was put off, each with the same item."""
+    soon = timezone.now() + timedelta(days=20)
+    first = schedule.schedule_meeting(body=committee.body, starts_at=soon, by=committee.clerk)
+    item = schedule.list_item(meeting=first, by=committee.clerk, **listed)
+    offers = file_actions.keep_file(name="offers.txt", data=b"Ten pounds.", by=committee.clerk)
+    paper_actions.attach_paper(agenda_item=item, title="Offers compared", file=offers, by=committee.clerk)
+    paper_actions.publish_papers(meeting=first, by=committee.clerk)
+    then = soon + timedelta(days=7)
+    return first, schedule.postpone_meeting(meeting=first, starts_at=then, reason="Snow.", by=committee.clerk)
+
+
+@pytest.mark.parametrize("has_a_text", [False, True])
+def test_it_is_private_on_the_agenda_from_which_it_came_and_opened_there_too(client, committee, has_a_text):
+    listed = {"title": SECRET}
+    if has_a_text:
+        edition = making.draft(committee, SECRET, titled=SECRET)
+        listed["submission"] = making.submit(edition, making.route(committee), committee)
+    first, last = postponed(committee, **listed)
+    called_off = f"/meetings/{first.pk}/"
+    papers = [f"{called_off}papers/{each.number}/" for each in first.papers.all()]
+    assert SECRET in client.get(called_off).content.decode()
+    schedule.amend_item(agenda_item=last.agenda.get(), title="Larkspur", by=committee.clerk)
+
+    close(committee, last.agenda.get())
+
+    assert "1. A contract" in client.get(called_off).content.decode()
+    for address in (called_off, f"{called_off}agenda/", f"{called_off}pack/"):
+        assert SECRET not in client.get(address).content.decode(), address
+    assert {client.get(address).status_code for address in papers} == {404}
+
+    private_session.open_item(agenda_item=last.agenda.get(), reason="The contract is signed.", by=committee.clerk)
+
+    assert SECRET in client.get(called_off).content.decode()
+    assert {client.get(address).status_code for address in papers} == {200}
+
+
+def test_confirmed_minutes_are_read_as_they_are_when_an_item_is_taken_in_private_at_the_next_meeting(client, committee):
+    first = making.item(committee, held=False, days_ago=7).meeting
+    schedule.list_item(meeting=first, title=SECRET, by=committee.clerk)
+    schedule.find_inquorate(meeting=first, reason="Two came.", by=committee.clerk)
+    minutes = minutes_actions.write_minutes(meeting=first, text="Two came, and went home.", by=committee.clerk)
+    last = making.item(committee, held=False).meeting
+    schedule.relist(meeting=first, onto=last, by=committee.clerk)
+    last = schedule.hold_meeting(meeting=last, by=committee.clerk)
+    minutes_actions.confirm_minutes(minutes=minutes, at_meeting=last, by=committee.clerk)
+
+    taken = last.agenda.get(title=SECRET)
+    assert "the confirmed minutes of the earlier meeting" in CloseItemForm(about=taken).says
+    close(committee, taken)
+
+    assert "Two came, and went home." in client.get(f"/meetings/{first.pk}/minutes/").content.decode()
+    assert SECRET not in client.get(f"/meetings/{first.pk}/agenda/").content.decode()
+
+
+def test_a_scan_confirms_no_minutes_that_were_written_before_an_item_was_taken_in_private():
+    elsewhere = making.board("Forum", official_record=Body.OfficialRecord.ELSEWHERE)
+    item = making.item(elsewhere)
+    minutes_actions.write_minutes(meeting=item.meeting, text=begun(item.meeting), by=elsewhere.clerk)
+    close(elsewhere, item, access=Access.NOT_FOR_PUBLICATION, exempt_paragraph=None)
+    scan = file_actions.keep_file(name="signed.pdf", data=pdf("the minutes"), by=elsewhere.clerk)
+
+    refused(
+        "Write them anew", minutes_actions.file_official_record, meeting=item.meeting, signed=scan, by=elsewhere.clerk
+    )
+
+
+def test_the_agenda_of_a_meeting_called_off_closes_no_text_that_was_decided_on_in_public_since(committee):
+    edition = making.draft(committee)
+    first, last = postponed(committee, submission=making.submit(edition, making.route(committee), committee))
+    schedule.take_off_item(agenda_item=last.agenda.get(), reason="It is taken earlier.", by=committee.clerk)
+    making.decide(committee, edition)
+
+    with pytest.raises(Refused, match="the monitoring officer"):
+        close(committee, first.agenda.get())
+
+
+def test_only_the_clerk_closes_an_item(send, committee, secret):
+    with pytest.raises(Refused, match="Only the clerk"):
+        private_session.close_item(agenda_item=secret, by=send.clerk, **EXEMPT)
+
+
+def test_a_summary_without_the_resolution_to_exclude_is_refused(committee, secret):
+    close(committee, secret)
+
+    with pytest.raises(Refused, match="resolution to exclude"):
+        private_session.summarise_item(agenda_item=secret, public_summary="A contract.", by=committee.clerk)
+
+
+def in_private(board, then):
+    """An edition that a committee took in private and approved, so that it goes on to another; with the secret in its
+    text and in the titles of its page, itself and its document."""
+    edition = making.draft(board, SECRET, titled=SECRET)
+    submission = making.submit(edition, making.route(board, then), board)
+    item = making.item(board, submission, held=False)
+    close(board, item)
+    schedule.hold_meeting(meeting=item.meeting, by=board.clerk)
+    return making.settle(board, making.record(board, AgendaItem.objects.get(pk=item.pk)))
+
+
+def test_what_one_body_took_in_private_stays_private_before_the_next(client, committee, wellbeing):
+    decision = in_private(committee, wellbeing)
+
+    following = making.waiting(decision.submission.passage.edition)
+    listed = making.item(wellbeing, following, held=False)
+
+    assert (following.body, following.access) == (wellbeing.body, Access.EXEMPT)
+    assert listed.access == Access.EXEMPT
+    assert f"pin:{decision.pin_id}" in visibility.grounds()
+    assert exempt_information.columns(listed) == EXEMPT
+    with pytest.raises(Refused, match="under no rules on exempt information"):
+        paper_actions.publish_papers(meeting=listed.meeting, short_notice_reason="Urgent.", by=wellbeing.clerk)
+
+
+def test_nobody_reads_that_an_edition_is_there_which_is_before_bodies_in_private(
+    client, committee, wellbeing, tmp_path
+):
+    edition = in_private(committee, wellbeing).submission.passage.edition
+
+    assert SECRET not in client.get("/strategies/").content.decode()
+    assert client.get(edition.document.get_absolute_url()).status_code == 404
+    chain.export(tmp_path / "chain")
+    assert SECRET not in (tmp_path / "chain").read_text()
+    assert verify.main([str(tmp_path / "chain")]) == 0
+
+
+def test_a_document_stays_public_while_its_next_edition_is_before_a_body_in_private(client, committee, wellbeing):
+    edition = in_private(committee, wellbeing).submission.passage.edition
+    open_one = making.draft(committee, "Every child is heard.", slug="2027")
+    making.submit(open_one, making.route(committee), committee)
+
+    page = client.get(edition.document.get_absolute_url()).content.decode()
+
+    assert f"On its route: {open_one.title}" in page
+    assert edition.title not in page.replace(edition.document.title, "")
+
+
+def submit_in_private(board, edition, *then, **changed):
+    """The lead officer marks it as they submit it."""
+    private = EXEMPT | changed
+    return submit.submit_edition(
+        edition=edition,
+        route=Route.objects.first() or making.route(board, *then),
+        privacy=Privacy(**{name: private[name] for name in ("access", "exempt_paragraph", "closed_reason")}),
+        public_title=private["public_title"],
+        by=board.lead,
+    )
+
+
+def test_a_text_submitted_in_private_is_read_by_nobody_outside_from_its_draft_to_its_agenda(
+    client, committee, tmp_path
+):
+    edition = making.draft(committee, SECRET, titled=SECRET)
+    addresses = ["/strategies/", edition.document.get_absolute_url(), "/decisions.json", "/meetings/"]
+
+    def read():
+        return " ".join(client.get(each).content.decode() for each in addresses)
+
+    assert SECRET not in read()  # a draft
+    costs = implications.ask_for(body=committee.body, name="Finance", by=committee.clerk)
+    signed = {"signed_off_by_post": "Head of Finance", "signed_off_on": timezone.localdate()}
+    implications.set_out(edition=edition, kind=costs, text=f"{SECRET} costs two million.", by=committee.lead, **signed)
+    submission = submit_in_private(committee, edition)
+    assert SECRET not in read()  # waits for a meeting
+    meeting = schedule.schedule_meeting(
+        body=committee.body, starts_at=timezone.now() + timedelta(days=30), by=committee.clerk
+    )
+    schedule.list_item(meeting=meeting, submission=submission, by=committee.clerk)
+    paper_actions.publish_papers(meeting=meeting, by=committee.clerk)
+
+    addresses.append(f"/meetings/{meeting.pk}/")
+    assert SECRET not in read()
+    assert "1. A contract" in read()
+    assert "paragraph 3 of Schedule 12A" in read()
+    chain.export(tmp_path / "chain")
+    assert SECRET not in (tmp_path / "chain").read_text()
+
+
+@pytest.mark.parametrize(
+    ("changed", "because"),
+    [
+        ({"public_title": " "}, "a title that anyone may read"),
+        ({"exempt_paragraph": None}, "which paragraph"),
+        ({"closed_reason": ""}, "outweighs the public interest"),
+        ({"access": Access.NOT_FOR_PUBLICATION}, "exempt or confidential only"),
+    ],
+)
+def test_who_submits_in_private_says_on_which_ground(committee, changed, because):
+    edition = making.draft(committee, SECRET, titled=SECRET)
+
+    with pytest.raises(Refused, match=because):
+        submit_in_private(committee, edition, **changed)
+
+    edition.refresh_from_db()
+    assert edition.state == EditionState.DRAFTING
+
+
+def test_what_is_decided_between_meetings_on_a_private_text_says_on_which_ground(committee):
+    submission = submit_in_private(committee, making.draft(committee, SECRET, titled=SECRET))
+    resolution = Resolution(outcome=Outcome.APPROVED, wording="Yes.", decided_on=timezone.localdate())
+
+    refusals = delegated.refusals(body=committee.body, submission=submission, resolution=resolution, by=committee.clerk)
+
+    assert "The text is private, so what is decided on it is too" in " ".join(refusals)
+
+
+def test_the_lead_officer_opens_what_no_body_has_before_it_yet(client, committee, send):
+    edition = making.draft(committee, SECRET, titled=SECRET)
+    submission = submit_in_private(committee, edition)
+    with pytest.raises(Refused, match="Only the monitoring officer, or who is clerk of the Health Board"):
+        private_session.open_text(edition=edition, reason="The contract is signed.", by=send.lead)
+    with pytest.raises(Refused, match="Say why it can be read now"):
+        private_session.open_text(edition=edition, reason=" ", by=committee.lead)
+    item = making.item(committee, submission, held=False)
+    assert private_session.refusals_to_open_text(edition=edition, by=committee.lead)
+    schedule.take_off_item(agenda_item=item, reason="Not ready.", by=committee.clerk)
+
+    private_session.open_text(edition=edition, reason="The contract is signed.", by=committee.lead)
+
+    assert SECRET in client.get("/strategies/").content.decode()
+    assert private_session.refusals_to_open_text(edition=edition, by=committee.lead) == [
+        "It is not private: nothing has to be opened."
+    ]
+
+
+def test_what_a_body_put_off_in_private_its_lead_officer_does_not_open(committee):
+    """Its reasons, and what was declared and ordered on the item, would be public with it."""
+    edition = making.draft(committee, SECRET, titled=SECRET)
+    submit_in_private(committee, edition)
+    making.decide(committee, edition, Outcome.DEFERRED)
+
+    with pytest.raises(Refused, match="Only the monitoring officer, or who is clerk of the Health Board"):
+        private_session.open_text(edition=edition, reason="The contract is signed.", by=committee.lead)
+    assert private_session.refusals_to_open_text(edition=edition, by=committee.clerk) == []
+
+
+@pytest.mark.parametrize("who", ["its clerk", "the monitoring officer"])
+def test_a_text_closed_by_a_body_is_opened_by_who_closed_it_or_the_monitoring_officer(
+    client, committee, wellbeing, monitoring, who
+):
+    decision = in_private(committee, wellbeing)
+    edition = decision.submission.passage.edition
+    for other in (wellbeing.clerk, committee.lead, committee.chair):
+        assert private_session.refusals_to_open_item(agenda_item=decision.agenda_item, by=other)
+    if who == "its clerk":
+        appointments.appoint(
+            person=committee.clerk, body=wellbeing.body, post=Post.CLERK, valid_from=making.LONG_AGO, by=making.BY
+        )
+    by = committee.clerk if who == "its clerk" else monitoring
+
+    opened = private_session.open_item(agenda_item=decision.agenda_item, reason="The contract is signed.", by=by)
+
+    assert opened.access == Access.OPEN
+    assert not Submission.objects.filter(passage__edition=edition).exclude(access=Access.OPEN).exists()
+    assert client.get(f"/decisions/{decision.pk}/").status_code == 200
+    assert SECRET in client.get("/strategies/").content.decode()
+    entry = LedgerEntry.objects.get(action="item.opened")
+    assert "The contract is signed." in entry.payload.canonical
+    assert not integrity.verify().problems
+
+
+def test_an_item_about_no_edition_is_opened_with_the_papers_closed_on_its_ground(committee):
+    item = making.item(committee, held=False)
+    papers = [
+        paper_actions.attach_paper(agenda_item=item, title=access.label, access=access, by=committee.clerk)
+        for access in (Access.OPEN, Access.CONFIDENTIAL)
+    ]
+    item = close(committee, item)
+
+    opened = private_session.open_item(agenda_item=item, reason="It is in the newspaper.", by=committee.clerk)
+
+    assert exempt_information.sentence(opened) == ""
+    for paper in papers:
+        paper.refresh_from_db()
+    assert [each.access for each in papers] == [Access.OPEN, Access.CONFIDENTIAL]
+    assert private_session.refusals_to_open_item(agenda_item=opened, by=committee.clerk) == [
+        "The item is open: everyone reads it as it is."
+    ]

@@ -1,0 +1,626 @@
+"""Only the clerk convenes, and what happened stands once the chair has confirmed it."""
+
+from datetime import UTC, datetime, time, timedelta
+
+import pytest
+from django.utils import timezone
+
+from governance.admin.forms import AgendaItemForm
+from governance.approvals.actions import submit
+from governance.decisions.actions import confirm, duty_overrides
+from governance.decisions.actions import record as record_actions
+from governance.documents import approval_status
+from governance.exceptions import Refused
+from governance.lib import dates
+from governance.meetings import papers as meeting_papers
+from governance.meetings.actions import action_items, attendance, papers, private_session, schedule, work_programme
+from governance.models import (
+    Access,
+    AgendaItem,
+    Attendance,
+    Interest,
+    LedgerEntry,
+    Meeting,
+    Route,
+    Seat,
+    Submission,
+)
+from governance.public import selectors as public_selectors
+from governance.public.presenters import meeting as meeting_presenters
+from governance.rules.notice_periods import LONDON
+from governance.states import EditionState, MeetingState, Outcome, SubmissionState
+from tests.factories import governance as making
+from tests.factories.governance import attend, clock, item, member, record
+
+
+@pytest.fixture(scope="module")
+def standing(under_way):
+    return under_way
+
+
+def meeting_of(send, **later):
+    from_now = timedelta(**later)
+    in_the_past = from_now < timedelta()
+    starts_at = making.begun() if in_the_past else timezone.now() + from_now
+    return schedule.schedule_meeting(body=send.body, starts_at=starts_at, in_the_past=in_the_past, by=send.clerk)
+
+
+@pytest.mark.parametrize("post", ["lead", "chair"])
+def test_only_the_clerk_convenes(send, post):
+    with pytest.raises(Refused, match="Only the clerk of the SEND Board"):
+        schedule.schedule_meeting(body=send.body, starts_at=timezone.now(), by=getattr(send, post))
+
+    assert not Meeting.objects.exists()
+    assert meeting_of(send, days=1).state == MeetingState.SCHEDULED
+
+
+def test_a_meeting_is_held_once_it_has_begun(send):
+    with pytest.raises(Refused, match="has not begun yet"):
+        schedule.hold_meeting(meeting=meeting_of(send, hours=1), by=send.clerk)
+
+    assert schedule.hold_meeting(meeting=meeting_of(send, hours=-1), by=send.clerk).state == MeetingState.HELD
+
+
+@pytest.mark.parametrize("act", [schedule.cancel_meeting, schedule.find_inquorate])
+def test_a_meeting_is_called_off_with_a_reason_and_before_it_was_held(send, act):
+    meeting = meeting_of(send, hours=-1)
+    with pytest.raises(Refused, match="Say why"):
+        act(meeting=meeting, reason=" ", by=send.clerk)
+
+    schedule.hold_meeting(meeting=meeting, by=send.clerk)
+
+    with pytest.raises(Refused, match="The meeting is held already"):
+        act(meeting=meeting, reason="Snow.", by=send.clerk)
+
+
+def test_items_are_numbered_in_order_and_take_the_editions_title(send, submission):
+    meeting = meeting_of(send, days=1)
+
+    schedule.list_item(meeting=meeting, title="Apologies", by=send.clerk)
+    strategy = schedule.list_item(meeting=meeting, submission=submission, by=send.clerk)
+
+    submission.refresh_from_db()
+    assert (strategy.number, strategy.title) == (2, "Strategy 2026")
+    assert submission.state == SubmissionState.SCHEDULED
+
+
+def test_an_edition_is_on_one_agenda_of_the_body_it_waits_for(send, wellbeing, submission):
+    with pytest.raises(Refused, match="It waits for the SEND Board"):
+        schedule.list_item(meeting=meeting_of(wellbeing, days=1), submission=submission, by=wellbeing.clerk)
+
+    schedule.list_item(meeting=meeting_of(send, days=1), submission=submission, by=send.clerk)
+
+    with pytest.raises(Refused, match="It is scheduled already"):
+        schedule.list_item(meeting=meeting_of(send, days=2), submission=submission, by=send.clerk)
+
+
+def test_what_was_put_off_is_listed_once_that_is_confirmed(send, submission):
+    put_off, next_one = record(send, item(send, submission), Outcome.DEFERRED), meeting_of(send, days=1)
+    with pytest.raises(Refused, match="is not confirmed yet"):
+        schedule.list_item(meeting=next_one, submission=submission, by=send.clerk)
+
+    making.settle(send, put_off)
+
+    assert schedule.list_item(meeting=next_one, submission=submission, by=send.clerk)
+
+
+def test_nothing_is_added_to_the_agenda_of_a_meeting_that_was_held(send):
+    held = item(send).meeting
+    held = papers.publish_papers(meeting=held, by=send.clerk)
+
+    with pytest.raises(Refused, match="Say why the chair took the item without notice"):
+        schedule.list_item(meeting=held, title="One more thing", by=send.clerk)
+
+
+def test_the_agenda_of_a_meeting_entered_afterwards_is_written_down_as_it_was(send):
+    held = item(send, days_ago=30).meeting
+
+    forgotten = schedule.list_item(meeting=held, title="The budget", by=send.clerk)
+
+    assert (forgotten.number, forgotten.urgent_reason) == (2, "")
+
+
+def test_attendance_said_again_replaces_what_was_said(send):
+    seat = member(send.body, Seat.NHS, "A member")
+    agenda_item = item(send)
+    attend(agenda_item, send.clerk, seat)
+
+    attendance.record_attendance(
+        meeting=agenda_item.meeting, membership=seat, state=Attendance.State.APOLOGIES, by=send.clerk
+    )
+
+    assert Attendance.objects.get().state == Attendance.State.APOLOGIES
+    assert Attendance.history.count() == 2
+
+
+def test_attendance_is_of_members_of_the_day_and_in_order(send, wellbeing):
+    agenda_item = item(send, days_ago=1)
+    stranger = member(wellbeing.body, Seat.NHS, "Somebody else")
+    future = member(send.body, Seat.NHS, "Not yet", valid_from=timezone.localdate() + timedelta(days=1))
+    seat = member(send.body, Seat.NHS, "A member")
+
+    for other in (stranger, future):
+        with pytest.raises(Refused, match="held no such seat"):
+            attend(agenda_item, send.clerk, other)
+    with pytest.raises(Refused, match="left before they arrived"):
+        attend(agenda_item, send.clerk, seat, arrived_at=time(15), left_at=time(14))
+    attend(agenda_item, send.clerk, seat, arrived_at=time(14), left_at=time(15))
+
+
+def test_interests_are_of_members_of_the_body(send, wellbeing):
+    agenda_item = item(send)
+    with pytest.raises(Refused, match="has no seat on the SEND Board"):
+        attendance.declare_interest(
+            agenda_item=agenda_item, membership=member(wellbeing.body, Seat.NHS, "Somebody else"), by=send.clerk
+        )
+
+    seat = member(send.body, Seat.NHS, "A member")
+    attendance.declare_interest(agenda_item=agenda_item, membership=seat, by=send.clerk)
+    attendance.declare_interest(agenda_item=agenda_item, membership=seat, left_room=False, by=send.clerk)
+
+    assert not Interest.objects.get().left_room
+
+
+def test_what_led_to_a_confirmed_decision_stands(send):
+    agenda_item = item(send, days_ago=1)
+    decision = record(send, agenda_item)
+    attendance.take_item(agenda_item=agenda_item, taken_at=time(14, 30), by=send.clerk)
+
+    confirm.confirm_decision(decision=decision, by=send.chair)
+
+    with pytest.raises(Refused, match="so what led to it stands"):
+        attendance.take_item(agenda_item=agenda_item, taken_at=time(15), by=send.clerk)
+
+
+def test_a_meeting_of_an_earlier_day_is_entered_only_by_who_says_so(send):
+    long_ago = timezone.now() - timedelta(days=2)
+    with pytest.raises(Refused, match="or say that the meeting was held already"):
+        schedule.schedule_meeting(body=send.body, starts_at=long_ago, by=send.clerk)
+
+    entered = schedule.schedule_meeting(body=send.body, starts_at=long_ago, in_the_past=True, by=send.clerk)
+
+    assert schedule.hold_meeting(meeting=entered, by=send.clerk).state == MeetingState.HELD
+    with pytest.raises(Refused, match="cannot have been held already"):
+        schedule.schedule_meeting(
+            body=send.body, starts_at=timezone.now() + timedelta(days=2), in_the_past=True, by=send.clerk
+        )
+
+
+def test_a_body_meets_once_at_a_time_unless_the_other_was_called_off(send):
+    meeting = meeting_of(send, days=1)
+    again = {"body": send.body, "starts_at": meeting.starts_at, "by": send.clerk}
+    with pytest.raises(Refused, match="meets then already"):
+        schedule.schedule_meeting(**again)
+
+    schedule.cancel_meeting(meeting=meeting, reason="The wrong room.", by=send.clerk)
+
+    assert schedule.schedule_meeting(**again)
+
+
+def test_an_agenda_number_is_given_once(send):
+    meeting = meeting_of(send, days=1)
+    schedule.list_item(meeting=meeting, title="Apologies", number=3, by=send.clerk)
+
+    with pytest.raises(Refused, match="Item 3 is “Apologies” already"):
+        schedule.list_item(meeting=meeting, title="Minutes", number=3, by=send.clerk)
+
+    assert schedule.list_item(meeting=meeting, title="Minutes", by=send.clerk).number == 4
+
+
+def test_a_meeting_known_from_a_paper_is_past_and_decides_nothing(send, submission):
+    known = {"body": send.body, "source": "Briefing note of 13 March 2025", "by": send.clerk}
+    with pytest.raises(Refused, match="Say which paper the meeting is known from"):
+        schedule.report_meeting(**known | {"source": " "}, starts_at=timezone.now() - timedelta(days=99))
+    with pytest.raises(Refused, match="Schedule the meeting instead"):
+        schedule.report_meeting(**known, starts_at=timezone.now() + timedelta(days=1))
+
+    reported = schedule.report_meeting(**known, starts_at=timezone.now() - timedelta(days=99))
+    spoken_of = schedule.list_item(
+        meeting=reported,
+        title="Priorities",
+        recommendation="To note.",
+        edition=submission.passage.edition,
+        by=send.clerk,
+    )
+
+    with pytest.raises(Refused, match="known only from a paper decides nothing here"):
+        schedule.list_item(meeting=reported, submission=submission, by=send.clerk)
+    with pytest.raises(Refused):
+        record(send, spoken_of)
+    with pytest.raises(Refused):
+        schedule.hold_meeting(meeting=reported, by=send.clerk)
+    assert public_selectors.route_of(submission.passage.edition)[0].detail == "Known from a paper"
+
+
+def called_off(send, submission, by_what=schedule.cancel_meeting):
+    """A meeting with an ordinary item and the submission on its agenda, which did not take place."""
+    meeting = item(send, submission, held=False).meeting
+    schedule.list_item(meeting=meeting, title="Apologies", by=send.clerk)
+    return by_what(meeting=meeting, reason="Snow.", by=send.clerk)
+
+
+@pytest.mark.parametrize("act", [schedule.cancel_meeting, schedule.find_inquorate])
+def test_what_a_called_off_meeting_left_undone_goes_onto_another_agenda_in_one_call(send, submission, act):
+    meeting, onto = called_off(send, submission, act), meeting_of(send, days=7)
+    schedule.list_item(meeting=onto, title="Apologies", by=send.clerk)
+
+    moved = schedule.relist(meeting=meeting, onto=onto, by=send.clerk)
+
+    meeting.refresh_from_db()
+    submission.refresh_from_db()
+    assert [(each.title, each.number, each.submission) for each in moved] == [("The strategy", 2, submission)]
+    assert (meeting.continued_as, submission.state) == (onto, SubmissionState.SCHEDULED)
+    with pytest.raises(Refused, match="Its items are on another agenda already"):
+        schedule.relist(meeting=meeting, onto=onto, by=send.clerk)
+
+
+def test_items_are_relisted_for_the_same_body_before_the_papers_are_out(send, wellbeing, submission):
+    meeting = called_off(send, submission)
+
+    with pytest.raises(Refused, match="The items are for the SEND Board"):
+        schedule.relist(meeting=meeting, onto=meeting_of(wellbeing, days=7), by=send.clerk)
+    with pytest.raises(Refused, match="Choose one whose papers are not out yet"):
+        schedule.relist(meeting=meeting, onto=item(send).meeting, by=send.clerk)
+    with pytest.raises(Refused, match="so its items stay where they are"):
+        schedule.relist(meeting=meeting_of(send, days=1), onto=meeting_of(send, days=7), by=send.clerk)
+
+
+def test_a_meeting_is_made_for_what_another_left_undone_or_nothing_changes(send, submission):
+    meeting, soon = called_off(send, submission), timezone.now() + timedelta(days=40)
+    schedule.schedule_meeting(body=send.body, starts_at=soon, by=send.clerk)
+    assert schedule.refusals_to_relist_anew(meeting=meeting, starts_at=soon, by=send.lead)
+    with pytest.raises(Refused, match="meets then already"):
+        schedule.relist_anew(meeting=meeting, starts_at=soon, by=send.clerk)
+    assert Meeting.objects.count() == 2
+
+    anew = schedule.relist_anew(meeting=meeting, starts_at=soon + timedelta(hours=1), by=send.clerk)
+
+    submission.refresh_from_db()
+    assert [each.title for each in anew.agenda.order_by("number")] == ["The strategy", "Apologies"]
+    assert (submission.state, anew.place) == (SubmissionState.SCHEDULED, meeting.place)
+    with pytest.raises(Refused, match="Its items are on another agenda already"):
+        schedule.relist_anew(meeting=meeting, starts_at=soon + timedelta(hours=2), by=send.clerk)
+
+
+def test_a_meeting_with_nothing_left_undone_is_not_made_anew(send):
+    meeting = schedule.cancel_meeting(meeting=meeting_of(send, days=7), reason="Snow.", by=send.clerk)
+
+    assert "It left nothing undone." in schedule.refusals_to_relist_anew(meeting=meeting, by=send.clerk)
+
+
+def test_nothing_is_decided_at_a_meeting_that_was_called_off(send, submission):
+    agenda_item = called_off(send, submission).agenda.get(number=1)
+
+    with pytest.raises(Refused, match="The meeting was cancelled, so it decided nothing"):
+        record(send, agenda_item)
+
+
+def test_a_postponed_meeting_takes_its_agenda_along(send, submission):
+    meeting = item(send, submission, held=False).meeting
+    later = timezone.now() + timedelta(days=7)
+
+    put_off = schedule.postpone_meeting(meeting=meeting, starts_at=later, reason="The hall is closed.", by=send.clerk)
+
+    meeting.refresh_from_db()
+    assert (meeting.state, meeting.continued_as) == (MeetingState.POSTPONED, put_off)
+    assert put_off.agenda.get().submission == submission
+    with pytest.raises(Refused, match="after the day of this meeting"):
+        schedule.postpone_meeting(meeting=put_off, starts_at=timezone.now(), reason="Again.", by=send.clerk)
+
+
+def test_the_day_of_a_meeting_is_put_right_until_its_papers_are_out_and_its_place_after_that(send):
+    meeting = meeting_of(send, days=30)
+    sooner = meeting.starts_at - timedelta(days=2)
+
+    meeting = schedule.amend_meeting(meeting=meeting, starts_at=sooner, place="Room 2", by=send.clerk)
+    schedule.list_item(meeting=meeting, title="The plan", by=send.clerk)
+    papers.publish_papers(meeting=meeting, by=send.clerk)
+
+    with pytest.raises(Refused, match="The papers are out and name its day and hour"):
+        schedule.amend_meeting(meeting=meeting, starts_at=sooner + timedelta(hours=1), place="Room 2", by=send.clerk)
+    schedule.amend_meeting(meeting=meeting, starts_at=sooner, place="Council House", by=send.clerk)
+
+    meeting.refresh_from_db()
+    assert (meeting.starts_at, meeting.place) == (sooner, "Council House")
+
+
+def test_a_time_beside_an_item_keeps_it_on_no_agenda_of_a_meeting_that_did_not_take_place(send, submission):
+    to_come = schedule.list_item(meeting=meeting_of(send, days=7), title="The plan", by=send.clerk)
+    with pytest.raises(Refused, match="The meeting has not begun yet: write down when the item was taken"):
+        attendance.take_item(agenda_item=to_come, taken_at=time(18, 10), by=send.clerk)
+    began = item(send, submission, held=False)
+    begins = timezone.localtime(began.meeting.starts_at).time()
+    attendance.take_item(agenda_item=began, taken_at=begins, by=send.clerk)
+
+    schedule.find_inquorate(meeting=began.meeting, reason="Three came.", by=send.clerk)
+
+    submission.refresh_from_db()
+    assert submission.state == SubmissionState.PROPOSED
+
+
+def broken_off(send, submission):
+    """An item of a meeting that went on a week later, as it was written up since; and the later meeting."""
+    strategy = item(send, submission)
+    onto = schedule.adjourn_meeting(
+        meeting=strategy.meeting, starts_at=timezone.now() + timedelta(days=7), reason="It is late.", by=send.clerk
+    )
+    begins = timezone.localtime(strategy.meeting.starts_at).time()
+    return attendance.take_item(agenda_item=strategy, taken_at=begins, by=send.clerk), onto
+
+
+def test_what_an_adjourned_meeting_had_decided_comes_off_the_agenda_on_which_it_goes_on(send, submission):
+    """It is written up after it broke off."""
+    taken, onto = broken_off(send, submission)
+    record(send, taken)
+    with pytest.raises(Refused, match="Item 1 was decided on before the meeting broke off"):
+        papers.publish_papers(meeting=onto, by=send.clerk)
+
+    schedule.take_off_item(agenda_item=onto.agenda.get(), reason="It was decided.", by=send.clerk)
+
+    submission.refresh_from_db()
+    assert submission.state == SubmissionState.DECIDED
+
+
+def test_what_an_adjourned_meeting_had_put_off_is_decided_at_the_one_on_whose_agenda_it_is(send, submission):
+    taken, onto = broken_off(send, submission)
+    put_off = record(send, taken, Outcome.DEFERRED, wording="Put off to the next meeting.")
+    papers.publish_papers(meeting=onto, short_notice_reason="It goes on.", by=send.clerk)
+    making.settle(send, put_off)
+
+    with clock(onto.starts_at + timedelta(hours=1)):
+        schedule.hold_meeting(meeting=onto, by=send.clerk)
+        assert record(send, onto.agenda.get()).outcome == Outcome.APPROVED
+
+
+def test_what_it_had_put_off_is_recorded_where_it_went_on_also_if_that_was_confirmed_later(send, submission):
+    taken, onto = broken_off(send, submission)
+    put_off = record(send, taken, Outcome.DEFERRED, wording="Put off to the next meeting.")
+
+    with clock(onto.starts_at + timedelta(hours=1)):
+        schedule.hold_meeting(meeting=onto, by=send.clerk)
+        making.settle(send, put_off)
+        assert record(send, onto.agenda.get()).outcome == Outcome.APPROVED
+
+
+def test_an_adjourned_meeting_goes_on_with_what_it_has_not_taken(send, submission):
+    meeting = item(send, held=False, days_ago=1).meeting
+    schedule.list_item(meeting=meeting, submission=submission, title="The plan", by=send.clerk)
+    with pytest.raises(Refused, match="only a meeting that has begun is adjourned"):
+        schedule.adjourn_meeting(
+            meeting=meeting, starts_at=timezone.now() + timedelta(days=1), reason="It is late.", by=send.clerk
+        )
+    schedule.hold_meeting(meeting=meeting, by=send.clerk)
+    taken, not_taken = meeting.agenda.order_by("number")
+    attendance.take_item(agenda_item=taken, taken_at=time(14, 30), by=send.clerk)
+
+    goes_on = schedule.adjourn_meeting(
+        meeting=meeting, starts_at=timezone.now() + timedelta(days=1), reason="It is late.", by=send.clerk
+    )
+
+    assert [each.title for each in goes_on.agenda.all()] == ["The plan"]
+    assert record(send, AgendaItem.objects.get(pk=taken.pk)).body == send.body
+    with pytest.raises(Refused, match="The meeting broke off"):
+        record(send, AgendaItem.objects.get(pk=not_taken.pk))
+
+
+def test_nobody_knows_before_a_meeting_that_too_few_come(send):
+    with pytest.raises(Refused, match="nobody knows who comes"):
+        schedule.find_inquorate(meeting=meeting_of(send, days=1), reason="Holidays.", by=send.clerk)
+
+
+@pytest.mark.parametrize("year", [1, 206, 2206, 9999])
+def test_a_slip_in_the_year_of_a_meeting_is_refused(send, year):
+    day = datetime(year, 6, 15, 14, tzinfo=UTC)
+
+    with pytest.raises(Refused, match="Look at the year"):
+        schedule.schedule_meeting(body=send.body, starts_at=day, in_the_past=year < 2000, by=send.clerk)
+
+
+def test_an_hour_that_the_clock_leaves_out_is_refused_and_one_that_comes_twice_is_the_first(send):
+    skipped = datetime(2027, 3, 28, 1, 30, tzinfo=LONDON)
+    twice = datetime(2027, 10, 31, 1, 30, tzinfo=LONDON)
+
+    with clock(datetime(2026, 12, 1, 9, tzinfo=UTC)):
+        with pytest.raises(Refused, match="there is no 01:30 on 28 March 2027"):
+            schedule.schedule_meeting(body=send.body, starts_at=skipped, by=send.clerk)
+        meeting = schedule.schedule_meeting(body=send.body, starts_at=twice, by=send.clerk)
+
+    meeting.refresh_from_db()
+    assert meeting.starts_at == datetime(2027, 10, 31, 0, 30, tzinfo=UTC)
+    assert "01:30 comes twice" in dates.caution(twice)
+    assert not dates.caution(skipped)
+
+
+def test_a_body_that_has_no_exempt_items_lists_and_holds_none(send):
+    meeting = meeting_of(send, days=20)
+    with pytest.raises(Refused, match="Mark it “not for publication”"):
+        schedule.list_item(meeting=meeting, title="A child", access=Access.EXEMPT, by=send.clerk)
+    offered = dict(AgendaItemForm(waiting=Submission.objects.none(), meeting=meeting).fields["access"].choices)
+    assert list(offered) == [Access.OPEN, Access.NOT_FOR_PUBLICATION]
+
+    schedule.list_item(meeting=meeting, title="A child", access=Access.NOT_FOR_PUBLICATION, by=send.clerk)
+    with pytest.raises(Refused, match="give it a title that anyone may read"):
+        schedule.hold_meeting(meeting=meeting, by=send.clerk)
+
+
+def test_an_item_is_put_right_until_the_agenda_is_out(send):
+    meeting = meeting_of(send, days=20)
+    listed = schedule.list_item(meeting=meeting, title="Short brakes", by=send.clerk)
+
+    right = schedule.amend_item(
+        agenda_item=listed, title="Short breaks", recommendation="To agree the budget.", by=send.clerk
+    )
+
+    assert (right.title, right.recommendation) == ("Short breaks", "To agree the budget.")
+    assert listed.history.filter(title="Short brakes").exists()
+    with pytest.raises(Refused, match="Give the item a title"):
+        schedule.amend_item(agenda_item=right, title=" ", by=send.clerk)
+    with pytest.raises(Refused, match="Only the clerk"):
+        schedule.amend_item(agenda_item=right, title="Mine", by=send.chair)
+    papers.publish_papers(meeting=meeting, by=send.clerk)
+    with pytest.raises(Refused, match="The agenda is out"):
+        schedule.amend_item(agenda_item=right, title="Another", by=send.clerk)
+
+
+def test_the_agenda_of_a_meeting_entered_afterwards_is_put_right_until_it_is_decided(send):
+    """It never came out here, so nobody went by it."""
+    slip = item(send)
+    mistake = schedule.list_item(meeting=slip.meeting, title="Of another board", by=send.clerk)
+
+    right = schedule.amend_item(agenda_item=slip, title="Short breaks", by=send.clerk)
+    schedule.take_off_item(agenda_item=mistake, reason="Another board took it.", by=send.clerk)
+
+    assert [each.title for each in slip.meeting.agenda.all()] == ["Short breaks"]
+    record(send, right)
+    with pytest.raises(Refused, match="What was decided on item 1 is recorded, so the item stands"):
+        schedule.amend_item(agenda_item=right, title="Breaks", by=send.clerk)
+    with pytest.raises(Refused, match="What was decided on item 1 is recorded, so the item stands"):
+        schedule.take_off_item(agenda_item=right, reason="A slip.", by=send.clerk)
+
+
+def test_a_meeting_that_was_said_to_be_held_by_mistake_is_called_off(send, submission):
+    meeting = item(send, submission).meeting
+
+    schedule.take_back_held(meeting=meeting, reason="The wrong button.", by=send.clerk)
+    schedule.find_inquorate(meeting=meeting, reason="Two of seven came.", by=send.clerk)
+
+    submission.refresh_from_db()
+    assert submission.state == SubmissionState.PROPOSED
+
+
+def test_a_meeting_of_which_something_is_recorded_was_held(send):
+    agenda_item = item(send)
+    record(send, agenda_item)
+
+    with pytest.raises(Refused, match="What was done at the meeting is recorded, so it took place"):
+        schedule.take_back_held(meeting=agenda_item.meeting, reason="A slip.", by=send.clerk)
+
+
+def test_what_was_decided_on_keeps_the_number_under_which_it_is_known(send):
+    meeting = item(send).meeting
+    mistake, decided, last = (schedule.list_item(meeting=meeting, title=title, by=send.clerk) for title in "abc")
+    record(send, decided)
+
+    with pytest.raises(Refused, match="decided on item 3 is recorded under that number, so nothing moves past it"):
+        schedule.amend_item(agenda_item=last, title="c", number=1, by=send.clerk)
+    schedule.take_off_item(agenda_item=mistake, reason="Another board took it.", by=send.clerk)
+
+    assert [(each.number, each.title) for each in meeting.agenda.order_by("number")][1:] == [(3, "b"), (4, "c")]
+
+
+@pytest.mark.parametrize(("place", "order"), [(1, "cabd"), (4, "abdc"), (3, "abcd")])
+def test_an_item_is_moved_on_the_agenda_and_the_others_make_room(send, place, order):
+    meeting = meeting_of(send, days=20)
+    moved = [schedule.list_item(meeting=meeting, title=title, by=send.clerk) for title in "abcd"][2]
+    with pytest.raises(Refused, match="The agenda has 4 items"):
+        schedule.amend_item(agenda_item=moved, title="c", number=5, by=send.clerk)
+
+    schedule.amend_item(agenda_item=moved, title="c", number=place, by=send.clerk)
+
+    assert [(each.number, each.title) for each in meeting.agenda.order_by("number")] == list(enumerate(order, 1))
+
+
+@pytest.mark.parametrize(("moved", "place", "order"), [("c", 1, "cab"), ("a", 9, "bca")])
+def test_an_item_moves_over_a_gap_in_the_numbers(send, moved, place, order):
+    meeting = meeting_of(send, days=20)
+    listed = {
+        title: schedule.list_item(meeting=meeting, title=title, number=number, by=send.clerk)
+        for title, number in (("a", 1), ("b", 4), ("c", 9))
+    }
+
+    schedule.amend_item(agenda_item=listed[moved], title=moved, number=place, by=send.clerk)
+
+    assert "".join(each.title for each in meeting.agenda.order_by("number")) == order
+
+
+def test_an_item_put_on_by_mistake_is_taken_off_with_a_reason_and_those_after_it_move_up(send):
+    meeting = meeting_of(send, days=20)
+    titles = ("Apologies", "A mistake", "The plan", "The budget")
+    mistake = [schedule.list_item(meeting=meeting, title=each, by=send.clerk) for each in titles][1]
+    papers.attach_paper(agenda_item=mistake, title="To follow", by=send.clerk)
+    with pytest.raises(Refused, match="Say why"):
+        schedule.take_off_item(agenda_item=mistake, reason=" ", by=send.clerk)
+    with pytest.raises(Refused, match="Only the clerk"):
+        schedule.take_off_item(agenda_item=mistake, reason="Mine.", by=send.chair)
+
+    off = schedule.take_off_item(agenda_item=mistake, reason="It is for the school forum.", by=send.clerk)
+
+    agenda = meeting.agenda.order_by("number")
+    assert [(each.number, each.title) for each in agenda] == [(1, "Apologies"), (2, "The plan"), (3, "The budget")]
+    assert not meeting_papers.standing(meeting).exists()
+    entry = LedgerEntry.objects.get(action="item.taken_off")
+    assert (entry.subject, "school forum" in entry.payload.canonical) == (f"agendaitem:{mistake.pk}", True)
+    assert off in meeting.items.all()
+    again = schedule.list_item(meeting=meeting, title="Any other business", by=send.clerk)
+    assert again.number == 4
+
+
+def test_nothing_more_is_done_to_an_item_that_was_taken_off(send):
+    meeting = meeting_of(send, days=20)
+    off = schedule.list_item(meeting=meeting, title="A mistake", by=send.clerk)
+    schedule.list_item(meeting=meeting, title="The plan", by=send.clerk)
+    off = schedule.take_off_item(agenda_item=off, reason="Wrong board.", by=send.clerk)
+
+    for refusals in (
+        schedule.refusals_to_take_off,
+        schedule.refusals_to_amend,
+        papers.refusals,
+        attendance.refusals_to_write_up,
+        private_session.refusals,
+        private_session.refusals_to_summarise,
+        record_actions.refusals,
+        duty_overrides.refusals_to_propose,
+        duty_overrides.refusals_to_agree,
+        work_programme.refusals_to_refer,
+    ):
+        assert "It was taken off the agenda. " in " ".join(refusals(agenda_item=off, by=send.clerk)), refusals
+    assert "It was taken off" in action_items.refusals(by=send.clerk, body=send.body, agenda_item=off)[0]
+    papers.publish_papers(meeting=meeting, by=send.clerk)
+    meeting.refresh_from_db()
+    assert [each.title for each in meeting_presenters.read(meeting).items] == ["The plan"]
+
+
+def test_an_edition_taken_off_waits_for_another_agenda_or_goes_back_to_its_draft(send, edition, submission):
+    meeting = meeting_of(send, days=20)
+    listed = schedule.list_item(meeting=meeting, submission=submission, by=send.clerk)
+    edition.refresh_from_db()
+    with pytest.raises(Refused, match="ask its clerk to take it off before the papers are out"):
+        submit.take_back_edition(edition=edition, reason="The wrong text.", by=send.lead)
+
+    schedule.take_off_item(agenda_item=listed, reason="It comes in May.", by=send.clerk)
+
+    submission.refresh_from_db()
+    assert submission.state == SubmissionState.PROPOSED
+    later = schedule.list_item(meeting=meeting_of(send, days=50), submission=submission, by=send.clerk)
+    schedule.list_item(meeting=meeting, title="The plan", by=send.clerk)
+    papers.publish_papers(meeting=meeting, by=send.clerk)
+    submission.refresh_from_db()
+    assert submission.state == SubmissionState.SCHEDULED  # the papers of another meeting are out, not its own
+    schedule.take_off_item(agenda_item=later, reason="The wrong text.", by=send.clerk)
+    with pytest.raises(Refused, match="Say why"):
+        submit.take_back_edition(edition=edition, reason="", by=send.lead)
+    back = submit.take_back_edition(edition=edition, reason="The wrong text.", by=send.lead)
+    assert back.state == EditionState.DRAFTING
+    assert not approval_status.is_before_its_boards(back.page)
+    anew = making.submit(back, Route.objects.get(), send)
+    assert (anew.state, anew.passage.number) == (SubmissionState.PROPOSED, 2)
+
+
+def test_once_the_agenda_is_out_an_item_is_withdrawn_as_an_outcome(send, submission):
+    meeting = meeting_of(send, days=20)
+    listed = schedule.list_item(meeting=meeting, submission=submission, by=send.clerk)
+    papers.publish_papers(meeting=meeting, by=send.clerk)
+
+    with pytest.raises(Refused, match="record at the meeting that it is withdrawn, and why"):
+        schedule.take_off_item(
+            agenda_item=AgendaItem.objects.get(pk=listed.pk), reason="It comes in May.", by=send.clerk
+        )
+
+
+def test_what_came_from_the_work_programme_stands_there_again(send):
+    planned = work_programme.plan_item(body=send.body, title="Short breaks", by=send.clerk)
+    listed = work_programme.list_planned(work_item=planned, meeting=meeting_of(send, days=20), by=send.clerk)
+
+    schedule.take_off_item(agenda_item=listed, reason="Not ready.", by=send.clerk)
+
+    assert work_programme.list_planned(work_item=planned, meeting=meeting_of(send, days=50), by=send.clerk).number == 1

@@ -1,0 +1,246 @@
+"""A body's work programme and what its meetings asked others to do: what the next agenda is drafted from."""
+
+from datetime import timedelta
+
+import pytest
+from django.utils import timezone
+
+from governance.exceptions import Refused
+from governance.files import actions as file_actions
+from governance.meetings import work_programme
+from governance.meetings.actions import action_items, papers, schedule
+from governance.meetings.actions import work_programme as work_programme_actions
+from governance.models import Decision, MeetingAction, WorkItem
+from governance.states import Outcome
+from tests.factories.governance import item, person, record, settle
+
+
+@pytest.fixture
+def next_one(send):
+    return schedule.schedule_meeting(body=send.body, starts_at=timezone.now() + timedelta(days=14), by=send.clerk)
+
+
+def in_days(days):
+    return timezone.localdate() + timedelta(days=days)
+
+
+def plan(send, title="Short breaks", **told):
+    return work_programme_actions.plan_item(body=send.body, title=title, by=send.clerk, **told)
+
+
+def assign(send, **told):
+    usual = {"text": "Send the figures.", "owner_title": "Head of SEND", "body": send.body, "by": send.clerk}
+    return action_items.assign_action(**usual | told)
+
+
+def test_the_next_agenda_is_drafted_from_what_is_planned_for_it(send, next_one):
+    schedule.schedule_meeting(body=send.body, starts_at=timezone.now() + timedelta(days=40), by=send.clerk)
+    soon = plan(send, wanted_by=in_days(20))
+    plan(send, "Wanted later", wanted_by=in_days(60))
+    for_it = plan(send, "For this one", meeting=next_one)
+
+    found = list(work_programme.planned_for(next_one))
+    work_programme_actions.draft_agenda(meeting=next_one, work_items=found, by=send.clerk)
+
+    assert set(found) == {soon, for_it}
+    assert {each.title for each in next_one.agenda.all()} == {soon.title, for_it.title}
+
+
+def test_usual_is_what_a_body_took_twice_or_all_where_it_met_once(send, next_one):
+    def taken(*titles, days_ago):
+        meeting = item(send, days_ago=days_ago).meeting
+        for title in titles:
+            schedule.list_item(meeting=meeting, title=title, by=send.clerk)
+        return [each.title for each in work_programme.taken_before(next_one).usual]
+
+    assert taken("Apologies", "A burst pipe", days_ago=60) == ["The strategy", "Apologies", "A burst pipe"]
+    assert taken("Apologies", "A loud bell", days_ago=30) == ["The strategy", "Apologies"]
+
+
+def test_what_is_deferred_waits_in_the_work_programme_for_the_next_agenda(send, next_one):
+    meeting = item(send).meeting
+    put_off = schedule.list_item(meeting=meeting, title="Fees", recommendation="That they stay.", by=send.clerk)
+    costs = file_actions.keep_file(name="costs.txt", data=b"They are covered.", by=send.clerk)
+    papers.attach_paper(agenda_item=put_off, file=costs, by=send.clerk)
+    settle(send, record(send, put_off, Outcome.DEFERRED, wording="To the next meeting."))
+
+    found = list(work_programme.planned_for(next_one))
+    work_programme_actions.draft_agenda(meeting=next_one, work_items=found, by=send.clerk)
+
+    again = next_one.agenda.get()
+    assert (again.title, again.recommendation) == (put_off.title, put_off.recommendation)
+    assert again.papers.get().file == costs
+
+
+def test_what_is_deferred_and_on_the_next_agenda_already_is_not_planned_again(send, next_one):
+    """The clerk does not wait with the agenda until the chair has confirmed."""
+    put_off = record(send, item(send), Outcome.DEFERRED, wording="To the next meeting.")
+    schedule.list_item(meeting=next_one, title=put_off.agenda_item.title, by=send.clerk)
+
+    settle(send, put_off)
+
+    assert not work_programme.planned(send.body).exists()
+
+
+def test_what_the_minutes_should_have_called_deferred_waits_in_the_work_programme(send):
+    first = settle(send, record(send, item(send)))
+    assert not work_programme.planned(send.body).exists()
+
+    slip = {"kind": Decision.Kind.CORRECTION, "concerns": first, "reasons": "A slip."}
+    settle(send, record(send, item(send), Outcome.DEFERRED, **slip))
+
+    assert work_programme.planned(send.body).get().arose_from == first.agenda_item
+
+
+def test_what_is_planned_is_listed_once(send, next_one):
+    planned = plan(send)
+
+    listed = work_programme_actions.list_planned(work_item=planned, meeting=next_one, by=send.clerk)
+
+    planned.refresh_from_db()
+    assert (planned.state, planned.agenda_item, planned.meeting) == (WorkItem.State.LISTED, listed, next_one)
+    with pytest.raises(Refused, match="It is on an agenda already"):
+        work_programme_actions.list_planned(work_item=planned, meeting=next_one, by=send.clerk)
+    with pytest.raises(Refused, match="It is on an agenda already"):
+        work_programme_actions.drop_planned(work_item=planned, reason="No time.", by=send.clerk)
+
+
+def test_what_is_planned_goes_with_its_item_to_another_meeting(send, next_one):
+    planned = plan(send)
+    work_programme_actions.list_planned(work_item=planned, meeting=next_one, by=send.clerk)
+
+    later = schedule.postpone_meeting(
+        meeting=next_one, starts_at=next_one.starts_at + timedelta(days=7), reason="Snow.", by=send.clerk
+    )
+
+    planned.refresh_from_db()
+    assert (planned.meeting, planned.agenda_item) == (later, later.agenda.get())
+
+
+def test_what_is_dropped_says_why(send):
+    planned = plan(send)
+    with pytest.raises(Refused, match="Say why it is not taken"):
+        work_programme_actions.drop_planned(work_item=planned, reason=" ", by=send.clerk)
+
+    assert (
+        work_programme_actions.drop_planned(work_item=planned, reason="Done.", by=send.clerk).state
+        == WorkItem.State.DROPPED
+    )
+    assert not work_programme.planned(send.body).exists()
+
+
+def test_an_item_is_referred_to_another_body_once(send, wellbeing):
+    agenda_item = item(send)
+
+    referred = work_programme_actions.refer_item(
+        agenda_item=agenda_item, to=wellbeing.body, note="Please decide.", by=send.clerk
+    )
+
+    assert (referred.body, referred.arose_from, referred.title) == (wellbeing.body, agenda_item, "The strategy")
+    assert list(work_programme.planned(wellbeing.body)) == [referred]
+    with pytest.raises(Refused, match="was referred to the Health and Wellbeing Board already"):
+        work_programme_actions.refer_item(agenda_item=agenda_item, to=wellbeing.body, by=send.clerk)
+    with pytest.raises(Refused, match="It is with the SEND Board already"):
+        work_programme_actions.refer_item(agenda_item=agenda_item, to=send.body, by=send.clerk)
+
+
+@pytest.mark.parametrize(
+    ("told", "said"),
+    [
+        ({"title": " "}, "Say what is to be taken"),
+        ({"wanted_by": timezone.localdate() - timedelta(days=1)}, "That day is past"),
+    ],
+)
+def test_what_is_planned_is_still_to_come(send, told, said):
+    with pytest.raises(Refused, match=said):
+        plan(send, **told)
+
+
+def test_it_is_planned_for_a_meeting_to_come_of_the_same_body(send, wellbeing, next_one):
+    with pytest.raises(Refused, match="Choose one to come"):
+        plan(send, meeting=item(send).meeting)
+    with pytest.raises(Refused, match="is a meeting of the SEND Board, not of the Health"):
+        work_programme_actions.plan_item(body=wellbeing.body, title="Sleep", meeting=next_one, by=wellbeing.clerk)
+    with pytest.raises(Refused, match="Only the clerk of the SEND Board"):
+        work_programme_actions.plan_item(body=send.body, title="Sleep", by=wellbeing.clerk)
+
+
+def test_an_action_is_closed_at_a_later_meeting_by_the_body(send, wellbeing):
+    action = assign(send, agenda_item=item(send, days_ago=14), body=None)
+    later = item(send).meeting
+
+    with pytest.raises(Refused, match="The SEND Board closes it, not the Health"):
+        action_items.close_action(
+            action=action, state=MeetingAction.State.DONE, at_meeting=item(wellbeing).meeting, by=send.clerk
+        )
+    closed = action_items.close_action(action=action, state=MeetingAction.State.DONE, at_meeting=later, by=send.clerk)
+
+    assert (closed.body, closed.state, closed.closed_at_meeting) == (send.body, MeetingAction.State.DONE, later)
+    assert not work_programme.open_actions(send.body).exists()
+    with pytest.raises(Refused, match="It is done already"):
+        action_items.report_progress(action=closed, progress="More.", by=send.clerk)
+
+
+def test_its_owner_says_how_far_an_action_is_and_does_not_close_it(send):
+    owner = person("The owner")
+    action = assign(send, owner=owner, owner_title="")
+
+    assert action_items.report_progress(action=action, progress="Half done.", by=owner).progress == "Half done."
+
+    with pytest.raises(Refused, match="Only the clerk of the SEND Board"):
+        action_items.close_action(
+            action=action, state=MeetingAction.State.DONE, at_meeting=item(send).meeting, by=owner
+        )
+    with pytest.raises(Refused, match="Only the clerk of the SEND Board"):
+        action_items.report_progress(action=action, progress="All done.", by=person("Somebody else"))
+
+
+def test_an_action_is_dropped_with_a_reason(send):
+    told = {"action": assign(send), "state": MeetingAction.State.DROPPED, "at_meeting": item(send).meeting}
+    with pytest.raises(Refused, match="Say why it is no longer wanted"):
+        action_items.close_action(by=send.clerk, **told)
+
+    dropped = action_items.close_action(by=send.clerk, progress="The law changed.", **told)
+
+    assert (dropped.state, dropped.progress) == (MeetingAction.State.DROPPED, "The law changed.")
+
+
+@pytest.mark.parametrize(
+    ("told", "said"), [({"text": " "}, "Say what is to be done"), ({"owner_title": " "}, "Say who does it")]
+)
+def test_an_action_says_what_and_who(send, told, said):
+    with pytest.raises(Refused, match=said):
+        assign(send, **told)
+
+
+def test_nothing_is_asked_for_before_the_meeting(send):
+    with pytest.raises(Refused, match="Mark it as held first"):
+        assign(send, agenda_item=item(send, held=False))
+
+
+def test_an_overdue_action_is_chased_once_a_day(send):
+    action = assign(send, due_on=in_days(-1))
+    assign(send, due_on=in_days(1))
+    assert list(work_programme.overdue(send.body)) == [action]
+
+    action_items.note_reminder(action=action, by=send.clerk)
+
+    with pytest.raises(Refused, match="was reminded today already"):
+        action_items.note_reminder(action=action, by=send.clerk)
+
+
+@pytest.mark.parametrize(("enter", "another"), [(plan, {"title": "Sleep"}), (assign, {"text": "Send the letters."})])
+def test_what_is_sent_twice_is_entered_once(send, enter, another):
+    enter(send)
+
+    with pytest.raises(Refused, match="The very same was entered already"):
+        enter(send)
+    assert enter(send, **another)
+
+
+def test_an_action_is_not_closed_before_it_was_asked_for(send):
+    action = assign(send, agenda_item=item(send), body=None)
+    before = item(send, days_ago=14).meeting
+
+    with pytest.raises(Refused, match="It was asked for later"):
+        action_items.close_action(action=action, state=MeetingAction.State.DONE, at_meeting=before, by=send.clerk)

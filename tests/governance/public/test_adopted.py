@@ -1,0 +1,191 @@
+"""What the public sees of an adopted edition and of what was decided on it."""
+
+from datetime import timedelta
+
+import pytest
+from django.utils import timezone
+
+from governance.models import Decision, Membership, Pin
+from governance.states import Outcome
+from tests.factories import governance as making
+from tests.governance.support.approval_rounds import adopt, boards, document, draft
+from tests.governance.support.public_pages import text_at
+
+pytestmark = pytest.mark.django_db
+
+
+WORDS = "Every child is heard."
+
+
+@pytest.fixture(scope="module")
+def standing(once_a_module):
+    cast = boards()
+    return {"cast": cast, "adopted": adopt(cast, draft(cast, WORDS, attachment=document()))}
+
+
+@pytest.fixture
+def adopted(beginning):
+    return beginning["adopted"]
+
+
+def test_an_adopted_edition_is_public_at_its_address(client, adopted):
+    text = text_at(client, "/strategies/send-strategy/2026/")
+
+    assert WORDS in text
+    assert "<h1" in text
+    assert Pin.objects.get().fingerprint in text
+
+
+def test_a_superseded_edition_leads_to_the_one_in_force(client, cast, adopted):
+    adopt(cast, draft(cast, "Every child is heard twice.", slug="2030"))
+
+    text = text_at(client, "/strategies/send-strategy/2026/")
+
+    assert WORDS in text
+    assert "no longer in force" in text
+    assert "It was in force from" in text
+    assert "/strategies/send-strategy/2030/" in text
+    assert "/strategies/send-strategy/2026/" in text_at(client, "/strategies/send-strategy/")
+
+
+def test_an_old_approval_leads_to_the_edition_that_took_the_place_of_what_it_approved(client, cast, adopted):
+    approval = Decision.objects.get(body__slug="send-board")
+    assert "Replaced by a later edition" not in text_at(client, approval.get_absolute_url())
+
+    with making.clock(timezone.now() + timedelta(days=400)):
+        newer = adopt(cast, draft(cast, "Every child is heard twice.", slug="2030"))
+        newer.refresh_from_db()
+        text = text_at(client, approval.get_absolute_url())
+
+    assert '/strategies/send-strategy/2030/">Replaced by a later edition</a>' in text
+    assert f"Done, {newer.effective_on:%-d %B %Y}" in text
+
+
+def test_a_file_is_served_as_it_was_pinned(client, adopted):
+    file = Pin.objects.get().files.get()
+
+    response = client.get(f"/strategies/send-strategy/2026/files/{file.sha256}/{file.name}")
+
+    assert b"".join(response.streaming_content) == b"the plan as it was"
+    assert file.sha256 in text_at(client, "/strategies/send-strategy/2026/")
+
+
+@pytest.mark.parametrize(
+    "rest", ["files/" + "0" * 64 + "/plan.txt", "files/abc/plan.txt", "files/" + "0" * 64 + "/%00", "files/"]
+)
+def test_no_other_file_is_served(client, adopted, rest):
+    assert client.get(f"/strategies/send-strategy/2026/{rest}").status_code == 404
+
+
+def test_a_decision_says_what_was_decided_by_whom_and_on_which_text(client, adopted):
+    decision = Decision.objects.get(body__slug="send-board")
+
+    text = text_at(client, f"/decisions/{decision.pk}/")
+
+    assert "SEND Board approved: Strategy 2026" in text
+    assert "Resolved: that the strategy be approved." in text
+    assert "Compared with what is published now: no difference" in text
+    assert f"/decisions/{decision.pk}/text/" in text
+    assert decision.pin.fingerprint in text
+    assert "Confirmed on" in text
+
+
+def test_the_text_of_a_decision_comes_from_its_pin(client, adopted):
+    decision = Decision.objects.first()
+
+    assert WORDS in text_at(client, f"/decisions/{decision.pk}/text/")
+
+
+def test_a_decision_says_when_something_else_is_published_now(client, cast, adopted):
+    adopt(cast, draft(cast, "Every child is heard twice.", slug="2030"))
+    decision = Decision.objects.filter(submission__passage__edition=adopted).first()
+
+    assert "Compared with what is published now: it differs" in text_at(client, f"/decisions/{decision.pk}/")
+
+
+def test_the_register_as_data_has_the_agreed_shape(client, adopted):
+    register = client.get("/decisions.json").json()
+
+    assert (register["total"], register["page"], register["pages"]) == (2, 1, 1)
+    assert {"id", "title", "body", "meeting_date", "outcome", "adopted", "page_url", "fingerprint", "record"} <= set(
+        register["decisions"][0]
+    )
+    assert register["decisions"][0]["adopted"] is True
+
+
+def test_a_decision_as_data_has_the_agreed_shape(client, adopted):
+    record = client.get(f"/decisions/{Decision.objects.first().pk}.json").json()
+
+    assert {"wording", "basis", "quorum", "since"} <= set(record)
+    assert record["fingerprint"] == Pin.objects.get().fingerprint
+
+
+@pytest.mark.parametrize(
+    ("query", "found"),
+    [
+        ("body=send-board", 1),
+        ("body=send-board&outcome=approved", 1),
+        ("outcome=rejected", 0),
+        ("body=nobody", 0),
+        ("year=1999", 0),
+        ("year=x", 0),
+        ("body=%00", 0),
+        ("page=99999999999999999999", 2),
+        ("page=-1", 2),
+        ("page=x", 2),
+        ("unknown=1", 2),
+        (f"year={timezone.localdate().year}", 2),
+    ],
+)
+def test_the_register_is_filtered_and_survives_any_question(client, adopted, query, found):
+    assert client.get(f"/decisions.json?{query}").json()["total"] == found
+    assert client.get(f"/decisions/?{query}").status_code == 200
+
+
+@pytest.mark.parametrize(
+    "address",
+    [
+        "/decisions/0/",
+        "/decisions/99999999999999999999999/",
+        "/decisions/99999999999999999999999.json",
+        "/decisions/x/",
+        "/decisions/1/texts/",
+        "/strategies/none/",
+        "/strategies/none/none/",
+        "/strategies/%00/",
+        "/strategies/send-strategy/2026/more/",
+    ],
+)
+def test_an_address_that_leads_nowhere_is_plainly_not_found(client, adopted, address):
+    assert client.get(address).status_code == 404
+
+
+def test_nobody_is_named_beyond_their_public_form(client, cast, adopted):
+    for membership in Membership.objects.all():
+        assert membership.person.name not in membership.public_name
+    for decision in Decision.objects.all():
+        shown = text_at(client, f"/decisions/{decision.pk}/") + str(client.get(f"/decisions/{decision.pk}.json").json())
+        for person in (cast.lead, cast.clerk, cast.chair):
+            assert person.name not in shown
+
+
+def test_a_decision_that_the_ledger_does_not_know_is_nowhere(client, cast, adopted):
+    addresses = ["/decisions/", "/decisions.json", adopted.get_absolute_url(), adopted.document.get_absolute_url()]
+    before = [text_at(client, address) for address in addresses]
+    known = Decision.objects.order_by("pk").last()
+    forged = Decision(
+        body=known.body,
+        submission=known.submission,
+        pin=known.pin,
+        title="A forged title",
+        wording="Forged words.",
+        outcome=Outcome.REJECTED,
+        basis="imported",
+        recorded_at=timezone.now(),
+        source="Nowhere",
+    )
+    making.slip_in(forged)
+
+    assert [text_at(client, address) for address in addresses] == before
+    for rest in ("/", "/text/", ".json"):
+        assert client.get(f"/decisions/{forged.pk}{rest}").status_code == 404

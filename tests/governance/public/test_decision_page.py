@@ -1,0 +1,199 @@
+"""What the page of a decision shows beyond its words: conditions, votes, interests, what became of it."""
+
+from datetime import timedelta
+
+import pytest
+from django.utils import timezone
+
+from governance import verify
+from governance.bodies.actions import registers
+from governance.decisions.actions import confirm
+from governance.files import actions as file_actions
+from governance.ledger import checkpoints
+from governance.meetings.actions import attendance, papers, schedule
+from governance.models import Membership, Post, Seat, Withholding
+from governance.redaction import actions as redaction_actions
+from governance.rules.types import NewCondition, Votes
+from governance.states import Outcome
+from tests.factories import governance as making
+
+pytestmark = pytest.mark.django_db
+
+
+@pytest.fixture(scope="module")
+def standing(under_way):
+    return under_way
+
+
+def page_of(client, decision, rest=""):
+    response = client.get(f"/decisions/{decision.pk}/{rest}")
+    assert response.status_code == 200
+    return " ".join(response.content.decode().split())
+
+
+def test_conditions_stand_in_the_heading_and_in_a_list(client, send, item):
+    due = timezone.localdate() + timedelta(days=30)
+    condition = NewCondition(text="Finance sign-off", owner_title="Head of Finance", due_on=due, suspensive=True)
+
+    page = page_of(client, making.record(send, item, Outcome.APPROVED_WITH_CONDITIONS, conditions=[condition]))
+
+    assert "SEND Board approved, with one condition: " in page
+    assert "Finance sign-off (Head of Finance), by" in page
+    assert "The edition waits until this is met." in page
+
+
+def test_a_body_that_is_renamed_decided_under_the_name_that_it_had(client, send, item):
+    decision = making.record(send, item)
+    send.body.name = "Inclusion Board"
+    registers.enter(row=send.body, by=making.BY)
+
+    page = page_of(client, decision)
+
+    assert "SEND Board approved: " in page
+    assert "Inclusion Board</a> (then called SEND Board)," in page
+    assert client.get(f"/decisions/{decision.pk}.json").json()["body"] == "SEND Board"
+
+
+def test_a_decision_on_a_report_leads_to_the_papers_that_the_body_had(client, send, settings, tmp_path):
+    settings.DATA_DIR = tmp_path
+    listed = making.item(send)
+    report = file_actions.keep_file(name="costs.txt", data=b"They are covered.", by=send.clerk)
+    papers.attach_paper(agenda_item=listed, file=report, title="Costs", by=send.clerk)
+    papers.publish_papers(meeting=listed.meeting, by=send.clerk)
+    decision = making.record(send, listed)
+
+    page = page_of(client, decision)
+
+    assert "had this paper before it" in page
+    assert f'href="/meetings/{listed.meeting_id}/papers/1/">Costs</a>' in page
+    assert "not about a document" not in page
+    told = client.get(f"/decisions/{decision.pk}.json").json()["papers"]
+    assert told == [{"number": 1, "title": "Costs", "sha256": report.sha256}]
+    checkpoints.issue()
+    record = tmp_path / "record.json"
+    record.write_bytes(client.get(f"/decisions/{decision.pk}.json").content)
+    assert verify.main(["--record", str(record)]) == verify.WHOLE
+    paper = f"/meetings/{listed.meeting_id}/papers/1/"
+    assert "Decided, not yet confirmed" in client.get(paper).content.decode()
+    making.settle(send, decision)
+    assert f'href="{decision.get_absolute_url()}">Approved</a>' in client.get(paper).content.decode()
+
+
+@pytest.mark.parametrize(("published_first", "named"), [(True, 1), (False, 2)])
+def test_a_paper_corrected_after_the_meeting_is_not_what_the_body_had(client, send, published_first, named):
+    """Where nothing of it was out before, as of a meeting entered afterwards, the correction puts a slip right."""
+    meeting = schedule.schedule_meeting(
+        body=send.body, starts_at=timezone.now() + timedelta(days=30), place="Room 2", by=send.clerk
+    )
+    listed = schedule.list_item(meeting=meeting, title="Costs", by=send.clerk)
+    first, second = (file_actions.keep_file(name="costs.txt", data=data, by=send.clerk) for data in (b"10", b"20"))
+    paper = papers.attach_paper(agenda_item=listed, file=first, by=send.clerk)
+    if published_first:
+        papers.publish_papers(meeting=meeting, by=send.clerk)
+    with making.clock(timezone.now() + timedelta(days=31)):
+        schedule.hold_meeting(meeting=meeting, by=send.clerk)
+        if not published_first:
+            papers.publish_papers(meeting=meeting, by=send.clerk)
+        decision = making.record(send, listed)
+        papers.correct_paper(paper=paper, file=second, why="The sum.", by=send.clerk)
+        before = client.get(f"/decisions/{decision.pk}.json").json()["papers"]
+        papers.publish_papers(meeting=meeting, by=send.clerk)
+
+        told = client.get(f"/decisions/{decision.pk}.json").json()["papers"]
+
+    assert [each["number"] for each in before] == [1]
+    assert [each["number"] for each in told] == [named]
+
+
+def test_the_downloaded_record_gives_the_very_text_that_was_decided(client, send, edition, tmp_path, capsys):
+    decision = making.decide(send, edition)
+    checkpoints.issue()
+    record, text = tmp_path / "record.json", tmp_path / "text.html"
+    record.write_bytes(client.get(f"/decisions/{decision.pk}.json").content)
+
+    assert verify.main(["--record", str(record), "--text", str(text)]) == verify.WHOLE
+
+    assert "The text in it is the one that was decided." in capsys.readouterr().out
+    assert decision.pin.html in text.read_text()
+
+
+@pytest.mark.parametrize("is_withheld", [True, False])
+def test_a_downloaded_record_without_a_text_is_checked_all_the_same(
+    client, send, edition, tmp_path, capsys, is_withheld
+):
+    if is_withheld:
+        decision = making.decide(send, edition)
+        officer = making.council_officer(Post.MONITORING_OFFICER)
+        redaction_actions.withhold(subject=decision.pin, ground=Withholding.Ground.PERSONAL, by=officer)
+    else:
+        decision = making.record(send, making.item(send))
+    checkpoints.issue()
+    record, text = tmp_path / "record.json", tmp_path / "text.html"
+    record.write_bytes(client.get(f"/decisions/{decision.pk}.json").content)
+
+    assert verify.main(["--record", str(record), "--text", str(text)]) == verify.WHOLE
+
+    said = capsys.readouterr().out
+    assert "The record is whole" in said
+    assert "there is none to compare" in said
+    assert f"There was no text to write to {text}." in said
+    assert not text.exists()
+
+
+def test_votes_stand_with_who_decided(client, send):
+    members = [making.member(send.body, Seat.COUNCILLOR, f"Member {name}") for name in ("Ash", "Bay", "Elm")]
+    listed = making.item(send)
+    making.attend(listed, send.clerk, *members)
+
+    page = page_of(client, making.record(send, listed, votes=Votes(votes_for=2, votes_against=1, abstentions=0)))
+
+    assert "2 for, 1 against, 0 abstained." in page
+
+
+def test_an_interest_names_nobody_who_is_known_by_the_seat(client, send):
+    member = making.member(send.body, Seat.PARENT_CARER, "Rowan Ash")
+    assert member.public_form == Membership.PublicForm.SEAT
+    listed = making.item(send)
+    making.attend(listed, send.clerk, member)
+    attendance.declare_interest(agenda_item=listed, membership=member, nature="Is a trustee", by=send.clerk)
+
+    page = page_of(client, making.record(send, listed))
+
+    assert page.count("declared an interest") == 1
+    assert "One member declared an interest and left the room for this item." in page
+    assert "Rowan Ash" not in page
+    assert "trustee" not in page
+
+
+def test_a_decision_leads_to_the_document_also_while_its_edition_is_a_draft_again(client, send, edition):
+    referral = making.decide(send, edition, Outcome.REFERRED_BACK)
+    document = edition.document.get_absolute_url()
+
+    assert f'href="{document}"' in page_of(client, referral)
+    assert client.get(document).status_code == 200
+
+
+def test_what_changed_since_its_own_last_decision_is_shown_as_text(client, send, route, edition):
+    referral = making.decide(send, edition, Outcome.REFERRED_BACK)
+    making.write(edition, "Every child is heard, at home and at school.", author=send.lead)
+    making.submit(edition, route, send)
+    again = making.record(send, making.item(send, making.waiting(edition)))
+
+    assert "See what changed" in page_of(client, again)
+    changes = page_of(client, again, "changes/")
+    assert "<del>" in changes
+    assert "<ins>" in changes
+    assert "at home and at school." in changes
+    making.settle(send, again)
+    assert f"/decisions/{again.pk}/changes/" in page_of(client, referral)
+
+
+def test_a_first_decision_has_nothing_to_compare(client, send, item):
+    assert client.get(f"/decisions/{making.record(send, item).pk}/changes/").status_code == 404
+
+
+def test_a_confirmed_decision_says_when(client, send, item):
+    decision = making.record(send, item)
+    confirm.confirm_decision(decision=decision, by=send.chair)
+
+    assert "Confirmed on" in page_of(client, decision)

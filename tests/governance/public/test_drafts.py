@@ -1,0 +1,178 @@
+"""What the public sees of editions and decisions on their way: the record, never a page's row."""
+
+from datetime import date, timedelta
+
+import pytest
+from django.utils import timezone
+
+from governance.decisions.actions import confirm
+from governance.documents import approval_status
+from governance.documents import selectors as document_selectors
+from governance.documents.actions import editions
+from governance.imports.actions import historic
+from governance.ledger import chain
+from governance.meetings.actions import private_session, schedule
+from governance.models import Access, Decision, Edition, Pin
+from governance.states import EditionState, Outcome
+from tests.factories.governance import begun, record_decision
+from tests.governance.support.approval_rounds import BY, adopt, boards, decide, document, draft, submit
+from tests.governance.support.public_pages import text_at
+
+pytestmark = pytest.mark.django_db
+
+WORDS = "Every child is heard."
+
+
+def test_a_draft_has_no_public_page_and_no_title(client, cast):
+    draft(cast, WORDS)
+
+    assert client.get("/strategies/send-strategy/2026/").status_code == 404
+    assert client.get("/strategies/send-strategy/").status_code == 404
+    assert "Strategy 2026" not in text_at(client, "/strategies/")
+
+
+def test_an_edition_on_its_route_shows_where_it_stands_but_not_its_text(client, cast):
+    edition = draft(cast, WORDS)
+    submit(cast, edition)
+    decide(cast, edition)
+
+    text = text_at(client, "/strategies/send-strategy/")
+
+    assert "On its route: Strategy 2026" in text
+    assert "Health and Wellbeing Board" in text
+    assert WORDS not in text
+    assert client.get("/strategies/send-strategy/2026/").status_code == 404
+
+
+def test_an_edition_adopted_for_a_later_day_waits_for_it_and_is_public_then_without_any_job(client):
+    cast = boards(effective_after_days=10)
+    edition = adopt(cast, draft(cast, WORDS))
+
+    assert edition.state == EditionState.ADOPTED
+    assert client.get("/strategies/send-strategy/2026/").status_code == 404
+    assert "On its route: Strategy 2026" in text_at(client, "/strategies/send-strategy/")
+
+    later = timezone.localdate() + timedelta(days=10)
+    assert approval_status.public_pin(edition, later) == Pin.objects.get()
+    assert document_selectors.shelf(edition.document, later).in_force == edition
+
+
+def test_an_edition_without_text_says_so(client, cast):
+    strategy = editions.create_document(
+        title="SEND Strategy", slug="send-strategy", kind="strategy", overseen_by=cast.board, by=BY
+    )
+    historic.import_edition(
+        document=strategy,
+        slug="2019-to-2022",
+        title="SEND Strategy 2019 to 2022",
+        state=EditionState.IN_FORCE,
+        source="A paper of 13 March 2025",
+        period="2019 to 2022",
+        period_ends=date(2022, 12, 31),
+        by=BY,
+    )
+
+    text = text_at(client, "/strategies/send-strategy/2019-to-2022/")
+
+    assert "We do not hold this text" in text
+    assert "In force. Its own end date, 31 December 2022, has passed." in text
+    assert "A paper of 13 March 2025" in text
+
+
+def test_a_file_of_a_draft_is_not_served(client, cast):
+    edition = draft(cast, WORDS, attachment=document())
+    submit(cast, edition)
+    file = Pin.objects.get().files.get()
+
+    assert client.get(f"/strategies/send-strategy/2026/files/{file.sha256}/{file.name}").status_code == 404
+
+
+def test_a_decision_is_a_draft_until_it_is_confirmed(client, cast):
+    edition = draft(cast, WORDS)
+    submit(cast, edition)
+    decision = decide(cast, edition, confirmed=False)
+
+    assert text_at(client, f"/decisions/{decision.pk}/").count("Draft, not yet confirmed") == 1
+    assert "Draft, not yet confirmed" in text_at(client, "/decisions/")
+
+
+def test_an_imported_decision_says_that_its_text_is_not_held(client, cast):
+    self_evaluation = editions.create_document(
+        title="Self-evaluation", slug="sef", kind="sef", overseen_by=cast.board, by=BY
+    )
+    edition = historic.import_edition(
+        document=self_evaluation,
+        slug="2023-24",
+        title="Self-evaluation 2023/24",
+        state=EditionState.IN_FORCE,
+        source="A paper of 13 March 2025",
+        by=BY,
+    )
+    decision = historic.record_imported_decision(
+        edition=edition,
+        body=cast.board,
+        outcome=Outcome.APPROVED,
+        date_stated="June 2024",
+        source="A paper of 13 March 2025",
+        by=BY,
+    )
+
+    assert "Text not held" in text_at(client, f"/decisions/{decision.pk}/text/")
+    assert "June 2024" in text_at(client, f"/decisions/{decision.pk}/")
+    summary = client.get("/decisions.json").json()["decisions"][0]
+    assert (summary["text"], summary["meeting_date"]) == ("not held", "June 2024")
+    assert "fingerprint" not in summary
+    found = {
+        year: client.get(f"/decisions.json?year={year}").json()["total"] for year in ("2024", "2023", "not-stated")
+    }
+    assert found == {"2024": 1, "2023": 0, "not-stated": 0}
+    assert '<option value="2024"' in text_at(client, "/decisions/")
+
+
+def test_an_exempt_decision_and_its_text_are_nowhere(client, cast):
+    edition = draft(cast, WORDS)
+    submission = submit(cast, edition)
+    meeting = schedule.schedule_meeting(body=cast.board, starts_at=begun(), in_the_past=True, by=cast.clerk)
+    item = schedule.list_item(meeting=meeting, submission=submission, by=cast.clerk)
+    ground = {"access": Access.NOT_FOR_PUBLICATION, "public_title": "A text", "closed_reason": "It names a child."}
+    private_session.close_item(agenda_item=item, by=cast.clerk, **ground)
+    schedule.hold_meeting(meeting=meeting, by=cast.clerk)
+    decision = record_decision(
+        agenda_item=item,
+        submission=submission,
+        outcome=Outcome.APPROVED,
+        wording="Secret words.",
+        public_wording="It was agreed.",
+        decided_on=timezone.localdate(meeting.starts_at),
+        by=cast.clerk,
+    )
+    confirm.confirm_decision(decision=decision, by=cast.chair)
+
+    assert client.get(f"/decisions/{decision.pk}/text/").status_code == 404
+    for address in (f"/decisions/{decision.pk}/", f"/decisions/{decision.pk}.json", "/decisions.json"):
+        text = client.get(address).content.decode()
+        assert "Secret words" not in text
+        assert WORDS not in text
+        assert edition.title not in text
+    assert client.get("/decisions.json").json()["total"] == 0
+    assert "Secret words" not in text_at(client, "/decisions/")
+
+
+def test_an_invented_edition_is_marked(client, cast):
+    edition = draft(cast, WORDS)
+    edition.provenance = Edition.Provenance.INVENTED
+    chain.keep(edition, action="edition.marked", by=BY)
+    adopt(cast, edition)
+
+    assert "Invented" in text_at(client, "/strategies/send-strategy/2026/")
+    assert "Invented" in text_at(client, "/strategies/send-strategy/")
+    assert "Invented" in text_at(client, f"/decisions/{Decision.objects.first().pk}/")
+
+
+def test_the_page_of_a_decision_is_there_before_its_edition_is_public(client, cast):
+    edition = draft(cast, WORDS)
+    submit(cast, edition)
+    decide(cast, edition)
+
+    for record in client.get("/decisions.json").json()["decisions"]:
+        assert client.get(record["page_url"]).status_code == 200

@@ -1,0 +1,211 @@
+"""Two other officers let one person do two duties on one item; that is said of the decision for good."""
+
+from datetime import timedelta
+
+import pytest
+from django.utils import timezone
+
+from governance.bodies.actions import appointments
+from governance.decisions import follow_up
+from governance.decisions import selectors as decision_selectors
+from governance.decisions.actions import confirm, duty_overrides
+from governance.meetings.actions import attendance
+from governance.models import Override, Seat
+from tests.factories.governance import (
+    BY,
+    LONG_AGO,
+    board,
+    clock,
+    draft,
+    item,
+    member,
+    person,
+    record,
+    route,
+    settle,
+    submit,
+    why_not_recorded,
+)
+from tests.governance.support.rejections import refused
+
+
+@pytest.fixture(scope="module")
+def standing(once_a_module):
+    """A board has before it a text that its clerk wrote some of."""
+    send = board("SEND Board")
+    submission = submit(draft(send, author=send.clerk), route(send), send)
+    return {"send": send, "written_by_the_clerk": item(send, submission)}
+
+
+@pytest.fixture
+def written_by_the_clerk(beginning):
+    return beginning["written_by_the_clerk"]
+
+
+def officer(send, name, post):
+    found = person(name)
+    appointments.appoint(person=found, body=send.body, post=post, valid_from=LONG_AGO, by=BY)
+    return found
+
+
+def proposed(send, agenda_item, duty=Override.Duty.RECORD, **changed):
+    usual = {
+        "agenda_item": agenda_item,
+        "person": send.clerk,
+        "duty": duty,
+        "reason": "The council has one clerk.",
+        "by": send.lead,
+    }
+    return duty_overrides.propose_override(**usual | changed)
+
+
+def overridden(send, agenda_item, duty=Override.Duty.RECORD, **changed):
+    by = officer(send, "Scrutiny officer", "scrutiny_officer")
+    return duty_overrides.agree_override(
+        agenda_item=agenda_item, proposal=proposed(send, agenda_item, duty, **changed), by=by
+    )
+
+
+def test_an_author_may_then_record(send, written_by_the_clerk):
+    assert why_not_recorded(agenda_item=written_by_the_clerk, by=send.clerk) == [
+        "You wrote some of this text, so another person must record the decision on it."
+    ]
+
+    overridden(send, written_by_the_clerk)
+
+    assert record(send, written_by_the_clerk).recorded_by == send.clerk
+
+
+def test_the_recorder_may_then_confirm(send):
+    agenda_item = item(send)
+    appointments.appoint(person=send.clerk, body=send.body, post="vice_chair", valid_from=LONG_AGO, by=BY)
+    decision = record(send, agenda_item)
+    refused("You recorded this decision", confirm.confirm_decision, decision=decision, by=send.clerk)
+
+    overridden(send, agenda_item, Override.Duty.CONFIRM)
+
+    assert confirm.confirm_decision(decision=decision, by=send.clerk)
+
+
+def test_it_is_said_of_the_decision_for_good_and_in_a_register(send, written_by_the_clerk):
+    override = overridden(send, written_by_the_clerk)
+    found = follow_up.of(record(send, written_by_the_clerk))
+
+    assert found.overrides == (override,)
+    said = " ".join(follow_up.sentences(found))
+    assert "Two officers agreed" in said
+    assert "Clerk" not in said, "names are inside only"
+    assert list(decision_selectors.overrides(body=send.body)) == [override]
+
+
+def test_an_interest_nobody_overrides(send):
+    agenda_item = item(send)
+    seat = member(send.body, Seat.COUNCIL_OFFICER, "A seat of the clerk")
+    attendance.declare_interest(agenda_item=agenda_item, membership=seat, by=send.clerk)
+    overridden(send, agenda_item, person=seat.person)
+
+    assert "You declared an interest" in " ".join(why_not_recorded(agenda_item=agenda_item, by=seat.person))
+
+
+def test_it_is_asked_for_by_an_officer_who_is_not_the_one_and_with_a_reason(send, wellbeing, written_by_the_clerk):
+    item_of = {"send": send, "agenda_item": written_by_the_clerk}
+
+    refused("You would do both duties", proposed, **item_of, by=send.clerk)
+    refused("Only officers of the SEND Board", proposed, **item_of, by=wellbeing.clerk)
+    refused("Only officers of the SEND Board", proposed, **item_of, by=send.chair)
+    refused("Say why nobody else can do it", proposed, **item_of, reason=" ")
+    proposed(send, written_by_the_clerk)
+    refused("It was asked for already", proposed, **item_of)
+
+
+def test_another_officer_agrees_who_is_not_the_one_either(send, wellbeing, written_by_the_clerk):
+    agreeing = {"agenda_item": written_by_the_clerk, "proposal": proposed(send, written_by_the_clerk)}
+
+    refused("so another must agree", duty_overrides.agree_override, **agreeing, by=send.lead)
+    refused("so another officer must agree", duty_overrides.agree_override, **agreeing, by=send.clerk)
+    refused("Only officers of the SEND Board", duty_overrides.agree_override, **agreeing, by=wellbeing.clerk)
+    refused(
+        "on another item",
+        duty_overrides.agree_override,
+        **agreeing | {"agenda_item": item(send)},
+        by=officer(send, "Scrutiny officer", "scrutiny_officer"),
+    )
+
+
+def test_what_is_only_asked_for_changes_nothing(send, written_by_the_clerk):
+    proposed(send, written_by_the_clerk)
+
+    assert "You wrote some of this text" in " ".join(why_not_recorded(agenda_item=written_by_the_clerk, by=send.clerk))
+
+
+def test_it_must_be_agreed_within_a_week(send, written_by_the_clerk):
+    proposal = proposed(send, written_by_the_clerk)
+    other = officer(send, "Scrutiny officer", "scrutiny_officer")
+    agreeing = {"agenda_item": written_by_the_clerk, "proposal": proposal, "by": other}
+
+    with clock(timezone.now() + timedelta(days=7, minutes=1)):
+        refused("The time to agree to this is over", duty_overrides.agree_override, **agreeing)
+        assert not duty_overrides.open_proposals(written_by_the_clerk).exists()
+    assert duty_overrides.agree_override(**agreeing)
+
+
+def test_it_is_agreed_once(send, written_by_the_clerk):
+    proposal = proposed(send, written_by_the_clerk)
+    agreeing = {
+        "agenda_item": written_by_the_clerk,
+        "proposal": proposal,
+        "by": officer(send, "Scrutiny officer", "scrutiny_officer"),
+    }
+    duty_overrides.agree_override(**agreeing)
+
+    refused("It was agreed already", duty_overrides.agree_override, **agreeing)
+    refused("It was agreed already", proposed, send=send, agenda_item=written_by_the_clerk)
+
+
+def test_nothing_is_said_of_a_decision_that_two_persons_made_already(send, written_by_the_clerk):
+    proposal = proposed(send, written_by_the_clerk)
+    other = officer(send, "Other clerk", "clerk")
+    decision = settle(send, record(send, written_by_the_clerk, by=other))
+
+    asked = {"send": send, "agenda_item": written_by_the_clerk}
+    refused("recorded and confirmed", proposed, **asked, duty=Override.Duty.CONFIRM)
+    refused(
+        "recorded and confirmed",
+        duty_overrides.agree_override,
+        agenda_item=written_by_the_clerk,
+        proposal=proposal,
+        by=other,
+    )
+    assert follow_up.of(decision).overrides == ()
+    assert duty_overrides.waiting_for(other) == []
+
+
+def test_who_asked_must_still_be_an_officer(send, written_by_the_clerk):
+    proposal = proposed(send, written_by_the_clerk)
+    other = officer(send, "Scrutiny officer", "scrutiny_officer")
+    appointments.end(dated=send.lead.appointments.get(), on=timezone.localdate() - timedelta(days=1), by=BY)
+
+    refused(
+        "is no officer of the SEND Board any more",
+        duty_overrides.agree_override,
+        agenda_item=written_by_the_clerk,
+        proposal=proposal,
+        by=other,
+    )
+
+
+def test_everyone_finds_the_decisions_in_which_one_person_did_two_duties(send, written_by_the_clerk, client):
+    record(send, item(send))
+    assert "did two duties" not in client.get("/decisions/").content.decode()
+    overridden(send, written_by_the_clerk)
+    flagged = record(send, written_by_the_clerk)
+
+    page = client.get("/decisions/", {"duties": "two"}).content.decode()
+    listed = client.get("/decisions.json", {"duties": "two"}).json()["decisions"]
+    table = client.get("/decisions.csv", {"duties": "two"}).content.decode()
+
+    assert "One person did two duties" in page
+    assert [each["id"] for each in listed] == [flagged.pk]
+    assert len(table.splitlines()) == 2
+    assert "Two officers agreed" in client.get(flagged.get_absolute_url()).content.decode()
+    assert client.get("/decisions.json", {"duties": "none"}).json()["decisions"] == []

@@ -1,0 +1,820 @@
+"""Executive decisions wait until they can no longer be called in; called in, they wait for the answer."""
+
+from copy import deepcopy
+from datetime import UTC, date, datetime, time, timedelta
+from functools import partial
+
+import pytest
+from django.utils import timezone
+
+from governance.admin.dashboard import todo
+from governance.admin.forms import ItemForms
+from governance.admin.forms.decisions import AnswerForm
+from governance.approvals.actions import adopt
+from governance.approvals.actions import submit as submit_actions
+from governance.audit import integrity
+from governance.bodies.actions import appointments, registers
+from governance.decisions import follow_up
+from governance.decisions import selectors as decision_selectors
+from governance.decisions.actions import amend, publish
+from governance.documents import approval_status
+from governance.documents import selectors as document_selectors
+from governance.documents.actions import editions
+from governance.exceptions import Refused
+from governance.imports.actions import historic
+from governance.ledger import chain
+from governance.ledger.actors import Command
+from governance.meetings.actions import schedule
+from governance.models import Decision, Document, LegalKind, Meeting, Membership, Route, RouteStage, Seat, Terms
+from governance.rules import effective_dates
+from governance.rules.notice_periods import LONDON
+from governance.rules.types import Formalities
+from governance.scrutiny.actions import call_in as call_in_actions
+from governance.states import CallInState, EditionState, Outcome
+from tests import databases
+from tests.factories.governance import (
+    BY,
+    board,
+    cabinet,
+    clock,
+    councillors,
+    decide,
+    draft,
+    item,
+    record,
+    route,
+    settle,
+    submit,
+    waiting,
+    write,
+)
+from tests.governance.support.rejections import refused
+
+# The Thursday before the early May bank holiday of 2026 (4 May); the fifth working day after it is 8 May.
+THURSDAY = datetime(2026, 4, 30, 11, 0, tzinfo=UTC)
+URGENT = Formalities(urgency=Decision.Urgency.SPECIAL_URGENCY, urgency_agreed_by="The chair of scrutiny")
+WHY = {"reasons": "It is needed.", "alternatives": "Not to have one."}
+
+
+@pytest.fixture(scope="module")
+def standing(once_a_module):
+    """The Cabinet has approved an edition shortly before `THURSDAY`, and published that."""
+    executive, scrutiny = cabinet(), board("Scrutiny Board", kind=LegalKind.SCRUTINY)
+    along = route(executive)
+    with clock(THURSDAY - timedelta(minutes=10)):
+        agenda_item = item(executive, submit(draft(executive), along, executive))
+        decision = settle(executive, record(executive, agenda_item, **WHY))
+        publish.publish_notice(decision=decision, by=executive.clerk)
+    return {"executive": executive, "scrutiny": scrutiny, "published": decision}
+
+
+@pytest.fixture
+def executive(beginning):
+    return beginning["executive"]
+
+
+@pytest.fixture
+def scrutiny(beginning):
+    return beginning["scrutiny"]
+
+
+@pytest.fixture
+def published(beginning):
+    return beginning["published"]
+
+
+@pytest.fixture
+def decision(executive):
+    """It has approved another, and nobody has published that."""
+    with clock(THURSDAY):
+        return settle(executive, record(executive, another_edition(executive), **WHY))
+
+
+def another_edition(executive):
+    """At a meeting of the Cabinet that was held."""
+    along = Route.objects.get(name=executive.body.name)
+    return item(executive, submit(draft(executive, slug="2027"), along, executive))
+
+
+def edition_of(decision):
+    return Decision.objects.get(pk=decision.pk).submission.passage.edition
+
+
+def called_in(executive, decision, at, signed=("Ada", "Bayo"), grounds="No alternatives were weighed."):
+    with clock(at):
+        return call_in_actions.receive_call_in(
+            decision=decision,
+            received_at=at,
+            grounds=grounds,
+            signatories=councillors(*signed),
+            by=executive.clerk,
+        )
+
+
+def accepted_call_in(executive, decision, **changed):
+    received = called_in(executive, decision, may(6, 10), **changed)
+    return call_in_actions.accept_call_in(call_in=received, by=executive.clerk)
+
+
+def heard(scrutiny, on):
+    """A meeting of the scrutiny board that was held then."""
+    with clock(on):
+        return item(scrutiny).meeting
+
+
+def answer(scrutiny, call_in, state, on):
+    meeting = heard(scrutiny, on)
+    with clock(on):
+        return call_in_actions.answer_call_in(
+            call_in=call_in, state=state, heard_at=meeting, answer="Resolved.", by=scrutiny.clerk
+        )
+
+
+def may(day, hour=0, minute=0):
+    return datetime(2026, 5, day, hour, minute, tzinfo=LONDON)
+
+
+class TestBeforeAnyCallIn:
+    def test_until_it_is_published_nothing_is_in_force(self, decision):
+        edition = edition_of(decision)
+
+        assert (edition.state, edition.effective_on) == (EditionState.ADOPTED, None)
+        assert approval_status.public_pin(edition, may(31).date()) is None
+        assert "not published yet" in " ".join(adopt.refusals_to_bring_into_force(edition=edition))
+
+    def test_it_is_in_force_the_day_after_the_time_ends(self, published):
+        edition = edition_of(published)
+
+        assert edition.effective_on == may(9).date()
+        with clock(may(8, 17)):
+            assert adopt.bring_due_into_force(by=Command("tests")) == []
+        with clock(may(9, 1)):
+            assert adopt.bring_due_into_force(by=Command("tests")) == [edition]
+
+    def test_published_late_it_is_in_force_late(self, executive, decision):
+        with clock(may(5, 9)):
+            publish.publish_notice(decision=decision, by=executive.clerk)
+
+        assert edition_of(decision).effective_on == may(13).date()
+
+    def test_its_own_later_day_counts(self, executive):
+        with clock(THURSDAY):
+            later = record(executive, another_edition(executive), effective_on=date(2026, 6, 1), **WHY)
+            publish.publish_notice(decision=settle(executive, later), by=executive.clerk)
+
+        assert edition_of(later).effective_on == date(2026, 6, 1)
+
+    def test_what_was_agreed_to_be_urgent_does_not_wait(self, executive):
+        with clock(THURSDAY):
+            urgent = settle(executive, record(executive, another_edition(executive), formalities=URGENT, **WHY))
+
+        assert effective_dates.why_not_called_in(urgent) == [
+            "It is exempt: The chair of scrutiny agreed that it could not wait."
+        ]
+        assert edition_of(urgent).state == EditionState.IN_FORCE
+
+    def test_a_partnership_is_never_called_in(self, send):
+        decided = record(send, item(send))
+
+        assert effective_dates.why_not_called_in(decided) == ["Decisions of the SEND Board cannot be called in."]
+
+    def test_a_report_that_was_only_noted_is_neither_to_be_published_nor_called_in(self, executive):
+        noted = settle(executive, record(executive, item(executive), Outcome.NOTED, **WHY))
+
+        assert "nothing to call in" in " ".join(effective_dates.why_not_called_in(noted))
+        assert effective_dates.unpublished([executive.body]) == []
+
+    def test_what_should_have_read_approved_is_published_and_can_be_called_in(self, executive):
+        noted = settle(executive, record(executive, item(executive, days_ago=7), Outcome.NOTED, **WHY))
+        correcting = {"kind": Decision.Kind.CORRECTION, "concerns": noted}
+        approved = settle(executive, record(executive, item(executive), **correcting, **WHY))
+
+        assert effective_dates.unpublished([executive.body]) == [approved]
+        publish.publish_notice(decision=approved, by=executive.clerk)
+
+        assert effective_dates.starts_on(approved) > timezone.localdate()
+        assert call_in_actions.refusals(decision=approved, by=executive.clerk) == []
+
+    def test_it_is_published_once_by_the_clerk(self, executive, scrutiny, published):
+        refused("It was published on 30 April 2026", publish.publish_notice, decision=published, by=executive.clerk)
+        refused("Only the clerk", publish.publish_notice, decision=published, by=scrutiny.clerk)
+
+
+class TestARequest:
+    def test_in_time_it_suspends_the_decision(self, executive, published):
+        call_in = called_in(executive, published, may(8, 15, 59))
+        call_in_actions.accept_call_in(call_in=call_in, by=executive.clerk)
+
+        edition = edition_of(published)
+        assert edition.effective_on is None
+        with clock(may(20)):
+            assert adopt.bring_due_into_force(by=Command("tests")) == []
+            assert effective_dates.is_suspended(published)
+
+    def test_until_the_clerk_has_judged_it_it_suspends_too(self, executive, published):
+        called_in(executive, published, may(8, 15, 59))
+
+        assert edition_of(published).effective_on is None
+
+    @pytest.mark.parametrize("minute", [0, 30])
+    def test_at_the_hour_or_later_it_is_too_late(self, executive, published, minute):
+        late = called_in(executive, published, may(8, 16, minute))
+
+        assert edition_of(published).effective_on == may(9).date()
+        refused(
+            "came too late: the time for it ended on 8 May 2026 at 16:00",
+            call_in_actions.accept_call_in,
+            call_in=late,
+            by=executive.clerk,
+        )
+        refusal = call_in_actions.refuse_call_in(call_in=late, reason="It came half an hour late.", by=executive.clerk)
+        assert refusal.state == CallInState.REFUSED
+
+    def test_refused_it_lets_the_decision_go_on(self, executive, published):
+        call_in = called_in(executive, published, may(6, 10), signed=("Ada",))
+        refused(
+            "2 councillors must sign a call-in, and 1 did",
+            call_in_actions.accept_call_in,
+            call_in=call_in,
+            by=executive.clerk,
+        )
+
+        call_in_actions.refuse_call_in(call_in=call_in, reason="One signature.", by=executive.clerk)
+
+        assert edition_of(published).effective_on == may(9).date()
+        with clock(may(7)):
+            told = follow_up.sentences(follow_up.of(published))
+        assert "A request to call it in was not valid: One signature." in told
+        assert "It can be called in until 16:00 on 8 May 2026." in told
+
+    def test_only_councillors_sign_and_none_of_the_executive(self, executive, published):
+        with clock(may(6, 10)):
+            call_in = call_in_actions.receive_call_in(
+                decision=published,
+                received_at=may(6, 10),
+                grounds="No alternatives.",
+                signatories=[*councillors("Ada", "Bayo"), executive.chair],
+                by=executive.clerk,
+            )
+
+        refused("Leave out: Cabinet Chair", call_in_actions.accept_call_in, call_in=call_in, by=executive.clerk)
+
+    def test_who_sits_on_the_executive_signs_none_of_its_decisions_from_another_seat(self, executive, published):
+        (ada,) = councillors("Ada")
+        appointments.seat_member(
+            person=ada, body=executive.body, seat=Seat.COUNCILLOR, valid_from=date(2020, 1, 1), by=Command("tests")
+        )
+        with clock(may(6, 10)):
+            call_in = call_in_actions.receive_call_in(
+                decision=published,
+                received_at=may(6, 10),
+                grounds="No alternatives.",
+                signatories=[ada, *councillors("Bayo", "Cem")],
+                by=executive.clerk,
+            )
+
+        refused("Leave out: Ada", call_in_actions.accept_call_in, call_in=call_in, by=executive.clerk)
+
+    def test_it_is_answered_once_it_is_found_valid(self, executive, published):
+        call_in = called_in(executive, published, may(6, 10))
+        assert call_in_actions.refusals_to_answer(call_in=call_in, by=executive.clerk)
+
+        accepted = call_in_actions.accept_call_in(call_in=call_in, by=executive.clerk)
+
+        assert call_in_actions.refusals_to_answer(call_in=accepted, by=executive.clerk) == []
+
+    def test_it_gives_grounds(self, executive, published):
+        call_in = called_in(executive, published, may(6, 10), grounds=" ")
+
+        refused("gives its grounds", call_in_actions.accept_call_in, call_in=call_in, by=executive.clerk)
+
+    def test_it_comes_once(self, executive, published):
+        called_in(executive, published, may(6, 10))
+
+        with clock(may(6, 11)):
+            refused(
+                "can be called in once",
+                call_in_actions.receive_call_in,
+                decision=published,
+                received_at=may(6, 11),
+                grounds="Once more.",
+                signatories=[],
+                by=executive.clerk,
+            )
+
+    def test_a_draft_that_was_called_in_is_not_recorded_anew_past_it(self, executive):
+        """Else the new entry would be carried out as if nobody had asked."""
+        with clock(THURSDAY):
+            unconfirmed = record(executive, item(executive), **WHY)
+            publish.publish_notice(decision=unconfirmed, by=executive.clerk)
+        call_in = called_in(executive, unconfirmed, may(6, 10))
+        anew = partial(record, executive, unconfirmed.agenda_item, replaces=unconfirmed, **WHY)
+
+        refused("It was called in, so it stays as it was published", anew)
+        call_in_actions.refuse_call_in(
+            call_in=call_in, reason="The words were wrong; see the new entry.", by=executive.clerk
+        )
+        assert anew().replaces == unconfirmed
+
+    def test_terms_put_right_take_no_request_its_time(self, db):
+        """The decision is not confirmed yet, so its terms may still be put right, and more time is no harm."""
+        executive = cabinet("Joint Cabinet")
+        with clock(THURSDAY):
+            draft_of_it = record(executive, item(executive), **WHY)
+            publish.publish_notice(decision=draft_of_it, by=executive.clerk)
+        call_in = called_in(executive, draft_of_it, may(7, 15))
+        amending = {"mistaken": executive.body.terms.get(), "by": executive.clerk}
+
+        for less in ({"call_in_days": 3}, {"call_in_days": None, "call_in_until": None}):
+            refused(
+                "was called in within the time that these terms gave", appointments.amend_terms, agreed=less, **amending
+            )
+        appointments.amend_terms(agreed={"call_in_days": 10}, **amending)
+
+        assert effective_dates.came_in_time(call_in)
+        assert effective_dates.is_suspended(draft_of_it)
+
+    def test_before_it_is_published_none_is_in_time(self, executive, decision):
+        call_in = called_in(executive, decision, may(1, 10))
+
+        refused("not published yet", call_in_actions.accept_call_in, call_in=call_in, by=executive.clerk)
+
+
+class TestTheAnswer:
+    @pytest.fixture(scope="class")
+    def standing(self, standing):
+        """The decision was called in, and the clerk found that valid."""
+        made = deepcopy(standing)
+        with databases.standing():
+            yield made | {"call_in": accepted_call_in(made["executive"], made["published"])}
+
+    @pytest.fixture
+    def call_in(self, beginning):
+        return beginning["call_in"]
+
+    def test_upheld_it_has_effect_from_that_meeting_on(self, executive, scrutiny, published, call_in):
+        answer(scrutiny, call_in, CallInState.UPHELD, may(18, 14))
+
+        edition = edition_of(published)
+        assert (edition.state, edition.effective_on) == (EditionState.IN_FORCE, may(18).date())
+
+    def test_sent_back_the_decision_maker_decides_again_and_both_stay(self, executive, scrutiny, published, call_in):
+        answer(scrutiny, call_in, CallInState.REFERRED_BACK, may(18, 14))
+        edition = edition_of(published)
+        assert edition.state == EditionState.IN_GOVERNANCE
+        asked = waiting(edition)
+        assert (asked.body, asked.pin) == (executive.body, published.pin)
+
+        with clock(may(20, 14)):
+            again = settle(executive, record(executive, item(executive, asked), **WHY))
+
+        edition.refresh_from_db()
+        assert again.concerns == published
+        assert (edition.state, edition.effective_on) == (EditionState.IN_FORCE, may(20).date())
+        found = follow_up.of(Decision.objects.get(pk=published.pk))
+        assert found.is_struck_through
+        assert any(sentence.startswith("Not implemented: it was called in") for sentence in follow_up.sentences(found))
+        assert follow_up.of(again).effective_on == may(20).date()
+        assert integrity.verify().is_whole
+
+    def test_sent_back_the_decision_maker_decides_again_though_it_had_changed_the_wording(
+        self, executive, scrutiny, send
+    ):
+        with clock(THURSDAY):
+            edition = draft(executive, slug="2027")
+            put = submit(edition, route(send, executive, amending=RouteStage.Amending.ALONE), executive)
+            decide(send, edition)
+            agenda_item = item(executive, waiting(edition))
+            write(edition, "Every child and every parent is heard.", author=executive.lead)
+            amended = amend.amend_in_meeting(agenda_item=agenda_item, by=executive.lead)
+            changed = settle(executive, record(executive, agenda_item, amended=amended, **WHY))
+            publish.publish_notice(decision=changed, by=executive.clerk)
+        accepted = accepted_call_in(executive, changed)
+
+        answer(scrutiny, accepted, CallInState.REFERRED_BACK, may(18, 14))
+
+        assert (waiting(edition).body, waiting(edition).pin) == (executive.body, put.pin)
+
+    def test_what_was_decided_again_is_not_called_in_again(self, executive, scrutiny, published, call_in):
+        answer(scrutiny, call_in, CallInState.REFERRED_BACK, may(18, 14))
+        with clock(may(20, 14)):
+            again = settle(executive, record(executive, item(executive, waiting(edition_of(published))), **WHY))
+            assert effective_dates.why_not_called_in(again) == [
+                "A decision can be called in once, and this one was decided again after that."
+            ]
+
+    def test_sent_back_when_its_decision_maker_has_decided_again_on_changed_words_it_stays_as_that_left_it(
+        self, executive, scrutiny, send
+    ):
+        with clock(THURSDAY):
+            edition = draft(executive, slug="2027")
+            submit(edition, route(executive, send), executive)
+            first = decide(executive, edition, **WHY)
+            publish.publish_notice(decision=first, by=executive.clerk)
+            agenda_item = item(send, waiting(edition))
+            write(edition, "Every child and every parent is heard.", author=executive.lead)
+            amended = amend.amend_in_meeting(agenda_item=agenda_item, by=executive.lead)
+            settle(send, record(send, agenda_item, amended=amended))
+        with clock(may(5, 14)):
+            decide(executive, edition, **WHY)
+        accepted = accepted_call_in(executive, first)
+
+        answer(scrutiny, accepted, CallInState.REFERRED_BACK, may(18, 14))
+
+        edition.refresh_from_db()
+        assert edition.state == EditionState.ADOPTED
+
+    def test_a_text_written_anew_after_that_is_called_in_like_any_other(self, executive, scrutiny, published, call_in):
+        answer(scrutiny, call_in, CallInState.REFERRED_BACK, may(18, 14))
+        edition = edition_of(published)
+        with clock(may(20, 14)):
+            decide(executive, edition, Outcome.REFERRED_BACK, **WHY)
+        with clock(may(21, 14)):
+            write(edition, "Every child and every parent is heard.", author=executive.lead)
+            submit(edition, Route.objects.get(), executive)
+            anew = decide(executive, edition, **WHY)
+
+            assert anew.concerns is None
+            assert effective_dates.why_not_called_in(anew) == []
+        assert (edition.state, edition.effective_on) == (EditionState.ADOPTED, None)
+
+    def test_what_it_decides_at_the_end_is_called_in_though_its_endorsement_was(self, executive, scrutiny, send):
+        along = route(executive, send)
+        endorses = along.stages.get(number=1)
+        endorses.purpose = RouteStage.Purpose.ENDORSE
+        registers.enter(row=endorses, by=BY)
+        decides = RouteStage(route=along, number=3, body=executive.body, accepts=[Outcome.APPROVED])
+        registers.enter(row=decides, by=BY)
+        with clock(THURSDAY):
+            edition = draft(executive, slug="2027")
+            submit(edition, along, executive)
+            endorsed = decide(executive, edition, **WHY)
+            publish.publish_notice(decision=endorsed, by=executive.clerk)
+        accepted = accepted_call_in(executive, endorsed)
+        answer(scrutiny, accepted, CallInState.REFERRED_BACK, may(18, 14))
+
+        with clock(may(20, 14)):
+            again = decide(executive, edition, **WHY)
+            decide(send, edition)
+        with clock(may(21, 14)):
+            at_the_end = decide(executive, edition, **WHY)
+
+            assert (again.concerns, at_the_end.concerns) == (endorsed, None)
+            assert effective_dates.why_not_called_in(at_the_end) == []
+        assert edition.state == EditionState.ADOPTED
+
+    def test_what_was_about_no_edition_is_decided_again_once_and_for_all(self, executive, scrutiny):
+        with clock(THURSDAY):
+            lease = settle(executive, record(executive, item(executive), **WHY))
+            publish.publish_notice(decision=lease, by=executive.clerk)
+        accepted = accepted_call_in(executive, lease)
+        answer(scrutiny, accepted, CallInState.REFERRED_BACK, may(18, 14))
+
+        with clock(may(20, 14)):
+            agenda_item = item(executive)
+            offered = ItemForms(agenda_item, outcomes=Outcome, members=Membership.objects.none()).decision
+            assert lease in offered.fields["concerns"].queryset
+            drafted = record(executive, agenda_item, concerns=lease, **WHY)
+            another = partial(record, executive, item(executive, days_ago=1), concerns=lease, **WHY)
+            refused("Another entry decides this again already", another)
+            again = settle(executive, record(executive, agenda_item, concerns=lease, replaces=drafted, **WHY))
+
+            assert "can be called in once" in effective_dates.why_not_called_in(again)[0]
+            assert follow_up.of(lease).decided_again_by == again
+            refused("Another entry decides this again already", another)
+
+    def test_what_comes_before_nobody_by_itself_is_on_the_clerks_desk_until_it_is_decided_again(
+        self, executive, scrutiny
+    ):
+        with clock(THURSDAY):
+            lease = settle(executive, record(executive, item(executive), **WHY))
+            publish.publish_notice(decision=lease, by=executive.clerk)
+        accepted = accepted_call_in(executive, lease)
+        answer(scrutiny, accepted, CallInState.REFERRED_BACK, may(18, 14))
+        due = f"Have it decided again, since it was called in: {lease.title}, {executive.body}"
+        assert due in [each.sentence for each in todo.due(executive.clerk)]
+
+        with clock(may(20, 14)):
+            settle(executive, record(executive, item(executive), concerns=lease, **WHY))
+
+        assert due not in [each.sentence for each in todo.due(executive.clerk)]
+
+    def test_reversed_the_edition_is_not_adopted(self, executive, scrutiny, published, call_in):
+        answer(scrutiny, call_in, CallInState.REFERRED_BACK, may(18, 14))
+        with clock(may(20, 14)):
+            settle(
+                executive, record(executive, item(executive, waiting(edition_of(published))), Outcome.REJECTED, **WHY)
+            )
+
+        edition = edition_of(published)
+        assert edition.state == EditionState.REJECTED
+        assert approval_status.adopted_pin(edition) is None
+
+    def test_council_answers_in_scrutinys_place_only_what_scrutiny_sent_there(
+        self, executive, scrutiny, published, call_in
+    ):
+        """Else the clerk of any committee of the council would end a call-in."""
+        council = board("Full Council", kind=LegalKind.COUNCIL_COMMITTEE)
+        with pytest.raises(Refused, match="Name the meeting of scrutiny"):
+            answer(council, call_in, CallInState.UPHELD, may(12, 14))
+        heard_at = AnswerForm(about=call_in).fields["heard_at"]
+        assert not heard_at.queryset.exists()
+        assert heard_at.help_text.startswith("No meeting of scrutiny is recorded as held since the request came.")
+
+        answer(scrutiny, call_in, CallInState.TO_COUNCIL, may(18, 14))
+        assert edition_of(published).effective_on is None
+
+        answer(council, call_in, CallInState.UPHELD, may(26, 14))
+
+        assert edition_of(published).effective_on == may(26).date()
+
+    def test_who_enters_the_answer_chooses_the_meeting_that_heard_it(self, scrutiny, call_in):
+        """Else one press would have whichever stands first answer it."""
+        meeting = heard(scrutiny, may(18, 14))
+
+        choices = [value for value, _ in AnswerForm(about=call_in).fields["heard_at"].choices]
+
+        assert [str(value) for value in choices] == ["", str(meeting.pk)]
+        assert AnswerForm(about=call_in).fields["heard_at"].help_text == ""
+
+    def test_a_scrutiny_board_entered_as_another_kind_answers_once_its_terms_say_so(self, executive, call_in):
+        mistaken = board("Health Scrutiny", kind=LegalKind.COUNCIL_COMMITTEE)
+        with clock(may(18, 14)):
+            meeting = settle(mistaken, record(mistaken, item(mistaken))).agenda_item.meeting
+        with clock(may(20, 14)):
+            answering = {"call_in": call_in, "state": CallInState.UPHELD, "answer": "Resolved.", "by": mistaken.clerk}
+            refused("does not hear this call-in", call_in_actions.answer_call_in, heard_at=meeting, **answering)
+            appointments.end(dated=mistaken.body.terms.get(), on=may(19).date(), by=mistaken.clerk)
+            appointments.agree_terms(
+                body=mistaken.body,
+                legal_kind=LegalKind.SCRUTINY,
+                quorum_setting=Terms.Quorum.NONE,
+                valid_from=may(20).date(),
+                by=mistaken.clerk,
+            )
+
+            assert AnswerForm(about=call_in).fields["heard_at"].queryset.get() == meeting
+            call_in_actions.answer_call_in(heard_at=meeting, **answering)
+
+    def test_only_a_meeting_that_was_held_and_hears_call_ins_answers(
+        self, executive, scrutiny, send, published, call_in
+    ):
+        with clock(may(18, 14)):
+            planned = schedule.schedule_meeting(body=scrutiny.body, starts_at=may(19, 14), by=scrutiny.clerk)
+        other = heard(send, may(18, 14))
+        answering = {"call_in": call_in, "state": CallInState.UPHELD, "answer": "Resolved."}
+
+        refused(
+            "before the meeting is marked as held",
+            call_in_actions.answer_call_in,
+            heard_at=planned,
+            by=scrutiny.clerk,
+            **answering,
+        )
+        refused(
+            "does not hear this call-in", call_in_actions.answer_call_in, heard_at=other, by=send.clerk, **answering
+        )
+        refused(
+            "Only the clerk of the Scrutiny Board",
+            call_in_actions.answer_call_in,
+            heard_at=Meeting.objects.get(pk=planned.pk),
+            by=executive.clerk,
+            **answering,
+        )
+
+    def test_withdrawn_before_anybody_heard_it_the_decision_stands_from_that_day(self, executive, published, call_in):
+        with clock(may(12, 14)):
+            refused(
+                "Say why nobody hears it", call_in_actions.end_call_in, call_in=call_in, reason=" ", by=executive.clerk
+            )
+            call_in_actions.end_call_in(call_in=call_in, reason="Both withdrew it.", by=executive.clerk)
+
+            told = follow_up.sentences(follow_up.of(published))
+
+        edition = edition_of(published)
+        assert (edition.state, edition.effective_on) == (EditionState.IN_FORCE, may(12).date())
+        assert "It was called in, and stands: the request ended without a hearing." in told
+        assert not decision_selectors.call_ins_open().exists()
+
+    def test_it_is_answered_once(self, executive, scrutiny, published, call_in):
+        answer(scrutiny, call_in, CallInState.UPHELD, may(18, 14))
+
+        with pytest.raises(Exception, match="cannot become"):
+            answer(scrutiny, call_in, CallInState.REFERRED_BACK, may(19, 14))
+
+
+class TestEnteredOnceItsTextIsInForce:
+    """The request came on the last afternoon, and the clerk enters it on Monday."""
+
+    @pytest.fixture(scope="class")
+    def standing(self, standing):
+        """What was in force `before`, what took its place, and then the call-in."""
+        made = deepcopy(standing)
+        executive, published = made["executive"], made["published"]
+        with databases.standing():
+            with clock(THURSDAY - timedelta(days=30)):
+                send, before = board("SEND Board"), draft(executive, slug="2023")
+                submit(before, route(send), executive)
+                decide(send, before)
+            with clock(may(9, 1)):
+                assert adopt.bring_due_into_force(by=BY) == [edition_of(published)]
+            with clock(may(11, 9)):
+                call_in = call_in_actions.receive_call_in(
+                    decision=published,
+                    received_at=may(8, 15),
+                    grounds="No alternatives were weighed.",
+                    signatories=councillors("Ada", "Bayo"),
+                    by=executive.clerk,
+                )
+            yield made | {"before": before, "call_in": call_in}
+
+    @pytest.fixture
+    def before(self, beginning):
+        return beginning["before"]
+
+    @pytest.fixture
+    def call_in(self, beginning):
+        return beginning["call_in"]
+
+    def stand(self, published, before):
+        before.refresh_from_db()
+        return edition_of(published).state, before.state
+
+    def test_it_waits_again_and_the_one_before_it_is_in_force(self, executive, before, published, call_in):
+        with clock(may(11, 10)):
+            call_in_actions.accept_call_in(call_in=call_in, by=executive.clerk)
+            assert adopt.bring_due_into_force(by=BY) == []
+            in_force = document_selectors.shelf(before.document).in_force
+
+        assert self.stand(published, before) == (EditionState.ADOPTED, EditionState.IN_FORCE)
+        assert in_force == before
+        assert [each.page.live for each in (edition_of(published), before)] == [False, True]
+        assert integrity.verify().problems == ()
+
+    def test_not_valid_it_is_in_force_anew_from_the_same_day(self, executive, before, published, call_in):
+        with clock(may(11, 10)):
+            call_in_actions.refuse_call_in(call_in=call_in, reason="One signed twice.", by=executive.clerk)
+
+        assert self.stand(published, before) == (EditionState.IN_FORCE, EditionState.SUPERSEDED)
+        assert edition_of(published).effective_on == may(9).date()
+
+    def test_upheld_it_is_in_force_from_the_day_on_which_it_was_heard(
+        self, executive, scrutiny, before, published, call_in
+    ):
+        accepted = call_in_actions.accept_call_in(call_in=call_in, by=executive.clerk)
+
+        answer(scrutiny, accepted, CallInState.UPHELD, may(18, 14))
+
+        assert self.stand(published, before) == (EditionState.IN_FORCE, EditionState.SUPERSEDED)
+        assert edition_of(published).effective_on == may(18).date()
+
+    def test_sent_back_it_is_before_its_decision_maker_again(self, executive, scrutiny, before, published, call_in):
+        accepted = call_in_actions.accept_call_in(call_in=call_in, by=executive.clerk)
+
+        answer(scrutiny, accepted, CallInState.REFERRED_BACK, may(18, 14))
+
+        assert self.stand(published, before) == (EditionState.IN_GOVERNANCE, EditionState.IN_FORCE)
+
+
+def test_called_in_once_its_text_is_in_force_it_brings_back_no_edition_of_another_document(executive, send, published):
+    other = editions.create_document(
+        title="Accessibility plan", slug="plan", kind=Document.Kind.ACTION_PLAN, overseen_by=send.body, by=BY
+    )
+    told = {"slug": "2019", "title": "2019", "source": "A paper", "by": BY}
+    with clock(may(9, 1)):
+        ended = historic.import_edition(document=other, state=EditionState.SUPERSEDED, **told)
+        with chain.writing():
+            chain.keep(ended, action="edition.superseded", by=BY)
+        adopt.bring_due_into_force(by=BY)
+    with clock(may(11, 9)):
+        call_in_actions.receive_call_in(
+            decision=published, received_at=may(8, 15), grounds="Why?", signatories=[], by=executive.clerk
+        )
+
+    ended.refresh_from_db()
+    assert (edition_of(published).state, ended.state) == (EditionState.ADOPTED, EditionState.SUPERSEDED)
+
+
+class TestWhatHappenedMeanwhile:
+    """A call-in is answered weeks after it came, and the bodies go on until then."""
+
+    @pytest.fixture
+    def call_in(self, executive, published):
+        return accepted_call_in(executive, published)
+
+    @pytest.fixture
+    def rescinded(self, executive, published, call_in):
+        with clock(may(12, 14)):
+            settle(
+                executive, record(executive, item(executive), kind=Decision.Kind.RESCISSION, concerns=published, **WHY)
+            )
+        return edition_of(published)
+
+    def corrected(self, executive, decision, at):
+        with clock(at):
+            return settle(
+                executive,
+                record(executive, item(executive), kind=Decision.Kind.CORRECTION, concerns=decision, **WHY),
+            )
+
+    def test_a_new_text_stays_before_its_bodies(self, executive, scrutiny, rescinded, call_in):
+        with clock(may(13, 14)):
+            write(rescinded, "Every child and every parent is heard.", author=executive.lead)
+            anew = submit(rescinded, Route.objects.get(), executive)
+
+        answer(scrutiny, call_in, CallInState.REFERRED_BACK, may(18, 14))
+
+        assert waiting(rescinded) == anew
+
+    def test_what_was_taken_back_or_given_up_does_not_come_back(self, executive, scrutiny, rescinded, call_in):
+        submit_actions.withdraw_edition(edition=rescinded, reason="It is not wanted.", by=executive.lead)
+
+        answer(scrutiny, call_in, CallInState.REFERRED_BACK, may(18, 14))
+
+        rescinded.refresh_from_db()
+        assert rescinded.state == EditionState.WITHDRAWN
+
+    def test_a_correction_of_its_minutes_lets_no_decision_past_its_call_in(
+        self, executive, scrutiny, published, call_in
+    ):
+        correction = self.corrected(executive, published, may(12, 14))
+        with clock(may(13)):
+            assert adopt.effective_date(edition_of(published).passages.get()) is None
+            assert effective_dates.is_suspended(correction)
+            refused(
+                "Enter the request for that",
+                call_in_actions.receive_call_in,
+                decision=correction,
+                received_at=may(12, 15),
+                grounds="Once more.",
+                signatories=[],
+                by=executive.clerk,
+            )
+
+        answer(scrutiny, call_in, CallInState.REFERRED_BACK, may(18, 14))
+
+        edition = edition_of(published)
+        assert edition.state == EditionState.IN_GOVERNANCE
+        assert waiting(edition).body == executive.body
+
+    @pytest.mark.parametrize("first", [Outcome.REJECTED, Outcome.NOTED, Outcome.AGREED_IN_PRINCIPLE])
+    def test_what_the_minutes_first_called_less_can_be_called_in_once_they_say_that_it_was_approved(
+        self, executive, scrutiny, first
+    ):
+        with clock(THURSDAY):
+            said = settle(executive, record(executive, another_edition(executive), outcome=first, **WHY))
+            publish.publish_notice(decision=said, by=executive.clerk)
+        correction = self.corrected(executive, said, may(5, 14))
+        assert edition_of(correction).effective_on is None
+        assert effective_dates.unpublished([executive.body]) == [correction]
+
+        with clock(may(6, 9)):
+            publish.publish_notice(decision=correction, by=executive.clerk)
+        assert edition_of(correction).effective_on == may(14).date()
+        call_in = accepted_call_in(executive, correction)
+        assert edition_of(correction).effective_on is None
+        answer(scrutiny, call_in, CallInState.REFERRED_BACK, may(18, 14))
+
+        assert waiting(edition_of(correction)).body == executive.body
+
+    def test_a_notice_of_what_was_decided_on_an_older_text_brings_the_newer_one_into_force_no_earlier(
+        self, executive, send
+    ):
+        with clock(THURSDAY):
+            edition, along = draft(executive, slug="2027"), route(send, executive)
+            submit(edition, along, executive)
+            older = decide(send, edition)
+            decide(executive, edition, Outcome.REFERRED_BACK, **WHY)
+        with clock(THURSDAY + timedelta(hours=2)):
+            write(edition, "Every child and every parent is heard.", author=executive.lead)
+            submit(edition, along, executive)
+            decide(send, edition)
+            publish.publish_notice(decision=decide(executive, edition, **WHY), by=executive.clerk)
+
+        with clock(may(5, 9)):
+            publish.publish_notice(decision=older, by=send.clerk)
+
+        edition.refresh_from_db()
+        assert (edition.state, edition.effective_on) == (EditionState.ADOPTED, may(9).date())
+
+    def test_what_was_corrected_before_it_was_published_is_still_to_be_published(self, executive, decision):
+        self.corrected(executive, decision, may(5, 14))
+        assert edition_of(decision).effective_on is None
+        assert effective_dates.unpublished([executive.body]) == [decision]
+
+        with clock(may(6, 9)):
+            publish.publish_notice(decision=decision, by=executive.clerk)
+
+        assert edition_of(decision).effective_on == may(14).date()
+        assert effective_dates.unpublished([executive.body]) == []
+
+
+def test_clocks_going_forward_move_no_hour(executive):
+    """The clocks go forward on Sunday, 29 March 2026: the time ends at four o’clock of the people, all the same."""
+    with clock(datetime(2026, 3, 26, 11, tzinfo=UTC)):
+        decided = settle(executive, record(executive, item(executive), **WHY))
+        publish.publish_notice(decision=decided, by=executive.clerk)
+
+    closes = timezone.localtime(effective_dates.window(decided).closes)
+    assert (closes.date(), closes.time()) == (date(2026, 4, 2), time(16))
+    assert closes.utcoffset() == timedelta(hours=1)

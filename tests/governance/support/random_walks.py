@@ -1,0 +1,595 @@
+"""A machine that walks at random through the record: whoever comes along tries whatever there is, in any
+order and at any hour. What is refused changes nothing; what is done stands in the ledger, and each state
+follows its table."""
+
+import hashlib
+import json
+from collections.abc import Callable
+from contextlib import AbstractContextManager
+from datetime import time, timedelta
+from typing import Any
+
+from django.apps import apps
+from django.db import transaction
+from django.db.models import Q, QuerySet
+from django.utils import timezone
+from hypothesis import event
+from hypothesis import strategies as st
+from hypothesis.stateful import RuleBasedStateMachine, invariant, precondition, rule
+from wagtail.models import Page, Revision, WorkflowState
+
+from governance.approvals.actions import adopt
+from governance.approvals.actions import submit as submit_actions
+from governance.audit import integrity
+from governance.decisions.actions import conditions
+from governance.decisions.actions import confirm as confirm_actions
+from governance.decisions.actions import publish as publish_actions
+from governance.documents import approval_status
+from governance.exceptions import Refused
+from governance.meetings.actions import attendance, papers
+from governance.meetings.actions import schedule as schedule_actions
+from governance.models import (
+    OPEN_STATES,
+    AgendaItem,
+    Attendance,
+    CallIn,
+    Condition,
+    Decision,
+    DecisionNotice,
+    Edition,
+    LedgerEntry,
+    LegalKind,
+    Meeting,
+    Person,
+    Route,
+    Seat,
+    Submission,
+)
+from governance.rules import quorum
+from governance.scrutiny.actions import call_in as call_in_actions
+from governance.states import (
+    EDITION_TRANSITIONS,
+    ITEM_TRANSITIONS,
+    MEETING_TRANSITIONS,
+    ON_AN_AGENDA,
+    SUBMISSION_TRANSITIONS,
+    CallInState,
+    ConditionState,
+    EditionState,
+    ItemState,
+    MeetingState,
+    Outcome,
+    SubmissionState,
+)
+from tests.factories import governance as making
+
+TABLES: dict[str, dict[Any, frozenset[Any]]] = {
+    "edition": EDITION_TRANSITIONS,
+    "submission": SUBMISSION_TRANSITIONS,
+    "meeting": MEETING_TRANSITIONS,
+    "agendaitem": ITEM_TRANSITIONS,
+}
+QUORUM = {"at_least": 2, "among_them": [{"seat": Seat.NHS, "at_least": 1}]}
+SEATS = (Seat.NHS, Seat.SCHOOL, Seat.PARENT_CARER)
+WHY = {"reasons": "It is needed.", "alternatives": "None."}
+
+which = st.integers(0, 5)
+# Mostly whoever may; else the holder of another post, another board's, or somebody off the street.
+who = st.sampled_from(["right"] * 5 + ["lead", "clerk", "chair", "other board's", "stranger"])
+# Mostly what has just come up; else anything there is.
+lately = st.booleans() | st.just(True)
+outcomes = st.sampled_from([Outcome.APPROVED] * 4 + [Outcome.APPROVED_WITH_CONDITIONS] * 2 + list(Outcome))
+clocks = st.none() | st.sampled_from([time(9, 30), time(10), time(11, 15)])
+
+
+class RandomWalk(RuleBasedStateMachine):
+    """Runs within the transaction of a test, each walk from the same beginning: two boards with a quorum
+    rule, and two drafts of one strategy."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.beginning = transaction.savepoint()
+        self.now = timezone.now().replace(hour=9, minute=0)
+        self.send, self.wellbeing = making.board(rule=QUORUM, seats=SEATS), self.last_body()
+        self.route: Route = making.route(self.send, self.wellbeing, effective_after_days=1)
+        self.drafts = [making.draft(self.send, slug=f"edition-{number}") for number in range(2)]
+        self.stranger = making.person("A stranger")
+
+    def last_body(self) -> making.Board:
+        return making.board("Wellbeing Board")
+
+    def teardown(self) -> None:
+        with self._clock():
+            report = integrity.verify()
+        transaction.savepoint_rollback(self.beginning)
+        assert report.problems == ()
+        assert report.differences == ()
+
+    # Time
+
+    @rule(hours=st.sampled_from([1, 3, 24, 48]))
+    def time_passes(self, hours: int) -> None:
+        self.now += timedelta(hours=hours)
+
+    # The lead officer
+
+    @rule(which=which, who=who)
+    def submit(self, which: int, who: str) -> None:
+        edition = self._edition(which)
+        self._try(lambda: submit_actions.submit_edition(edition=edition, route=self.route, by=self._who(who, "lead")))
+
+    @rule(which=which, who=who, reason=st.sampled_from(["A new law.", "A new law.", " "]))
+    def withdraw(self, which: int, who: str, reason: str) -> None:
+        edition = self._edition(which)
+        self._try(lambda: submit_actions.withdraw_edition(edition=edition, reason=reason, by=self._who(who, "lead")))
+
+    @rule(which=which, who=who)
+    def take_back(self, which: int, who: str) -> None:
+        edition = self._edition(which)
+        self._try(
+            lambda: submit_actions.take_back_edition(
+                edition=edition, reason="The wrong text.", by=self._who(who, "lead")
+            )
+        )
+
+    # The clerk
+
+    @rule(at_send=st.booleans(), hours=st.sampled_from([-1, 0, 2, 25]), who=who)
+    def schedule(self, at_send: bool, hours: int, who: str) -> None:
+        board = self.send if at_send else self.wellbeing
+        self._try(
+            lambda: schedule_actions.schedule_meeting(
+                body=board.body, starts_at=self.now + timedelta(hours=hours), by=self._who(who, "clerk", board)
+            )
+        )
+
+    @precondition(lambda self: Submission.objects.exists() and Meeting.objects.exists())
+    @rule(which=which, lately=lately, who=who)
+    def put_on_the_agenda(self, which: int, lately: bool, who: str) -> None:
+        submission = self._pick(Submission, which, lately)
+        meeting = self._pick(Meeting, which, lately)
+        self._try(
+            lambda: schedule_actions.list_item(
+                meeting=meeting, submission=submission, by=self._who(who, "clerk", self._board(meeting))
+            )
+        )
+
+    @precondition(lambda self: AgendaItem.objects.exists())
+    @rule(which=which, lately=lately, who=who, reason=st.sampled_from(["A mistake.", "A mistake.", " "]))
+    def take_off(self, which: int, lately: bool, who: str, reason: str) -> None:
+        item = self._pick(AgendaItem, which, lately)
+        by = self._who(who, "clerk", self._board(item.meeting))
+        self._try(lambda: schedule_actions.take_off_item(agenda_item=item, reason=reason, by=by))
+
+    @precondition(lambda self: Meeting.objects.exists())
+    @rule(which=which, lately=lately, who=who)
+    def hold(self, which: int, lately: bool, who: str) -> None:
+        meeting = self._pick(Meeting, which, lately)
+        self._try(
+            lambda: schedule_actions.hold_meeting(meeting=meeting, by=self._who(who, "clerk", self._board(meeting)))
+        )
+
+    @precondition(lambda self: Meeting.objects.exists())
+    @rule(
+        which=which,
+        lately=lately,
+        who=who,
+        how=st.sampled_from([schedule_actions.cancel_meeting, schedule_actions.find_inquorate]),
+        reason=st.sampled_from(["Snow.", "Snow.", ""]),
+    )
+    def call_off(self, which: int, lately: bool, who: str, how: Callable[..., Meeting], reason: str) -> None:
+        meeting = self._pick(Meeting, which, lately)
+        self._try(lambda: how(meeting=meeting, reason=reason, by=self._who(who, "clerk", self._board(meeting))))
+
+    @precondition(lambda self: Meeting.objects.exists())
+    @rule(
+        which=which,
+        lately=lately,
+        who=who,
+        how=st.sampled_from(
+            [schedule_actions.adjourn_meeting, schedule_actions.adjourn_meeting, schedule_actions.postpone_meeting]
+        ),
+        hours=st.sampled_from([25, 25, -1]),
+    )
+    def go_on_another_day(self, which: int, lately: bool, who: str, how: Callable[..., Meeting], hours: int) -> None:
+        meeting = self._pick(Meeting, which, lately)
+        by = self._who(who, "clerk", self._board(meeting))
+        starts_at = self.now + timedelta(hours=hours)
+        self._try(lambda: how(meeting=meeting, starts_at=starts_at, reason="It is late.", by=by))
+
+    @precondition(lambda self: Meeting.objects.exists())
+    @rule(which=which, lately=lately, who=who)
+    def publish(self, which: int, lately: bool, who: str) -> None:
+        meeting = self._pick(Meeting, which, lately)
+        by = self._who(who, "clerk", self._board(meeting))
+        self._try(lambda: papers.publish_papers(meeting=meeting, short_notice_reason="It cannot wait.", by=by))
+
+    @precondition(lambda self: AgendaItem.objects.exists())
+    @rule(which=which, lately=lately, who=who, minutes=st.sampled_from([0, 0, 30]))
+    def take(self, which: int, lately: bool, who: str, minutes: int) -> None:
+        """Says when an item was taken, also of a meeting that broke off."""
+        item = self._pick(AgendaItem, which, lately)
+        at = timezone.localtime(item.meeting.starts_at + timedelta(minutes=minutes)).time()
+        by = self._who(who, "clerk", self._board(item.meeting))
+        self._try(lambda: attendance.take_item(agenda_item=item, taken_at=at, by=by))
+
+    @precondition(lambda self: Meeting.objects.exists())
+    @rule(
+        which=which,
+        lately=lately,
+        who=who,
+        member=which,
+        state=st.sampled_from([Attendance.State.PRESENT] * 3 + [Attendance.State.APOLOGIES]),
+        arrived=clocks,
+        left=clocks,
+    )
+    def attend(self, which, lately, who, member, state, arrived, left) -> None:
+        meeting = self._pick(Meeting, which, lately)
+        membership = self.send.members[member % len(SEATS)]
+        self._try(
+            lambda: attendance.record_attendance(
+                meeting=meeting,
+                membership=membership,
+                state=state,
+                arrived_at=arrived,
+                left_at=left,
+                by=self._who(who, "clerk", self._board(meeting)),
+            )
+        )
+
+    @precondition(lambda self: AgendaItem.objects.exists())
+    @rule(which=which, lately=lately, who=who, member=which, left_room=st.booleans())
+    def declare(self, which: int, lately: bool, who: str, member: int, left_room: bool) -> None:
+        item = self._pick(AgendaItem, which, lately)
+        membership = self.send.members[member % len(SEATS)]
+        self._try(
+            lambda: attendance.declare_interest(
+                agenda_item=item,
+                membership=membership,
+                left_room=left_room,
+                by=self._who(who, "clerk", self._board(item.meeting)),
+            )
+        )
+
+    @precondition(lambda self: AgendaItem.objects.exists())
+    @rule(
+        which=which,
+        lately=lately,
+        who=who,
+        outcome=outcomes,
+        suspensive=st.booleans(),
+        wording=st.sampled_from([making.WORDING] * 3 + [" "]),
+        days=st.sampled_from([0, 0, 0, 1, -1]),
+        replaces=st.booleans(),
+    )
+    def decide(self, which, lately, who, outcome, suspensive, wording, days, replaces) -> None:
+        item = self._pick(AgendaItem, which, lately)
+        standing = Decision.objects.standing().filter(agenda_item=item).first()
+        decided_on = timezone.localdate(item.meeting.starts_at) + timedelta(days=days)
+        self._try(
+            lambda: making.record(
+                self._board(item.meeting),
+                item,
+                outcome,
+                wording=wording,
+                decided_on=decided_on,
+                replaces=standing if replaces else None,
+                by=self._who(who, "clerk", self._board(item.meeting)),
+                **WHY,
+                **_conditions(outcome, suspensive=suspensive),
+            )
+        )
+
+    @precondition(lambda self: Decision.objects.holding().exists())
+    @rule(which=which, who=who, outcome=outcomes, suspensive=st.booleans(), days=st.sampled_from([None, None, 3]))
+    def correct(self, which: int, who: str, outcome: Outcome, suspensive: bool, days: int | None) -> None:
+        """A later meeting puts right what the minutes of an earlier one say, and its chair confirms that."""
+        holding = list(Decision.objects.holding().order_by("-pk"))
+        first = holding[which % len(holding)]
+        board, listed = self._board(first), AgendaItem.objects.count()
+        self.now += timedelta(minutes=1)
+        self._try(lambda: making.item(board))
+        if AgendaItem.objects.count() == listed:
+            return
+        item = AgendaItem.objects.latest("pk")
+        if board.members:
+            self._try(lambda: making.attend(item, board.clerk, *board.members))
+        self._try(
+            lambda: making.record(
+                board,
+                item,
+                outcome,
+                kind=Decision.Kind.CORRECTION,
+                concerns=first,
+                **WHY,
+                effective_on=timezone.localdate(self.now) + timedelta(days=days) if days else None,
+                by=self._who(who, "clerk", board),
+                **_conditions(outcome, suspensive=suspensive),
+            )
+        )
+        if recorded := item.decisions.first():
+            self._try(lambda: confirm_actions.confirm_decision(decision=recorded, by=board.chair))
+
+    @precondition(lambda self: Decision.objects.exists())
+    @rule(which=which, lately=lately, who=who)
+    def publish_decision(self, which: int, lately: bool, who: str) -> None:
+        decision = self._pick(Decision, which, lately)
+        by = self._who(who, "clerk", self._board(decision))
+        self._try(lambda: publish_actions.publish_notice(decision=decision, by=by))
+
+    @precondition(lambda self: Condition.objects.exists())
+    @rule(which=which, lately=lately, who=who)
+    def meet_condition(self, which: int, lately: bool, who: str) -> None:
+        condition = self._pick(Condition, which, lately)
+        self._try(self._discharge(condition, by=self._who(who, "clerk", self._board(condition.decision))))
+
+    # The chair, and the calendar
+
+    @precondition(lambda self: Decision.objects.exists())
+    @rule(which=which, lately=lately, who=who)
+    def confirm(self, which: int, lately: bool, who: str) -> None:
+        decision = self._pick(Decision, which, lately)
+        by = self._who(who, "chair", self._board(decision))
+        self._try(lambda: confirm_actions.confirm_decision(decision=decision, by=by))
+
+    @rule(which=which)
+    def bring_into_force(self, which: int) -> None:
+        edition = self._edition(which)
+        self._try(lambda: adopt.bring_into_force(edition=edition, by=making.BY))
+
+    # The straight way on, since chance alone seldom comes to the end
+
+    @rule(which=which, steps=st.integers(1, 10))
+    def go_on(self, which: int, steps: int) -> None:
+        """The next steps of an edition, each by whoever is to take it."""
+        for _ in range(steps):
+            if step := self._next(self._edition(which)):
+                self._try(step)
+
+    @rule(which=which)
+    def go_all_the_way(self, which: int) -> None:
+        self.go_on(which, steps=20)
+
+    def _next(self, edition: Edition) -> Callable[[], Any] | None:
+        match edition.state:
+            case EditionState.DRAFTING:
+                return lambda: submit_actions.submit_edition(edition=edition, route=self.route, by=self.send.lead)
+            case EditionState.IN_GOVERNANCE:
+                return self._next_of_submission(Submission.objects.filter(passage__edition=edition).latest("pk"))
+            case EditionState.ADOPTED:
+                self.now += timedelta(days=2)
+                decided = Decision.objects.settled().filter(published_notice=None, body=self.wellbeing.body)
+                if edition.effective_on is None and (unpublished := decided.order_by("-pk").first()):
+                    return lambda: publish_actions.publish_notice(decision=unpublished, by=self.wellbeing.clerk)
+                return lambda: adopt.bring_into_force(edition=edition, by=making.BY)
+        return None
+
+    def _next_of_submission(self, submission: Submission) -> Callable[[], Any]:
+        board = self._board(submission)
+        if submission.state == SubmissionState.PROPOSED:
+            self.now += timedelta(minutes=1)  # a body meets once at a time
+            return lambda: making.item(board, submission, held=False)
+        item = submission.agenda_items.latest("pk")
+        if owed := _holds_up(submission).first():
+            if owed.discharge is None:
+                return self._discharge(owed, by=board.clerk)
+            return lambda: confirm_actions.confirm_decision(decision=owed.discharge, by=board.chair)
+        if submission.state == SubmissionState.DECIDED:
+            decision = Decision.objects.standing().get(agenda_item=item)
+            return lambda: confirm_actions.confirm_decision(decision=decision, by=board.chair)
+        if item.meeting.state in schedule_actions.TO_COME:
+            self.now = max(self.now, item.meeting.starts_at)
+            return lambda: schedule_actions.hold_meeting(meeting=item.meeting, by=board.clerk)
+        if board.members and not item.meeting.attendance.exists():
+            return lambda: making.attend(item, board.clerk, *board.members)
+        outcome = Outcome.APPROVED if quorum.for_item(item).met is not False else Outcome.DEFERRED
+        return lambda: making.record(board, item, outcome, **WHY)
+
+    def _discharge(self, condition: Condition, *, by: Person) -> Callable[[], Any]:
+        return lambda: conditions.discharge_condition(
+            condition=condition,
+            wording="It is met.",
+            evidence="A letter.",
+            decided_on=timezone.localdate(self.now),
+            decided_by=self._board(condition.decision).chair,
+            by=by,
+        )
+
+    # What is always true
+
+    @invariant()
+    def one_edition_at_most_is_in_force_and_none_is_public_without_its_boards(self) -> None:
+        assert Edition.objects.filter(state=EditionState.IN_FORCE).count() <= 1
+        with self._clock():
+            for edition in Edition.objects.all():
+                decided = Decision.objects.settled().filter(
+                    submission__passage__edition=edition, outcome=Outcome.APPROVED
+                )
+                if approval_status.public_pin(edition):
+                    assert {each.submission.body_id for each in decided} >= {self.send.body.pk, self.wellbeing.body.pk}
+                else:
+                    assert not Page.objects.get(pk=edition.page_id).live
+
+    @invariant()
+    def what_is_on_an_agenda_can_be_decided_there_and_nothing_else(self) -> None:
+        # What was taken before a meeting broke off is written up as its decision.
+        can_be_decided = Q(meeting__state__in=[*schedule_actions.TO_COME, MeetingState.HELD]) | Q(
+            meeting__state=MeetingState.ADJOURNED, taken_at__isnull=False
+        )
+        undecided = AgendaItem.objects.listed().filter(can_be_decided, decisions=None)
+        for submission in Submission.objects.all():
+            listed = undecided.filter(submission=submission)
+            if submission.state in ON_AN_AGENDA:
+                assert listed.exists(), submission
+            elif submission.state == SubmissionState.PROPOSED:
+                assert not listed.exists(), submission
+
+    @invariant()
+    def what_is_in_force_may_be_by_its_latest_passage(self) -> None:
+        with self._clock():
+            for edition in Edition.objects.filter(state__in=[EditionState.ADOPTED, EditionState.IN_FORCE]):
+                passage = edition.latest_passage
+                assert passage.ended_at is not None
+                assert approval_status.accepted_text(passage, approval_status.acceptances(passage)), edition
+                day = adopt.effective_date(passage)
+                if edition.state == EditionState.ADOPTED:
+                    assert edition.effective_on == day
+                else:
+                    assert day is not None
+                    assert day <= timezone.localdate()
+
+    @invariant()
+    def every_text_on_its_route_waits_for_what_somebody_can_do(self) -> None:
+        for edition in Edition.objects.filter(state=EditionState.IN_GOVERNANCE):
+            passage = edition.latest_passage
+            assert passage.ended_at is None
+            asked = passage.submissions.all()
+            drafts = Decision.objects.unconfirmed().filter(kind=Decision.Kind.RESOLUTION, submission__in=asked)
+            waits_for = (
+                asked.filter(state__in=OPEN_STATES),
+                drafts.filter(submission__state=SubmissionState.DECIDED),
+                *(_holds_up(each) for each in asked),
+            )
+            assert any(found.exists() for found in waits_for), edition
+        assert not Submission.objects.filter(state__in=OPEN_STATES, passage__ended_at__isnull=False).exists()
+
+    # How each is tried
+
+    def _try(self, act: Callable[[], Any]) -> None:
+        """Does it, or is refused, and then nothing has changed."""
+        before, last = everything(), LedgerEntry.objects.count()
+        states = {name: _states(name) for name in TABLES}
+        reasons: list[str] = []
+        tried = act.__qualname__.split(".")[1].lstrip("_")
+        try:
+            with self._clock():
+                act()
+        except Refused as refused:
+            reasons = refused.reasons
+            event(f"{tried} refused")
+        else:
+            event(f"{tried} done")
+        if reasons:
+            assert all(reason.strip() for reason in reasons)
+            assert everything() == before, reasons
+        else:
+            assert LedgerEntry.objects.count() > last
+            _assert_each_step_is_in_its_table(states, last)
+
+    def _clock(self) -> AbstractContextManager[None]:
+        return making.clock(self.now)
+
+    def _edition(self, which: int) -> Edition:
+        return Edition.objects.get(pk=self.drafts[which % 2].pk)
+
+    def _pick(self, model: type[Any], which: int, lately: bool) -> Any:
+        found = list(model.objects.order_by("-pk"))
+        return found[0] if lately else found[which % len(found)]
+
+    def _board(self, of: Meeting | Submission) -> making.Board:
+        return self.send if of.body_id == self.send.body.pk else self.wellbeing
+
+    def _who(self, who: str, post: str, board: making.Board | None = None) -> Person:
+        board = board or self.send
+        if who == "right":
+            return getattr(board, post)
+        if who == "stranger":
+            return self.stranger
+        if who == "other board's":
+            return getattr(self.wellbeing if board is self.send else self.send, post)
+        return getattr(board, who)
+
+
+class ExecutiveWalk(RandomWalk):
+    """The same where an executive decides last, so that councillors may call its decision in: entered on the day on which
+    the request came, or days later."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.scrutiny = making.board("Scrutiny Board", kind=LegalKind.SCRUTINY)
+        self.councillors = making.councillors("Ada", "Bayo")
+
+    def last_body(self) -> making.Board:
+        return making.cabinet("Wellbeing Board")
+
+    @precondition(lambda self: DecisionNotice.objects.exists())
+    @rule(which=which, who=who, days_ago=st.sampled_from([0, 0, 1, 3, 9]))
+    def receive_call_in(self, which: int, who: str, days_ago: int) -> None:
+        notice = self._pick(DecisionNotice, which, lately=False)
+        by = self._who(who, "clerk", self._board(notice.decision))
+        came = max(self.now - timedelta(days=days_ago), notice.published_at)
+        self._try(
+            lambda: call_in_actions.receive_call_in(
+                decision=notice.decision, received_at=came, grounds="Why?", signatories=self.councillors, by=by
+            )
+        )
+
+    @precondition(lambda self: CallIn.objects.exists())
+    @rule(which=which, who=who, is_valid=st.booleans() | st.just(True))
+    def judge_call_in(self, which: int, who: str, is_valid: bool) -> None:
+        call_in = self._pick(CallIn, which, lately=True)
+        by = self._who(who, "clerk", self.wellbeing)
+        if is_valid:
+            self._try(lambda: call_in_actions.accept_call_in(call_in=call_in, by=by))
+        else:
+            self._try(lambda: call_in_actions.refuse_call_in(call_in=call_in, reason="It is not.", by=by))
+
+    @precondition(lambda self: CallIn.objects.filter(state=CallInState.ACCEPTED).exists())
+    @rule(state=st.sampled_from([CallInState.UPHELD, CallInState.REFERRED_BACK]))
+    def answer_call_in(self, state: CallInState) -> None:
+        call_in = CallIn.objects.filter(state=CallInState.ACCEPTED).latest("pk")
+        self.now += timedelta(days=1)
+        self._try(lambda: making.item(self.scrutiny))
+        heard_at = Meeting.objects.filter(body=self.scrutiny.body).latest("pk")
+        answering = {"call_in": call_in, "state": state, "heard_at": heard_at, "answer": "Resolved."}
+        self._try(lambda: call_in_actions.answer_call_in(by=self.scrutiny.clerk, **answering))
+
+
+def _conditions(outcome: Outcome, *, suspensive: bool) -> dict[str, Any]:
+    if outcome != Outcome.APPROVED_WITH_CONDITIONS:
+        return {}
+    return {"conditions": [making.condition(suspensive=suspensive, discharging=Condition.Discharging.CHAIR)]}
+
+
+def _holds_up(submission: Submission) -> QuerySet[Condition]:
+    """The conditions for which the text waits before it goes on from there."""
+    decided = Decision.objects.holding().filter(submission=submission)
+    return Condition.objects.filter(decision__in=decided, suspensive=True, state=ConditionState.OPEN)
+
+
+def everything() -> str:
+    """A digest of every table of governance, and of what Wagtail shows of it."""
+    digest = hashlib.sha256()
+    shown = (Page, Revision, WorkflowState)
+    for model in (*apps.get_app_config("governance").get_models(), *shown):
+        for row in model._base_manager.order_by("pk").values_list():
+            digest.update(repr((model.__name__, row)).encode())
+    return digest.hexdigest()
+
+
+def _states(name: str) -> dict[str, str]:
+    model = apps.get_model("governance", name)
+    return {f"{name}:{pk}": state for pk, state in model._base_manager.values_list("pk", "state")}
+
+
+def _assert_each_step_is_in_its_table(states: dict[str, dict[str, str]], last: int) -> None:
+    """Reads the steps from what the ledger has entered since: one act may take several."""
+    first = {
+        "edition": EditionState.DRAFTING,
+        "submission": SubmissionState.PROPOSED,
+        "meeting": MeetingState.SCHEDULED,
+        "agendaitem": ItemState.LISTED,
+    }
+    for entry in LedgerEntry.objects.filter(seq__gt=last).order_by("seq").select_related("payload"):
+        name = entry.subject.partition(":")[0]
+        if name not in TABLES:
+            continue
+        now = json.loads(entry.payload.canonical)["row"]["state"]
+        was = states[name].get(entry.subject)
+        if was is None:
+            assert now == first[name], entry
+        elif was != now:
+            assert now in TABLES[name][was], (entry.subject, was, now)
+        states[name][entry.subject] = now
+    for name, stepped in states.items():
+        assert _states(name) == stepped, "a state changed without an entry"

@@ -1,0 +1,80 @@
+"""The ways to what a site says: every address of the admin's section on the record."""
+
+from collections.abc import Iterable, Iterator
+from urllib.parse import quote_plus
+
+from django.db.models import Model
+from django.urls import reverse
+
+from governance.admin import urls as admin_urls
+from governance.admin.views import record_detail
+from governance.admin.views.actions import registry as action_registry
+from governance.admin.viewsets import BodyAdmin, DecisionAdmin, PersonAdmin, RouteAdmin, RouteStageAdmin
+from governance.exports import registry as export_registry
+from governance.models import AgendaItem, LedgerEntry, LedgerPayload
+
+
+def of_the_admin(item: AgendaItem, *, words: str) -> list[str]:
+    """Every address of the section, for everything that the item touches; and searches for `words`."""
+    return [*_of_the_section(item), *_printed(item), *_of_rows(), *_of_registers(words), *_of_the_draft(item, words)]
+
+
+def _of_the_section(item: AgendaItem) -> Iterator[str]:
+    yield reverse("wagtailadmin_home")
+    yield reverse("governance_admin:ledger-entries") + "?as=json"
+    edition = item.submission.passage.edition
+    numbers = {"edition": edition.pk, "meeting": item.meeting_id, "item": item.pk}
+    for pattern in admin_urls.urlpatterns:
+        name, wanted = f"governance_admin:{pattern.name}", set(pattern.pattern.converters)
+        if wanted == {"pk"}:
+            yield reverse(name, args=[numbers.get(pattern.name.partition("-")[0], 1)])
+        elif not wanted and pattern.name != "end":
+            yield reverse(name)
+        if pattern.name.startswith("register-"):
+            yield from (f"{reverse(name)}?export={form}" for form in ("csv", "xlsx"))
+
+
+def _printed(item: AgendaItem) -> Iterator[str]:
+    for kind in export_registry.KINDS:
+        yield reverse("governance_admin:printed", args=[item.meeting_id, kind])
+        for form in export_registry.FORMS:
+            yield reverse("governance_admin:printed-file", args=[item.meeting_id, kind, form])
+
+
+def _of_rows() -> Iterator[str]:
+    for kind, model in record_detail.KINDS.items():
+        for pk in _told_apart(model):
+            yield reverse("governance_admin:record", args=[kind, pk])
+    for word, model in action_registry.ABOUT.items():
+        for pk in model._base_manager.values_list("pk", flat=True):
+            yield from (
+                reverse("governance_admin:act", args=[word, pk, name]) for name in action_registry.ACTS.get(word, {})
+            )
+
+
+def _told_apart(model: type[Model]) -> Iterable[int]:
+    """The rows of a model. Of the ledger, one for each thing that was done to each kind of row: they are shown alike."""
+    if model not in (LedgerEntry, LedgerPayload):
+        return model._base_manager.values_list("pk", flat=True)
+    done = {entry.action: entry for entry in LedgerEntry.objects.select_related("payload")}
+    return [entry.pk if model is LedgerEntry else entry.payload.pk for entry in done.values()]
+
+
+def _of_registers(words: str) -> Iterator[str]:
+    for register in (BodyAdmin(), PersonAdmin(), DecisionAdmin(), RouteAdmin(), RouteStageAdmin()):
+        for pattern in register.get_admin_urls_for_registration():
+            wanted = pattern.pattern.converters
+            for row in register.model.objects.all() if wanted else [None]:
+                yield reverse(pattern.name, kwargs=dict.fromkeys(wanted, row.pk) if row else {})
+        yield f"{reverse(register.url_helper.get_action_url_name('index'))}?q={quote_plus(words)}"
+
+
+def _of_the_draft(item: AgendaItem, words: str) -> Iterator[str]:
+    page = item.submission.passage.edition.page
+    for name in ("edit", "view_draft", "history", "copy"):
+        yield reverse(f"wagtailadmin_pages:{name}", args=[page.pk])
+    for name in ("revisions_revert", "revisions_view"):
+        yield reverse(f"wagtailadmin_pages:{name}", args=[page.pk, page.latest_revision.pk])
+    yield reverse("wagtailadmin_pages:revisions_compare", args=[page.pk, "earliest", "latest"])
+    yield reverse("wagtailadmin_explore", args=[page.get_parent().pk])
+    yield f"{reverse('wagtailadmin_pages:search')}?q={quote_plus(words)}"

@@ -1,0 +1,231 @@
+"""Mail about the record: sent once the change stands, to those it is for, with nothing of the decision in it."""
+
+from datetime import timedelta
+from io import StringIO
+
+import pytest
+from django.contrib.auth import get_user_model
+from django.core.management import call_command
+from django.urls import reverse
+from django.utils import timezone
+
+from governance import emails
+from governance.approvals.actions import submit
+from governance.audit import integrity, timeline
+from governance.bodies.actions import appointments
+from governance.decisions.actions import confirm, reminders
+from governance.meetings.actions import action_items, papers, schedule
+from governance.models import Basis, Condition, LegalKind, MeetingAction, Post, Seat
+from governance.scrutiny.actions import recommendations
+from governance.states import ConditionState, Outcome
+from tests.factories import governance as making
+
+pytestmark = pytest.mark.django_db
+
+
+@pytest.fixture
+def sent(mailoutbox, django_capture_on_commit_callbacks):
+    """Calls a function as one whole transaction; the mail it led to, as (address, subject, message)."""
+
+    def run(function, **arguments):
+        mailoutbox.clear()
+        with django_capture_on_commit_callbacks(execute=True):
+            function(**arguments)
+        return [(*mail.to, mail.subject, mail.body) for mail in mailoutbox]
+
+    return run
+
+
+@pytest.fixture
+def overdue(send):
+    """Something that was due yesterday, from somebody with an account."""
+    owner = making.person("Olu Owner", signs_in=True)
+    action = action_items.assign_action(
+        body=send.body, text="Write to Sam of Elm Street", owner=owner, due_on=timezone.localdate(), by=send.clerk
+    )
+    action.due_on -= timedelta(days=1)
+    making.slip_in(action)
+    return action
+
+
+def test_no_administrator_is_sent_what_a_text_before_its_boards_is_called(send, sent):
+    get_user_model().objects.create_superuser("root@example.org")
+    edition = making.draft(send, titled="Placement of Sam Jones")
+
+    assert sent(submit.submit_edition, edition=edition, route=making.route(send), by=send.lead) == []
+
+
+def test_members_with_an_account_hear_that_papers_are_out(send, sent):
+    reads = making.person("Mia Member", signs_in=True)
+    appointments.seat_member(person=reads, body=send.body, seat=Seat.NHS, valid_from=making.LONG_AGO, by=making.BY)
+    meeting = schedule.schedule_meeting(body=send.body, starts_at=timezone.now() + timedelta(days=14), by=send.clerk)
+    schedule.list_item(meeting=meeting, title="Short breaks", recommendation="To note.", by=send.clerk)
+
+    (mail,) = sent(papers.publish_papers, meeting=meeting, by=send.clerk)
+
+    assert mail[0] == reads.user.email
+    assert mail[1].startswith("Papers are out: ")
+    assert f"/meetings/{meeting.pk}/" in mail[2]
+    assert "Short breaks" not in mail[2]
+
+    (mail,) = sent(
+        schedule.amend_meeting, meeting=meeting, starts_at=meeting.starts_at, place="Council House", by=send.clerk
+    )
+    assert mail[1].startswith("Another place: ")
+    assert "Council House" in mail[2]
+
+
+def test_the_chair_is_asked_to_confirm_and_then_the_lead_officer_hears(send, item, sent):
+    asked = sent(making.record, before=send, agenda_item=item)
+    decision = item.decisions.get()
+    told = sent(confirm.confirm_decision, decision=decision, by=send.chair)
+
+    assert [mail[0] for mail in asked] == [send.chair.user.email]
+    assert [mail[0] for mail in told] == [send.lead.user.email]
+    assert not [mail for mail in asked + told if decision.title in mail[1] + mail[2]]
+
+
+def test_who_decided_between_meetings_is_asked_to_confirm_it(send, sent):
+    officer = making.person("Director of Education", signs_in=True)
+    appointments.appoint(
+        person=officer, body=send.body, post=Post.SCRUTINY_OFFICER, valid_from=making.LONG_AGO, by=making.BY
+    )
+
+    asked = sent(
+        making.decide_between_meetings,
+        body=send.body,
+        basis=Basis.DELEGATED,
+        decided_by=officer,
+        clause="Part 3",
+        title="The lease",
+        outcome=Outcome.APPROVED,
+        wording="Renewed.",
+        decided_on=timezone.localdate(),
+        by=send.clerk,
+    )
+
+    assert {mail[0] for mail in asked} == {officer.user.email, send.chair.user.email}
+
+
+def test_what_happened_before_is_told_to_nobody(send, item, sent):
+    def entered():
+        with emails.silently():
+            making.record(send, item)
+
+    assert sent(entered) == []
+
+
+def test_the_decision_stands_when_no_mail_can_be_sent(send, item, sent, monkeypatch):
+    def fails(*args, **kwargs):
+        raise ConnectionRefusedError
+
+    monkeypatch.setattr(emails, "send_mail", fails)
+
+    assert sent(making.record, before=send, agenda_item=item) == []
+    assert item.decisions.exists()
+
+
+def test_an_overdue_action_is_chased_once_a_week(send, overdue, sent):
+    (mail,) = sent(call_command, command_name="remind", stdout=(said := StringIO()))
+    again = sent(call_command, command_name="remind", stdout=StringIO())
+
+    assert mail[0] == overdue.owner.user.email
+    assert "Sam" not in mail[1] + mail[2]
+    assert reverse("governance_admin:own-papers") in mail[2]
+    assert said.getvalue() == "1 reminded of an action, 0 of a condition, 0 without an account\n"
+    assert again == []
+    assert MeetingAction.objects.get().chased_on == timezone.localdate()
+    assert timeline.of_record(overdue)[-1].sentence.startswith("The command “remind” reminded the owner")
+
+
+def test_a_recommendation_that_nobody_answered_is_chased_from_who_answers_for_the_executive(sent):
+    scrutiny, executive = making.board("Scrutiny", kind=LegalKind.SCRUTINY), making.cabinet()
+    responder = making.person("Rhys Responder", signs_in=True)
+    appointments.appoint(
+        person=responder, body=executive.body, post=Post.RESPONDER, valid_from=making.LONG_AGO, by=making.BY
+    )
+    asked_at = making.item(scrutiny, days_ago=90)
+    day = timezone.localdate(asked_at.meeting.starts_at)
+    asked, answered = (
+        recommendations.recommend(
+            agenda_item=asked_at, to=executive.body, text=text, received_on=day, by=scrutiny.clerk
+        )
+        for text in ("Publish waiting times.", "Ask the schools.")
+    )
+    recommendations.answer(action=answered, answer="We did.", answered_on=day, by=responder)
+
+    (mail,) = sent(call_command, command_name="remind", stdout=StringIO())
+
+    assert mail[0] == responder.user.email
+    asked.refresh_from_db()
+    assert asked.chased_on == timezone.localdate()
+
+
+def test_a_condition_that_falls_due_is_chased_once(send, submission, sent):
+    owner = making.person("Olu Owner", signs_in=True)
+    owed = making.condition(owner=owner, due_on=timezone.localdate() + timedelta(days=3))
+    making.decide(send, submission.passage.edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[owed])
+
+    first = sent(call_command, command_name="remind", stdout=StringIO())
+    again = sent(call_command, command_name="remind", stdout=StringIO())
+
+    assert [mail[0] for mail in first] == [owner.user.email]
+    assert again == []
+    assert integrity.verify().is_whole
+
+
+def test_what_is_recorded_while_others_are_reminded_stands(send, submission, monkeypatch):
+    """Mail takes its time, and the clerk works on."""
+    owner = making.person("Olu Owner", signs_in=True)
+    due = {"owner": owner, "due_on": timezone.localdate(), "discharging": Condition.Discharging.CHAIR}
+    owed = [
+        making.condition(text=text, **due) for text in ("That the costs are agreed.", "That the schools are asked.")
+    ]
+    edition = submission.passage.edition
+    decision = making.decide(send, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=owed)
+    _, second = decision.conditions.order_by("number")
+
+    def tell(people, subject, message):
+        monkeypatch.undo()
+        found = making.record_met(send, second)
+        making.settle(send, found)
+
+    monkeypatch.setattr(emails, "tell", tell)
+    assert reminders.remind(by=making.BY).conditions == 1
+
+    second.refresh_from_db()
+    assert second.state == ConditionState.MET
+
+
+def test_who_has_no_account_is_counted_and_not_written_to(send, sent):
+    owner = making.person("Nia Nowhere")
+    action = action_items.assign_action(body=send.body, text="Ring the school", owner=owner, by=send.clerk)
+    action.due_on = timezone.localdate() - timedelta(days=1)
+    making.slip_in(action)
+
+    assert sent(call_command, command_name="remind", stdout=(said := StringIO())) == []
+    assert "1 without an account" in said.getvalue()
+
+
+def test_the_chair_is_led_to_the_very_item(send, item, sent):
+    (mail,) = sent(making.record, before=send, agenda_item=item)
+
+    assert f"/meetings/{item.meeting_id}/?item={item.pk}#item-{item.pk}" in mail[2]
+
+
+def test_who_heard_of_the_papers_hears_that_the_meeting_is_off(send, sent):
+    reads = making.person("Mia Member", signs_in=True)
+    appointments.seat_member(person=reads, body=send.body, seat=Seat.NHS, valid_from=making.LONG_AGO, by=making.BY)
+    starts_at = timezone.now() + timedelta(days=14)
+    quiet, told = [
+        schedule.schedule_meeting(body=send.body, starts_at=starts_at + timedelta(hours=hour), by=send.clerk)
+        for hour in (0, 1)
+    ]
+    schedule.list_item(meeting=told, title="Short breaks", recommendation="To note.", by=send.clerk)
+    papers.publish_papers(meeting=told, by=send.clerk)
+
+    assert sent(schedule.cancel_meeting, meeting=quiet, reason="Snow.", by=send.clerk) == []
+    (mail,) = sent(schedule.cancel_meeting, meeting=told, reason="Sam is ill.", by=send.clerk)
+
+    assert (mail[0], mail[1].startswith("Cancelled: ")) == (reads.user.email, True)
+    assert "Sam" not in mail[1] + mail[2]
