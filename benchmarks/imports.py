@@ -110,7 +110,7 @@ def _open_site(folder: str) -> None:
     django.setup()
     from django.core.management import call_command
 
-    from localoffer.setting_up import set_up
+    from localoffer.bootstrap import set_up
     from search import outbox
 
     call_command("migrate", verbosity=0)
@@ -123,7 +123,7 @@ def ratio(number: int) -> None:
     from django.apps import apps
     from django.db import connection, transaction
 
-    from localoffer.importing import import_services
+    from localoffer.imports.actions.run import import_services
 
     # Pages are no rows of an import.
     own = [model for model in apps.get_app_config("localoffer").get_models() if not model._meta.parents]
@@ -228,8 +228,8 @@ def main() -> None:
     if "--import" in sys.argv:
         with tempfile.TemporaryDirectory() as folder:
             _open_site(folder)
-            from localoffer.importing import import_services
-            from localoffer.imports.feeds import rows
+            from localoffer.imports.actions.run import import_services
+            from localoffer.imports.sources import rows
 
             outcome = import_services(rows(sys.argv[-1]), source="feed")
         print(f"{outcome}; peak {resource.getrusage(resource.RUSAGE_SELF).ru_maxrss / 1024:.0f} MB")

@@ -1,4 +1,4 @@
-"""The localoffer app."""
+"""The Local Offer: a directory of services and activities, with guides for families."""
 
 from signpost import renamed
 

@@ -6,7 +6,8 @@ class LocalOfferConfig(AppConfig):
     verbose_name = "Local Offer"
 
     def ready(self) -> None:
-        from . import hearing, indexing
+        from localoffer import signal_handlers
+        from localoffer.search import documents
 
-        indexing.register()
-        hearing.connect()
+        documents.register()
+        signal_handlers.connect()

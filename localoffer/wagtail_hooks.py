@@ -7,15 +7,20 @@ from django.utils.safestring import SafeString
 from wagtail import hooks
 from wagtail.log_actions import LogActionRegistry
 
-from . import panels
-from .bulk_actions import BULK_ACTIONS
-from .comment_screens import ACTS
-from .reporting.screens import ACTS as REPORT_ACTS
-from .safeguarding_admin import AlertListView
-from .saved_view_screens import SavedViewViewSet
-from .viewsets import DirectoryViewSetGroup, LocationChooserViewSet, OrganizationChooserViewSet, ServiceChooserViewSet
+from localoffer.admin import dashboard
+from localoffer.admin.bulk_actions import BULK_ACTIONS
+from localoffer.admin.viewsets import (
+    DirectoryViewSetGroup,
+    LocationChooserViewSet,
+    OrganizationChooserViewSet,
+    ServiceChooserViewSet,
+)
+from localoffer.admin_base.saved_filters import SavedViewViewSet
+from localoffer.feedback.admin.comments import ACTS
+from localoffer.feedback.admin.safeguarding import AlertListView
+from localoffer.reports.admin.annual_reports import ACTS as REPORT_ACTS
 
-hooks.register("construct_homepage_panels", panels.add_work_panel)
+hooks.register("construct_homepage_panels", dashboard.add_work_panel)
 for action in BULK_ACTIONS:
     hooks.register("register_bulk_action", action)
 

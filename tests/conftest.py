@@ -41,8 +41,8 @@ PROVED_ON_SQLITE = (
     "governance/exports/test_documents.py",
     "governance/public/test_withheld.py",
     "governance/audit/test_timeline.py",
-    "localoffer/test_public_listing.py",
-    "localoffer/test_secret_addresses.py",
+    "localoffer/listings/test_views.py",
+    "localoffer/privacy/test_confidential_addresses.py",
     # What follows from a step of the record: `make prove` takes each of these steps there at random.
     "governance/scrutiny/test_call_in.py",
     "governance/decisions/test_record.py",
@@ -52,9 +52,9 @@ PROVED_ON_SQLITE = (
     # How often a database is asked, whichever it is.
     "governance/test_query_counts.py",
     # The index is a file of its own; cms/test_hostile_urls.py sends there whatever can be typed.
-    "localoffer/test_hostile_questions.py",
-    "localoffer/test_public_search.py",
-    "localoffer/test_search_openapi.py",
+    "localoffer/search/test_hostile_queries.py",
+    "localoffer/search/test_views.py",
+    "localoffer/search/test_openapi.py",
     "search/test_engine_against_brute_force.py",
     "search/test_other_directories.py",
     "search/test_sent_back.py",

@@ -174,7 +174,7 @@ def site() -> None:
     from cms.accounts.groups import make_roles
     from cms.bootstrap.legal_pages import make_legal_pages
     from cms.bootstrap.site import make_home, make_strategies
-    from localoffer.setting_up import set_up
+    from localoffer.bootstrap import set_up
 
     call_command("migrate", verbosity=0, interactive=False)
     home = make_home()

@@ -11,7 +11,7 @@ from django.db import transaction
 from wagtail.models import Locale, Page, Site, Task, Workflow
 
 import governance.bootstrap
-import localoffer.setting_up
+import localoffer.bootstrap
 import search.keeping
 import search.setting_up
 from cms.accounts.groups import make_roles
@@ -41,7 +41,7 @@ def fill(report: Report) -> None:
         make_strategies(home)
         make_legal_pages(home)
     report("vocabularies, terms and holidays")
-    localoffer.setting_up.set_up()
+    localoffer.bootstrap.set_up()
     report("postcodes, places and crisis contacts")
     search.setting_up.set_up()
     report("guards of the record")

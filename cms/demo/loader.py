@@ -30,9 +30,9 @@ from cms.demo.localoffer import (
 from cms.models import SiteSettings
 from governance import emails
 from governance.ledger import checkpoints
-from localoffer import telling
-from localoffer.importing import import_services
-from localoffer.importing_guides import import_guides
+from localoffer import emails as localoffer_emails
+from localoffer.guides.importer import import_guides
+from localoffer.imports.actions.run import import_services
 from localoffer.models import SchoolTerm, Source
 from search import outbox
 from search.clock import today
@@ -75,7 +75,7 @@ def _load_records(report: Callable[[str], None]) -> None:
     report("comments")
     feedback.load(today())
     report("what providers changed")
-    with telling.silently():
+    with localoffer_emails.silently():
         providers.load(today())
     report("a neighbour’s directory")
     imports.load()

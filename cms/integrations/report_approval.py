@@ -1,5 +1,5 @@
 """Puts a text that the Local Offer made where boards decide on it, prints it on the council's paper, and says how far the
-boards are. What the Local Offer asks for is `localoffer.reporting.boards.Boards`."""
+boards are. What the Local Offer asks for is `localoffer.reports.governance_port.Boards`."""
 
 from collections.abc import Iterable, Iterator
 from typing import Any
@@ -21,9 +21,9 @@ from governance.exports.registry import FORMS
 from governance.ledger.actors import System
 from governance.models import Document, Edition
 from governance.states import EditionState
-from localoffer.reporting import boards
-from localoffer.reporting.boards import NotPlacedError, Standing
-from localoffer.reporting.paper import Bullets, Heading, Paper, Paragraph, Part, Said, Table
+from localoffer.lib.outline import Bullets, Heading, Paper, Paragraph, Part, Said, Table
+from localoffer.reports import governance_port
+from localoffer.reports.governance_port import NotPlacedError, Standing
 
 # The draft is put there by the site; whoever leads on the document submits it.
 BY = System("local-offer")
@@ -31,11 +31,11 @@ PDF = FORMS["pdf"]
 
 
 def register() -> None:
-    boards.register(GoverningPapers())
+    governance_port.register(GoverningPapers())
 
 
 class GoverningPapers:
-    """What `localoffer.reporting.boards.Boards` says."""
+    """What `localoffer.reports.governance_port.Boards` says."""
 
     @transaction.atomic
     def place(self, kind: str, period: str, paper: Paper, by: AbstractBaseUser, *, follows: Page | None = None) -> Page:

@@ -10,10 +10,10 @@ from django.urls import reverse
 from wagtail.admin.panels import FieldPanel
 from wagtail.models import Page
 
-from localoffer.calendars import school_calendar
-from localoffer.front import ages, areas_of_need, first_needs
-from localoffer.said_and_done import last_change
-from localoffer.whats_on import by_day, each_once, week, weekend
+from localoffer.feedback.selectors import last_change
+from localoffer.listings.sessions import by_day, each_once, week, weekend
+from localoffer.schedules.school_calendar import school_calendar
+from localoffer.search.browse import ages, areas_of_need, first_needs
 from search import clock, crisis
 from search.once import while_answering
 

@@ -11,8 +11,8 @@ from wagtail.fields import RichTextField
 from wagtail.models import Page, Site
 
 from governance.documents.pages import GovernedPage
-from localoffer.masking import said_of
 from localoffer.models import Service
+from localoffer.privacy.masking import said_of
 from search import crisis
 from signpost.reserved_urls import OrdinaryPageMixin
 

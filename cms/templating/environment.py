@@ -17,7 +17,7 @@ from cms.models import SiteSettings
 from cms.templating import filters
 from cms.templating.anchors import with_anchors
 from cms.templating.linkify import with_ways_to_reach
-from localoffer.my_list import MyList, my_list
+from localoffer.shortlist.cookie import MyList, my_list
 
 LAST_KNOWN = "cms.site-settings"
 

@@ -1,5 +1,5 @@
 """How dates, times, miles and numbers are said on public pages: pure functions, values in, words out. What
-the directory says of itself (times of day, money) it says in `localoffer.wording`, and search how far it is."""
+the directory says of itself (times of day, money) it says in `localoffer.lib.formatting`, and search how far it is."""
 
 import re
 from collections.abc import Callable
@@ -8,8 +8,8 @@ from typing import Any, TypeVar
 
 from django.utils import timezone
 
-from localoffer import wording as directory_wording
-from localoffer.phone_numbers import dialled
+from localoffer.lib import formatting as directory_wording
+from localoffer.lib.phone_numbers import dialled
 from search.wording import miles
 
 Moment = TypeVar("Moment", date, datetime)

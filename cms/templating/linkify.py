@@ -5,7 +5,7 @@ import re
 
 from django.utils.safestring import SafeString, mark_safe
 
-from localoffer.phone_numbers import dialled
+from localoffer.lib.phone_numbers import dialled
 
 # Links stay as they are, and so do tags.
 _KEPT = re.compile(r"(<a\b.*?</a>|<[^>]*>)", re.DOTALL | re.IGNORECASE)

@@ -1,1 +1,1 @@
-"""Reading other people's directories: one module a format, each giving `Listing`s."""
+"""Import listings from other directories and from spreadsheets."""

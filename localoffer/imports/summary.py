@@ -4,12 +4,12 @@ from collections.abc import Iterator
 from datetime import date
 from itertools import chain
 
-from ..cards import when
-from ..models import CostOption, Schedule, Service
-from ..models.places import wrong_with
-from ..wording import ages
-from .differences import name_of, part_shown, shown
-from .listing import Listing, PlaceRow, Values
+from localoffer.imports.diff import name_of, part_shown, shown
+from localoffer.imports.types import Listing, PlaceRow, Values
+from localoffer.lib.formatting import ages
+from localoffer.listings.cards import when
+from localoffer.models import CostOption, Schedule, Service
+from localoffer.models.locations import wrong_with
 
 FIELDS = (
     "description", "eligibility_description", "fees", "application_process", "wait_time", "url", "email",

@@ -2,7 +2,7 @@
 
 import django.db.models.deletion
 import django.utils.timezone
-import localoffer.models.sharing
+import localoffer.models.webhooks
 import uuid
 from django.db import migrations, models
 
@@ -66,7 +66,7 @@ class Migration(migrations.Migration):
                 ('name', models.CharField(max_length=255, verbose_name='whose it is')),
                 ('address', models.URLField(help_text='It starts with https:// and is told of each change by POST.', max_length=500)),
                 ('is_on', models.BooleanField(default=True, verbose_name='is told of changes')),
-                ('secret', models.CharField(default=localoffer.models.sharing.new_secret, editable=False, max_length=100)),
+                ('secret', models.CharField(default=localoffer.models.webhooks.new_secret, editable=False, max_length=100)),
                 ('stopped_because', models.CharField(blank=True, editable=False, max_length=255)),
                 ('made_at', models.DateTimeField(default=django.utils.timezone.now, editable=False)),
             ],

@@ -4,8 +4,8 @@ person's own, and nobody's to read until it is written down that the person agre
 from django.db import migrations, models
 from django.db.models.functions import Coalesce
 
-from localoffer.imports.people import is_a_person
-from localoffer.phone_numbers import subscribers
+from localoffer.lib.contacts import is_a_person
+from localoffer.lib.phone_numbers import subscribers
 
 # Whose a part is: the organisation's whose listing it is of, or that listing's own.
 WHOSE = Coalesce(

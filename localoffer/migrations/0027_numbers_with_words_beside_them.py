@@ -6,7 +6,7 @@ import re
 from django.db import migrations
 from django.db.models.functions import Coalesce
 
-from localoffer.phone_numbers import subscribers
+from localoffer.lib.phone_numbers import subscribers
 
 
 def take_in_anew(apps, schema_editor):

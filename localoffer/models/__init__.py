@@ -1,16 +1,22 @@
 """The directory's records, in the shape of Open Referral UK 3.0, and the pages around them."""
 
-from .comments import Comment, CommentState, Ground, Theme
-from .coverage import CoverageRow, Duty
-from .guides import GuideIndexPage, GuideKind, GuidePage, GuideTerm, LocalOfferPage
-from .imports import Choice, ImportPlan, Outcome, PlanRow, PlanState, RowKind, TermMapping
-from .keeping import OfferSettings
-from .links import WebLink
-from .on_paper import PaperRequest
-from .organisations import Organization, OrganizationIdentifier, Sector
-from .places import AccessFact, Answer, Location, LocationType
-from .provenance import Rhythm, Source, SourceRecord
-from .providers import (
+from localoffer.models.feedback import Comment, CommentState, Ground, PaperRequest, Theme
+from localoffer.models.imports import (
+    Choice,
+    ImportPlan,
+    Outcome,
+    PlanRow,
+    PlanState,
+    Rhythm,
+    RowKind,
+    Source,
+    SourceRecord,
+    TermMapping,
+)
+from localoffer.models.locations import AccessFact, Answer, Location, LocationType
+from localoffer.models.organisations import Organization, OrganizationIdentifier, Sector
+from localoffer.models.pages import GuideIndexPage, GuideKind, GuidePage, GuideTerm, LocalOfferPage
+from localoffer.models.providers import (
     ChangeRule,
     Claim,
     ClaimState,
@@ -22,8 +28,16 @@ from .providers import (
     SignInLink,
     Trust,
 )
-from .reporting import AnnualReport, Consultation, ConsultedGroup, OfferReview
-from .reviews import (
+from localoffer.models.reports import (
+    AnnualReport,
+    Consultation,
+    ConsultedGroup,
+    CoverageRow,
+    Duty,
+    OfferReview,
+    ShortBreaksStatement,
+)
+from localoffer.models.reviews import (
     CallReason,
     Confirmation,
     Flag,
@@ -31,12 +45,23 @@ from .reviews import (
     ReviewRequest,
     ReviewRule,
     ReviewSettings,
+    Suspension,
     Way,
+    WebLink,
 )
-from .safeguarding import SafeguardingAlert
-from .saved_views import SavedView
-from .schedules import BankHoliday, Contact, CostOption, Frequency, Payer, Phone, Schedule, SchoolTerm, Season
-from .services import (
+from localoffer.models.safeguarding import SafeguardingAlert
+from localoffer.models.schedules import (
+    BankHoliday,
+    Contact,
+    CostOption,
+    Frequency,
+    Payer,
+    Phone,
+    Schedule,
+    SchoolTerm,
+    Season,
+)
+from localoffer.models.services import (
     PUBLIC_STATUSES,
     Carer,
     CheckedBy,
@@ -57,7 +82,9 @@ from .services import (
     Status,
     Tier,
 )
-from .sharing import (
+from localoffer.models.settings import OfferSettings, SavedView
+from localoffer.models.taxonomy import Term, TermMerge, Vocabulary
+from localoffer.models.webhooks import (
     ChangedListing,
     ChangeKind,
     ListingChange,
@@ -66,9 +93,6 @@ from .sharing import (
     Webhook,
     WebhookMessage,
 )
-from .short_breaks import ShortBreaksStatement
-from .suspensions import Suspension
-from .vocabularies import Term, TermMerge, Vocabulary
 
 __all__ = [
     "PUBLIC_STATUSES",

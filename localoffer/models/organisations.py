@@ -6,7 +6,7 @@ from django.db import models
 from modelcluster.fields import ParentalKey
 from modelcluster.models import ClusterableModel
 
-from .history import History, Tracked
+from localoffer.models.base import History, Tracked
 
 
 class Sector(models.TextChoices):

@@ -6,9 +6,9 @@ from datetime import datetime
 from django.db import models
 from django.utils import timezone
 
-from .history import History, Tracked
-from .organisations import Organization
-from .services import Kind, Service, Status
+from localoffer.models.base import History, Tracked
+from localoffer.models.organisations import Organization
+from localoffer.models.services import Kind, Service, Status
 
 
 class Trust(models.TextChoices):

@@ -1,4 +1,6 @@
-"""Who said that a listing is right, how long their word holds, and how the council asks for it again."""
+"""Confirmations, review rules and requests, checked links, and suspensions.
+
+The reason for a suspension is visible only to the people responsible for safety."""
 
 import uuid
 from datetime import date
@@ -10,12 +12,42 @@ from django.utils import timezone
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel
 from wagtail.contrib.settings.models import BaseGenericSetting, register_setting
 
+from localoffer.models.base import History, Tracked
+from localoffer.models.locations import AccessFact
+from localoffer.models.organisations import Organization
+from localoffer.models.services import CheckedBy, Kind, Service, ServiceAtLocation, ServiceQuerySet
 from search import clock
 
-from .history import History, Tracked
-from .organisations import Organization
-from .places import AccessFact
-from .services import CheckedBy, Kind, Service, ServiceAtLocation, ServiceQuerySet
+# One bad night is nobody's work.
+NIGHTS_TO_BE_BROKEN = 2
+
+
+class WebLinkQuerySet(models.QuerySet["WebLink"]):
+    def broken(self) -> "WebLinkQuerySet":
+        """Those that led nowhere for some nights."""
+        return self.filter(failures__gte=NIGHTS_TO_BE_BROKEN)
+
+
+class WebLink(models.Model):
+    """One address, however many listings lead to it, and what it answered last."""
+
+    address = models.URLField(max_length=500, unique=True)
+    failures = models.PositiveIntegerField("nights in a row without an answer", default=0)
+    answered = models.CharField("what it answered", max_length=255, blank=True)
+    checked_on = models.DateField(null=True)
+    # What the server gave to ask again by (RFC 9110, 13.1).
+    etag = models.CharField(max_length=255, blank=True)
+    last_modified = models.CharField(max_length=100, blank=True)
+
+    objects = WebLinkQuerySet.as_manager()
+
+    class Meta:
+        ordering = ["address"]
+        default_permissions = ("view",)
+
+    def __str__(self) -> str:
+        return self.address
+
 
 A_FEW_YEARS = MaxValueValidator(3 * 365)
 
@@ -315,3 +347,44 @@ class ReviewSettings(BaseGenericSetting):
 
     def __str__(self) -> str:
         return "Asking providers"
+
+
+class SuspensionQuerySet(models.QuerySet["Suspension"]):
+    def open(self) -> "SuspensionQuerySet":
+        """Those that nobody has lifted."""
+        return self.filter(lifted_at__isnull=True)
+
+
+class Suspension(models.Model):
+    """One time that a listing was taken down, and how that ended. Its words are private and never public.
+
+    A listing that was ever suspended cannot be deleted: with it would go what is known of a danger."""
+
+    service = models.ForeignKey(Service, on_delete=models.PROTECT, related_name="suspensions", verbose_name="listing")
+    reason = models.TextField("why")
+    suspended_at = models.DateTimeField(default=timezone.now)
+    # Who did it: kept as a number, so that deleting an account rewrites nothing.
+    suspended_by = models.IntegerField()
+    lifted_at = models.DateTimeField(null=True)
+    lifted_by = models.IntegerField(null=True)
+    lifted_because = models.TextField("why it was lifted", blank=True)
+
+    objects = SuspensionQuerySet.as_manager()
+
+    class Meta:
+        ordering = ["-suspended_at", "-pk"]
+        # Whoever may suspend may read why (`localoffer.suspend_service`), and nobody else, whatever their role sees.
+        default_permissions = ()
+        constraints = [
+            models.UniqueConstraint(
+                fields=["service"], condition=models.Q(lifted_at__isnull=True), name="one_suspension_at_a_time"
+            ),
+            models.CheckConstraint(
+                condition=models.Q(lifted_at__isnull=True)
+                | (models.Q(lifted_by__isnull=False) & ~models.Q(lifted_because="")),
+                name="what_is_lifted_says_by_whom_and_why",
+            ),
+        ]
+
+    def __str__(self) -> str:
+        return f"{self.service}, suspended on {self.suspended_at:%-d %B %Y}"

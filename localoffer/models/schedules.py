@@ -10,12 +10,11 @@ from django.core.validators import MinValueValidator
 from django.db import models
 from modelcluster.fields import ParentalKey
 
-from ..imports.as_written import days
-from ..imports.people import is_a_person
-from .history import History, Tracked
-from .leaving import Leaving, LeavingQuerySet
-from .lists import Dates
-from .services import Service, ServiceAtLocation
+from localoffer.lib.contacts import is_a_person
+from localoffer.lib.parsers import days
+from localoffer.models.base import History, Leaving, LeavingQuerySet, Tracked
+from localoffer.models.fields import Dates
+from localoffer.models.services import Service, ServiceAtLocation
 
 # A day as Open Referral UK writes it: “MO”, “2SA”.
 DAY = re.compile(r"([+-]?\d{1,2})?(MO|TU|WE|TH|FR|SA|SU)", re.IGNORECASE)

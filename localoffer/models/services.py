@@ -15,12 +15,11 @@ from django.utils.text import slugify
 from modelcluster.fields import ParentalKey
 from modelcluster.models import ClusterableModel
 
-from .history import History, Tracked
-from .leaving import Leaving, LeavingQuerySet
-from .lists import Lines, Ticks
-from .organisations import Organization
-from .places import Location, LocationType
-from .vocabularies import Term
+from localoffer.models.base import History, Leaving, LeavingQuerySet, Tracked
+from localoffer.models.fields import Lines, Ticks
+from localoffer.models.locations import Location, LocationType
+from localoffer.models.organisations import Organization
+from localoffer.models.taxonomy import Term
 
 AGE = [MinValueValidator(0), MaxValueValidator(150)]
 # What help for somebody who is hurt at home says of itself; a refugee needs no refuge.
@@ -129,7 +128,7 @@ def secrets_of_organization(path: str = "") -> list[models.Prefetch]:
 
 
 def _last_day(schedules: str) -> Coalesce:
-    """The last day of each of an event's `schedules`, as `occurrences.last_day` has it; null as long as one goes on."""
+    """The last day of each of an event's `schedules`, as `schedules.occurrences.last_day` has it; null as long as one goes on."""
     once = {f"{schedules}__freq": "", f"{schedules}__description": ""}
     first_day = Coalesce(f"{schedules}__valid_from", f"{schedules}__dtstart")
     return Coalesce(f"{schedules}__valid_to", models.Case(models.When(**once, then=first_day)))
@@ -260,7 +259,7 @@ class ServiceQuerySet(LeavingQuerySet["Service"]):
         return self.filter(models.Exists(everywhere) | models.Exists(at_place) | models.Exists(left))
 
     def with_secrets(self) -> "ServiceQuerySet":
-        """With what must be masked in its words (`masking`)."""
+        """With what must be masked in its words (`privacy.masking`)."""
         return self.select_related("organization").prefetch_related(
             *secrets_of_organization("organization__"),
             "places__location",
@@ -376,7 +375,7 @@ class Service(Leaving, Tracked, ClusterableModel):
     assured_date = models.DateField("assured on", null=True, blank=True, editable=False)
     assurer_email = models.EmailField(blank=True, editable=False)
 
-    # Where it was and what is kept secret: older words may still tell (`masking`).
+    # Where it was and what is kept secret: older words may still tell (`privacy.masking`).
     left_places = models.ManyToManyField(Location, related_name="left_by", blank=True, editable=False)
 
     # The source whose word stands; `sources` holds every one that lists it.

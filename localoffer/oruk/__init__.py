@@ -1,1 +1,1 @@
-"""The directory for other programs: Open Referral UK 3.0 (profile HSDS-UK-3.0), read only."""
+"""The read-only Open Referral UK 3.0 API (profile HSDS-UK-3.0)."""

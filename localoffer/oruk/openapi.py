@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from typing import Any
 
-from .parameters import MOST_PER_PAGE, PER_PAGE
+from localoffer.oruk.parameters import MOST_PER_PAGE, PER_PAGE
 
 Values = dict[str, Any]
 VERSION = "HSDS-UK-3.0"

@@ -10,10 +10,9 @@ from uuid import UUID
 from django.http import QueryDict
 from django.utils.dateparse import parse_date, parse_datetime
 
+from localoffer.schedules.descriptions import DAY_NAMES
+from localoffer.schedules.occurrences import DAYS
 from search.models import Postcode
-
-from ..occurrences import DAYS
-from ..patterns import DAY_NAMES
 
 PER_PAGE = 50
 MOST_PER_PAGE = 500

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from ..models import (
+from localoffer.models import (
     Answer,
     Carer,
     CheckedBy,

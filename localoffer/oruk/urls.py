@@ -3,7 +3,7 @@ validator asks for them."""
 
 from django.urls import path, re_path
 
-from . import views
+from localoffer.oruk import views
 
 app_name = "oruk"
 urlpatterns = [

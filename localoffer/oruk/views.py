@@ -7,11 +7,11 @@ from django.http import HttpRequest, HttpResponsePermanentRedirect
 from django.http.response import HttpResponseBase
 from django.urls import reverse
 
-from . import lists
-from .answering import a_list, an_object, document, endpoint, refusal
-from .openapi import about, description
-from .send_schema import send_schema
-from .vocabularies import Taxonomies
+from localoffer.oruk import endpoints
+from localoffer.oruk.openapi import about, description
+from localoffer.oruk.responses import a_list, an_object, document, endpoint, refusal
+from localoffer.oruk.send_schema import send_schema
+from localoffer.taxonomy.identifiers import Taxonomies
 
 
 @endpoint
@@ -31,37 +31,37 @@ def schema(request: HttpRequest) -> HttpResponseBase:
 
 @endpoint
 def services(request: HttpRequest) -> HttpResponseBase:
-    return a_list(request, lists.services)
+    return a_list(request, endpoints.services)
 
 
 @endpoint
 def service(request: HttpRequest, key: UUID) -> HttpResponseBase:
-    return an_object(lists.service(key), what="public service")
+    return an_object(endpoints.service(key), what="public service")
 
 
 @endpoint
 def service_at_locations(request: HttpRequest) -> HttpResponseBase:
-    return a_list(request, lists.service_at_locations)
+    return a_list(request, endpoints.service_at_locations)
 
 
 @endpoint
 def service_at_location(request: HttpRequest, key: UUID) -> HttpResponseBase:
-    return an_object(lists.service_at_location(key), what="public service at a location")
+    return an_object(endpoints.service_at_location(key), what="public service at a location")
 
 
 @endpoint
 def organizations(request: HttpRequest) -> HttpResponseBase:
-    return a_list(request, lists.organization_list)
+    return a_list(request, endpoints.organization_list)
 
 
 @endpoint
 def organization(request: HttpRequest, key: UUID) -> HttpResponseBase:
-    return an_object(lists.one_organization(key), what="organisation with a public service")
+    return an_object(endpoints.one_organization(key), what="organisation with a public service")
 
 
 @endpoint
 def taxonomies(request: HttpRequest) -> HttpResponseBase:
-    return a_list(request, lists.taxonomies)
+    return a_list(request, endpoints.taxonomies)
 
 
 @endpoint
@@ -71,7 +71,7 @@ def taxonomy(request: HttpRequest, key: UUID) -> HttpResponseBase:
 
 @endpoint
 def taxonomy_terms(request: HttpRequest) -> HttpResponseBase:
-    return a_list(request, lists.taxonomy_terms)
+    return a_list(request, endpoints.taxonomy_terms)
 
 
 @endpoint

@@ -1,1 +1,1 @@
-"""Who runs a listing looks after it here: they claim it, sign in by a link, and change it field by field."""
+"""Provider self-service: claim a listing, sign in by link and request changes."""

@@ -1,1 +1,1 @@
-"""Keeping listings true: who confirmed one and when, what is due again, and asking providers for it."""
+"""Periodic checks that listings are still accurate."""

@@ -9,14 +9,14 @@ from django.core.management import call_command
 from django.db.models import Count
 from playwright.sync_api import Page, expect
 
-from localoffer import outgoing
-from localoffer.checking_links import broken_links_of
-from localoffer.coverage import checklist
+from localoffer.coverage.selectors import checklist
+from localoffer.lib import safe_http
+from localoffer.listings.link_checker import broken_links_of
 from localoffer.models import Service, Term, WebLink
 from tests.browser import checks
 from tests.browser.following import follow
 from tests.browser.pictures import looked_at_small_and_wide as looked_at
-from tests.localoffer.a_server import serving
+from tests.localoffer.support.local_server import serving
 
 SWIM = "/local-offer/services/quiet-swim-with-hoist-and-pool-lift/"
 
@@ -68,10 +68,10 @@ def test_a_webhook_is_made_told_of_a_change_and_its_answer_is_read_in_the_log(
     service = Service.objects.get(name__startswith="Quiet swim")
     service.alert = "Bring a towel"
     service.save()
-    ask = outgoing.ask
+    ask = safe_http.ask
     with serving() as receiver:  # it stands on this machine, which no address outside the tests may do
-        monkeypatch.setattr(outgoing, "is_public", lambda address: address == "127.0.0.1")
-        monkeypatch.setattr(outgoing, "ask", lambda method, address, **more: ask(method, receiver.address, **more))
+        monkeypatch.setattr(safe_http, "is_public", lambda address: address == "127.0.0.1")
+        monkeypatch.setattr(safe_http, "ask", lambda method, address, **more: ask(method, receiver.address, **more))
         call_command("share_changes")
     assert json.loads(receiver.asked[-1].body)["data"]["id"] == str(service.pk)
     assert receiver.asked[-1].headers["webhook-signature"].startswith("v1,")

@@ -8,7 +8,7 @@ from django.utils import timezone
 from playwright.sync_api import Page, expect
 
 from localoffer.models import ReviewRequest
-from localoffer.reviews.asking import send
+from localoffer.reviews.actions.request import send
 from tests.browser import checks
 from tests.browser.following import follow
 from tests.browser.pictures import looked_at

@@ -16,7 +16,7 @@ from django.core.management import call_command
 from django.db import connection
 
 from cms import checks
-from localoffer.crisis_reminders import send_crisis_contact_reminders
+from localoffer.reviews.crisis_contacts import send_crisis_contact_reminders
 from search import clock, setting_up
 from search.crisis_contacts import GOOD_FOR
 from search.models import CrisisContact

@@ -10,8 +10,8 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from governance.public.presenters.decision_list import FILTERS
-from localoffer.comment_forms import CommentForm
-from localoffer.whats_on_asked import NARROWING
+from localoffer.feedback.forms import CommentForm
+from localoffer.whats_on.filters import NARROWING
 
 SEARCH = ("q", "near", "miles", "age", "need", "topic", "kind", "day", "time", "cost", "access", "sort", "page", "without",
           "literal", "told", "language", "delivery", "season")  # fmt: skip

@@ -19,16 +19,17 @@ from governance.bodies.actions import registers
 from governance.files import actions as file_actions
 from governance.imports import moderngov
 from governance.imports.actions import decisions_csv
-from localoffer import importing_guides, markdown, outgoing
-from localoffer.import_forms import ReadForm
-from localoffer.imports import feeds
-from localoffer.imports.broken import Unreadable
-from localoffer.imports.row import Refused
-from localoffer.imports.terms import BadMapping, mapping_from
+from localoffer.guides import importer
+from localoffer.imports import sources
+from localoffer.imports.exceptions import Unreadable
+from localoffer.imports.formats.row import Refused
+from localoffer.imports.forms import ReadForm
+from localoffer.imports.term_mapping import BadMapping, mapping_from
+from localoffer.lib import safe_http, safe_markdown
 from localoffer.models import Service
 from signpost import limits
 from signpost.limits import MB
-from tests.localoffer.feeds import a_service, run
+from tests.localoffer.support.feeds import a_service, run
 
 DEEP_JSON = b"[" * 100_000 + b"]" * 100_000
 
@@ -71,27 +72,27 @@ def test_a_file_with_an_oversized_value_imports_nothing(tmp_path, name, start, f
 def test_an_ndjson_line_over_a_limit_is_one_rejected_row(tmp_path, line, message):
     file = write(tmp_path / "feed.ndjson", line + b"\n" + json.dumps(a_service("One")).encode())
 
-    rejected, service = feeds.rows(str(file))
+    rejected, service = sources.rows(str(file))
 
     assert message in rejected.reason
     assert service["name"] == "One"
 
 
 def test_a_feed_page_that_is_too_deep_rejects_the_feed(monkeypatch):
-    monkeypatch.setattr(outgoing, "get", lambda *args, **kwargs: outgoing.Answered(200, body=DEEP_JSON))
+    monkeypatch.setattr(safe_http, "get", lambda *args, **kwargs: safe_http.Answered(200, body=DEEP_JSON))
 
     with pytest.raises(Unreadable, match="page=1 is nested more than"):
-        next(feeds.rows("https://feed.example/services"))
+        next(sources.rows("https://feed.example/services"))
 
 
 def test_the_total_size_of_a_feed_or_file_is_limited(monkeypatch, tmp_path):
     body = json.dumps({"contents": [a_service()]}).encode()
-    monkeypatch.setattr(outgoing, "get", lambda *args, **kwargs: outgoing.Answered(200, body=body))
+    monkeypatch.setattr(safe_http, "get", lambda *args, **kwargs: safe_http.Answered(200, body=body))
     monkeypatch.setattr(limits, "MAX_SERVICES_BYTES", 50)
 
     for place in ("https://feed.example/services", str(write(tmp_path / "feed.json", body))):
         with pytest.raises(Unreadable, match="larger than 50 bytes"):
-            next(feeds.rows(place))
+            next(sources.rows(place))
 
 
 def test_an_oversized_mapping_file_is_rejected(tmp_path):
@@ -154,13 +155,13 @@ def test_an_oversized_meeting_file_is_rejected(tmp_path, monkeypatch):
 )
 def test_front_matter_over_a_limit_is_rejected(front, message):
     with pytest.raises(Refused, match=message):
-        importing_guides.read("guide", f"---\n{front}\n---\nText", terms=None)
+        importer.read("guide", f"---\n{front}\n---\nText", terms=None)
 
 
 def test_markdown_that_cannot_be_rendered_quickly_is_rejected():
-    assert "nested more than 40" in markdown.refusals("- " * 2_000 + "item")[0]
-    assert "backticks" in markdown.refusals("`" * 20_000)[0]
-    assert not markdown.refusals("- " * 60 + "\n\n- one\n    - two\n\n```\ncode\n```")
+    assert "nested more than 40" in safe_markdown.refusals("- " * 2_000 + "item")[0]
+    assert "backticks" in safe_markdown.refusals("`" * 20_000)[0]
+    assert not safe_markdown.refusals("- " * 60 + "\n\n- one\n    - two\n\n```\ncode\n```")
 
 
 @pytest.mark.django_db

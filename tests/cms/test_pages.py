@@ -14,8 +14,8 @@ from cms.bootstrap.legal_pages import SLUGS, make_legal_pages
 from cms.models import StandardPage, StrategiesPage
 from cms.models.home import ways_on
 from cms.templating.filters import long_date
-from localoffer.front import ages, first_needs
 from localoffer.models import Term
+from localoffer.search.browse import ages, first_needs
 from search import registries
 from search.models import CrisisContact
 from search.setting_up import set_up_crisis_contacts

@@ -18,14 +18,16 @@ from governance.exceptions import Refused
 from governance.imports import moderngov
 from governance.imports.actions import decisions_csv, meetings
 from governance.models import AgendaItem, Body, Decision, Meeting
-from localoffer import applying_imports, importing, undoing_imports
-from localoffer.importing import import_services
+from localoffer.imports.actions import apply, undo
+from localoffer.imports.actions import run as import_run
+from localoffer.imports.actions.plan import begin, read_into
+from localoffer.imports.actions.run import import_services
 from localoffer.models import ImportPlan, Organization, ReviewRule, Sector, Service, Source
-from localoffer.planning_imports import begin, read_into
-from localoffer.reviews import asking, hiding
+from localoffer.reviews.actions import hide
+from localoffer.reviews.actions import request as request_actions
 from signpost import transactions
 from tests.factories.governance import BY
-from tests.localoffer.feeds import a_service
+from tests.localoffer.support.feeds import a_service
 
 pytestmark = [
     pytest.mark.skipif(connection.vendor != "sqlite", reason="only SQLite has a single write lock"),
@@ -44,9 +46,9 @@ def count_as_another_writer(model, where="1"):
 
 @pytest.fixture(autouse=True)
 def two_rows_per_transaction(monkeypatch):
-    monkeypatch.setattr(importing, "LISTINGS_PER_TRANSACTION", 2)
-    monkeypatch.setattr(applying_imports, "LISTINGS_PER_TRANSACTION", 2)
-    monkeypatch.setattr(undoing_imports, "CHUNK", 2)
+    monkeypatch.setattr(import_run, "LISTINGS_PER_TRANSACTION", 2)
+    monkeypatch.setattr(apply, "LISTINGS_PER_TRANSACTION", 2)
+    monkeypatch.setattr(undo, "CHUNK", 2)
     monkeypatch.setattr(decisions_csv, "AT_ONCE", 2)
     monkeypatch.setattr(meetings, "ROWS_PER_TRANSACTION", 2)
 
@@ -107,12 +109,12 @@ def test_applying_and_undoing_a_plan(counts_in_pauses):
     editor = User.objects.create_user(email="editor@example.org")
     plan = read_into(begin(source=Source.objects.create(name="feed")), clubs())
 
-    assert counts_in_pauses(lambda: applying_imports.apply(plan=plan, by=editor), Service) == [0, 2, 4, 5]
-    assert counts_in_pauses(lambda: undoing_imports.undo(plan=plan, by=editor), Service) == [5, 3, 1, 0]
+    assert counts_in_pauses(lambda: apply.apply(plan=plan, by=editor), Service) == [0, 2, 4, 5]
+    assert counts_in_pauses(lambda: undo.undo(plan=plan, by=editor), Service) == [5, 3, 1, 0]
 
 
 def test_a_dry_run_never_takes_the_lock_and_reports_what_the_import_does(monkeypatch):
-    monkeypatch.setattr("localoffer.imports.reading.BATCH", 2)
+    monkeypatch.setattr("localoffer.imports.reader.BATCH", 2)
     organisation = a_service("Trust")["id"]
     import_services(clubs(organization={"id": organisation, "name": "Old name"}), source="feed")
     # The rename counts as one change only if later batches see what the first one wrote.
@@ -170,19 +172,19 @@ def test_an_interrupted_meeting_import_is_finished_by_running_it_again(body, mon
 
 
 def test_hiding_overdue_listings(counts_in_pauses):
-    charity = Organization.objects.create(name="Trust", sector=next(s for s in Sector if s not in hiding.NEVER_HIDDEN))
+    charity = Organization.objects.create(name="Trust", sector=next(s for s in Sector if s not in hide.NEVER_HIDDEN))
     import_services(clubs(), source="feed")
     Service.objects.update(organization=charity, checked_on=TODAY - timedelta(days=3000))
     ReviewRule.objects.update_or_create(kind=Service.objects.first().kind, defaults={"hides": True})
 
-    assert counts_in_pauses(lambda: hiding.hide(today=TODAY), Service, "hidden_on IS NOT NULL") == [0, 1, 2, 3]
+    assert counts_in_pauses(lambda: hide.hide(today=TODAY), Service, "hidden_on IS NOT NULL") == [0, 1, 2, 3]
 
 
 def test_a_review_email_is_sent_without_the_lock(monkeypatch):
     import_services([a_service(email="club@example.org")], source="feed")
-    request = asking.open_request(party=asking.Party(None, (Service.objects.get(),)), today=TODAY)
+    request = request_actions.open_request(party=request_actions.Party(None, (Service.objects.get(),)), today=TODAY)
     counts = []
     monkeypatch.setattr(EmailBackend, "send_messages", lambda *_: counts.append(count_as_another_writer(Service)))
 
-    assert asking.send(request, today=TODAY)
+    assert request_actions.send(request, today=TODAY)
     assert counts == [1]

@@ -8,9 +8,8 @@ import pytest
 from django.test import Client, override_settings
 
 from tests import databases
-
-from .council import TODAY, open_council
-from .editors import signed_in
+from tests.localoffer.support.council import TODAY, open_council
+from tests.localoffer.support.editors import signed_in
 
 
 @pytest.fixture

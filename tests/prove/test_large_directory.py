@@ -14,7 +14,6 @@ from django.test import Client
 from django.urls import Resolver404, resolve
 
 from governance.models import Edition
-from localoffer.indexing import SERVICE, service_document
 from localoffer.models import (
     Contact,
     Kind,
@@ -27,6 +26,7 @@ from localoffer.models import (
     ServiceTerm,
     Term,
 )
+from localoffer.search.documents import SERVICE, service_document
 from search.engines import engine
 from search.registries import all_documents
 from tests.cms.accounts.test_groups import NOT_WALKED, browser_of

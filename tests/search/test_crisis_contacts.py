@@ -10,7 +10,7 @@ from django.urls import reverse
 from search import clock, crisis, setting_up
 from search.crisis_contacts import GOOD_FOR, NOTICE, placeholder, refusals
 from search.models import CrisisContact
-from tests.localoffer.editors import form_of, signed_in, work
+from tests.localoffer.support.editors import form_of, signed_in, work
 
 TODAY = date(2026, 11, 24)
 INDEX, CONFIRM = reverse("crisis_contacts:index"), reverse("crisis_contacts:confirm")

@@ -8,10 +8,10 @@ from pathlib import Path
 
 import pytest
 
-from localoffer.importing import import_services
-from localoffer.importing_guides import import_guides
-from localoffer.imports.feeds import rows
-from localoffer.imports.terms import Terms
+from localoffer.guides.importer import import_guides
+from localoffer.imports.actions.run import import_services
+from localoffer.imports.sources import rows
+from localoffer.imports.term_mapping import Terms
 from search import evaluation, keeping
 from search.document import SearchDocument
 from search.engines import engine

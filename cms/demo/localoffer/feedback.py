@@ -8,7 +8,7 @@ from typing import Any
 
 from cms.demo.dates import resolve
 from cms.models import User
-from localoffer.comment_subjects import subject
+from localoffer.feedback.subjects import subject
 from localoffer.models import Comment, OfferSettings
 from signpost.resources import package_path
 

@@ -3,10 +3,10 @@
 import json
 
 from cms.models import User
-from localoffer.applying_imports import apply
+from localoffer.imports.actions.apply import apply
+from localoffer.imports.actions.plan import begin, read_into
 from localoffer.models import CheckedBy, Service, Source, Way
-from localoffer.planning_imports import begin, read_into
-from localoffer.reviews.confirming import Confirmer, confirm
+from localoffer.reviews.actions.confirm import Confirmer, confirm
 from signpost.resources import package_path
 
 FILE = package_path("cms.demo", "data/neighbour.json")

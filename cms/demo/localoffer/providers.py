@@ -5,7 +5,8 @@ from datetime import date
 
 from cms.models import User
 from localoffer.models import OfferSettings, Provider, ProviderAccess, Service
-from localoffer.providers import claiming, fields, patching
+from localoffer.providers import editable_fields
+from localoffer.providers.actions import changes, claims
 
 EMAIL = "provider@example.org"
 # Two organisations are one person's: the clubs whose listings these are.
@@ -25,14 +26,14 @@ def load(day: date) -> None:
             service=None if service.organization else service,
             defaults={"role": "Manager", "given_on": day},
         )
-    _propose(fields.with_parts(listings[0].pk), provider)
-    patching.change_at_once(
+    _propose(editable_fields.with_parts(listings[0].pk), provider)
+    changes.change_at_once(
         service=listings[1],
         provider=provider,
         values={"waiting_open": True, "waiting_weeks": None, "waiting_as_of": day.isoformat()},
         role="Manager",
     )
-    claiming.claim(
+    claims.claim(
         email="owner@example.org",
         role="Owner",
         proof="Our number stands on the listing. Call it and ask for me.",
@@ -46,12 +47,12 @@ def load(day: date) -> None:
 def _propose(service: Service, provider: Provider) -> None:
     """Words and a price, which wait."""
     price = f"price-{service.cost_options.order_by('pk')[0].pk}"
-    old = fields.read(service, price)
+    old = editable_fields.read(service, price)
     page = [
         ("description", service.description, f"{service.description}\n\n{WORDS}"),
         (price, old, old | {"amount": "3.50"}),
     ]
-    patching.put(service=service, provider=provider, page=page)
-    draft = patching.draft_of(service=service, provider=provider)
+    changes.put(service=service, provider=provider, page=page)
+    draft = changes.draft_of(service=service, provider=provider)
     assert draft is not None
-    patching.send(patch=draft, role="Manager")
+    changes.send(patch=draft, role="Manager")

@@ -10,9 +10,9 @@ from cms.models import User
 from governance.documents.actions import editions
 from governance.ledger.actors import Command
 from governance.models import Body, Document
-from localoffer.comment_subjects import subject
+from localoffer.feedback.subjects import subject
 from localoffer.models import Comment, CommentState, Consultation, ConsultedGroup, OfferReview, OfferSettings
-from localoffer.reporting import freezing
+from localoffer.reports import actions as report_actions
 from search.academic_year import AcademicYear
 from search.counting import count_unmet_need, months_before
 from search.unmet_need import Asking
@@ -41,7 +41,7 @@ def load(day: date) -> None:
         by=Command("demo"),
     )
     editor = User.objects.get(email="editor@example.org")
-    freezing.place(freezing.freeze(year, by=editor), by=editor)
+    report_actions.place(report_actions.freeze(year, by=editor), by=editor)
 
 
 def _comment(row: dict[str, Any], year: AcademicYear) -> Comment:

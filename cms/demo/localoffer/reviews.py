@@ -4,6 +4,8 @@ not answer. Invented, and dated before the day of loading."""
 from datetime import date, timedelta
 
 from cms.models import User
+from localoffer.listings.actions.suspend import suspend
+from localoffer.listings.freshness import rules
 from localoffer.models import (
     CallReason,
     CheckedBy,
@@ -18,10 +20,8 @@ from localoffer.models import (
     Service,
     Way,
 )
-from localoffer.reviews.asking import open_request, parties_to_ask
-from localoffer.reviews.links import new_link
-from localoffer.reviews.rules import rules
-from localoffer.suspending import suspend
+from localoffer.reviews.actions.request import open_request, parties_to_ask
+from localoffer.reviews.tokens import new_link
 
 # Words in the names of its organisations; the first that fits says whose they are, and charities are the rest.
 SECTORS = {

@@ -7,7 +7,7 @@ from governance.documents.actions import editions
 from governance.ledger.actors import Command
 from governance.models import Body, Document
 from localoffer.models import Service, ShortBreakKind, ShortBreaksStatement
-from localoffer.reporting.freezing import place_statement
+from localoffer.reports.actions import place_statement
 
 KINDS = {
     "Thistledown House overnight stays": [ShortBreakKind.OVERNIGHT, ShortBreakKind.WEEKEND],

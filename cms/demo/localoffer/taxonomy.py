@@ -1,8 +1,8 @@
 """A word of the demonstration that was merged away, so that there is a merge to look at and undo."""
 
 from cms.models import User
-from localoffer.merging_terms import merge
 from localoffer.models import Term
+from localoffer.taxonomy.actions import merge
 
 
 def load() -> None:

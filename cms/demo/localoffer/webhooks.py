@@ -7,7 +7,7 @@ from django.utils import timezone
 
 from cms.models import User
 from localoffer.models import ListingChange, MessageState, Webhook, WebhookMessage
-from localoffer.sharing.taking_up import take_up
+from localoffer.webhooks.events import take_up
 
 
 def load() -> None:

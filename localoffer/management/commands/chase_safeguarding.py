@@ -5,7 +5,7 @@ from typing import Any
 from django.core.management.base import BaseCommand
 from django.utils import timezone
 
-from localoffer.safeguarding import chase
+from localoffer.feedback.safeguarding import chase
 
 
 class Command(BaseCommand):

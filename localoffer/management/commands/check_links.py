@@ -4,7 +4,7 @@ from typing import Any
 
 from django.core.management.base import BaseCommand
 
-from localoffer.checking_links import check
+from localoffer.listings.link_checker import check
 from search import clock
 
 

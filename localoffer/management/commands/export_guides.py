@@ -5,8 +5,8 @@ from typing import Any
 
 from django.core.management.base import BaseCommand, CommandParser
 
-from localoffer.exporting_guides import export_guides
-from localoffer.importing import Imported
+from localoffer.guides.exporter import export_guides
+from localoffer.imports.actions.run import Imported
 
 
 class Command(BaseCommand):

@@ -5,8 +5,8 @@ from typing import Any
 
 from django.core.management.base import BaseCommand, CommandParser
 
-from localoffer.importing import Imported
-from localoffer.importing_guides import NoShelf, import_guides
+from localoffer.guides.importer import NoShelf, import_guides
+from localoffer.imports.actions.run import Imported
 
 
 class Command(BaseCommand):

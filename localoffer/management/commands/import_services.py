@@ -6,10 +6,10 @@ from typing import Any
 from django.core.management.base import BaseCommand, CommandParser
 from tqdm import tqdm
 
-from localoffer.importing import Imported, import_services
-from localoffer.imports.broken import Unreadable
-from localoffer.imports.feeds import rows
-from localoffer.imports.terms import BadMapping, Terms, mapping_from
+from localoffer.imports.actions.run import Imported, import_services
+from localoffer.imports.exceptions import Unreadable
+from localoffer.imports.sources import rows
+from localoffer.imports.term_mapping import BadMapping, Terms, mapping_from
 from localoffer.models import Source
 
 

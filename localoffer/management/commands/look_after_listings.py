@@ -4,14 +4,14 @@ from typing import Any
 
 from django.core.management.base import BaseCommand
 
-from localoffer.crisis_reminders import send_crisis_contact_reminders
-from localoffer.planning_imports import forget_old, read_what_is_due
-from localoffer.print_packs import forget_addresses
-from localoffer.providers.claiming import forget_claims, forget_providers
-from localoffer.providers.signing_in import forget_links
-from localoffer.responding import forget_contacts
-from localoffer.reviews.asking import ask
-from localoffer.reviews.hiding import hide
+from localoffer.feedback.actions.respond import forget_contacts
+from localoffer.imports.actions.plan import forget_old, read_what_is_due
+from localoffer.print_packs.selectors import forget_addresses
+from localoffer.providers.actions.claims import forget_claims, forget_providers
+from localoffer.providers.auth import forget_links
+from localoffer.reviews.actions.hide import hide
+from localoffer.reviews.actions.request import ask
+from localoffer.reviews.crisis_contacts import send_crisis_contact_reminders
 from search import clock, crisis_contacts, keeping
 from search.models import CrisisContact
 

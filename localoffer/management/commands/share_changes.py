@@ -5,8 +5,8 @@ from typing import Any
 from django.core.management.base import BaseCommand
 from django.utils import timezone
 
-from localoffer.sharing.delivering import deliver
-from localoffer.sharing.taking_up import forget, take_up
+from localoffer.webhooks.delivery import deliver
+from localoffer.webhooks.events import forget, take_up
 from search import clock
 
 

@@ -6,7 +6,7 @@ from typing import Any
 
 from django.core.management.base import BaseCommand, CommandParser
 
-from localoffer.reviews.bounces import take
+from localoffer.reviews.actions.bounces import take
 from signpost import bounded_readers, limits
 from signpost.limits import LimitError
 

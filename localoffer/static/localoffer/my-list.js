@@ -1,5 +1,5 @@
 // Keeps a copy of My list in this browser, so that its numbers and addresses can be read without a connection;
-// templates/localoffer/my_list_worker.js shows it then. No other page is kept. Without this script the list works as before.
+// templates/localoffer/shortlist/my_list_worker.js shows it then. No other page is kept. Without this script the list works as before.
 const MY_LIST = `${location.origin}/local-offer/my-list/`;
 const COPY = "my-list";
 

@@ -9,8 +9,8 @@ from governance.audit import integrity
 from governance.models import Access, Appointment, Basis, Body, Decision, Post
 from governance.rules import effective_dates
 from governance.states import CallInState
+from localoffer.listings.questionnaire import FOURTEEN
 from localoffer.models import Service
-from localoffer.providers.questions import FOURTEEN
 from tests.governance.support import officers
 
 

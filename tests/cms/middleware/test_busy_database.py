@@ -14,7 +14,7 @@ from django.urls import reverse
 
 from cms.middleware.busy_database import is_database_busy
 from cms.models import User
-from localoffer import seals
+from localoffer.lib import antispam
 from localoffer.models import Comment
 
 pytestmark = pytest.mark.skipif(connection.vendor != "sqlite", reason="only SQLite has a single write lock")
@@ -45,9 +45,9 @@ def fields_of(page):
 
 
 def test_a_comment_is_shown_again_and_can_be_resent(committed, client, monkeypatch):
-    monkeypatch.setattr(seals, "SECONDS_TO_WRITE", 0)
+    monkeypatch.setattr(antispam, "SECONDS_TO_WRITE", 0)
     url, text = "/local-offer/comments/send/", 'The club was <b>closed</b> on "Saturday".'
-    form = {"theme": "content", "words": text, "seal": seals.sealed()}
+    form = {"theme": "content", "words": text, "seal": antispam.sealed()}
     with locked_database():
         response = client.post(url, form, HTTP_ORIGIN="http://testserver")
 

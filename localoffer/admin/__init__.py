@@ -1,0 +1,1 @@
+"""The Local Offer menu, dashboard and listing screens in the Wagtail admin."""

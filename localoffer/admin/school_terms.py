@@ -1,0 +1,45 @@
+"""The editors' screens of school terms: to change, and to say that they are the council's own."""
+
+from typing import Any
+
+from django.contrib import messages
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import redirect
+from django.urls import URLPattern, path, reverse
+from django.views.generic import TemplateView
+from wagtail.admin.viewsets.model import ModelViewSet
+
+from localoffer.admin_base.views import AdminScreen
+from localoffer.models import SchoolTerm
+
+
+class ConfirmTermsView(AdminScreen, TemplateView):
+    """The terms that nobody has compared yet, and the button that says that they are right."""
+
+    model = SchoolTerm
+    header_icon = "calendar"
+    permission_required = "change"
+    page_title = "Confirm school terms"
+    template_name = "localoffer/admin/listings/school_terms.html"
+
+    def way_here(self) -> list[tuple[str, str]]:
+        return [(reverse("schoolterm:index"), str(SchoolTermViewSet.menu_label))]
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        return super().get_context_data(terms=SchoolTerm.objects.to_confirm(), **kwargs)
+
+    def post(self, request: HttpRequest) -> HttpResponse:
+        SchoolTerm.objects.confirm()
+        messages.success(request, "Thank you. Families are no longer told to check these dates.")
+        return redirect("schoolterm:index")
+
+
+class SchoolTermViewSet(ModelViewSet):
+    model = SchoolTerm
+    icon = "calendar"
+    menu_label = "School terms"
+    list_display = ["name", "starts_on", "ends_on", "note"]
+    form_fields = ["name", "starts_on", "ends_on", "note"]
+
+    def get_urlpatterns(self) -> list[URLPattern]:
+        return [*super().get_urlpatterns(), path("confirm/", self.construct_view(ConfirmTermsView), name="confirm")]

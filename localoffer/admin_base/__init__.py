@@ -1,0 +1,1 @@
+"""Base views, forms and table columns that each feature's admin builds on."""

@@ -1,0 +1,144 @@
+"""An editor saves a list as they filtered, searched and sorted it, under a name, and takes such a view away again."""
+
+from typing import Any
+
+from django import forms
+from django.core.exceptions import PermissionDenied, ValidationError
+from django.http import Http404, HttpRequest, HttpResponse, QueryDict
+from django.shortcuts import get_object_or_404, redirect
+from django.urls import NoReverseMatch, URLPattern, path, resolve, reverse
+from django.views.generic import FormView, View
+from wagtail.admin import messages
+from wagtail.admin.views.generic import IndexView
+from wagtail.admin.viewsets.base import ViewSet
+
+from localoffer.admin_base.views import AdminScreen
+from localoffer.lib.personal_data import identifying
+from localoffer.models import SavedView
+
+
+def asked_of(listing: IndexView) -> str:
+    """What the address of a list asks of it, always in one order: its filters, its search and how it is sorted. Never
+    its page, nor anything else that an address can hold."""
+    filters = tuple(listing.filters.form.fields) if listing.filters else ()
+    asked = QueryDict(mutable=True)
+    for key, values in sorted(listing.request.GET.lists()):
+        # A filter over days has two fields, which begin with its name.
+        if any(values) and (key in (listing.search_kwarg, "ordering") or key.startswith(filters)):
+            asked.setlist(key, [value for value in values if value])
+    return asked.urlencode()
+
+
+def list_at(url_name: str, request: HttpRequest) -> IndexView:
+    """The list of that name, asked what `request` asks. Raises Http404 where there is none, and PermissionDenied for
+    who may not see it."""
+    try:
+        found: Any = resolve(reverse(url_name)).func
+    except NoReverseMatch as error:
+        raise Http404 from error
+    view_class: Any = getattr(found, "view_class", View)
+    if not issubclass(view_class, IndexView):
+        raise Http404
+    listing = view_class(**found.view_initkwargs)
+    listing.setup(request)
+    if not listing.user_has_any_permission(listing.any_permission_required):
+        raise PermissionDenied
+    return listing
+
+
+class SavedViewForm(forms.Form):
+    name = forms.CharField(
+        max_length=60,
+        help_text="For example “Overdue clubs”. A view that has this name already is replaced.",
+        error_messages={"required": "Give the view a name, for example “Overdue clubs”."},
+    )
+    is_shared = forms.BooleanField(label="Show it to everybody who works with this list", required=False)
+
+    def __init__(self, *args: Any, listing: IndexView, may_share: bool, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.listing = listing
+        if not may_share:
+            del self.fields["is_shared"]
+
+    def clean(self) -> dict[str, Any]:
+        said = {"is_shared": False} | self.cleaned_data
+        query, name = asked_of(self.listing), said.get("name", "")
+        if not query:
+            raise ValidationError("Filter, search or sort the list first. Then save it.")
+        if signs := identifying(f"{name} {self.listing.search_query}"):
+            raise ValidationError(f"A view must not point to one person. Leave out {' and '.join(signs)}.")
+        return said
+
+
+class OnSavedViews(AdminScreen):
+    """The saved views of one list, for whoever may see that list. The address asks what the list's own asked."""
+
+    header_icon = "view"
+    page_title = "Saved views"
+
+    def setup(self, request: HttpRequest, *args: Any, **kwargs: Any) -> None:
+        super().setup(request, *args, **kwargs)
+        self.listing = list_at(kwargs["url_name"], request)
+        # What is everybody's is changed by who works with the list, not by who only reads it.
+        self.may_share = self.listing.user_has_any_permission(["add", "change"])
+
+    def removable(self) -> Any:
+        found = SavedView.objects.above(self.listing.index_url_name, user=self.request.user)
+        return found if self.may_share else found.exclude(owner=None)
+
+    def get_success_url(self) -> str:
+        """The list as it was."""
+        return f"{self.listing.index_url}?{asked_of(self.listing)}"
+
+
+class SavedViewsView(OnSavedViews, FormView):
+    """Gives a name to what the list shows, and lists what can be removed."""
+
+    template_name = "localoffer/admin/base/saved_views.html"
+    form_class = SavedViewForm
+
+    def way_here(self) -> list[tuple[str, str]]:
+        return [(self.get_success_url(), self.listing.get_page_title())]
+
+    def get_form_kwargs(self) -> dict[str, Any]:
+        return super().get_form_kwargs() | {"listing": self.listing, "may_share": self.may_share}
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        return super().get_context_data(
+            query=asked_of(self.listing),
+            url_name=self.listing.index_url_name,
+            removable=self.removable(),
+            back_url=self.get_success_url(),
+            **kwargs,
+        )
+
+    def form_valid(self, form: SavedViewForm) -> HttpResponse:
+        SavedView.objects.keep(
+            asked_of(self.listing), url_name=self.listing.index_url_name, user=self.request.user, **form.cleaned_data
+        )
+        messages.success(self.request, f"“{form.cleaned_data['name']}” now stands above the list.")
+        return redirect(self.get_success_url())
+
+
+class RemoveView(OnSavedViews, View):
+    """Takes one away."""
+
+    http_method_names = ["post"]
+
+    def post(self, request: HttpRequest, url_name: str, pk: int) -> HttpResponse:
+        saved = get_object_or_404(self.removable(), pk=pk)
+        saved.delete()
+        messages.success(request, f"“{saved}” is removed.")
+        return redirect(self.get_success_url())
+
+
+class SavedViewViewSet(ViewSet):
+    """The screens of the saved views of every list."""
+
+    name = "saved_views"
+
+    def get_urlpatterns(self) -> list[URLPattern]:
+        return [
+            path("<str:url_name>/", self.construct_view(SavedViewsView), name="index"),
+            path("<str:url_name>/<int:pk>/remove/", self.construct_view(RemoveView), name="remove"),
+        ]

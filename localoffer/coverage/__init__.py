@@ -1,0 +1,1 @@
+"""The checklist of what the law requires a Local Offer to cover."""

@@ -1,0 +1,12 @@
+"""What the Local Offer covers, and what is missing."""
+
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import render
+from django.views.decorators.http import require_safe
+
+from localoffer.coverage.selectors import checklist
+
+
+@require_safe
+def coverage(request: HttpRequest) -> HttpResponse:
+    return render(request, "localoffer/coverage/index.html", {"checklist": checklist()})

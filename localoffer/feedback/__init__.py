@@ -1,0 +1,1 @@
+"""Comments from the public: submission, safeguarding, moderation and responses."""

@@ -1,0 +1,1 @@
+"""Submit, moderate and respond to comments."""

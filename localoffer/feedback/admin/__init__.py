@@ -1,0 +1,1 @@
+"""Admin views for moderating comments and handling safeguarding alerts."""

@@ -1,0 +1,106 @@
+"""Screen text from the public for signs of danger, notify staff, and remind them until somebody has read it."""
+
+from datetime import datetime, timedelta
+from enum import Enum, auto
+
+from django.contrib.auth.base_user import AbstractBaseUser
+from django.db import transaction
+from django.urls import reverse
+from wagtail.log_actions import log
+
+from localoffer.emails import tell
+from localoffer.models import Comment, OfferSettings, SafeguardingAlert
+from localoffer.permissions import who_may
+from search import crisis
+
+READ = "read_disclosure"
+# The query parameter that makes a confirmation page show the urgent contacts.
+HELP_NOW = "help-now"
+
+
+class Concern(Enum):
+    """The detector that matched. A phrase is strong evidence; a classifier alone is often a false alarm."""
+
+    PHRASE = auto()
+    CLASSIFIER = auto()
+
+
+def screen_text(text: str) -> Concern | None:
+    """Run the full detector on `text`. A failure counts as a match; never raises."""
+    if crisis.is_named(text):
+        return Concern.PHRASE
+    return Concern.CLASSIFIER if crisis.is_detected(text) else None
+
+
+def screen_submission(*, text: str, source: str, contact: str) -> Concern | None:
+    """Screen the free text of a form other than a comment, and raise an alert for the moderators if it matches.
+
+    Sending the same text again while its alert is unread raises no second alert."""
+    concern = screen_text(text)
+    if concern is None:
+        return None
+    is_phrase_match = concern == Concern.PHRASE
+    alert = {"text": text, "source": source, "contact": contact}
+    if not SafeguardingAlert.objects.filter(**alert).exists():
+        SafeguardingAlert.objects.create(**alert, is_phrase_match=is_phrase_match)
+        rules = OfferSettings.load()
+        for address in [rules.safeguarding_email] if is_phrase_match and rules.safeguarding_email else _team():
+            _email_alert(address, f"Read it within {rules.hours_to_acknowledge} hours and mark it as read:")
+    return concern
+
+
+@transaction.atomic
+def acknowledge_alert(*, alert: SafeguardingAlert, by: AbstractBaseUser) -> None:
+    """Record who read the alert, then delete it so that its copy of the text is not retained."""
+    log(instance=alert, action="localoffer.safeguarding_alert.acknowledge", user=by, deleted=True)
+    alert.delete()
+
+
+def notify_flagged_comment(comment: Comment, rules: OfferSettings) -> None:
+    """Email the moderators about a comment that only a classifier flagged."""
+    message = (
+        "An automatic check flagged a comment as a possible safeguarding concern. "
+        f"Read it within {rules.hours_to_acknowledge} hours, then mark it as read or pass it to safeguarding:"
+    )
+    for address in _team():
+        _tell(address, comment, message)
+
+
+def tell_of_danger(held: Comment, rules: OfferSettings) -> None:
+    """To the safeguarding mailbox; without one, to everybody who may read it."""
+    within = f"Please read it within {rules.hours_to_acknowledge} hours, and say that you did:"
+    for address in [rules.safeguarding_email] if rules.safeguarding_email else _team():
+        _tell(address, held, f"A comment may speak of danger. {within}")
+
+
+def chase(*, now: datetime) -> int:
+    """Remind the moderators and the safeguarding mailbox of each referred comment, flagged comment and alert that is
+    still unread after the time allowed. Returns how many there are."""
+    rules = OfferSettings.load()
+    deadline = now - timedelta(hours=rules.hours_to_acknowledge)
+    comments = [
+        *Comment.objects.unread_disclosures().filter(referred_on__lte=deadline),
+        *Comment.objects.unread_flagged().filter(flagged_at__lte=deadline),
+    ]
+    alert_count = SafeguardingAlert.objects.filter(raised_at__lte=deadline).count()
+    for address in dict.fromkeys([*_team(), rules.safeguarding_email]):
+        for held in comments:
+            _tell(
+                address, held, "A comment may speak of danger, and nobody has said that they have read it. Read it now:"
+            )
+        if alert_count:
+            _email_alert(address, "Nobody has marked it as read. Read it now:")
+    return len(comments) + alert_count
+
+
+def _email_alert(address: str, instruction: str) -> None:
+    message = f"A message sent through the Local Offer may be a safeguarding concern. {instruction}"
+    tell(address, "Urgent: please read a safeguarding alert", message, reverse("safeguarding-alerts"))
+
+
+def _team() -> list[str]:
+    return [each.email for each in who_may(READ).order_by("pk")]
+
+
+def _tell(address: str, held: Comment, say: str) -> None:
+    tell(address, "Urgent: please read a comment", say, f"/admin/comment/{held.pk}/")

@@ -1,0 +1,56 @@
+"""Guides as a folder of Markdown files with front matter (interchange 2), which `import_guides` takes in again."""
+
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+from localoffer.imports.actions.run import Imported
+from localoffer.imports.formats.row import on_one_line
+from localoffer.models import GuidePage
+
+
+def export_guides(folder: Path, *, say: Callable[[str], None] = lambda line: None) -> Imported:
+    """Writes each guide the public can read to a file named after its address. A file whose guide is no longer here is
+    named, and stays. Raises OSError where nothing can be written."""
+    folder.mkdir(parents=True, exist_ok=True)
+    outcome, written = Imported(), set()
+    for guide in GuidePage.objects.live().public().order_by("slug").prefetch_related("terms__term__vocabulary"):
+        path, text = folder / f"{guide.slug}.md", written_out(guide)
+        before = path.read_bytes() if path.exists() else None
+        did = "added" if before is None else "unchanged" if before == text.encode() else "changed"
+        if did != "unchanged":
+            path.write_bytes(text.encode())
+        setattr(outcome, did, getattr(outcome, did) + 1)
+        written.add(path)
+    for path in sorted(set(folder.glob("*.md")) - written):
+        if path.name.lower() != "readme.md":
+            outcome.gone += 1
+            say(on_one_line(f"gone {path.stem}"))
+    return outcome
+
+
+def written_out(guide: GuidePage) -> str:
+    """The text of its file. What is empty is left out."""
+    front: dict[str, Any] = {
+        "title": guide.title,
+        "summary": guide.summary,
+        "kind": str(guide.kind),
+        "topics": [term.current.name for term in guide.topics()],
+        "needs": [term.current.name for term in guide.needs()],
+        "min_age": _age(guide.min_age),
+        "max_age": _age(guide.max_age),
+        "also_called": list(guide.also_called),
+        "statutory": list(guide.statutory),
+        "reviewed_on": guide.reviewed_on,
+        "review_by": guide.review_by,
+        "owner": guide.looked_after_by,
+    }
+    given = {name: value for name, value in front.items() if value not in (None, "", [])}
+    lines = yaml.safe_dump(given, allow_unicode=True, sort_keys=False, default_flow_style=None, width=10**9)
+    return f"---\n{lines}---\n{guide.body.strip()}\n"
+
+
+def _age(years: float | None) -> float | int | None:
+    return int(years) if years is not None and years == int(years) else years

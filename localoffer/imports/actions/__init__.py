@@ -1,0 +1,1 @@
+"""Run, plan, apply and undo an import."""

@@ -1,0 +1,468 @@
+"""A CSV table as rows: Outpost's own, whose columns are known, and anybody's, whose columns an editor names once."""
+
+import codecs
+import io
+import re
+import unicodedata
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from itertools import chain, islice
+from statistics import median
+from typing import IO, Any
+from uuid import NAMESPACE_URL, uuid5
+
+from localoffer.imports.exceptions import Broken, Unreadable
+from localoffer.imports.term_mapping import key
+from localoffer.lib import parsers
+from localoffer.lib.formatting import pounds
+from localoffer.lib.parsers import time_of_day
+from localoffer.listings.questionnaire import SEVEN
+from localoffer.models.locations import written_postcode
+from signpost import bounded_readers, limits
+from signpost.limits import LimitError
+
+ENDINGS = (".csv", ".tsv", ".txt")
+SAMPLES = 3
+# The first lines say what separates the cells, and which of them holds the headings.
+FIRST_LINES = 20
+SAMPLED_LINES = 1_000
+QUOTED = re.compile(r'"[^"]*(?:"|\Z)')
+# What names a table of Outpost's.
+OUTPOST = {"import_id", "import_id_reference", "name"}
+LISTS = re.compile(r"\s*[;|]\s*|\s*,\s*|\n+")
+TRUE = {"true", "yes", "y", "1", "t"}
+ALL_AGES = {"all ages", "any age", "all", "any"}
+BARE_PRICE = re.compile(r"\d{1,5}(?:[.,]\d{1,2})?")
+# What a spreadsheet shows in a cell whose sum went wrong.
+ERRORS = {"#N/A", "#REF!", "#VALUE!", "#NAME?", "#DIV/0!", "#NUM!", "#NULL!"}
+# A spreadsheet that takes a phone number for a sum leaves out its first 0.
+WITHOUT_ITS_0 = re.compile(r"[1-35789]\d{9}")
+# What says no in a column that says yes or no.
+NO = ("", "no", "n", "false", "f", "0", "none")
+
+
+class ColumnsUnknown(Unreadable):
+    """A table of which nobody has said what its columns hold."""
+
+
+@dataclass(frozen=True, slots=True)
+class Field:
+    """What a column may hold: how it is named on screen, and headings that say so by themselves."""
+
+    code: str
+    label: str
+    headings: tuple[str, ...] = ()
+
+
+FIELDS = (
+    Field("id", "Its number or code at the source", ("id", "ref", "reference", "service id", "unique id", "urn")),
+    Field("name", "Name", ("name", "title", "service name", "service", "activity", "club", "club name", "group name")),
+    Field("alternate_name", "Second name", ("alternate name", "also known as", "other name")),
+    Field("description", "What happens there", ("description", "about", "details", "summary", "what we do")),
+    Field("organisation", "Organisation", ("organisation", "organization", "provider", "organisation name", "run by")),
+    Field("url", "Website", ("website", "web site", "url", "web", "web address", "link")),
+    Field("email", "Email", ("email", "e mail", "email address", "e mail address", "contact email")),
+    Field("phone", "Phone", ("phone", "telephone", "tel", "phone number", "telephone number", "contact phone", "contact number")),
+    Field("contact", "Who to ask for", ("contact", "contact name")),
+    Field("place", "Name of the place", ("venue", "location", "location name", "place", "venue name", "building")),
+    Field("address", "Street address", ("address", "address 1", "street", "street address", "address line 1")),
+    Field("city", "Town or city", ("city", "town", "town city")),
+    Field("postcode", "Postcode", ("postcode", "post code", "postal code", "location postcode")),
+    Field("secret", "Whether its address is kept secret", ("secret address", "address secret", "address hidden", "hide address", "confidential address")),
+    Field("latitude", "Latitude", ("latitude", "lat")),
+    Field("longitude", "Longitude", ("longitude", "lng", "lon", "long")),
+    Field("ages", "Ages, such as “5 to 11”", ("age", "ages", "age range", "age group")),
+    Field("minimum_age", "Youngest age", ("min age", "minimum age", "age from", "from age")),
+    Field("maximum_age", "Oldest age", ("max age", "maximum age", "age to", "to age")),
+    Field("eligibility", "Who it is for", ("eligibility", "who for", "who is it for", "suitable for")),
+    Field("application", "How to get it", ("how to apply", "referral route", "how to book", "booking", "access")),
+    Field("fees", "What it costs", ("cost", "costs", "price", "fee", "fees", "charges")),
+    Field("wait", "Waiting time", ("waiting time", "wait", "waiting list")),
+    Field("times", "When, in words", ("when", "times", "opening times", "opening hours", "time", "session times")),
+    Field("day", "Day of the week", ("day", "days", "weekday", "day of week")),
+    Field("opens", "Starts at", ("start time", "opens", "opens at", "from time", "starts")),
+    Field("closes", "Ends at", ("end time", "finish time", "closes", "closes at", "to time", "ends", "finishes")),
+    Field("terms", "Needs, topics or categories", ("category", "categories", "topics", "topic", "needs", "need", "tags", "taxonomy")),
+    Field("languages", "Languages", ("language", "languages")),
+)  # fmt: skip
+CODES = {field.code for field in FIELDS}
+# Where a field is a text of the listing: what Open Referral UK calls it.
+TEXTS = {
+    "id": "id at the source",
+    "alternate_name": "alternate_name",
+    "description": "description",
+    "url": "url",
+    "email": "email",
+    "fees": "fees",
+    "eligibility": "eligibility_description",
+    "application": "application_process",
+    "wait": "wait_time",
+}
+# A column that is kept, out of sight; and one that is passed over, such as a name that is nobody's business.
+KEEP, SKIP = "", "skip"
+
+
+class Cells(list[str]):
+    """A line of a table; `row` is where a spreadsheet shows it."""
+
+    row = 0
+
+
+class TableRow(dict[str, Any]):
+    """A line of a table as a service. `row` is where a spreadsheet shows it; `has_key` says whether the table gives it a
+    number or code of its own."""
+
+    row = 0
+    has_key = False
+
+
+def rows(file: IO[bytes], *, source: str, columns: Mapping[str, str]) -> Iterator[Any]:
+    """The rows of a table: Outpost's in the shape of its JSON, others in that of Open Referral UK."""
+    with _opened(file) as text:
+        headings, lines = _table(text)
+        if {heading.casefold() for heading in headings} >= OUTPOST:
+            yield from _outpost(lines, [heading.casefold() for heading in headings])
+            return
+        known = {heading: columns.get(heading, KEEP) for heading in headings} if columns else guessed(headings)
+        if "name" not in known.values():
+            raise ColumnsUnknown(
+                "nobody has said which of its columns holds the name of a listing: "
+                "do so under Local Offer, Imports, where it is remembered"
+            )
+        for number, cells in enumerate(lines, start=1):
+            service = TableRow(_service(dict(zip(headings, cells, strict=False)), known, source, number))
+            service.row, service.has_key = cells.row, bool(service["id at the source"])
+            yield service
+
+
+def headings_of(file: IO[bytes]) -> dict[str, list[str]]:
+    """The columns of a table, with what stands in the first rows. Raises Unreadable."""
+    with _opened(file) as text:
+        headings, lines = _table(text)
+        samples: dict[str, list[str]] = {heading: [] for heading in headings}
+        for cells in islice(lines, SAMPLED_LINES):
+            for heading, cell in zip(headings, cells, strict=False):
+                if cell and len(samples[heading]) < SAMPLES:
+                    samples[heading].append(" ".join(cell.split())[:80])
+            if all(len(found) >= SAMPLES for found in samples.values()):
+                break
+        return samples
+
+
+def is_known(headings: Mapping[str, Any]) -> bool:
+    """Whether the table is one of Outpost's, whose columns nobody needs to name."""
+    return {heading.casefold() for heading in headings} >= OUTPOST
+
+
+def guessed(headings: list[str]) -> dict[str, str]:
+    """What each column seems to hold by its heading. Each field is given to one column."""
+    by_heading = {key(heading): field.code for field in FIELDS for heading in (*field.headings, field.label)}
+    found: dict[str, str] = {}
+    for heading in headings:
+        code = by_heading.get(key(heading), KEEP)
+        found[heading] = KEEP if code in found.values() else code
+    return found
+
+
+class _Opened(io.TextIOWrapper):
+    """A table as text. Its file stays open for whoever gave it."""
+
+    def __exit__(self, *error: Any) -> None:
+        self.detach()
+
+
+def _opened(file: IO[bytes]) -> _Opened:
+    """Excel saves UTF-8 only when asked, and “Unicode text” as UTF-16; what is neither is taken for what it saves else.
+    Raises Unreadable where it is no text."""
+    start = file.tell()
+    encoding = "utf-16" if file.read(2) in (codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE) else "utf-8-sig"
+    file.seek(start)
+    if encoding != "utf-16":
+        if b"\0" in file.readline(limits.MAX_CSV_ROW_CHARACTERS):
+            raise Unreadable("it is no table saved as text. In a spreadsheet, choose “Save as”, then “CSV UTF-8”")
+        file.seek(start)
+        encoding = "utf-8-sig" if _is_utf_8(file) else "cp1252"
+    file.seek(start)
+    return _Opened(file, encoding=encoding, errors="replace", newline="")
+
+
+def _is_utf_8(file: IO[bytes]) -> bool:
+    decoder = codecs.getincrementaldecoder("utf-8")()
+    try:
+        while block := file.read(1 << 20):
+            decoder.decode(block)
+        decoder.decode(b"", final=True)
+    except UnicodeDecodeError:
+        return False
+    return True
+
+
+def _table(text: io.TextIOWrapper) -> tuple[list[str], Iterator[Cells]]:
+    """The headings, and the lines under them. A title that stands over the headings is passed over. Raises
+    Unreadable."""
+    # What is quoted may run over many lines and hold more commas than there are cells.
+    beginning = QUOTED.sub("", "".join(islice(bounded_readers.read_csv_lines(text), FIRST_LINES))).splitlines()
+    delimiter = max(",;\t", key=lambda mark: median(_widths(beginning, mark)))
+    # Check the whole file first, so that one that exceeds a limit imports no rows at all.
+    for _ in _read_rows(text, delimiter):
+        pass
+    lines = _lines(_read_rows(text, delimiter))
+    first = list(islice(lines, FIRST_LINES))
+    filled = [sum(map(bool, cells)) for cells in first]
+    at = next((at for at, count in enumerate(filled) if count * 2 >= max(filled)), 0)
+    return _headings(first[at] if first else None), chain(first[at + 1 :], lines)
+
+
+def _read_rows(text: io.TextIOWrapper, delimiter: str) -> Iterator[list[str]]:
+    """Yield every row from the start of the file. Raises Unreadable."""
+    text.seek(0)
+    try:
+        yield from bounded_readers.read_csv(bounded_readers.read_csv_lines(text), delimiter=delimiter)
+    except LimitError as error:
+        raise Unreadable(f"it {error}") from None
+
+
+def _widths(lines: list[str], mark: str) -> list[int]:
+    return [line.count(mark) for line in lines if line.strip()] or [0]
+
+
+def _headings(first: Cells | None) -> list[str]:
+    if first is None:
+        raise Unreadable("it is empty")
+    headings: list[str] = []
+    for number, cell in enumerate(first, start=1):
+        named = " ".join(cell.split())[:100] or f"Column {number}"
+        headings.append(named if named not in headings else f"{named} ({number})")
+    return headings
+
+
+def _lines(reader: Iterator[list[str]]) -> Iterator[Cells]:
+    """The lines that hold anything."""
+    for row, cells in enumerate(reader, start=1):
+        line = Cells(map(_as_typed, cells))
+        line.row = row
+        if any(line):
+            yield line
+
+
+def _as_typed(cell: str) -> str:
+    """What somebody typed into a cell: an accent is one with its letter, a space is a space, and an error is nothing."""
+    cell = cell.strip()
+    if cell.isascii():
+        return "" if cell in ERRORS else cell
+    return unicodedata.normalize("NFC", cell.replace("\N{NO-BREAK SPACE}", " "))
+
+
+def _service(cells: dict[str, str], known: Mapping[str, str], source: str, number: int) -> dict[str, Any]:
+    """One line as a service."""
+    said: dict[str, str] = {}
+    rest: dict[str, str] = {}
+    for heading, cell in cells.items():
+        code = known.get(heading, KEEP)
+        if cell and code in CODES:
+            said[code] = f"{said[code]}\n{cell}" if code in said else cell
+        elif cell and code != SKIP:
+            rest[f"{heading} (column)"] = cell
+    # Without a number of its own, a listing is known by its name and postcode.
+    its_key = said.get("id") or "/".join(filter(None, (said.get("name"), said.get("postcode")))) or number
+    if BARE_PRICE.fullmatch(said.get("fees", "")):
+        said["fees"] = pounds(float(said["fees"].replace(",", ".")))
+    service = {theirs: said.get(ours) for ours, theirs in TEXTS.items()} | _ages(said) | _parts(said, source) | rest
+    return service | {
+        "id": str(uuid5(NAMESPACE_URL, f"{source}/{its_key}")),
+        "name": said.get("name", ""),
+        "status": "active",
+    }
+
+
+def _parts(said: Mapping[str, str], source: str) -> dict[str, Any]:
+    """What hangs from a service, as far as the line says anything of it."""
+    parts: dict[str, Any] = {"schedules": _times(said)}
+    if name := said.get("organisation"):
+        parts["organization"] = {"id": str(uuid5(NAMESPACE_URL, f"{source}/organisation/{key(name)}")), "name": name}
+    if "contact" in said:  # the number of its own column is the listing's, and no person's
+        parts["contacts"] = [{"name": said["contact"]}]
+        parts["phones"] = _phones(said.get("phone", ""))
+    elif "phone" in said:
+        parts["contacts"] = [{"phones": _phones(said["phone"])}]
+    if any(name in said for name in ("place", "address", "city", "postcode")):
+        parts["service_at_locations"] = [{"location": _location(said, source)}]
+    if "terms" in said:
+        parts["attributes"] = [{"taxonomy_term": {"name": name}} for name in LISTS.split(said["terms"]) if name]
+    if "languages" in said:
+        parts["languages"] = [{"name": name} for name in LISTS.split(said["languages"]) if name]
+    return parts
+
+
+def _phones(text: str) -> list[dict[str, str]]:
+    numbers = (number for number in re.split(r"\s*[;/|,\n]\s*|\s+or\s+", text) if number)
+    return [{"number": f"0{number}" if WITHOUT_ITS_0.fullmatch(number) else number} for number in numbers]
+
+
+def _ages(said: Mapping[str, str]) -> dict[str, Any]:
+    """Ages out of their columns. What is no age to us is one to a family, and stands among who it is for."""
+    found: dict[str, Any] = {}
+    for name in ("minimum_age", "maximum_age"):
+        if name in said:
+            number = re.search(r"\d+(?:\.\d+)?", said[name])
+            found[name] = float(number[0]) if number else said[name]
+    written = said.get("ages", "")
+    if bounds := parsers.ages(written):
+        found |= {
+            name: age for name, age in zip(("minimum_age", "maximum_age"), bounds, strict=True) if age is not None
+        }
+    elif written and written.lower() not in ALL_AGES:
+        found["eligibility_description"] = "\n".join(filter(None, (said.get("eligibility"), f"Ages: {written}")))
+    return found
+
+
+def _times(said: Mapping[str, str]) -> list[dict[str, Any]]:
+    """When it is on; what is no time or day to us is one to a family, and stands in words."""
+    cells = {f"{name}_at": said[name] for name in ("opens", "closes") if name in said}
+    written, words = " to ".join(cells.values()), said.get("times", "")
+    read = {name: time_of_day(text) for name, text in cells.items()}
+    if both := parsers.hours(written or words):
+        read = dict(zip(("opens_at", "closes_at"), both, strict=True))
+        words = words if written else ""
+    elif not all(read.values()):
+        read, words = {}, "\n".join(filter(None, (words, written)))
+    time = {name: f"{at:%H:%M}" for name, at in read.items()}
+    if days := parsers.days(said.get("day", "")):
+        time |= dict(zip(("freq", "byday"), days, strict=True))
+    elif "day" in said:
+        words = "\n".join(filter(None, (said["day"], words)))
+    return [time | {"description": words}] if time or words else []
+
+
+def _location(said: Mapping[str, str], source: str) -> dict[str, Any]:
+    parts = [said.get(name, "") for name in ("place", "address", "city", "postcode")]
+    address = {
+        "address_1": said.get("address"),
+        "city": said.get("city"),
+        "postal_code": written_postcode(said.get("postcode", "")),
+        "address_type": "physical",
+    }
+    point = {}
+    for name in ("latitude", "longitude"):
+        try:
+            point[name] = float(said[name])
+        except (KeyError, ValueError):
+            continue
+    return {
+        "id": str(uuid5(NAMESPACE_URL, f"{source}/location/{key('/'.join(parts))}")),
+        "name": said.get("place"),
+        "location_type": "physical",
+        "addresses": [address],
+        # Whatever is said of it but no: rather one address too many kept than a home told.
+        "mask_exact_address": said.get("secret", "").strip().casefold() not in NO,
+        **point,
+    }
+
+
+# Outpost's own table: a line a service, and further lines for what it has several of.
+
+
+def _outpost(lines: Iterator[Cells], headings: list[str]) -> Iterator[Any]:
+    service: dict[str, Any] | None = None
+    for cells in lines:
+        row = {heading: cell for heading, cell in zip(headings, cells, strict=False) if cell}
+        if "import_id_reference" not in row:
+            if service is not None:
+                yield service
+            service = _outpost_service(row)
+        elif service is not None and row["import_id_reference"] == service["id"]:
+            _outpost_parts(service, row)
+        else:
+            yield Broken(f"belongs to {row['import_id_reference']}, which does not stand just above it")
+    if service is not None:
+        yield service
+
+
+def _outpost_service(row: dict[str, str]) -> dict[str, Any]:
+    number = {name: float(row[name]) if re.fullmatch(r"\d+(\.\d+)?", row.get(name, "")) else row.get(name) for name in ("min_age", "max_age")}  # fmt: skip
+    service: dict[str, Any] = {
+        "id": row.get("import_id", ""),
+        "name": row.get("name", ""),
+        "description": row.get("description"),
+        "url": row.get("url"),
+        "visible": _yes(row.get("visible")),
+        "needs_referral": _yes(row.get("needs_referral")),
+        "free": _yes(row.get("free")),
+        "temporarily_closed": _yes(row.get("temporarily_closed")),
+        "organisation": {"name": row["organisation"]} if "organisation" in row else None,
+        "taxonomies": _named(row.get("service_taxonomies")),
+        "suitabilities": _named(row.get("suitabilities")),
+        "send_needs": _named(row.get("send_needs_support")),
+        "locations": [],
+        "contacts": [],
+        "regular_schedules": [],
+        "cost_options": [],
+        **number,
+    }
+    if _yes(row.get("is_local_offer")) or "support_description" in row:
+        service["local_offer"] = _offer(row)
+    _outpost_parts(service, row)
+    return service
+
+
+def _outpost_parts(service: dict[str, Any], row: dict[str, str]) -> None:
+    if any(name in row for name in ("contact_name", "contact_email", "contact_phone")):
+        visible = {"visible": _yes(row.get("contact_visible"))}
+        named = {name: row.get(f"contact_{name}") for name in ("name", "title", "email", "phone")}
+        service["contacts"].append(named | visible)
+    if any(name in row for name in ("location_name", "location_address_1", "location_postcode")):
+        service["locations"].append(_outpost_place(row))
+    if "cost_option" in row or "cost_amount" in row:
+        amount = row.get("cost_amount", "").lstrip("£")
+        number: Any = float(amount) if re.fullmatch(r"\d+(\.\d+)?", amount) else amount or None
+        service["cost_options"].append(
+            {"option": row.get("cost_option"), "amount": number, "cost_type": row.get("cost_type")}
+        )
+    if "scheduled_weekday" in row:
+        times = {f"{name}_at": row.get(f"schedules_{name}_at") for name in ("opens", "closes")}
+        # The sample of the format writes “hh:mm:ss” where there is no time.
+        times = {name: None if (time or "").startswith("hh") else time for name, time in times.items()}
+        service["regular_schedules"].append({"weekday": row["scheduled_weekday"], **times})
+
+
+def _outpost_place(row: dict[str, str]) -> dict[str, Any]:
+    place: dict[str, Any] = {
+        "name": row.get("location_name"),
+        "address_1": row.get("location_address_1"),
+        "city": row.get("location_city"),
+        "postal_code": row.get("location_postcode"),
+        "visible": _yes(row.get("location_visible")),
+        "mask_exact_address": _yes(row.get("mask_exact_address")),
+        "accessibilities": _named(row.get("location_accessibilities")),
+        # Outpost's table has no numbers of places: the same address is the same place.
+        "id": "/".join(row.get(f"location_{name}", "") for name in ("name", "address_1", "postcode")),
+    }
+    try:
+        point = [float(row["location_longitude"]), float(row["location_latitude"])]
+    except (KeyError, ValueError):
+        return place
+    return place | {"geometry": {"type": "Point", "coordinates": point}}
+
+
+def _offer(row: dict[str, str]) -> dict[str, Any]:
+    asked = (
+        "outcomes",
+        "recent_send_training",
+        "parental_involvement",
+        "information_sharing",
+        "environment_accessibility",
+        "how_to_start",
+        "future_plans",
+    )
+    answers = [
+        {"question": words, "answer": row[name]} for name, words in zip(asked, SEVEN, strict=True) if name in row
+    ]
+    return {"description": row.get("support_description"), "survey_answers": answers}
+
+
+def _yes(cell: str | None) -> bool | None:
+    return None if cell is None else cell.casefold() in TRUE
+
+
+def _named(cell: str | None) -> list[dict[str, str]]:
+    return [{"name": name.strip()} for name in (cell or "").split(";") if name.strip()]

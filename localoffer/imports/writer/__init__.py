@@ -1,0 +1,1 @@
+"""Write imported listings in batches, with history and an undo log."""

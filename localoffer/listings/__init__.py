@@ -1,0 +1,1 @@
+"""A listing's public page, cards, dates, freshness and change log."""

@@ -1,0 +1,1 @@
+"""Suspend a listing or restore an earlier version."""

@@ -1,0 +1,260 @@
+"""Comments and their responses (Children and Families Act 2014, section 30(6); SEND Regulations 2014, regulation 56),
+and requests for a printed copy (regulation 57)."""
+
+from datetime import date
+
+from django.conf import settings
+from django.core.validators import MaxValueValidator
+from django.db import models
+from django.urls import reverse
+from django.utils import timezone
+
+from localoffer.models.pages import GuidePage
+from localoffer.models.services import Service
+from localoffer.models.taxonomy import Term
+
+
+class Theme(models.TextChoices):
+    """What a Local Offer has to ask families about."""
+
+    CONTENT = "content", "Something is wrong or out of date"
+    MISSING = "missing", "Something is missing"
+    QUALITY = "quality", "How good the help is"
+    ACCESS = "access", "How easy it is to use or to get into"
+    INVOLVEMENT = "involvement", "How families have a say"
+
+
+class Ground(models.TextChoices):
+    """The only reasons for which a comment is not published."""
+
+    VEXATIOUS = "vexatious", "It is only meant to annoy or hurt somebody"
+    OWN_SERVICE = "own_service", "It is about the help that one person gets"
+
+
+class CommentState(models.TextChoices):
+    WAITING = "waiting", "Waiting for an answer"
+    ANSWERED = "answered", "Answered and published"
+    NOT_PUBLISHED = "not_published", "Answered, not published"
+    REFERRED = "referred", "With the safeguarding team"
+    WITHDRAWN = "withdrawn", "Withdrawn"
+
+
+HAS_AN_ANSWER = (CommentState.ANSWERED, CommentState.NOT_PUBLISHED)
+UNREAD_FLAGGED = models.Q(state=CommentState.WAITING, flagged_at__isnull=False, acknowledged_on__isnull=True)
+URGENT_FIRST = models.Case(
+    models.When(state=CommentState.REFERRED, acknowledged_on__isnull=True, then=0),
+    models.When(UNREAD_FLAGGED, then=1),
+    default=2,
+)
+
+
+class CommentQuerySet(models.QuerySet["Comment"]):
+    def published(self) -> "CommentQuerySet":
+        """Those the public may read, the newest answer first."""
+        return self.filter(state=CommentState.ANSWERED).order_by("-answered_on", "-pk")
+
+    def with_secrets(self) -> "CommentQuerySet":
+        """With what must be masked in their words (`privacy.masking.masked_comment`)."""
+        return self.select_related("guide").prefetch_related(models.Prefetch("service", Service.objects.with_secrets()))
+
+    def waiting(self) -> "CommentQuerySet":
+        """Those that somebody has to answer, the most urgent first."""
+        return self.filter(state=CommentState.WAITING).order_by(URGENT_FIRST, "due_on", "pk")
+
+    def work_first(self) -> "CommentQuerySet":
+        """What waits, the most urgent first; then what is done, the newest answer first."""
+        is_done = models.Case(
+            models.When(state__in=(CommentState.WAITING, CommentState.REFERRED), then=0),
+            default=1,
+            output_field=models.IntegerField(),
+        )
+        return self.order_by(URGENT_FIRST, is_done, "-answered_on", "due_on", "pk")
+
+    def overdue(self, today: date) -> "CommentQuerySet":
+        return self.waiting().filter(due_on__lt=today)
+
+    def promised(self, today: date) -> "CommentQuerySet":
+        """Those of which the public reads that something will be done by a day that is past, and not that it was."""
+        return self.filter(state=CommentState.ANSWERED, act_by__lt=today, changed="").order_by("act_by", "pk")
+
+    def to_ring_about(self) -> "CommentQuerySet":
+        """Those whose answer a mail cannot tell: whoever sent them left a phone number, and nobody has rung it yet."""
+        found = self.filter(state__in=HAS_AN_ANSWER, rung_on__isnull=True).exclude(contact="")
+        return found.exclude(contact__contains="@").order_by("answered_on", "pk")
+
+    def disclosures(self) -> "CommentQuerySet":
+        """Those that the safeguarding team alone may read."""
+        return self.filter(state=CommentState.REFERRED)
+
+    def unread_disclosures(self) -> "CommentQuerySet":
+        """Those of which the team has not said that it has read them."""
+        return self.disclosures().filter(acknowledged_on__isnull=True).order_by("referred_on", "pk")
+
+    def unread_flagged(self) -> "CommentQuerySet":
+        """Return the comments that only a classifier flagged and that nobody has marked as read or dealt with."""
+        return self.filter(UNREAD_FLAGGED).order_by("flagged_at", "pk")
+
+    def in_ordinary_queues(self) -> "CommentQuerySet":
+        return self.exclude(state=CommentState.REFERRED)
+
+    def received_between(self, first: date, last: date) -> "CommentQuerySet":
+        return self.filter(received_on__range=(first, last))
+
+    def whose_contact_is_due_to_go(self, day: date) -> "CommentQuerySet":
+        """Those answered on or before `day` that still hold how to reach somebody. Whoever has to answer anew, or looks
+        after a child in danger, still needs it."""
+        return self.filter(state__in=HAS_AN_ANSWER, answered_on__lte=day).exclude(contact="")
+
+
+class Comment(models.Model):
+    """One comment. `words` are as they came and are never public; `public_words` name nobody.
+
+    It has no history: a copy would keep what somebody has taken back."""
+
+    token = models.CharField(max_length=64, unique=True, editable=False)
+    service = models.ForeignKey(
+        Service, on_delete=models.SET_NULL, null=True, blank=True, editable=False, related_name="comments"
+    )
+    guide = models.ForeignKey(
+        GuidePage, on_delete=models.SET_NULL, null=True, blank=True, editable=False, related_name="comments"
+    )
+    about_name = models.CharField("about", max_length=255, editable=False)
+    theme = models.CharField("what about it", max_length=20, choices=Theme)
+    words = models.TextField("what was said", editable=False)
+    contact = models.CharField("how to reach them", max_length=254, blank=True, editable=False)
+    received_on = models.DateField(editable=False)
+    due_on = models.DateField("answer by", editable=False)
+    state = models.CharField(
+        "status", max_length=20, choices=CommentState, default=CommentState.WAITING, editable=False
+    )
+    owner = models.ForeignKey(
+        settings.AUTH_USER_MODEL,
+        on_delete=models.SET_NULL,
+        null=True,
+        blank=True,
+        related_name="+",
+        verbose_name="who answers",
+    )
+
+    public_words = models.TextField("the comment as the public reads it", blank=True)
+    response = models.TextField("our answer", blank=True)
+    action = models.TextField("what we will do", blank=True)
+    act_by = models.DateField("when by", null=True, blank=True)
+    answered_on = models.DateField(null=True, editable=False)
+    # When whoever left a phone number was told of the answer.
+    rung_on = models.DateField(null=True, editable=False)
+    # Who decided to publish it, or not to: kept as a number, so that deleting an account rewrites nothing.
+    decided_by = models.IntegerField(null=True, editable=False)
+    ground = models.CharField("why it is not published", max_length=20, choices=Ground, blank=True)
+
+    changed = models.TextField("what changed", blank=True)
+    changed_address = models.CharField("where to see it", max_length=500, blank=True)
+    changed_on = models.DateField(null=True, editable=False)
+
+    # Set when a classifier detected possible danger and no crisis phrase matched.
+    flagged_at = models.DateTimeField(null=True, editable=False)
+    referred_on = models.DateTimeField(null=True, editable=False)
+    acknowledged_on = models.DateTimeField(null=True, editable=False)
+    # While the safeguarding team has it; it is erased once they give it back.
+    is_taken_back = models.BooleanField(default=False, editable=False)
+
+    objects = CommentQuerySet.as_manager()
+
+    class Meta:
+        ordering = ["due_on", "pk"]
+        default_permissions = ("view", "change")
+        permissions = [("read_disclosure", "Can read what was passed to the safeguarding team")]
+        constraints = [
+            models.CheckConstraint(
+                condition=~models.Q(state=CommentState.ANSWERED)
+                | (~models.Q(public_words="") & ~models.Q(response="") & models.Q(answered_on__isnull=False)),
+                name="what_is_published_has_an_answer",
+            ),
+            models.CheckConstraint(
+                condition=~models.Q(state=CommentState.NOT_PUBLISHED) | ~models.Q(ground=""),
+                name="what_is_not_published_has_a_ground",
+            ),
+        ]
+
+    def __str__(self) -> str:
+        return f"Comment {self.pk} about {self.about_name}"
+
+    def get_absolute_url(self) -> str:
+        """Where everybody may read it once it is published."""
+        return reverse("localoffer:comment", args=[self.pk])
+
+    @property
+    def is_public(self) -> bool:
+        return self.state == CommentState.ANSWERED
+
+    @property
+    def is_unread_flagged(self) -> bool:
+        return self.state == CommentState.WAITING and self.flagged_at is not None and self.acknowledged_on is None
+
+    @property
+    def queue_status(self) -> str:
+        """The status shown to staff."""
+        return "Possible safeguarding concern: read now" if self.is_unread_flagged else self.get_state_display()
+
+    @property
+    def is_to_ring_about(self) -> bool:
+        """As `CommentQuerySet.to_ring_about`."""
+        has_a_number = bool(self.contact) and "@" not in self.contact
+        return has_a_number and self.state in HAS_AN_ANSWER and self.rung_on is None
+
+    @property
+    def about_address(self) -> str:
+        """The public page it is about; nothing when that is gone, or it is about the whole Offer."""
+        if self.service_id and self.service is not None:
+            return self.service.get_absolute_url() if self.service.is_public else ""
+        return self.guide.address if self.guide_id and self.guide is not None and self.guide.live else ""
+
+    def get_own_url(self) -> str:
+        """The address only the person who wrote it has."""
+        return reverse("localoffer:own-comment", args=[self.token])
+
+
+class PaperRequestQuerySet(models.QuerySet["PaperRequest"]):
+    def to_send(self) -> "PaperRequestQuerySet":
+        return self.filter(sent_on=None)
+
+
+class PaperRequest(models.Model):
+    """One request, by phone, by post or in a library. It has no history: a copy would keep where somebody lives."""
+
+    class Way(models.TextChoices):
+        PHONE = "phone", "By phone"
+        POST = "post", "By post"
+        LIBRARY = "library", "In a library"
+        OTHER = "other", "In another way"
+
+    received_on = models.DateField("asked on", default=timezone.localdate)
+    way = models.CharField("how", max_length=10, choices=Way, default=Way.PHONE)
+    words = models.TextField(
+        "what they asked for", help_text="Name no child. For example “clubs near us for a boy of 9”."
+    )
+    need = models.ForeignKey(
+        Term,
+        on_delete=models.PROTECT,
+        null=True,
+        blank=True,
+        related_name="+",
+        limit_choices_to={"vocabulary__code": "need", "merged_into": None},
+    )
+    age = models.PositiveSmallIntegerField(null=True, blank=True, validators=[MaxValueValidator(25)])
+    area = models.CharField("postcode district", max_length=4, blank=True, help_text="For example CV6.")
+    large_print = models.BooleanField(default=False)
+    send_to = models.TextField(
+        "where to send it", blank=True, help_text="It is erased 28 days after you say that it was sent."
+    )
+    sent_on = models.DateField("sent on", null=True, blank=True)
+
+    objects = PaperRequestQuerySet.as_manager()
+
+    class Meta:
+        ordering = ["sent_on", "received_on", "pk"]
+        verbose_name = "request for paper"
+        verbose_name_plural = "requests for paper"
+
+    def __str__(self) -> str:
+        return self.words[:60]

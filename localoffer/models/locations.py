@@ -1,0 +1,207 @@
+"""Where services are given, and how one gets in. A masked place never gives away where it is."""
+
+import re
+import uuid
+
+from django.core.exceptions import ValidationError
+from django.core.validators import MaxValueValidator, MinValueValidator
+from django.db import models
+from modelcluster.fields import ParentalKey
+from modelcluster.models import ClusterableModel
+
+from localoffer.lib.tokens import unguessable
+from localoffer.models.base import History, Leaving, LeavingQuerySet, Tracked
+from localoffer.models.organisations import Organization
+from localoffer.models.taxonomy import Term
+from search import geography
+from search.document import Point
+
+OUTCODE = re.compile(r"^\s*([A-Za-z]{1,2}[0-9][A-Za-z0-9]?)(?:\s*[0-9][A-Za-z]{2})?\s*$")
+WHOLE = re.compile(r"[A-Z]{1,2}[0-9][A-Z0-9]?[0-9][A-Z]{2}")
+
+
+def outcode_of(postcode: str) -> str:
+    match = OUTCODE.match(postcode)
+    return match[1].upper() if match else ""
+
+
+def written_postcode(text: str) -> str:
+    """“cv61aa” as it is written on a letter, “CV6 1AA”; what is no whole postcode stays as it is."""
+    compact = "".join(text.upper().split())
+    return f"{compact[:-3]} {compact[-3:]}" if WHOLE.fullmatch(compact) else text.strip()
+
+
+def wrong_with(postcode: str) -> str:
+    """What to tell whoever wrote a postcode that cannot be; nothing of one that may."""
+    outcode = outcode_of(postcode)
+    if not outcode or geography.has_district(outcode):
+        return ""
+    return f"No postcode begins with {outcode}. Check it for a slip."
+
+
+class LocationType(models.TextChoices):
+    PHYSICAL = "physical", "A place one can go to"
+    POSTAL = "postal", "A postal address only"
+    VIRTUAL = "virtual", "Online or by phone"
+
+
+class LocationQuerySet(LeavingQuerySet["Location"]):
+    def physical(self) -> "LocationQuerySet":
+        return self.filter(location_type=LocationType.PHYSICAL)
+
+    def secret(self) -> "LocationQuerySet":
+        """Those whose address the public never reads."""
+        return self.filter(mask_exact_address=True)
+
+
+class Location(Leaving, Tracked, ClusterableModel):
+    """A place. What the public may know of it are the `public_...` properties, and only these."""
+
+    id = models.UUIDField(primary_key=True, default=uuid.uuid4, editable=False)
+    location_type = models.CharField(
+        "kind of place", max_length=10, choices=LocationType, default=LocationType.PHYSICAL
+    )
+    name = models.CharField(max_length=255, blank=True)
+    description = models.TextField("finding it", blank=True)
+    attention = models.CharField("for the attention of", max_length=255, blank=True)
+    address_1 = models.CharField("street address", max_length=255, blank=True)
+    city = models.CharField("town or city", max_length=255, blank=True)
+    region = models.CharField(max_length=255, blank=True)
+    state_province = models.CharField("county", max_length=255, blank=True)
+    postal_code = models.CharField("postcode", max_length=20, blank=True)
+    country = models.CharField(max_length=100, blank=True, default="GB")
+    address_id = models.UUIDField(null=True, blank=True, editable=False)
+    latitude = models.FloatField(null=True, blank=True, validators=[MinValueValidator(-90), MaxValueValidator(90)])
+    longitude = models.FloatField(null=True, blank=True, validators=[MinValueValidator(-180), MaxValueValidator(180)])
+    mask_exact_address = models.BooleanField(
+        "keep the address secret",
+        default=False,
+        help_text="For refuges and people’s homes. The public sees the postcode district only.",
+    )
+    external_identifier = models.CharField(max_length=255, blank=True)
+    external_identifier_type = models.CharField(max_length=100, blank=True)
+    organization = models.ForeignKey(
+        Organization,
+        on_delete=models.SET_NULL,
+        null=True,
+        blank=True,
+        related_name="locations",
+        verbose_name="organisation",
+    )
+    source = models.CharField(max_length=255, blank=True, editable=False)
+    extra = models.JSONField("what a source says besides", default=dict, blank=True, editable=False)
+
+    objects = LocationQuerySet.as_manager()
+    history = History()
+
+    class Meta:
+        ordering = ["name", "postal_code"]
+        verbose_name = "place"
+
+    def __str__(self) -> str:
+        return (
+            ", ".join(part for part in (self.name, self.address_1, self.postal_code) if part)
+            or "A place without a name"
+        )
+
+    def clean(self) -> None:
+        super().clean()
+        if wrong := wrong_with(self.postal_code):
+            raise ValidationError({"postal_code": wrong})
+        stands = Location.objects.filter(pk=self.pk, latitude=self.latitude, longitude=self.longitude)
+        if stands.exclude(postal_code__in=["", self.postal_code]).exists():
+            # The point of where it was would lead families there; the postcode says where it is.
+            self.latitude = self.longitude = None
+
+    @property
+    def outcode(self) -> str:
+        """The postcode district, such as “CV6”, or an empty text."""
+        return outcode_of(self.postal_code)
+
+    @property
+    def public_id(self) -> uuid.UUID:
+        """By which others know it. A place of a table has an id that is made of its address, and one of another feed can
+        be looked up there: whoever tried all addresses of a district would find a secret one by it."""
+        return unguessable(self.id, of="secret-place") if self.mask_exact_address else self.id
+
+    @property
+    def public_name(self) -> str:
+        return "" if self.mask_exact_address else self.name
+
+    @property
+    def public_description(self) -> str:
+        return "" if self.mask_exact_address else self.description
+
+    @property
+    def public_address(self) -> tuple[str, ...]:
+        """The lines of the address that anyone may read."""
+        if self.mask_exact_address:
+            lines: tuple[str, ...] = (self.city, self.outcode)
+        else:
+            lines = (self.attention, self.address_1, self.city, self.region, self.state_province, self.postal_code)
+        return tuple(line.strip() for line in lines if line.strip())
+
+    @property
+    def public_point(self) -> Point | None:
+        """Where it is on the map; None when masked."""
+        if self.location_type == LocationType.VIRTUAL or self.latitude is None or self.longitude is None:
+            return None
+        return None if self.mask_exact_address else Point(self.latitude, self.longitude)
+
+    def measured_to(self) -> Point | None:
+        """The point that distances to it are measured to: its own, else its postcode's, else the middle of the postcode
+        district, which is all we know of other areas; None online or when unknown.
+        Where the address is kept secret it is the middle of the postcode district: a few distances to the place
+        itself, asked for from different postcodes, would lead to its door."""
+        if self.public_point or self.location_type == LocationType.VIRTUAL:
+            return self.public_point
+        near = geography.find_place(self.outcode if self.mask_exact_address else self.postal_code)
+        return near.point if near else geography.middle_of(self.outcode)
+
+    @property
+    def label(self) -> str:
+        """What a card shows for it: the postcode district, else the town."""
+        return self.outcode or self.city
+
+
+class Answer(models.TextChoices):
+    """“Not asked” is not “no”."""
+
+    YES = "yes", "Yes"
+    PARTLY = "partly", "Partly"
+    NO = "no", "No"
+    NOT_ASKED = "not_asked", "Not asked"
+
+
+class AccessFact(Tracked):
+    """What is known of one point of access at one place, with the provider's own words."""
+
+    location = ParentalKey(Location, on_delete=models.CASCADE, related_name="accessibility")
+    oruk_id = models.UUIDField(default=uuid.uuid4, editable=False)
+    # A term of the vocabulary “Access”; none when a source's words could not be told to be one of ours.
+    point = models.ForeignKey(
+        Term,
+        on_delete=models.PROTECT,
+        null=True,
+        blank=True,
+        related_name="+",
+        limit_choices_to={"vocabulary__code": "access", "merged_into": None},
+    )
+    answer = models.CharField(max_length=10, choices=Answer, default=Answer.NOT_ASKED)
+    description = models.TextField("in the provider’s words", blank=True)
+    details = models.TextField(blank=True)
+    url = models.URLField(max_length=500, blank=True)
+    checked_on = models.DateField("checked on", null=True, blank=True, editable=False)
+
+    history = History()
+
+    class Meta:
+        ordering = ["pk"]
+        verbose_name = "access fact"
+
+    def __str__(self) -> str:
+        return f"{self.point or self.description}: {self.get_answer_display()}"
+
+    @property
+    def is_known(self) -> bool:
+        return self.answer != Answer.NOT_ASKED

@@ -1,0 +1,182 @@
+"""The pages of the Local Offer: its front, the guides' shelf, and guides that explain."""
+
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.db import models
+from modelcluster.fields import ParentalKey
+from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel
+from wagtail.models import Page
+
+from localoffer.admin_base.forms import GuideForm
+from localoffer.lib.safe_markdown import before_and_from, refusals, rendered
+from localoffer.listings.related import services_that_help
+from localoffer.models.fields import Lines
+from localoffer.models.services import AGE
+from localoffer.models.taxonomy import Term
+from localoffer.search.browse import front, shelves
+from search import crisis
+from search.once import while_answering
+from signpost.reserved_urls import OrdinaryPageMixin
+
+
+class LocalOfferPage(OrdinaryPageMixin, Page):
+    """The Local Offer's front page."""
+
+    template = "localoffer/search/landing_page.html"
+    max_count_per_parent = 1
+    subpage_types = ["localoffer.GuideIndexPage"]
+
+    introduction = models.TextField(blank=True)
+
+    content_panels = [*Page.content_panels, FieldPanel("introduction")]
+
+    class Meta:
+        verbose_name = "Local Offer"
+
+    @while_answering()
+    def get_context(self, request: Any, *args: Any, **kwargs: Any) -> dict[str, Any]:
+        guides = GuidePage.objects.descendant_of(self).live().public().prefetch_related("terms__term__vocabulary")
+        return super().get_context(request, *args, **kwargs) | {"front": front(), "shelves": shelves(guides)}
+
+
+class GuideIndexPage(Page):
+    """The shelf that guides stand on."""
+
+    template = "localoffer/guides/index.html"
+    max_count_per_parent = 1
+    parent_page_types = ["localoffer.LocalOfferPage"]
+    subpage_types = ["localoffer.GuidePage"]
+
+    introduction = models.TextField(blank=True)
+
+    content_panels = [*Page.content_panels, FieldPanel("introduction")]
+
+    class Meta:
+        verbose_name = "guides"
+
+    def guides(self) -> models.QuerySet["GuidePage"]:
+        """The guides the public may read, by title."""
+        return GuidePage.objects.child_of(self).live().public().order_by("title")
+
+    def get_context(self, request: Any, *args: Any, **kwargs: Any) -> dict[str, Any]:
+        shelved = shelves(self.guides().prefetch_related("terms__term__vocabulary"))
+        return super().get_context(request, *args, **kwargs) | {"shelves": shelved}
+
+
+class GuideKind(models.TextChoices):
+    GUIDE = "guide", "Guide"
+    APPLY = "apply", "A form to fill"
+    CONTACT = "contact", "A team or person"
+
+
+class GuidePage(Page):
+    """A page that explains, such as “How to ask for an EHC needs assessment”; its body is Markdown."""
+
+    template = "localoffer/guides/guide.html"
+    base_form_class = GuideForm
+    parent_page_types = ["localoffer.GuideIndexPage"]
+    subpage_types: list[str] = []
+
+    summary = models.TextField(help_text="What it says, in one or two short sentences.")
+    kind = models.CharField(max_length=10, choices=GuideKind, default=GuideKind.GUIDE)
+    min_age = models.FloatField("minimum age", null=True, blank=True, validators=AGE)
+    max_age = models.FloatField("maximum age", null=True, blank=True, validators=AGE)
+    also_called = Lines(help_text="Other names families use, one a line. Search finds the guide by them.")
+    statutory = Lines("counts towards", help_text="Codes of the coverage checklist, such as LO32, one a line.")
+    reviewed_on = models.DateField("checked on", null=True, blank=True)
+    review_by = models.DateField("check again by", null=True, blank=True)
+    looked_after_by = models.CharField(max_length=200, blank=True)
+    is_about_danger = models.BooleanField(
+        "about danger or abuse",
+        null=True,
+        blank=True,
+        help_text="A button leaves its page at once. As long as nobody says, its title and other names decide.",
+    )
+    body = models.TextField("text", help_text="Markdown: ## for a heading, - for a list, **bold**.")
+
+    content_panels = [
+        *Page.content_panels,
+        FieldPanel("summary"),
+        FieldPanel("body"),
+        FieldPanel("is_about_danger"),
+        MultiFieldPanel(
+            [
+                FieldPanel("kind"),
+                FieldPanel("needs"),
+                FieldPanel("topics"),
+                FieldRowPanel([FieldPanel("min_age"), FieldPanel("max_age")]),
+                FieldPanel("also_called"),
+                FieldPanel("statutory"),
+            ],
+            heading="How families find it",
+        ),
+        MultiFieldPanel(
+            [FieldRowPanel([FieldPanel("reviewed_on"), FieldPanel("review_by")]), FieldPanel("looked_after_by")],
+            heading="Keeping it right",
+        ),
+    ]
+
+    class Meta:
+        verbose_name = "guide"
+
+    def clean(self) -> None:
+        super().clean()
+        if self.min_age is not None and self.max_age is not None and self.max_age < self.min_age:
+            raise ValidationError({"max_age": "This must be the minimum age, or more."})
+        if refused := refusals(self.body or ""):
+            raise ValidationError({"body": [f"The text {reason}." for reason in refused]})
+
+    def with_content_json(self, content: dict[str, Any]) -> "GuidePage":
+        """A version of the guide, about what its terms mean now: some were merged since it was written."""
+        guide: GuidePage = super().with_content_json(content)
+        links: dict[Term, GuideTerm] = {}
+        for link in sorted(guide.terms.all(), key=lambda link: link.term != link.term.current):
+            link.term = link.term.current
+            links.setdefault(link.term, link)
+        guide.terms.set(list(links.values()))
+        return guide
+
+    def topics(self) -> list[Term]:
+        return [link.term for link in self.terms.all() if link.term.vocabulary.code == "topic"]
+
+    def needs(self) -> list[Term]:
+        return [link.term for link in self.terms.all() if link.term.vocabulary.code == "need"]
+
+    @property
+    def address(self) -> str:
+        """Its path, such as /local-offer/guides/short-breaks/."""
+        parts = self.get_url_parts()
+        return parts[2] if parts and parts[2] else ""
+
+    @property
+    def html(self) -> str:
+        """The body as HTML that is safe to show."""
+        return rendered(self.body)
+
+    def get_context(self, request: Any, *args: Any, **kwargs: Any) -> dict[str, Any]:
+        if self.pk:  # a preview of a new guide holds its terms in memory
+            models.prefetch_related_objects([self], "terms__term__vocabulary")
+        helpers = services_that_help(
+            self.title, topics=[term.code for term in self.topics()], needs=[term.code for term in self.needs()]
+        )
+        text, words = before_and_from(self.html, "words-used-here")
+        context = {"guide": self, "text": text, "words": words, "helpers": helpers}
+        said = self.is_about_danger
+        context["is_about_danger"] = crisis.is_about((self.title, *self.also_called)) if said is None else said
+        return super().get_context(request, *args, **kwargs) | context
+
+
+class GuideTerm(models.Model):
+    """A guide is about a term: a need or a topic."""
+
+    page = ParentalKey(GuidePage, on_delete=models.CASCADE, related_name="terms")
+    term = models.ForeignKey(Term, on_delete=models.PROTECT, related_name="guides")
+
+    class Meta:
+        ordering = ["pk"]
+        verbose_name = "need or topic"
+        constraints = [models.UniqueConstraint(fields=["page", "term"], name="term_once_a_guide")]
+
+    def __str__(self) -> str:
+        return str(self.term) if self.term_id else "A term"

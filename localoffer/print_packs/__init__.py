@@ -1,0 +1,1 @@
+"""Printable packs of listings, and requests for a printed copy."""

@@ -1,0 +1,63 @@
+"""The log of what people without the internet asked for, each with the pack to print, until it is sent."""
+
+from typing import Any
+
+from django.utils.functional import cached_property
+from wagtail.admin.filters import WagtailFilterSet
+from wagtail.admin.panels import FieldPanel, FieldRowPanel, ObjectList
+from wagtail.admin.ui.tables import Column
+from wagtail.admin.views import generic
+from wagtail.admin.widgets.button import HeaderButton
+
+from localoffer.admin_base.tables import DayColumn
+from localoffer.admin_base.views import ListViewSet
+from localoffer.models import PaperRequest
+from localoffer.print_packs.selectors import asked_by
+
+
+class PaperEditView(generic.EditView):
+    """One request, with the way to its pack."""
+
+    @cached_property
+    def header_more_buttons(self) -> list[Any]:
+        return [
+            *super().header_more_buttons,
+            HeaderButton("Print the pack", asked_by(self.object).href, icon_name="doc-full"),
+        ]
+
+
+class PaperFilterSet(WagtailFilterSet):
+    class Meta:
+        model = PaperRequest
+        fields = {"way": ["exact"], "sent_on": ["isnull"]}
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.filters["sent_on__isnull"].label = "Still to send"
+
+
+class PaperRequestViewSet(ListViewSet):
+    model = PaperRequest
+    name = "paper"
+    icon = "doc-full"
+    menu_label = "On paper"
+    edit_view_class = PaperEditView
+    copy_view_enabled = False
+    list_per_page = 50
+    list_display = [
+        "words",
+        Column("get_way_display", label="How", sort_key="way"),
+        DayColumn("received_on", label="Asked", sort_key="received_on"),
+        DayColumn("sent_on", label="Sent", sort_key="sent_on"),
+    ]
+    filterset_class = PaperFilterSet
+    edit_handler = ObjectList(
+        [
+            FieldRowPanel([FieldPanel("received_on"), FieldPanel("way")]),
+            FieldPanel("words"),
+            FieldRowPanel([FieldPanel("need"), FieldPanel("age"), FieldPanel("area")]),
+            FieldPanel("large_print"),
+            FieldPanel("send_to"),
+            FieldPanel("sent_on"),
+        ]
+    )

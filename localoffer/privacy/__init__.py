@@ -1,0 +1,1 @@
+"""Keep confidential addresses and personal contact details out of public text."""

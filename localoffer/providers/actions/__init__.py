@@ -1,0 +1,1 @@
+"""Claims, change requests and trusted status."""

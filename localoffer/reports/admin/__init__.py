@@ -1,0 +1,1 @@
+"""Admin views for preparing and publishing the reports."""

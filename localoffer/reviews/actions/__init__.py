@@ -1,0 +1,1 @@
+"""Request, answer and chase a check; confirm, flag or hide a listing."""

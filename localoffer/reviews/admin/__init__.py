@@ -1,0 +1,1 @@
+"""Admin views for review rules, overdue listings and the call list."""

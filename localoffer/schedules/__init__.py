@@ -1,0 +1,1 @@
+"""Turn opening hours, recurrence rules and school terms into dates and descriptions."""

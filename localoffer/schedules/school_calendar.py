@@ -1,0 +1,28 @@
+"""The school calendar as it stands in the database."""
+
+from collections.abc import Iterator
+from datetime import timedelta
+from itertools import pairwise
+
+from localoffer.models import BankHoliday, SchoolTerm
+from localoffer.models.schedules import TO_CONFIRM
+from localoffer.schedules.occurrences import SchoolCalendar
+from search.registries import SchoolBreak
+
+
+def school_calendar() -> SchoolCalendar:
+    """School terms and bank holidays, for working out sessions."""
+    terms = list(SchoolTerm.objects.values_list("starts_on", "ends_on", "note").order_by("starts_on"))
+    return SchoolCalendar(
+        terms=tuple((starts, ends) for starts, ends, _ in terms),
+        is_confirmed=all(note != TO_CONFIRM for _, _, note in terms),
+        bank_holidays=frozenset(BankHoliday.objects.values_list("on", flat=True)),
+    )
+
+
+def school_breaks() -> Iterator[SchoolBreak]:
+    """The school holidays that are known: whatever lies between one half of a term and the next."""
+    terms = list(SchoolTerm.objects.values_list("starts_on", "ends_on").order_by("starts_on"))
+    for (_, ended), (starts, _) in pairwise(terms):
+        if (starts - ended).days > 1:
+            yield SchoolBreak(ended + timedelta(1), starts - timedelta(1))

@@ -1,0 +1,1 @@
+"""The search page and API, and the documents that listings and guides add to the index."""

@@ -1,0 +1,147 @@
+"""What the search says of itself to programs: its public addresses, their parameters and the shapes of their answers, as
+OpenAPI 3.1 has it. Codes are those that this directory has now."""
+
+from django.urls import reverse
+
+from localoffer.oruk.openapi import LICENCE, NUMBER, TEXT, WHOLE, Values
+from search import registries
+from search.asking import CHOICES_READ, FARTHEST, HELP_NOW, LAST_PAGE, LONGEST_QUESTION
+from search.demanding import OLDEST, WORDS
+from search.document import FACETS, FACETS_THAT_ADD_UP
+from search.request import PAGE_SIZE, SORTS
+from search.understanding import NAMES_OF_OURS, REFUSED
+
+DIALECT = "https://json-schema.org/draft/2020-12/schema"
+ABOUT = (
+    "Nothing that is asked is an error: what cannot be used is left out, and `problems` says so in words. Keys without a value "
+    "are left out. Whoever shows these results elsewhere must show `urgent` above them, unaltered."
+)
+ADDRESS = TEXT | {"format": "uri-reference"}
+
+
+def description(server: str) -> Values:
+    """The whole of it; `server` is the site's own address."""
+    parameters = _parameters()
+    asked = [{"$ref": f"#/components/parameters/{name}"} for name in parameters]
+    typed = {"name": "q", "in": "query", "schema": TEXT, "description": "What was typed so far."}
+    slug = {"name": "slug", "in": "path", "required": True, "schema": TEXT | {"pattern": "^[A-Za-z0-9_-]+$"}}
+    like = reverse("localoffer:like-json", args=["slug"]).replace("/slug/", "/{slug}/")
+    return {
+        "openapi": "3.1.0",
+        "jsonSchemaDialect": DIALECT,
+        "info": {
+            "title": "Local Offer: search",
+            "version": "1.0",
+            "description": ABOUT,
+            "license": {"name": "Open Government Licence v3.0", "url": LICENCE},
+        },
+        "servers": [{"url": server}],
+        "paths": {
+            reverse("localoffer:search"): _get("Results as a page", asked, "text/html"),
+            reverse("localoffer:search-json"): _get("What the page shows", asked, "application/json", "Answer"),
+            reverse("localoffer:search-atom"): _get(
+                "All that fits, what was added last first", asked, "application/atom+xml"
+            ),
+            reverse("localoffer:suggestions"): _get(
+                "What may be meant by what is being typed", [typed], "application/json", "Suggestions"
+            ),
+            like: _get("Listings like this one", [slug], "application/json", "Alike", missing=True),
+        },
+        "components": {"parameters": parameters, "schemas": SCHEMAS},
+    }
+
+
+def _parameters() -> dict[str, Values]:
+    """All that a search can be asked, by name."""
+    single: dict[str, tuple[Values, str]] = {
+        "q": (TEXT, f"What a family types. The first {LONGEST_QUESTION} letters are looked for."),
+        "near": (TEXT, "A postcode, the first half of one, or a place that is known here."),
+        "miles": (NUMBER | {"exclusiveMinimum": 0, "maximum": FARTHEST}, "At most so far from there."),
+        "age": (
+            {"anyOf": [NUMBER | {"minimum": 0, "maximum": OLDEST}, TEXT | {"pattern": "^[0-9.]{1,5}-[0-9.]{1,5}$"}]},
+            "Is for somebody of this age in years (1.5 is eighteen months), or between two (13-18).",
+        ),
+        "literal": (TEXT | {"enum": ["1"]}, "Take q word for word: no understanding, no spelling."),
+        "sort": (TEXT | {"enum": [*SORTS], "default": SORTS[0]}, "near needs a place."),
+        "page": (WHOLE | {"minimum": 1, "maximum": LAST_PAGE, "default": 1}, f"{PAGE_SIZE} results a page."),
+        HELP_NOW[0]: (TEXT | {"enum": [HELP_NOW[1]]}, "Somebody is in danger: `urgent` comes whatever q says."),
+    }
+    repeated = {facet: (_codes(facet), _how_codes_join(facet)) for facet in FACETS} | {
+        **{
+            name: (TEXT | {"enum": [*names]}, f"{'. '.join(f'{code}: {said}' for code, said in names.items())}.")
+            for name, names in NAMES_OF_OURS.items()
+        },
+        WORDS: (TEXT | {"pattern": f"^{REFUSED}.+"}, f"Does not name this: {REFUSED}swimming."),
+        "without": (TEXT, "A part understood from q that is switched off: `filter:value`, such as day:saturday."),
+    }
+    lists = {
+        name: ({"type": "array", "items": each, "maxItems": CHOICES_READ}, words)
+        for name, (each, words) in repeated.items()
+    }
+    return {
+        name: {"name": name, "in": "query", "schema": schema, "description": words}
+        for name, (schema, words) in (single | lists).items()
+    }
+
+
+def _codes(facet: str) -> Values:
+    """Each code of the facet, and each refused."""
+    codes = [term.code for term in registries.vocabulary(facet)]
+    return TEXT | {"enum": [*codes, *(REFUSED + code for code in codes)]} if codes else TEXT
+
+
+def _how_codes_join(facet: str) -> str:
+    joined = "All of them" if facet in FACETS_THAT_ADD_UP else "Any of them"
+    return f"{joined}; with {REFUSED} before it, a code is not wanted."
+
+
+def _get(summary: str, parameters: list[Values], kind: str, schema: str = "", *, missing: bool = False) -> Values:
+    shape = {"schema": {"$ref": f"#/components/schemas/{schema}"}} if schema else {}
+    responses: Values = {"200": {"description": summary, "content": {kind: shape}}}
+    if missing:
+        responses["404"] = {"description": "There is none of this name", "content": {"text/html": {}}}
+    return {"get": {"summary": summary, "parameters": parameters, "responses": responses}}
+
+
+def _object(required: dict[str, Values], **optional: Values) -> Values:
+    return {"type": "object", "required": [*required], "properties": required | optional}
+
+
+def _list(schema: Values) -> Values:
+    return {"type": "array", "items": schema}
+
+
+_RESULTS = _list({"$ref": "#/components/schemas/Result"})
+SCHEMAS: dict[str, Values] = {
+    "Answer": _object(
+        {
+            "query": TEXT,
+            "total": WHOLE | {"description": "How many fit all that was asked; results may go on with what comes close."},
+            "page": WHOLE,
+            "pages": WHOLE,
+            "results": _RESULTS,
+            "facets": _object(
+                {}, **{facet: _list(_object({"value": TEXT, "name": TEXT, "count": WHOLE})) for facet in FACETS}
+            ),
+        },
+        understood=_list(_object({"filter": TEXT, "value": TEXT, "text": TEXT, "without": ADDRESS})),
+        corrected=TEXT | {"description": "q as it was taken, where its spelling was mended."},
+        urgent=_object(
+            {"title": TEXT, "contacts": _list(_object({"name": TEXT}, phone=TEXT, text=TEXT, url=TEXT, hours=TEXT))}
+        ),
+        problems=_list(TEXT),
+        decisions=_RESULTS,
+        relaxations=_list(_object({"without": TEXT, "total": WHOLE, "url": ADDRESS})),
+    ),
+    "Result": _object(
+        {"kind": TEXT, "id": TEXT, "title": TEXT, "url": ADDRESS, "reach": TEXT | {"enum": ["place", "city", "national"]}},
+        summary=TEXT,
+        distance_miles=NUMBER,
+        next=TEXT | {"format": "date-time"},
+        confirmed_on=TEXT | {"format": "date"},
+        lacks=_list(TEXT),
+        why=_list(TEXT),
+    ),
+    "Alike": _object({"results": _RESULTS}),
+    "Suggestions": _object({"query": TEXT, "suggestions": _list(_object({"text": TEXT, "kind": TEXT}, url=ADDRESS))}),
+}  # fmt: skip

@@ -1,0 +1,1 @@
+"""My list: the listings that a visitor saves, stored in a cookie."""

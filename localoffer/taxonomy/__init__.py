@@ -1,0 +1,1 @@
+"""Categories: the vocabularies and terms that classify listings and guides."""

@@ -1,1 +1,0 @@
-"""What families open: search, a listing."""

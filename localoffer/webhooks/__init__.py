@@ -1,0 +1,1 @@
+"""Tell API clients about changed listings, by webhook and change feed."""

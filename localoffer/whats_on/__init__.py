@@ -1,0 +1,1 @@
+"""What's on: activities by date, as a page and a calendar."""

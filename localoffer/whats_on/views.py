@@ -1,0 +1,34 @@
+"""What is on, by date: a page to read, and the same days for a phone's calendar."""
+
+from django.conf import settings
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import render
+from django.views.decorators.http import require_safe
+
+from localoffer.listings.ical import CONTENT_TYPE, calendar_file
+from localoffer.listings.sessions import whats_planned
+from localoffer.schedules.school_calendar import school_breaks, school_calendar
+from localoffer.whats_on.filters import read_selection
+from localoffer.whats_on.presenters import whats_on_page
+from search import clock
+from search.once import while_answering
+
+
+@require_safe
+@while_answering()
+def whats_on(request: HttpRequest) -> HttpResponse:
+    breaks = tuple(school_breaks())
+    read = read_selection(request.GET, today=clock.today(), breaks=breaks)
+    page = whats_on_page(read, now=clock.now(), calendar=school_calendar(), breaks=breaks)
+    return render(request, "localoffer/whats_on/index.html", {"results": page, "today": clock.today()})
+
+
+@require_safe
+@while_answering()
+def whats_on_calendar(request: HttpRequest) -> HttpResponse:
+    read = read_selection(request.GET, today=clock.today(), breaks=tuple(school_breaks()))
+    first, last = read.span.first, read.span.last
+    sessions = whats_planned(first, last, now=clock.now(), calendar=school_calendar(), narrowed=read.narrowed)
+    name = f"What's on: {read.span.name}" if read.span.name else "What's on"
+    file = calendar_file(name, sessions, site=settings.SITE_URL, now=clock.now())
+    return HttpResponse(file, content_type=CONTENT_TYPE)

@@ -1,0 +1,98 @@
+"""Free text from the public is screened by the full detector, and a match is chased until somebody reads it."""
+
+from datetime import timedelta
+
+import pytest
+from django.core import mail
+from django.core.cache import cache
+from django.urls import reverse
+from django.utils import timezone
+from wagtail.models import ModelLogEntry
+
+from localoffer.feedback.safeguarding import chase, screen_submission
+from localoffer.models import Comment, CommentState, OfferSettings, SafeguardingAlert
+from search import crisis
+from tests.localoffer.feedback.test_comments import HERE, a_comment, a_seal, read, send, signed_in, somebody
+
+pytestmark = pytest.mark.usefixtures("council")
+
+PHRASE = "My husband hits me"
+HINT = "i keep thinking about the top of the multi storey car park"
+ALERTS = "/admin/safeguarding-alerts/"
+
+
+@pytest.fixture(autouse=True)
+def moderator(council):
+    cache.clear()
+    OfferSettings.objects.update_or_create(
+        pk=OfferSettings.load().pk, defaults={"safeguarding_email": "safe@example.org"}
+    )
+    return somebody("moderator")
+
+
+def urgent_recipients():
+    return [message.to[0] for message in mail.outbox if message.subject.startswith("Urgent")]
+
+
+def chase_later():
+    return chase(now=timezone.now() + timedelta(hours=5))
+
+
+def test_a_classifier_match_shows_the_contacts_and_leads_the_queue(client, moderator):
+    assert not crisis.is_named(HINT)
+    earlier = a_comment("Please add the opening times.")
+
+    response = send(client, words=HINT)
+
+    flagged = Comment.objects.get(words=HINT)
+    assert flagged.state == CommentState.WAITING
+    assert read(client.get(response.url)).select(".urgent a[href='tel:999']")
+    assert list(Comment.objects.work_first()) == list(Comment.objects.waiting()) == [flagged, earlier]
+    assert "?to_do=flagged" in signed_in(moderator).get("/admin/").content.decode()
+    assert "concern: read now" in signed_in(moderator).get("/admin/comment/?to_do=flagged").content.decode()
+
+
+def test_an_invalid_form_shows_the_contacts_for_a_classifier_match(client):
+    assert read(send(client, theme="", words=HINT)).select(".urgent")
+
+
+def test_a_flagged_comment_is_chased_until_it_is_read(moderator, django_capture_on_commit_callbacks):
+    with django_capture_on_commit_callbacks(execute=True):
+        flagged = a_comment(HINT)
+        assert chase(now=timezone.now()) == 0
+        assert chase_later() == 1
+
+    assert urgent_recipients() == [moderator.email, moderator.email, "safe@example.org"]
+    signed_in(moderator).post(f"/admin/comment/{flagged.pk}/acknowledge/")
+    assert chase_later() == 0
+
+
+@pytest.mark.parametrize(("text", "recipient"), [(PHRASE, "safe@example.org"), (HINT, "moderator@example.org")])
+def test_a_claim_that_matches_raises_an_alert(client, text, recipient, django_capture_on_commit_callbacks):
+    form = {"email": "kim@example.org", "role": "Owner", "proof": text, "seal": a_seal()}
+
+    with django_capture_on_commit_callbacks(execute=True):
+        response = client.post(reverse("localoffer:claim-listing", args=["sleep-clinic"]), form, follow=True, **HERE)
+
+    assert read(response).select(".urgent")
+    assert list(SafeguardingAlert.objects.values_list("text", "contact")) == [(text, "kim@example.org")]
+    assert urgent_recipients() == [recipient]
+    assert not any(text in message.body for message in mail.outbox)
+
+
+def test_an_alert_is_chased_until_a_moderator_reads_it(moderator):
+    for text in (HINT, HINT, "Our phone number is on the website.", ""):
+        screen_submission(text=text, source="Claim for a listing", contact="kim@example.org")
+    alert = SafeguardingAlert.objects.get()
+    staff, editor = signed_in(moderator), signed_in(somebody("editor"))
+
+    assert ALERTS in staff.get("/admin/").content.decode()
+    assert HINT in staff.get(ALERTS).content.decode()
+    assert HINT not in editor.get(ALERTS, follow=True).content.decode()
+    editor.post(ALERTS, {"alert": alert.pk})
+    assert chase_later() == 1
+
+    staff.post(ALERTS, {"alert": alert.pk})
+
+    assert chase_later() == 0
+    assert ModelLogEntry.objects.get(action="localoffer.safeguarding_alert.acknowledge").user == moderator

@@ -1,0 +1,993 @@
+"""Imports as a plan: shown before it is done, done as it was chosen, and taken back unless somebody changed it since."""
+
+from collections.abc import Iterator
+from datetime import time
+from typing import Any
+from uuid import NAMESPACE_URL, uuid4, uuid5
+
+import pytest
+from django.db import connection
+from django.test.utils import CaptureQueriesContext
+
+from cms.models import User
+from localoffer.imports.actions.apply import NotNow, apply, choose
+from localoffer.imports.actions.plan import begin, is_empty, misses_much, read_into
+from localoffer.imports.actions.run import import_services
+from localoffer.imports.actions.undo import ask_again, undo
+from localoffer.imports.reader import BATCH
+from localoffer.models import (
+    AccessFact,
+    CheckedBy,
+    Choice,
+    Claim,
+    Comment,
+    ImportPlan,
+    Location,
+    Organization,
+    Outcome,
+    PlanRow,
+    PlanState,
+    Provider,
+    ProviderAccess,
+    RowKind,
+    Schedule,
+    Service,
+    ServiceAtLocation,
+    Source,
+    SourceRecord,
+    Status,
+    Term,
+    TermMapping,
+    Way,
+)
+from localoffer.reviews.actions.confirm import Confirmer, confirm, confirm_access, confirm_place
+from localoffer.taxonomy.actions import merge
+from search.models import Note
+from tests.localoffer.imports.test_run import rows_of_every_table
+from tests.localoffer.support.feeds import a_service, at_a_place
+
+pytestmark = pytest.mark.django_db
+CLUB = {"id": str(uuid5(NAMESPACE_URL, "the club")), "name": "The club", "website": "https://club.example.org"}
+
+
+@pytest.fixture
+def editor(db: None) -> User:
+    return User.objects.create_user(email="editor@example.org")
+
+
+def by_phone(officer: User) -> Confirmer:
+    return Confirmer(CheckedBy.PROVIDER, "Manager", Way.PHONE, officer)
+
+
+def plan_of(rows: list[dict[str, Any]], source: str = "feed") -> ImportPlan:
+    held, _ = Source.objects.get_or_create(name=source)
+    return read_into(begin(source=held, place="feed.json"), rows)
+
+
+def applied(rows: list[dict[str, Any]], by: User, source: str = "feed") -> ImportPlan:
+    return apply(plan=plan_of(rows, source), by=by)
+
+
+def by_hand(service: Service, by: User, **values: Any) -> None:
+    """Correct a listing, as the form of the admin does."""
+    for name, value in values.items():
+        setattr(service, name, value)
+    service._history_user = by
+    service.save()
+
+
+def content() -> dict[str, list[Any]]:
+    """What stands in the directory, without its histories and what sources said."""
+    models = (Service, Organization, Location, ServiceAtLocation, Schedule)
+    leave = {"slug", "source_modified_at"}
+    return {
+        model.__name__: sorted(
+            repr(sorted((name, value) for name, value in row.items() if name not in leave))
+            for row in model.objects.values()
+        )
+        for model in models
+    }
+
+
+def test_a_plan_changes_nothing_and_says_what_would_change(editor: User) -> None:
+    import_services([a_service(fees="£3"), a_service("Goes")], source="feed")
+    held, notes = content(), Note.objects.count()
+
+    plan = plan_of(
+        [a_service(fees="£4"), a_service("Comes", organization=CLUB), a_service("Broken", minimum_age="five")]
+    )
+
+    assert plan.state == PlanState.WAITING
+    assert (plan.added, plan.changed, plan.unchanged, plan.gone, plan.refused) == (1, 1, 0, 1, 1)
+    change = plan.rows.get(kind=RowKind.CHANGE)
+    assert change.differences == [
+        {"key": "fees", "label": "What it costs", "old": "£3", "new": "£4", "guard": "", "taken": True}
+    ]
+    assert plan.rows.get(kind=RowKind.GONE).name == "Goes"
+    assert plan.rows.get(kind=RowKind.REFUSED).reason.startswith("minimum_age: ")
+    assert (content(), Note.objects.count()) == (held, notes)
+
+
+def test_an_accepted_plan_is_done_and_tells_search(editor: User) -> None:
+    import_services([a_service(fees="£3"), a_service("Goes")], source="feed")
+
+    plan = applied([a_service(fees="£4"), a_service("Comes", service_at_locations=at_a_place())], editor)
+
+    assert plan.state == PlanState.APPLIED
+    assert Service.objects.get(name="Saturday Sunbeams").fees == "£4"
+    added = Service.objects.get(name="Comes")
+    assert added.places.get().location.name == "Hall"
+    assert added.history.get().history_user_id == editor.pk
+    assert SourceRecord.objects.gone().get().service.name == "Goes"
+    assert Note.objects.filter(document_id=str(added.pk)).exists()
+    assert set(plan.rows.values_list("outcome", flat=True)) == {Outcome.DONE}
+    assert set(plan.rows.values_list("row", flat=True)) == {None}
+
+
+def test_of_a_change_only_the_fields_that_are_taken_are_written_and_the_others_are_not_asked_again(
+    editor: User,
+) -> None:
+    import_services([a_service(fees="£3", description="Music")], source="feed")
+    new = [a_service(fees="£4", description="Music and play")]
+    plan = plan_of(new)
+    row = plan.rows.get()
+    choose(row, choice=Choice.TAKE, taken={"fees"})
+    row.save()
+
+    apply(plan=plan, by=editor)
+
+    service = Service.objects.get()
+    assert (service.fees, service.description) == ("£4", "Music")
+    assert is_empty(plan_of(new))
+
+
+def test_what_is_left_is_left_and_not_asked_again_until_the_source_says_something_new(editor: User) -> None:
+    plan = plan_of([a_service()])
+    PlanRow.objects.update(choice=Choice.LEAVE)
+
+    apply(plan=plan, by=editor)
+
+    assert not Service.objects.exists()
+    assert is_empty(plan_of([a_service()]))
+    assert plan_of([a_service(fees="Free")]).added == 1
+
+
+def test_what_was_left_is_offered_again_once_an_editor_says_so(editor: User) -> None:
+    import_services([a_service(fees="£3"), a_service("Goes")], source="feed")
+    now = [a_service(fees="£4"), a_service("Comes")]
+    plan = plan_of(now)
+    plan.rows.update(choice=Choice.LEAVE)
+    apply(plan=plan, by=editor)
+    assert is_empty(plan_of(now))
+
+    ask_again(plan=plan, by=editor)
+
+    again = plan_of(now)
+    assert (again.added, again.changed, again.gone) == (1, 1, 1)
+
+
+def test_what_a_person_confirmed_is_shown_and_not_overwritten(editor: User) -> None:
+    import_services([a_service(fees="£3", schedules=[{"byday": "SA"}])], source="feed")
+    confirm(service=Service.objects.get(), confirmer=by_phone(editor))
+    new = [a_service(fees="£4", schedules=[{"byday": "SU"}])]
+
+    plan = plan_of(new)
+    row = plan.rows.get()
+
+    assert row.is_guarded
+    assert [(each["key"], each["taken"]) for each in sorted(row.differences, key=lambda each: each["key"])] == [
+        ("fees", False),
+        ("parts.schedules", False),
+    ]
+    assert row.differences[0]["guard"].startswith("Details confirmed by the provider on ")
+    apply(plan=plan, by=editor)
+    assert Service.objects.get().fees == "£3"
+    assert Schedule.objects.get().byday == "SA"
+
+
+def test_what_a_person_confirmed_is_overwritten_by_choice(editor: User) -> None:
+    import_services([a_service(fees="£3")], source="feed")
+    confirm(service=Service.objects.get(), confirmer=by_phone(editor))
+    plan = plan_of([a_service(fees="£4")])
+    row = plan.rows.get()
+    choose(row, choice=Choice.TAKE, taken={"fees"})
+    row.save()
+
+    apply(plan=plan, by=editor)
+
+    assert Service.objects.get().fees == "£4"
+
+
+def test_the_command_does_not_overwrite_what_a_person_confirmed_and_asks_again(editor: User) -> None:
+    import_services([a_service(fees="£3")], source="feed")
+    confirm(service=Service.objects.get(), confirmer=by_phone(editor))
+
+    outcome = import_services([a_service(fees="£4")], source="feed")
+
+    assert str(outcome) == "0 added, 0 changed, 1 unchanged, 0 gone, 0 refused"
+    assert Service.objects.get().fees == "£3"
+    assert plan_of([a_service(fees="£4")]).rows.get().is_guarded
+
+
+def test_only_the_fields_that_a_person_wrote_are_theirs(editor: User) -> None:
+    import_services([a_service(fees="£3", description="Music")], source="feed")
+    by_hand(Service.objects.get(), editor, fees="£3.50")
+
+    import_services([a_service(fees="£4", description="Music and play")], source="feed")
+
+    service = Service.objects.get()
+    assert (service.fees, service.description) == ("£3.50", "Music and play")
+
+
+def test_times_that_a_person_wrote_are_theirs_as_a_whole(editor: User) -> None:
+    import_services([a_service(schedules=[{"byday": "SA"}])], source="feed")
+    times = Schedule.objects.get()
+    times.byday, times._history_user = "FR", editor
+    times.save()
+
+    import_services([a_service(schedules=[{"byday": "SU"}])], source="feed")
+
+    assert Schedule.objects.get().byday == "FR"
+
+
+def test_what_a_person_cancelled_stays_cancelled_when_a_source_says_another_time(editor: User) -> None:
+    def at(opens: str, *cancelled: str) -> list[dict[str, Any]]:
+        day = {"id": str(uuid5(NAMESPACE_URL, "time")), "byday": "SA", "opens_at": opens}
+        return [a_service(schedules=[day | {"send": {"except": list(cancelled)}}])]
+
+    import_services(at("10:00", "2026-11-28"), source="feed")
+    held = Schedule.objects.get()
+    held.except_dates = [*held.except_dates, "2026-12-05"]
+    held._history_user = editor
+    held.save()
+    plan = plan_of(at("11:00"))
+    row = plan.rows.get()
+    choose(row, choice=Choice.TAKE, taken={"parts.schedules"})
+    row.save()
+
+    apply(plan=plan, by=editor)
+    import_services(at("12:00"), source="feed")
+
+    held.refresh_from_db()
+    assert (held.opens_at, held.except_dates) == (time(12), ["2026-12-05"])
+
+
+def test_the_place_that_a_person_chose_is_theirs_and_shown_by_its_name(editor: User) -> None:
+    place = at_a_place()
+    import_services([a_service(service_at_locations=place)], source="feed")
+    at = ServiceAtLocation.objects.get()
+    at.location, at._history_user = Location.objects.create(name="Our hall"), editor
+    at.save()
+    place[0]["description"] = "Upstairs"
+
+    [moved] = [
+        each
+        for each in plan_of([a_service(service_at_locations=place)]).rows.get().differences
+        if each["key"].endswith(".location_id")
+    ]
+
+    assert (moved["old"], moved["new"], moved["taken"]) == ("Our hall", "Hall", False)
+
+
+def test_an_import_that_was_accepted_makes_no_field_a_persons(editor: User) -> None:
+    applied([a_service(fees="£3")], editor)
+
+    assert import_services([a_service(fees="£4")], source="feed").changed == 1
+
+
+def test_what_was_changed_between_plan_and_acceptance_is_left(editor: User) -> None:
+    import_services([a_service(fees="£3", description="Music")], source="feed")
+    plan = plan_of([a_service(fees="£4", description="Music and play")])
+    by_hand(Service.objects.get(), editor, fees="£3.50")
+
+    apply(plan=plan, by=editor)
+
+    service = Service.objects.get()
+    assert (service.fees, service.description) == ("£3.50", "Music and play")
+    assert plan.rows.get().reason == "Left, because it was changed here since: What it costs."
+
+
+def test_a_listing_that_was_taken_away_meanwhile_does_not_come_back(editor: User) -> None:
+    import_services([a_service(fees="£3")], source="feed")
+    plan = plan_of([a_service(fees="£4")])
+    Service.objects.all().delete()
+
+    apply(plan=plan, by=editor)
+
+    assert not Service.objects.exists()
+    assert plan.rows.get().outcome == Outcome.REFUSED
+
+
+def test_a_plan_is_applied_once(editor: User) -> None:
+    plan = applied([a_service()], editor)
+
+    with pytest.raises(NotNow, match="does not wait"):
+        apply(plan=plan, by=editor)
+
+
+def test_a_source_that_is_read_twice_at_once_leaves_one_whole_plan() -> None:
+    source = Source.objects.create(name="feed")
+    first = begin(source=source, place="feed.json")
+
+    def rows_with_a_second_reading() -> Iterator[dict[str, Any]]:
+        for number in range(BATCH + 1):
+            yield a_service(f"Club {number}")
+        read_into(begin(source=source, place="feed.json"), [a_service("Club 0"), a_service("Club 1")])
+
+    first = read_into(first, rows_with_a_second_reading())
+
+    waits = source.plans.get(state=PlanState.WAITING)
+    assert (waits.added, waits.rows.count()) == (2, 2)
+    assert (first.state, first.rows.count()) == (PlanState.UNREADABLE, 0)
+    assert "read again" in first.trouble
+
+
+def test_a_new_reading_takes_the_place_of_a_plan_that_waits(editor: User) -> None:
+    first = plan_of([a_service()])
+
+    second = plan_of([a_service(), a_service("Another")])
+
+    assert list(ImportPlan.objects.all()) == [second]
+    assert first.pk != second.pk
+
+
+# Probable duplicates
+
+
+def sunbeams(**values: Any) -> dict[str, Any]:
+    place = at_a_place(
+        addresses=[
+            {"address_1": "1 High St", "city": "", "state_province": "", "country": "GB", "postal_code": "CV1 1AA"}
+        ]
+    )
+    return a_service(service_at_locations=place, url="https://sunbeams.example.org/", **values)
+
+
+@pytest.mark.parametrize(
+    ("theirs", "signs"),
+    [
+        (a_service("Saturday Sunbeams"), ["name"]),
+        (a_service("saturday sunbeams!"), ["name"]),
+        (a_service("Saturday Sunbeams session"), ["name"]),
+        (a_service("Sunbeams Saturday Club", url="http://www.sunbeams.example.org"), ["name", "web address"]),
+        (a_service("Sunbeams", contacts=[{"name": "Ann", "phones": [{"number": "+44 1632 960999"}]}]), ["a like name", "phone"]),
+        (a_service("The Sunbeams", service_at_locations=at_a_place(addresses=[{"postal_code": "cv11aa"}])), ["a like name", "postcode"]),
+    ],
+)  # fmt: skip
+def test_a_probable_duplicate_is_named_with_what_both_share(theirs: dict, signs: list[str]) -> None:
+    import_services([sunbeams(contacts=[{"name": "Ann", "phones": [{"number": "01632 960999"}]}])], source="ours")
+
+    row = plan_of([theirs | {"id": str(uuid5(NAMESPACE_URL, "theirs"))}]).rows.get()
+
+    assert [(each["name"], each["signs"]) for each in row.duplicates] == [("Saturday Sunbeams", signs)]
+    assert row.choice == Choice.LEAVE
+
+
+@pytest.mark.parametrize(
+    "theirs",
+    [
+        a_service("Chess", url="https://sunbeams.example.org"),
+        a_service("Saturday Sunbeams", service_at_locations=at_a_place(addresses=[{"postal_code": "CV6 2BB"}])),
+        a_service("Sunday Swimmers"),
+    ],
+)
+def test_another_club_is_no_duplicate(theirs: dict) -> None:
+    import_services([sunbeams()], source="ours")
+
+    row = plan_of([theirs | {"id": str(uuid5(NAMESPACE_URL, "theirs"))}]).rows.get()
+
+    assert row.duplicates == []
+
+
+def test_a_duplicate_is_joined_and_later_changes_of_its_source_are_proposed_for_it(editor: User) -> None:
+    import_services([sunbeams(fees="£3")], source="ours")
+    theirs = a_service("Saturday Sunbeams", fees="£5") | {"id": str(uuid5(NAMESPACE_URL, "theirs"))}
+    plan = plan_of([theirs])
+    row = plan.rows.get()
+    ours = Service.objects.get()
+    choose(row, choice=Choice.SAME, taken=set(), same_as=ours.pk)
+    row.save()
+
+    apply(plan=plan, by=editor)
+
+    assert Service.objects.get().fees == "£3"
+    assert {record.source for record in ours.sources.all()} == {"ours", "feed"}
+    later = plan_of([theirs | {"fees": "£6"}]).rows.get()
+    assert (later.kind, later.service_id) == (RowKind.CHANGE, ours.pk)
+    undo(plan=plan, by=editor)
+    assert ours.sources.get().source == "ours"
+
+
+@pytest.mark.parametrize("told", ["CV61AA", "CV6"])
+def test_an_address_is_secret_once_it_is_joined_with_a_source_that_keeps_it_so(editor: User, told: str) -> None:
+    def at(postcode: str, **place: Any) -> list[dict[str, Any]]:
+        return at_a_place(addresses=[{"address_1": "1 Quiet Road", "postal_code": postcode}], **place)
+
+    website = {"url": "https://sunbeams.example.org/"}
+    import_services([a_service(service_at_locations=at("CV6 1AA") + at("CV1 1AA"), **website)], source="ours")
+    theirs = a_service(service_at_locations=at(told, mask_exact_address=True), **website)
+    plan = plan_of([theirs | {"id": str(uuid5(NAMESPACE_URL, "theirs"))}])
+    row = plan.rows.get()
+    choose(row, choice=Choice.SAME, taken=set(), same_as=Service.objects.get().pk)
+    row.save()
+
+    apply(plan=plan, by=editor)
+
+    secret = {"CV1 1AA": False, "CV6 1AA": True}
+    assert dict(Location.objects.values_list("postal_code", "mask_exact_address")) == secret
+    undo(plan=plan, by=editor)
+    assert dict(Location.objects.values_list("postal_code", "mask_exact_address")) == secret
+
+
+def home(street: str = "1 Quiet Road", **place: Any) -> list[dict[str, Any]]:
+    """One place in CV6 1AA, as a source tells it."""
+    return at_a_place(addresses=[{"address_1": street, "postal_code": "CV6 1AA"}], **place)
+
+
+def hides(at: list[dict[str, Any]]) -> list[dict[str, Any]]:
+    """The same place, kept secret."""
+    return [at[0] | {"location": at[0]["location"] | {"mask_exact_address": True}}]
+
+
+def left(rows: list[dict[str, Any]], by: User, source: str = "feed") -> ImportPlan:
+    """An import of which an editor took nothing."""
+    plan = plan_of(rows, source)
+    for row in plan.rows.all():
+        choose(row, choice=Choice.LEAVE, taken=set())
+        row.save()
+    return apply(plan=plan, by=by)
+
+
+def joined(theirs: dict[str, Any], service: Service, by: User) -> ImportPlan:
+    """An import of which an editor said that the one listing is `service`."""
+    plan = plan_of([theirs])
+    row = plan.rows.get()
+    choose(row, choice=Choice.SAME, taken=set(), same_as=service.pk)
+    row.save()
+    return apply(plan=plan, by=by)
+
+
+def test_an_address_is_secret_though_an_editor_leaves_all_that_its_source_says(editor: User) -> None:
+    import_services([a_service(fees="£3", service_at_locations=home())], source="feed")
+    service = Service.objects.get()
+    confirm(service=service, confirmer=by_phone(editor))
+
+    plan = left([a_service(fees="£4", service_at_locations=hides(home()))], editor)
+
+    assert service.places.get().location.mask_exact_address
+    assert Service.objects.get().fees == "£3"
+    assert plan.rows.get().reason == "Its address is kept secret from now on, as at that source."
+
+
+def test_an_address_is_secret_once_a_source_says_so_whose_listing_was_joined_before(editor: User) -> None:
+    website = {"url": "https://sunbeams.example.org/"}
+    import_services([a_service(service_at_locations=home(), **website)], source="ours")
+    service = Service.objects.get()
+    confirm(service=service, confirmer=by_phone(editor))
+    theirs = a_service(service_at_locations=home("1, Quiet Rd"), **website) | {"id": str(uuid4())}
+    joined(theirs, service, editor)
+
+    left([theirs | {"service_at_locations": hides(home("1, Quiet Rd"))}], editor)
+
+    assert service.places.get().location.mask_exact_address
+
+
+def test_the_address_that_a_person_corrected_is_secret_once_its_source_says_so(editor: User) -> None:
+    rows = [a_service(name, service_at_locations=home("1 Quite Road")) for name in ("Swim", "Dance")]
+    import_services(rows, source="feed")
+    swim = Service.objects.get(name="Swim")
+    at = swim.places.get()
+    at.location = Location.objects.create(address_1="1 Quiet Road", postal_code="CV6 1AA")
+    at._history_user = editor
+    at.save()
+
+    applied([row | {"service_at_locations": hides(home("1 Quite Road"))} for row in rows], editor)
+
+    corrected = swim.places.get().location
+    assert (corrected.address_1, corrected.mask_exact_address) == ("1 Quiet Road", True)
+
+
+@pytest.mark.parametrize("ours", [{"location_type": "postal"}, {"postal_code": "CV6 1AB"}])
+def test_a_home_is_secret_though_it_is_only_written_to_or_its_postcode_was_corrected(
+    editor: User, ours: dict[str, str]
+) -> None:
+    import_services([a_service(service_at_locations=home())], source="feed")
+    service = Service.objects.get()
+    at = service.places.get()
+    at.location = Location.objects.create(**{"address_1": "1 Quiet Road", "postal_code": "CV6 1AA"} | ours)
+    at.save()
+    confirm(service=service, confirmer=by_phone(editor))
+
+    left([a_service(service_at_locations=hides(home()))], editor)
+
+    assert service.places.get().location.mask_exact_address
+
+
+@pytest.mark.parametrize("other", [{"location_type": "virtual"}, {"name": "Fern Hall", "postal_code": "CV2 1AB"}])
+def test_a_home_whose_postcode_was_corrected_is_secret_also_beside_another_place(
+    editor: User, other: dict[str, str]
+) -> None:
+    import_services([a_service(service_at_locations=home())], source="feed")
+    service = Service.objects.get()
+    service.places.update(location=Location.objects.create(address_1="1 Quiet Road", postal_code="CV6 1AB"))
+    ServiceAtLocation.objects.create(service=service, location=Location.objects.create(**other))
+    confirm(service=service, confirmer=by_phone(editor))
+
+    left([a_service(service_at_locations=hides(home()))], editor)
+
+    secret = service.places.filter(location__mask_exact_address=True)
+    assert [at.location.postal_code for at in secret] == ["CV6 1AB"]
+
+
+def test_a_home_that_moved_to_another_district_is_secret_once_its_source_hides_the_one_before(editor: User) -> None:
+    import_services([a_service(service_at_locations=home())], source="feed")
+    service = Service.objects.get()
+    at = service.places.get()
+    at.location = Location.objects.create(address_1="9 Elm Way", postal_code="CV2 1AB")
+    at.save()
+    confirm(service=service, confirmer=by_phone(editor))
+
+    left([a_service(service_at_locations=hides(home()))], editor)
+
+    assert service.places.get().location.mask_exact_address
+
+
+def test_a_hall_stays_open_whose_source_keeps_a_home_in_another_district_secret(editor: User) -> None:
+    website = {"url": "https://sunbeams.example.org/"}
+    hall = at_a_place(name="Fern Hall", addresses=[{"address_1": "2 Fern Street", "postal_code": "CV2 1AB"}])
+    import_services([a_service(service_at_locations=hall, **website)], source="ours")
+    theirs = a_service(service_at_locations=hides(home()), **website) | {"id": str(uuid4())}
+
+    joined(theirs, Service.objects.get(), editor)
+
+    assert not Location.objects.secret().filter(name="Fern Hall").exists()
+
+
+def test_an_address_that_a_person_opened_stays_open_until_its_source_keeps_another_one_secret(editor: User) -> None:
+    hidden = hides(home())
+    import_services([a_service(fees="£3", service_at_locations=hidden)], source="feed")
+    service = Service.objects.get()
+    confirm(service=service, confirmer=by_phone(editor))
+    opened = service.places.get().location
+    opened.mask_exact_address = False
+    opened._history_user = editor
+    opened.save()
+
+    left([a_service(fees="£4", service_at_locations=[hidden[0] | {"description": "Ring first"}])], editor)
+    assert not service.places.get().location.mask_exact_address
+
+    left([a_service(fees="£4", service_at_locations=hides(home("2 Quiet Road")))], editor)
+    assert service.places.get().location.mask_exact_address
+
+
+def test_a_hall_stays_on_the_map_for_others_where_one_source_keeps_the_address_of_its_listing_secret(
+    editor: User,
+) -> None:
+    rows = [
+        a_service(name, service_at_locations=home(), organization={"id": str(uuid5(NAMESPACE_URL, name)), "name": name})
+        for name in ("Refuge", "Chess")
+    ]
+    import_services(rows, source="ours")
+    refuge, chess = (Service.objects.get(name=name) for name in ("Refuge", "Chess"))
+    theirs = a_service("Refuge", service_at_locations=hides(home("Quiet Road"))) | {"id": str(uuid4())}
+
+    joined(theirs, refuge, editor)
+
+    assert refuge.places.get().location.mask_exact_address
+    assert not chess.places.get().location.mask_exact_address
+
+
+@pytest.mark.parametrize("told", ["CV6", ""])
+def test_a_hall_stays_open_that_the_source_of_a_secret_place_tells_openly(editor: User, told: str) -> None:
+    import_services([a_service(service_at_locations=home("Hall"))], source="feed")
+    service = Service.objects.get()
+    confirm(service=service, confirmer=by_phone(editor))
+    refuge = hides(at_a_place(name="Refuge", addresses=[{"address_1": "", "postal_code": told}]))
+
+    left([a_service(service_at_locations=home("Hall") + refuge)], editor)
+
+    assert not service.places.get().location.mask_exact_address
+
+
+def test_a_secret_place_without_a_postcode_is_none_of_several(editor: User) -> None:
+    import_services([a_service(service_at_locations=home() + at_a_place(name="Pool"))], source="ours")
+    theirs = a_service(service_at_locations=hides(at_a_place(name="Coventry"))) | {"id": str(uuid4())}
+
+    joined(theirs, Service.objects.get(), editor)
+
+    assert not Location.objects.secret().exists()
+
+
+# Disappearances
+
+
+def test_what_is_gone_can_be_hidden_by_choice_and_undone(editor: User) -> None:
+    import_services([a_service(), a_service("Goes")], source="feed")
+    plan = plan_of([a_service()])
+    plan.rows.update(choice=Choice.HIDE)
+
+    apply(plan=plan, by=editor)
+    assert Service.objects.get(name="Goes").status == Status.INACTIVE
+
+    undo(plan=plan, by=editor)
+    assert Service.objects.get(name="Goes").status == Status.ACTIVE
+    assert not SourceRecord.objects.gone().exists()
+
+
+def test_what_is_gone_and_left_is_not_asked_again_until_it_was_listed_once_more(editor: User) -> None:
+    import_services([a_service(), a_service("Goes")], source="feed")
+    SourceRecord.objects.update(last_seen="2026-01-01")
+    plan = plan_of([a_service()])
+    plan.rows.update(choice=Choice.LEAVE)
+
+    apply(plan=plan, by=editor)
+
+    assert not SourceRecord.objects.gone().exists()
+    assert is_empty(plan_of([a_service()]))
+
+
+def test_a_feed_that_misses_much_is_asked_about(editor: User) -> None:
+    import_services([a_service("One"), a_service("Two"), a_service("Three")], source="feed")
+
+    assert misses_much(plan_of([a_service("One")]))
+    assert not misses_much(plan_of([a_service("One"), a_service("Two"), a_service("Three")]))
+
+
+def test_what_is_listed_again_is_said(editor: User) -> None:
+    import_services([a_service(), a_service("Goes")], source="feed")
+    import_services([a_service()], source="feed")
+
+    plan = plan_of([a_service(), a_service("Goes")])
+
+    assert plan.rows.get().differences[0]["new"] == "Listed again"
+    apply(plan=plan, by=editor)
+    assert not SourceRecord.objects.gone().exists()
+
+
+@pytest.mark.parametrize("hidden_by", ["an import", "an editor"])
+def test_what_an_import_hid_is_shown_again_once_its_source_lists_it_again(editor: User, hidden_by: str) -> None:
+    both = [a_service(), a_service("Goes")]
+    import_services(both, source="feed")
+    plan = plan_of([a_service()])
+    plan.rows.update(choice=Choice.HIDE if hidden_by == "an import" else Choice.TAKE)
+    apply(plan=plan, by=editor)
+    if hidden_by == "an editor":
+        by_hand(Service.objects.get(name="Goes"), editor, status=Status.INACTIVE)
+
+    back = applied(both, editor)
+
+    goes = Service.objects.get(name="Goes")
+    assert goes.status == (Status.ACTIVE if hidden_by == "an import" else Status.INACTIVE)
+    if hidden_by == "an import":
+        undo(plan=back, by=editor)
+        assert Service.objects.get(name="Goes").status == Status.INACTIVE
+        assert SourceRecord.objects.gone().get().service == goes
+
+
+def test_what_was_closed_for_now_is_so_still_once_its_source_lists_it_again(editor: User) -> None:
+    both = [a_service(), a_service("Goes")]
+    import_services(both, source="feed")
+    by_hand(Service.objects.get(name="Goes"), editor, status=Status.TEMPORARILY_CLOSED)
+    plan = plan_of([a_service()])
+    plan.rows.update(choice=Choice.HIDE)
+    apply(plan=plan, by=editor)
+
+    applied(both, editor)
+
+    assert Service.objects.get(name="Goes").status == Status.TEMPORARILY_CLOSED
+
+
+@pytest.mark.parametrize("said_so_before", [False, True])
+def test_what_closed_while_its_source_had_lost_it_is_closed_once_that_lists_it_again(
+    editor: User, said_so_before: bool
+) -> None:
+    open_now, closed = a_service("Goes"), a_service("Goes", status="temporarily closed")
+    import_services([a_service(), closed if said_so_before else open_now], source="feed")
+    goes = Service.objects.get(name="Goes")
+    by_hand(goes, editor, status=Status.ACTIVE)
+    confirm(service=goes, confirmer=by_phone(editor))
+    plan = plan_of([a_service()])
+    plan.rows.update(choice=Choice.HIDE)
+    apply(plan=plan, by=editor)
+
+    applied([a_service(), closed], editor)
+
+    goes.refresh_from_db()
+    assert goes.status == (Status.ACTIVE if said_so_before else Status.TEMPORARILY_CLOSED)
+
+
+# Undoing
+
+
+def test_undoing_brings_back_what_was(editor: User) -> None:
+    before = a_service(
+        fees="£3",
+        organization=CLUB,
+        schedules=[{"byday": "SA"}, {"byday": "SU"}],
+        service_at_locations=at_a_place(name="Old hall"),
+    )
+    before["service_at_locations"][0]["schedules"] = [{"byday": "MO", "opens_at": "10:00"}]
+    import_services([before], source="feed")
+    held, said = content(), SourceRecord.objects.get().said
+    after = a_service(
+        fees="£4",
+        organization=CLUB | {"website": "https://new.example.org"},
+        schedules=[{"byday": "FR"}],
+        service_at_locations=at_a_place(name="New hall"),
+    )
+    plan = applied(
+        [after, a_service("Added", organization=CLUB | {"id": str(uuid5(NAMESPACE_URL, "new")), "name": "New"})], editor
+    )
+    assert content() != held
+
+    undo(plan=plan, by=editor)
+
+    assert plan.state == PlanState.UNDONE
+    assert set(plan.rows.values_list("outcome", flat=True)) == {Outcome.UNDONE}
+    assert content() == held
+    assert SourceRecord.objects.get().said == said
+    again = plan_of([after, a_service("Added")])
+    assert (again.added, again.changed) == (1, 1)
+
+
+def test_an_import_by_the_command_is_undone_as_well(editor: User) -> None:
+    import_services([a_service(organization=CLUB, service_at_locations=at_a_place())], source="feed")
+
+    undo(plan=ImportPlan.objects.get(), by=editor)
+
+    assert {name: rows for name, rows in content().items() if rows} == {}
+    assert not SourceRecord.objects.exists()
+
+
+@pytest.mark.parametrize("what", ["listing", "times", "place"])
+def test_what_somebody_changed_since_is_not_undone_and_said(editor: User, what: str) -> None:
+    place = at_a_place()
+    import_services(
+        [a_service(fees="£3", schedules=[{"byday": "SA"}], service_at_locations=place), a_service("Two", fees="£3")],
+        source="feed",
+    )
+    plan = applied(
+        [
+            a_service(
+                fees="£4",
+                schedules=[{"byday": "SA"}],
+                service_at_locations=at_a_place(id=place[0]["location"]["id"], name="Big hall"),
+            ),
+            a_service("Two", fees="£4"),
+        ],
+        editor,
+    )
+    if what == "listing":
+        by_hand(Service.objects.get(name="Saturday Sunbeams"), editor, description="Music")
+    elif what == "times":
+        Schedule.objects.get().save()
+    else:
+        Location.objects.filter(name="Big hall").get().save()
+
+    undo(plan=plan, by=editor)
+
+    assert Service.objects.get(name="Saturday Sunbeams").fees == "£4"
+    assert Service.objects.get(name="Two").fees == "£3"
+    left = plan.rows.get(outcome=Outcome.NOT_UNDONE)
+    assert (left.name, left.reason) == ("Saturday Sunbeams", "Somebody changed it since.")
+
+
+@pytest.mark.parametrize("since", ["corrected", "confirmed", "answered anew"])
+def test_what_somebody_said_since_of_getting_in_is_not_undone(editor: User, since: str) -> None:
+    at = at_a_place(accessibility=[{"id": str(uuid5(NAMESPACE_URL, "hoist")), "description": "A hoist"}])
+    import_services([a_service(service_at_locations=at)], source="feed")
+    said = at[0]["location"]["accessibility"][0]
+    said["description"] = "Two hoists"
+    if since == "answered anew":
+        said["id"] = str(uuid5(NAMESPACE_URL, "another"))
+    plan = applied([a_service(service_at_locations=at)], editor)
+    place = Location.objects.get()
+    if since == "answered anew":
+        AccessFact.objects.create(location=place, description="Broken until May")
+    elif since == "corrected":
+        fact = place.accessibility.get()
+        fact.description = "Broken until May"
+        fact.save()
+    else:
+        confirm_access(location=place, confirmer=by_phone(editor))
+
+    undo(plan=plan, by=editor)
+
+    assert plan.rows.get().reason == "Somebody changed it since."
+    words = "Two hoists" if since == "confirmed" else "Broken until May"
+    assert place.accessibility.latest("pk").description == words
+    assert not place.accessibility.filter(description="A hoist").exists()
+
+
+@pytest.mark.parametrize("is_another_place", [False, True])
+def test_undoing_tells_no_address_that_the_import_made_secret(editor: User, is_another_place: bool) -> None:
+    home = at_a_place(name="Home", mask_exact_address=False)
+    import_services([a_service(fees="£3", service_at_locations=home)], source="feed")
+    hidden = home[0]["location"] | {"mask_exact_address": True}
+    if is_another_place:  # as another Signpost's feed says it
+        hidden["id"] = str(uuid5(NAMESPACE_URL, "a secret place"))
+    plan = applied([a_service(fees="£4", service_at_locations=[home[0] | {"location": hidden}])], editor)
+
+    undo(plan=plan, by=editor)
+
+    service = Service.objects.get()
+    assert service.places.get().location.mask_exact_address
+    if is_another_place:
+        assert service.fees == "£4"
+        assert plan.rows.get(outcome=Outcome.NOT_UNDONE).reason.startswith("The address is kept secret by now")
+    else:
+        assert service.fees == "£3"
+
+
+def test_an_added_listing_on_which_a_family_commented_is_not_taken_away(editor: User) -> None:
+    plan = applied([a_service()], editor)
+    Comment.objects.create(
+        service=Service.objects.get(), words="Is it on?", theme="content", due_on="2026-12-24", received_on="2026-11-26"
+    )
+
+    undo(plan=plan, by=editor)
+
+    assert plan.rows.get().reason == "A family commented on it."
+    assert Service.objects.exists()
+
+
+def test_an_added_listing_that_somebody_runs_by_now_is_not_taken_away(editor: User) -> None:
+    plan = applied([a_service("Claimed"), a_service("Looked after"), a_service("Nobody's")], editor)
+    claimed, looked_after = (Service.objects.get(name=name) for name in ("Claimed", "Looked after"))
+    Claim.objects.create(service=claimed, name="Claimed", email="sam@example.org", received_on="2026-12-24")
+    provider = Provider.objects.create(email="jo@example.org", joined_on="2026-12-24")
+    ProviderAccess.objects.create(provider=provider, service=looked_after, given_on="2026-12-24")
+
+    undo(plan=plan, by=editor)
+
+    assert set(Service.objects.all()) == {claimed, looked_after}
+    assert {"Somebody says that they run it.", "A provider looks after it."} <= {row.reason for row in plan.rows.all()}
+
+
+def test_an_added_listing_of_which_somebody_confirmed_a_place_is_not_taken_away(editor: User) -> None:
+    plan = applied([a_service(service_at_locations=at_a_place())], editor)
+    confirm_place(place=ServiceAtLocation.objects.get(), confirmer=by_phone(editor))
+
+    undo(plan=plan, by=editor)
+
+    assert plan.rows.get().reason == "Somebody confirmed what holds at its place."
+    assert Service.objects.exists()
+
+
+def test_undoing_brings_back_a_need_that_was_merged_since_as_the_one_it_means_now(editor: User) -> None:
+    old, other, now = Term.objects.of("need")[:3]
+    about = [{"taxonomy_term": {"name": term.name, "taxonomy": "SEND needs"}} for term in (old, other)]
+    applied([a_service(attributes=about[:1])], editor)
+    plan = applied([a_service(attributes=about[1:])], editor)
+    merge(term=old, into=now, by=editor)
+
+    undo(plan=plan, by=editor)
+
+    assert [link.term for link in Service.objects.get().terms.all()] == [now]
+
+
+@pytest.mark.parametrize(("merged", "into"), [(0, 3), (1, 3), (0, 1), (1, 0), (1, 2)])
+def test_a_merge_of_terms_since_keeps_no_import_from_being_undone(editor: User, merged: int, into: int) -> None:
+    terms = Term.objects.of("need")[:4]
+    about = [{"taxonomy_term": {"name": term.name, "taxonomy": "SEND needs"}} for term in terms]
+    applied([a_service(fees="£3", attributes=about[:1])], editor)
+    plan = applied([a_service(fees="£4", attributes=about[:3])], editor)
+    merge(term=terms[merged], into=terms[into], by=editor)
+
+    undo(plan=plan, by=editor)
+
+    assert plan.rows.get().reason == ""
+    listing = Service.objects.get()
+    assert listing.fees == "£3"
+    assert [link.term for link in listing.terms.all()] == [Term.everything.get(pk=terms[0].pk).current]
+
+
+def test_what_a_later_import_changed_is_undone_once_that_is_undone(editor: User) -> None:
+    first = applied([a_service(fees="£3")], editor)
+    second = applied([a_service(fees="£4")], editor)
+
+    undo(plan=first, by=editor)
+    assert Service.objects.get().fees == "£4"
+
+    undo(plan=second, by=editor)
+    undo(plan=first, by=editor)
+    assert not Service.objects.exists()
+
+
+def test_a_place_that_somebody_else_uses_by_now_stays(editor: User) -> None:
+    place = at_a_place()
+    plan = applied([a_service(service_at_locations=place)], editor)
+    import_services([a_service("Other", service_at_locations=place)], source="other")
+
+    undo(plan=plan, by=editor)
+
+    assert Service.objects.get().name == "Other"
+    assert Location.objects.exists()
+
+
+def test_an_import_that_was_not_applied_cannot_be_undone(editor: User) -> None:
+    with pytest.raises(NotNow, match="applied"):
+        undo(plan=plan_of([a_service()]), by=editor)
+
+
+def test_after_undoing_what_a_person_wrote_is_theirs_again(editor: User) -> None:
+    import_services([a_service(fees="£3")], source="feed")
+    by_hand(Service.objects.get(), editor, fees="£3.50")
+    plan = plan_of([a_service(fees="£4")])
+    row = plan.rows.get()
+    choose(row, choice=Choice.TAKE, taken={"fees"})
+    row.save()
+    apply(plan=plan, by=editor)
+
+    undo(plan=plan, by=editor)
+
+    assert Service.objects.get().fees == "£3.50"
+    assert plan_of([a_service(fees="£5")]).rows.get().is_guarded
+
+
+# Words
+
+
+def test_what_editors_say_of_a_word_is_heard_by_the_next_import(directory: None) -> None:
+    term = {"attributes": [{"taxonomy_term": {"name": "Older people"}}]}
+    import_services([a_service(**term)], source="feed")
+    assert Service.objects.get().unmapped_terms
+    TermMapping.objects.create(theirs="older  People", term=Term.objects.get(code="autism"))
+
+    import_services([a_service(**term)], source="feed")
+
+    assert Service.objects.get().unmapped_terms == []
+    assert Service.objects.get().terms.get().term.code == "autism"
+
+
+def test_what_is_said_of_one_source_goes_before_what_is_said_of_all(directory: None) -> None:
+    feed = Source.objects.create(name="feed")
+    TermMapping.objects.create(theirs="ASC", term=Term.objects.get(code="autism"))
+    TermMapping.objects.create(theirs="ASC", source=feed)
+    term = {"attributes": [{"taxonomy_term": {"name": "ASC"}}]}
+
+    import_services([a_service(**term)], source="feed")
+    import_services([a_service("Other", **term)], source="other")
+
+    assert not Service.objects.get(name="Saturday Sunbeams").terms.exists()
+    assert Service.objects.get(name="Other").terms.exists()
+    assert not Service.objects.exclude(unmapped_terms=[]).exists()
+
+
+def test_a_dry_run_leaves_no_plan() -> None:
+    held = rows_of_every_table()
+
+    import_services([a_service()], source="feed", dry_run=True)
+
+    assert rows_of_every_table() == held
+
+
+def test_how_one_gets_in_is_not_overwritten_once_a_person_confirmed_it(editor: User) -> None:
+    place = at_a_place(accessibility=[{"send": {"point": "hoist", "answer": "yes"}}])
+    import_services([a_service(service_at_locations=place)], source="feed")
+    confirm_access(location=Location.objects.get(), confirmer=by_phone(editor))
+    place[0]["location"]["accessibility"][0]["send"]["answer"] = "no"
+
+    import_services([a_service(service_at_locations=place)], source="feed")
+
+    assert Location.objects.get().accessibility.get().answer == "yes"
+
+
+def test_undoing_reads_once_what_the_words_around_many_people_say(editor: User) -> None:
+    def reads_to_undo(number: int) -> int:
+        rows = [a_service(f"Club {each}", organization=CLUB, contacts=[a_person(each)]) for each in range(number)]
+        import_services(rows, source="feed")
+        with CaptureQueriesContext(connection) as asked:
+            undo(plan=ImportPlan.objects.latest("pk"), by=editor)
+        assert not Service.objects.exists()
+        return sum('FROM "localoffer_serviceanswer"' in each["sql"] for each in asked)
+
+    assert reads_to_undo(2) == reads_to_undo(8)
+
+
+def a_person(number: int) -> dict[str, Any]:
+    return {
+        "id": str(uuid5(NAMESPACE_URL, f"person {number}")),
+        "name": "Sam Lee",
+        "phones": [{"id": str(uuid5(NAMESPACE_URL, f"phone {number}")), "number": f"07700 90055{number}"}],
+    }

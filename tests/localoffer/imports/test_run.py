@@ -1,0 +1,711 @@
+"""Interchange 1.1: twice is once, doubles and wrong types are named, provenance shows every source."""
+
+import json
+import tracemalloc
+from collections.abc import Iterator
+from datetime import date
+from importlib import import_module
+from pathlib import Path
+from typing import Any
+from uuid import NAMESPACE_URL, uuid5
+
+import pytest
+from django.apps import apps
+from django.core.exceptions import ValidationError
+from django.db import connection
+from django.db.migrations.executor import MigrationExecutor
+
+from localoffer.imports.actions.run import import_services
+from localoffer.imports.diff import values_of
+from localoffer.imports.sources import rows
+from localoffer.imports.term_mapping import BadMapping, Terms
+from localoffer.imports.writer.batch import ORDER
+from localoffer.models import (
+    CheckedBy,
+    Contact,
+    Location,
+    Organization,
+    Schedule,
+    Service,
+    ServiceSlug,
+    SourceRecord,
+    Way,
+)
+from localoffer.privacy.masking import masked
+from localoffer.reviews.actions.confirm import Confirmer, confirm
+from localoffer.search.documents import service_document
+from search.models import Note
+from tests.localoffer.support.feeds import DATA, ORUK_EXAMPLE, a_service, at_a_place, in_file, run
+
+pytestmark = pytest.mark.django_db
+
+
+def rows_of_every_table() -> dict[str, int]:
+    return {model.__name__: model._default_manager.count() for model in apps.get_app_config("localoffer").get_models()}
+
+
+def test_open_referrals_own_example_comes_in_whole() -> None:
+    said, code = run("import_services", DATA / "oruk/service_full.json")
+
+    service = Service.objects.get(pk=ORUK_EXAMPLE)
+    assert (said, code) == (["1 added, 0 changed, 0 unchanged, 0 gone, 0 refused"], 0)
+    assert service.name == "Community Counselling"
+    assert (service.minimum_age, service.maximum_age) == (12, 100)
+    assert service.organization.name == "Example Organization Inc."
+    assert service.organization.identifiers.get().identifier == "1234567"
+    assert str(service.organization.parent_organization_id) == "cd09a387-91f4-4555-94ec-e799c35344cd"  # dangling, kept
+    assert service.schedules.get().byday == "TH,FR"
+    assert service.cost_options.get().amount == 35
+    assert service.contacts.get().title == "Reception Manager"
+    assert service.places.get().location.postal_code == "ABC 1234"
+    assert service.unmapped_terms == [
+        {"vocabulary": "taxonomy", "name": "name", "id": "3f7b145d-84af-42d7-8fae-eaca714b02b2"}
+    ]
+    assert "funding" in service.extra
+
+
+def test_a_latitude_of_100_is_kept_out_of_sight_and_gives_no_point() -> None:
+    run("import_services", DATA / "oruk/service_full.json")
+
+    location = Location.objects.get()
+    assert location.public_point is None
+    assert location.extra["latitude"] == 100
+
+
+def test_of_the_validators_128_rows_the_first_stands_and_127_are_refused_by_row() -> None:
+    said, code = run("import_services", DATA / "oruk/validator-test-service-list.json")
+
+    assert code == 1
+    assert said[-1] == "1 added, 0 changed, 0 unchanged, 0 gone, 127 refused"
+    assert [line.split(":")[0] for line in said[:-1]] == [f"refused row {row}" for row in range(2, 129)]
+    assert Service.objects.count() == 1
+
+
+@pytest.mark.parametrize(
+    "name",
+    ["service_full.json", "service_list.json", "service_at_location_full.json", "organization_full.json"],
+)
+def test_every_example_with_a_service_gives_that_service(name: str) -> None:
+    said, code = run("import_services", DATA / "oruk" / name)
+
+    assert code == 0
+    assert said[-1].startswith("1 added")
+    assert str(Service.objects.get().pk) == ORUK_EXAMPLE
+
+
+@pytest.mark.parametrize("name", ["organization_list.json", "taxonomy_term_list.json"])
+def test_an_organisation_or_a_term_is_not_taken_for_a_service(name: str) -> None:
+    said, code = run("import_services", DATA / "oruk" / name)
+
+    assert code == 1
+    assert said[-1] == "0 added, 0 changed, 0 unchanged, 0 gone, 1 refused"
+    assert not Service.objects.exists()
+
+
+@pytest.mark.parametrize("file", ["oruk/service_full.json", "outpost/services.json"])
+def test_twice_is_once(file: str) -> None:
+    run("import_services", DATA / file)
+    held = rows_of_every_table()
+    notes = Note.objects.count()
+
+    said, code = run("import_services", DATA / file)
+
+    assert code == 0
+    assert said[-1] == f"0 added, 0 changed, {held['Service']} unchanged, 0 gone, 0 refused"
+    assert rows_of_every_table() == held  # history tables among them
+    assert Note.objects.count() == notes
+
+
+def test_what_the_source_changes_is_changed_and_nothing_else_is_written() -> None:
+    before = a_service(description="Music", schedules=[{"id": str(uuid5(NAMESPACE_URL, "s")), "byday": "SA"}])
+    import_services([before, a_service("Another")], source="feed")
+
+    outcome = import_services([before | {"description": "Music and play"}, a_service("Another")], source="feed")
+
+    assert str(outcome) == "0 added, 1 changed, 1 unchanged, 0 gone, 0 refused"
+    service = Service.objects.get(pk=before["id"])
+    assert service.description == "Music and play"
+    assert [row.history_type for row in service.history.order_by("history_id")] == ["+", "~"]
+    assert Schedule.history.count() == 1
+
+
+def test_the_history_of_each_row_keeps_every_field_as_it_came_in_and_as_it_was_changed() -> None:
+    whole = json.loads((DATA / "oruk/service_full.json").read_text())
+
+    def check(act: str) -> None:
+        for model in (each for each in ORDER if each._default_manager.exists()):
+            for row in model._default_manager.all():
+                kept = model.history.filter(id=row.pk).latest("history_id")  # type: ignore[attr-defined]
+                assert values_of(kept) | values_of(row) == values_of(kept), model.__name__
+                assert (kept.history_type, kept.history_user_id) == (act if model is Service else "+", None)
+                assert kept.history_change_reason.startswith("Imported from feed (import ")
+
+    import_services([whole], source="feed")
+    check("+")
+    import_services([whole | {"description": "100% “new”"}], source="feed")
+    check("~")
+
+
+def test_what_the_source_takes_away_goes() -> None:
+    times = [{"id": str(uuid5(NAMESPACE_URL, day)), "byday": day} for day in ("SA", "SU")]
+    import_services([a_service(fees="Free", schedules=times)], source="feed")
+
+    outcome = import_services([a_service(schedules=times[:1])], source="feed")
+
+    assert outcome.changed == 1
+    service = Service.objects.get()
+    assert service.fees == ""
+    assert [each.byday for each in service.schedules.all()] == ["SA"]
+
+
+def test_an_editors_correction_stands_while_the_source_says_the_same() -> None:
+    import_services([a_service(fees="£3", description="Music")], source="feed")
+    service = Service.objects.get()
+    service.fees = "£4 since September"
+    service.save()
+
+    import_services([a_service(fees="£3", description="Music and play")], source="feed")
+
+    service.refresh_from_db()
+    assert (service.fees, service.description) == ("£4 since September", "Music and play")
+
+
+def test_an_edit_never_confirms_a_listing_and_an_older_confirmation_never_replaces_a_newer() -> None:
+    checked = {"on": "2026-01-01", "by": "provider", "role": "Manager"}
+    import_services([a_service(send={"checked": checked})], source="feed")
+    service = Service.objects.get()
+    service.checked_on, service.checked_by = date(2026, 11, 1), "council"
+    service.save()
+
+    import_services([a_service(send={"checked": checked | {"on": "2026-02-01"}})], source="feed")
+
+    service.refresh_from_db()
+    assert (service.checked_on, service.checked_by) == (date(2026, 11, 1), "council")
+
+
+def test_a_source_takes_back_its_own_confirmation_and_nobody_elses() -> None:
+    def said(**send: Any) -> dict[str, Any]:
+        return a_service(send={"checked": {"on": "2026-01-01", "by": "provider"}} | send)
+
+    import_services([said(), said() | a_service("Two")], source="feed")
+    Service.objects.filter(name="Two").update(checked_on=date(2026, 11, 1), checked_by="council")
+
+    outcome = import_services([said(checked={}), said(checked={}) | a_service("Two")], source="feed")
+
+    assert outcome.refused == 0
+    days = dict(Service.objects.values_list("name", "checked_on"))
+    assert days == {"Saturday Sunbeams": None, "Two": date(2026, 11, 1)}
+
+
+def test_a_later_source_updates_and_provenance_shows_both() -> None:
+    import_services([a_service(fees="£3", alert="Bring a coat")], source="first feed")
+
+    outcome = import_services([a_service(fees="£4")], source="second feed")
+
+    service = Service.objects.get()
+    assert outcome.changed == 1
+    assert (service.fees, service.alert) == ("£4", "Bring a coat")  # what the second says nothing of stays
+    assert service.source == "second feed"
+    assert [record.source for record in service.sources.all()] == ["first feed", "second feed"]
+
+
+def test_what_is_gone_is_reported_and_marked_but_never_hidden() -> None:
+    import_services([a_service("Stays"), a_service("Goes")], source="feed")
+    said: list[str] = []
+
+    outcome = import_services([a_service("Stays")], source="feed", say=said.append)
+
+    goes = Service.objects.get(name="Goes")
+    assert str(outcome) == "0 added, 0 changed, 1 unchanged, 1 gone, 0 refused"
+    assert said == [f"gone {goes.pk}: Goes"]
+    assert goes.is_public
+    assert list(Service.objects.gone_from("feed")) == [goes]
+
+
+def test_what_comes_back_is_no_longer_gone() -> None:
+    both = [a_service("Stays"), a_service("Goes")]
+    import_services(both, source="feed")
+    import_services(both[:1], source="feed")
+
+    outcome = import_services(both, source="feed")
+
+    assert outcome.gone == 0
+    assert not SourceRecord.objects.gone().exists()
+
+
+def test_a_row_that_is_broken_this_time_is_not_gone() -> None:
+    import_services([a_service("Stays"), a_service("Breaks")], source="feed")
+
+    outcome = import_services([a_service("Stays"), a_service("Breaks", minimum_age="five")], source="feed")
+
+    assert (outcome.gone, outcome.refused) == (0, 1)
+
+
+def test_another_sources_listings_are_not_gone() -> None:
+    import_services([a_service("One")], source="first feed")
+
+    outcome = import_services([a_service("Two")], source="second feed")
+
+    assert outcome.gone == 0
+
+
+@pytest.mark.parametrize(
+    ("field", "values"),
+    [
+        ("minimum_age", {"minimum_age": "5-11"}),
+        ("maximum_age", {"maximum_age": True}),
+        ("minimum_age", {"minimum_age": 1e300}),
+        ("name", {"name": ""}),
+        ("name", {"name": None}),
+        ("name", {"name": 7}),
+        ("status", {"status": "open"}),
+        ("description", {"description": ["Music"]}),
+        ("assured_date", {"assured_date": "2026-02-31"}),
+        ("last_modified", {"last_modified": "yesterday"}),
+        ("organization", {"organization": "The club"}),
+        ("organization.id", {"organization": {"id": "7", "name": "The club"}}),
+        ("schedules", {"schedules": {"byday": "SA"}}),
+        ("schedules[0].opens_at", {"schedules": [{"opens_at": "25:00"}]}),
+        ("schedules[1].freq", {"schedules": [{}, {"freq": "DAILY"}]}),
+        ("schedules[0].send.except", {"schedules": [{"send": {"except": ["2026-02-31"]}}]}),
+        ("cost_options[0].amount", {"cost_options": [{"amount": "£5"}]}),
+        ("service_at_locations[0].location.latitude", {"service_at_locations": [{"location": {"latitude": "52.4"}}]}),
+        ("service_at_locations[0].location.accessibility[0].send.answer",
+         {"service_at_locations": [{"location": {"accessibility": [{"send": {"answer": "maybe"}}]}}]}),
+        ("service_at_locations[0].id", {"service_at_locations": [{"id": 5}]}),
+        ("attributes[0].taxonomy_term", {"attributes": [{"taxonomy_term": "Autism"}]}),
+        ("send", {"send": []}),
+        ("send.kind", {"send": {"kind": "club"}}),
+        ("send.waiting.weeks", {"send": {"waiting": {"weeks": "twelve"}}}),
+        ("id", {"id": "saturday-sunbeams"}),
+        ("id", {"id": 7}),
+        ("id", {"id": None}),
+    ],
+)  # fmt: skip
+def test_a_wrong_type_is_refused_by_the_name_of_its_field_and_leaves_nothing(field: str, values: dict) -> None:
+    held = rows_of_every_table()
+    said: list[str] = []
+    row = a_service(
+        organization={"id": str(uuid5(NAMESPACE_URL, "o")), "name": "The club"}, service_at_locations=at_a_place()
+    )
+
+    outcome = import_services([row | values], source="feed", say=said.append)
+
+    assert outcome.refused == 1
+    assert said[0].split(": ")[1] == field
+    assert said[0].startswith("refused row 1: " if field == "id" else f"refused {row['id']}: ")
+    assert rows_of_every_table() == held | {"Source": held["Source"] + 1}
+
+
+def test_what_is_unknown_is_kept() -> None:
+    row = a_service(
+        eligibilitys=[{"minimum": 3}],
+        organization_id=str(uuid5(NAMESPACE_URL, "nobody's")),
+        schedules=[{"byday": "SA", "timezone": 0}],
+        url="javascript:alert(1)",
+        attributes=[{"id": str(uuid5(NAMESPACE_URL, "a")), "taxonomy_term": {"name": "Older people"}}],
+    )
+
+    assert import_services([row], source="feed").added == 1
+
+    service = Service.objects.get()
+    assert service.extra["eligibilitys"] == [{"minimum": 3}]
+    assert service.extra["organization_id"] == row["organization_id"]
+    assert service.extra["schedules[0]"] == {"timezone": 0}
+    assert (service.url, service.extra["url"]) == ("", "javascript:alert(1)")
+    assert service.unmapped_terms == [{"name": "Older people"}]
+
+
+def test_terms_are_mapped_by_name_synonym_and_mapping_file(directory: None, tmp_path: Path) -> None:
+    names = ("Autism", "ASD", "hearing impairment", "Aquatics", "Bowls")
+    row = a_service(attributes=[{"taxonomy_term": {"name": name, "taxonomy": "Theirs"}} for name in names])
+    mapping = tmp_path / "mapping.csv"
+    mapping.write_text("term,code\nAquatics,things-to-do\n")
+
+    said, _ = run("import_services", in_file(tmp_path / "feed.json", [row]), mapping=mapping)
+    assert said == ["1 added, 0 changed, 0 unchanged, 0 gone, 0 refused"]
+
+    service = Service.objects.get()
+    assert {link.term.code for link in service.terms.all()} == {"autism", "deaf-and-hearing", "things-to-do"}
+    assert [term["name"] for term in service.unmapped_terms] == ["Bowls"]
+
+
+def test_a_mapping_to_a_code_we_do_not_have_is_refused_before_anything_is_read(tmp_path: Path) -> None:
+    mapping = tmp_path / "mapping.json"
+    mapping.write_text(json.dumps({"Aquatics": "swimming"}))
+
+    said, code = run("import_services", in_file(tmp_path / "feed.json", [a_service()]), mapping=mapping)
+
+    assert code == 2
+    assert "swimming" in said[-1]
+    with pytest.raises(BadMapping):
+        Terms({"Aquatics": "swimming"})
+
+
+def test_a_dry_run_says_the_same_and_changes_nothing(tmp_path: Path) -> None:
+    file = in_file(tmp_path / "feed.json", [a_service(service_at_locations=at_a_place()), a_service("Broken", fees=3)])
+    held = rows_of_every_table()
+
+    said, code = run("import_services", file, dry_run=True)
+
+    assert (said[-1], code) == ("1 added, 0 changed, 0 unchanged, 0 gone, 1 refused", 1)
+    assert rows_of_every_table() == held
+    assert not Note.objects.exists()
+
+
+def test_the_source_is_the_files_name_unless_given(tmp_path: Path) -> None:
+    file = in_file(tmp_path / "warwickshire.json", [a_service()])
+
+    run("import_services", file)
+    run("import_services", file, source="Warwickshire")
+
+    assert [record.source for record in SourceRecord.objects.order_by("pk")] == ["warwickshire.json", "Warwickshire"]
+
+
+def test_a_listings_address_is_its_name_and_is_never_used_twice() -> None:
+    other = a_service("Saturday Sunbeams!")
+    import_services([a_service(), other], source="feed")
+    slugs = set(Service.objects.values_list("slug", flat=True))
+    Service.objects.get(pk=a_service()["id"]).delete()
+
+    anew = Service.objects.create(name="Saturday Sunbeams")
+
+    assert slugs == {"saturday-sunbeams", f"saturday-sunbeams-{other['id'][:8]}"}
+    assert anew.slug not in slugs
+    assert ServiceSlug.objects.count() == 3
+
+
+def test_two_listings_share_an_organisation_and_a_place() -> None:
+    shared = {"organization": {"id": str(uuid5(NAMESPACE_URL, "o")), "name": "The club"}}
+    shared["service_at_locations"] = at_a_place(accessibility=[{"send": {"point": "hoist", "answer": "yes"}}])
+
+    outcome = import_services([a_service("Swim", **shared), a_service("Dance", **shared)], source="feed")
+
+    assert outcome.added == 2
+    assert Organization.objects.count() == Location.objects.count() == 1
+    assert Location.objects.get().accessibility.count() == 1
+    assert import_services([a_service("Swim", **shared), a_service("Dance", **shared)], source="feed").unchanged == 2
+
+
+def test_an_import_never_gives_away_a_secret_address() -> None:
+    import_services([a_service(service_at_locations=at_a_place(address_1="1 Quiet Road"))], source="feed")
+    location = Location.objects.get()
+    location.mask_exact_address = True
+    location.save()
+    place = at_a_place(address_1="1 Quiet Road")
+    place[0]["location"] |= {"mask_exact_address": False, "name": "Safe House"}
+
+    import_services([a_service(service_at_locations=place)], source="feed")
+
+    location.refresh_from_db()
+    assert (location.name, location.mask_exact_address) == ("Safe House", True)
+
+
+@pytest.mark.parametrize("keeps_its_number", [True, False])
+def test_a_secret_address_that_its_source_writes_in_another_way_stays_secret(keeps_its_number: bool) -> None:
+    before = at_a_place(addresses=[{"address_1": "1 Quiet Rd", "postal_code": "CV6 1AA"}])
+    import_services([a_service(service_at_locations=before)], source="feed")
+    Location.objects.update(mask_exact_address=True)
+    now = at_a_place(addresses=[{"address_1": "1 Quiet Road", "postal_code": "CV6 1AA"}])
+    if keeps_its_number:
+        now[0]["id"] = before[0]["id"]
+
+    import_services([a_service(service_at_locations=now)], source="feed")
+
+    place = Service.objects.get().places.get().location
+    assert (place.address_1, place.mask_exact_address) == ("1 Quiet Road", True)
+
+
+def test_who_takes_the_place_of_a_person_is_not_named_by_their_agreement() -> None:
+    person = {"id": str(uuid5(NAMESPACE_URL, "contact")), "name": "Jane Lee"}
+    import_services([a_service(contacts=[person])], source="feed")
+    Contact.objects.update(agreed_on=date(2026, 1, 5), agreed_with="Jane Lee, on the phone")
+
+    import_services([a_service(contacts=[person | {"name": "Tom Hart"}])], source="feed")
+
+    held = Contact.objects.get()
+    assert (held.name, held.is_public) == ("Tom Hart", False)
+
+
+def test_a_team_that_takes_the_place_of_a_person_is_public() -> None:
+    person = {"id": str(uuid5(NAMESPACE_URL, "contact")), "name": "Jane Lee"}
+    import_services([a_service(contacts=[person])], source="feed")
+
+    import_services([a_service(contacts=[person | {"name": "Carousel team"}])], source="feed")
+
+    assert Contact.objects.get().is_public
+
+
+def test_who_is_written_over_a_person_in_the_form_is_not_named_by_their_agreement() -> None:
+    import_services(
+        [a_service(contacts=[{"id": str(uuid5(NAMESPACE_URL, "contact")), "name": "Jane Lee"}])], source="feed"
+    )
+    Contact.objects.update(is_personal=True, agreed_on=date(2026, 1, 5), agreed_with="Jane Lee, on the phone")
+    held = Contact.objects.get()
+    held.name = "Tom Hart"
+
+    with pytest.raises(ValidationError, match="Jane Lee agreed to this, and not Tom Hart"):
+        held.full_clean()
+
+    held.agreed_with = "Tom Hart, by e-mail"
+    held.full_clean()
+
+
+@pytest.mark.parametrize("runs_it", [{}, {"organization": {"id": str(uuid5(NAMESPACE_URL, "Quill")), "name": "Quill"}}])
+def test_a_secret_address_that_its_source_leaves_out_for_a_while_stays_secret(runs_it: dict) -> None:
+    before = at_a_place(addresses=[{"address_1": "1 Quiet Rd", "postal_code": "CV6 1AA"}])
+    import_services([a_service(service_at_locations=before, **runs_it)], source="feed")
+    Location.objects.update(mask_exact_address=True)
+    now = at_a_place(addresses=[{"address_1": "1 Quiet Road", "postal_code": "CV6 1AA"}])
+
+    for places in ([], now):
+        import_services([a_service(service_at_locations=places, **runs_it)], source="feed")
+
+    place = Service.objects.get().places.get().location
+    assert (place.address_1, place.mask_exact_address) == ("1 Quiet Road", True)
+
+
+def test_a_listing_is_not_moved_from_a_secret_address_to_an_open_one_by_itself() -> None:
+    home, hall = at_a_place(name="Home"), at_a_place(name="Hall")
+    import_services([a_service(service_at_locations=home), a_service("Two", service_at_locations=hall)], source="feed")
+    Location.objects.filter(name="Home").update(mask_exact_address=True)
+    moved = [home[0] | {"location": hall[0]["location"]}]
+
+    import_services([a_service(service_at_locations=moved)], source="feed", complete=False)
+
+    assert Service.objects.get(name="Saturday Sunbeams").places.get().location.name == "Home"
+
+
+@pytest.mark.parametrize("gets_another_id", [False, True])
+def test_an_address_is_secret_as_soon_as_its_source_says_so_though_somebody_confirmed_the_listing(
+    gets_another_id: bool,
+) -> None:
+    home = at_a_place(name="Home", mask_exact_address=False)
+    import_services([a_service(fees="£3", service_at_locations=home)], source="feed")
+    confirm(service=Service.objects.get(), confirmer=Confirmer(CheckedBy.PROVIDER, "Manager", Way.LINK))
+    hidden = home[0]["location"] | {"mask_exact_address": True}
+    if gets_another_id:
+        hidden["id"] = str(uuid5(NAMESPACE_URL, "a secret place"))
+
+    import_services([a_service(fees="£4", service_at_locations=[home[0] | {"location": hidden}])], source="feed")
+
+    service = Service.objects.get()
+    assert service.places.get().location.mask_exact_address
+    assert service.fees == "£3"
+
+
+def test_markup_is_cleaned_to_plain_text() -> None:
+    text = "<p>Music &amp; play.</p><script>alert(1)</script><ul><li>Drums</li><li>Bells</li></ul> 2 < 3"
+    import_services([a_service(description=text, name="Tea & <b>cake</b>")], source="feed")
+
+    service = Service.objects.get()
+    assert service.name == "Tea & cake"
+    assert "script" not in service.description
+    assert "alert" not in service.description
+    assert service.description.startswith("Music & play.\n")
+    assert "- Drums\n- Bells" in service.description
+
+
+def test_what_was_read_is_written_before_the_rest_is_read(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("localoffer.imports.reader.BATCH", 2)
+    broken = {1: {"minimum_age": "5-11"}, 4: {"name": ""}}
+    held: list[int] = []
+    said: list[str] = []
+
+    def read() -> Iterator[dict]:
+        for number in range(8):
+            held.append(Service.objects.count())
+            yield a_service(f"Club {number}") | broken.get(number, {})
+
+    outcome = import_services(read(), source="feed", say=said.append)
+
+    assert held == [0, 0, 0, 2, 2, 2, 4, 4]
+    assert str(outcome) == "6 added, 0 changed, 0 unchanged, 0 gone, 2 refused"
+    assert [line.split(": ")[1] for line in said] == ["minimum_age", "name"]
+
+
+@pytest.mark.parametrize("name", ["feed.json", "feed.ndjson", "clubs.csv"])
+def test_the_memory_that_reading_takes_does_not_grow_with_the_file(tmp_path: Path, name: str) -> None:
+    words = "Music and play for children. " * 2_000
+    file = tmp_path / name
+    if file.suffix == ".csv":
+        file.write_text("Name,Description\n" + "".join(f"Club {number},{words}\n" for number in range(200)))
+    else:
+        in_file(file, [a_service(f"Club {number}", description=words) for number in range(200)])
+    tracemalloc.start()
+
+    count = sum(1 for _ in rows(str(file), source="feed"))
+
+    _, peak = tracemalloc.get_traced_memory()
+    tracemalloc.stop()
+    assert count == 200
+    assert peak < file.stat().st_size / 3
+
+
+def test_parts_and_places_that_share_an_id_do_not_pile_up() -> None:
+    def row(hour: int) -> dict:
+        times = [{"id": ORUK_EXAMPLE, "opens_at": "10:00"}, {"id": ORUK_EXAMPLE, "opens_at": f"{hour}:00"}]
+        places = [*at_a_place(name="Hall"), *at_a_place(name="Annexe", description=f"Opens at {hour}")]
+        return a_service(schedules=times, service_at_locations=[place | {"id": ORUK_EXAMPLE} for place in places])
+
+    for hour in (11, 12, 13):
+        import_services([row(hour)], source="feed")
+
+    service = Service.objects.get()
+    assert [schedule.opens_at.hour for schedule in service.schedules.all()] == [10, 13]
+    assert {place.location.name for place in service.places.all()} == {"Hall", "Annexe"}
+
+
+def test_what_is_only_named_is_kept_and_joined_once_it_is_known() -> None:
+    organisation = {"id": str(uuid5(NAMESPACE_URL, "Sunbeams CIC")), "name": "Sunbeams CIC"}
+    place = at_a_place(name="Hall")
+    only_named = {"id": place[0]["id"], "location_id": place[0]["location"]["id"]}
+    waiting = a_service(organization_id=organisation["id"], service_at_locations=[only_named])
+
+    import_services([waiting], source="feed")
+    service = Service.objects.get()
+    assert service.extra == {"organization_id": organisation["id"], "location_ids": [only_named["location_id"]]}
+    held = rows_of_every_table()
+    assert str(import_services([waiting], source="feed")) == "0 added, 0 changed, 1 unchanged, 0 gone, 0 refused"
+    assert rows_of_every_table() == held
+
+    import_services([a_service("Other", organization=organisation, service_at_locations=place)], source="another")
+    assert import_services([waiting], source="feed").changed == 1
+
+    service.refresh_from_db()
+    assert service.organization
+    assert service.organization.name == "Sunbeams CIC"
+    assert [place.location.name for place in service.places.all()] == ["Hall"]
+    assert service.extra == {}
+    assert str(import_services([waiting], source="feed")) == "0 added, 0 changed, 1 unchanged, 0 gone, 0 refused"
+
+
+def test_a_refusal_or_a_listing_gone_is_one_line_whatever_stands_in_it(tmp_path: Path) -> None:
+    rows = [
+        a_service("Two\nlines"),
+        a_service("Broken", assured_date="next\nweek"),
+        a_service("Odd", **{"a\nb": 1e300}),
+    ]
+    file = in_file(tmp_path / "feed.json", rows)
+
+    said, _ = run("import_services", file)
+    assert len(said) == 3
+    assert said[0].endswith("assured_date: “next week” is not a date")
+
+    said, _ = run("import_services", in_file(tmp_path / "feed.json", []))
+    assert said == [f"gone {rows[0]['id']}: Two lines", "0 added, 0 changed, 0 unchanged, 1 gone, 0 refused"]
+
+
+def test_a_listing_broken_this_time_is_not_gone_however_its_id_is_written() -> None:
+    row = a_service()
+    import_services([row], source="feed")
+
+    outcome = import_services([row | {"id": f" {row['id'].upper()}", "fees": 3}], source="feed")
+
+    assert str(outcome) == "0 added, 0 changed, 0 unchanged, 0 gone, 1 refused"
+
+
+NUMBERS = [{"number": "01632 960111", "extension": "77"}, {"number": "01632 960222"}]
+
+
+def test_the_extension_of_a_contacts_first_number_is_kept() -> None:
+    import_services([a_service(contacts=[{"title": "Office", "phones": NUMBERS}])], source="feed")
+
+    kept = [(phone.number, phone.extension, phone.description) for phone in Service.objects.get().phones.all()]
+    assert kept == [("01632 960111", "77", "Office"), ("01632 960222", "", "Office")]
+
+
+@pytest.mark.parametrize("name", ["SEND Team", "Front office", "Whoberley Primary School", "Manager", "Club secretary"])
+def test_a_team_is_public_at_once(name) -> None:
+    import_services([a_service(contacts=[{"name": name, "phones": NUMBERS[1:]}])], source="feed")
+
+    (held,) = Service.objects.get().contacts.all()
+    assert (held.is_public, held.phone) == (True, "01632 960222")
+
+
+@pytest.mark.parametrize("name", ["Ann Persona", "Jo Field, SENCO", "Manager Asha Begum", "Zoë", "Club leader Đỗ Minh"])
+def test_whoever_may_be_a_person_is_not(name) -> None:
+    import_services([a_service(contacts=[{"name": name, "phones": NUMBERS[1:]}])], source="feed")
+
+    assert not Service.objects.get().contacts.get().is_public
+
+
+def test_who_is_named_is_public_with_no_number_before_they_agreed() -> None:
+    row = a_service(
+        contacts=[{"name": "Sam", "phones": [{"number": "(01632) 960333"}, *NUMBERS]}],
+        phones=[{"number": "01632 960333"}],
+    )
+
+    import_services([row], source="feed")
+
+    held = Service.objects.get()
+    assert [each.phone for each in held.contacts.all()] == ["01632 960111 ext. 77", "01632 960222"]
+    assert not any(each.is_public for each in held.contacts.all())
+    assert [each.number for each in held.phones.all()] == ["01632 960333"]  # the listing's own, also where she has it
+    # What an editor wrote down stands against the next reading.
+    held.contacts.update(is_personal=False)
+    Contact.history.update(history_user_id=1, history_change_reason=None)
+    import_services([row], source="feed")
+    assert all(each.is_public for each in held.contacts.all())
+
+
+def test_a_persons_own_number_stays_private_though_the_listings_stands_beside_it() -> None:
+    sam = {"name": "Sam", "phones": [{"number": "01632 960333 / 07700 900555"}]}
+    told = {"phones": [{"number": "01632 960333"}], "description": "Ring 01632 960333, or Sam on 07700 900555."}
+
+    import_services([a_service(contacts=[sam], **told)], source="feed")
+
+    held = masked(Service.objects.with_parts().get())
+    assert held.description == "Ring 01632 960333, or Sam on (kept private)."
+
+
+def test_the_listings_own_email_stays_public_where_a_person_has_it_too() -> None:
+    people = [{"name": "Sam", "email": "Club@example.org"}, {"name": "Ann Persona", "email": "ann@example.org"}]
+
+    import_services([a_service(email="club@example.org", contacts=people)], source="feed")
+
+    held = masked(Service.objects.with_parts().get())
+    assert held.email == "club@example.org"
+    assert set(Contact.objects.values_list("email", flat=True)) == {"", "ann@example.org"}
+
+
+def test_who_was_named_by_an_import_of_before_is_kept_private_by_the_migration() -> None:
+    row = a_service(phones=[{"number": "01632 960333"}], contacts=[{"name": "Duty desk"}], email="club@example.org")
+    elsewhere = a_service("A club of others", phones=[{"number": "01632 960111"}])
+    import_services([row, elsewhere], source="feed")
+    held = Service.objects.get(name=row["name"])
+    for name, phone in (("Sam", "+44 1632 960333"), ("Ann Persona", "01632 960111"), ("Jo Field", "01632 960222")):
+        Contact.objects.create(service=held, name=name, phone=phone, email="Club@example.org")
+    Contact.history.filter(name="Jo Field").update(history_user_id=1)  # an editor's own words
+    name = "0018_people_named_by_imports"
+    then = MigrationExecutor(connection).loader.project_state([("localoffer", name)]).apps
+
+    import_module(f"localoffer.migrations.{name}").keep_people_private(then, None)
+
+    contacts = {each.name: (each.is_public, each.phone, each.email) for each in held.contacts.all()}
+    assert contacts["Sam"] == (False, "", "")  # the listing's own number and address, which stay public
+    assert contacts["Ann Persona"] == (False, "01632 960111", "")  # what others give is how an editor reaches her
+    assert contacts["Jo Field"][0]
+    assert contacts["Duty desk"][0]
+
+
+def test_a_listing_without_facts_is_found_by_those_that_its_description_tells() -> None:
+    row = a_service("Sunbeams", description="A club for autistic teenagers, every Tuesday.")
+
+    import_services([row], source="feed")
+
+    document = service_document(row["id"])
+    assert document is not None
+    assert document.told == {"need": {"autism"}, "day": {"tuesday"}, "kind": {"activity"}}
+
+
+def test_what_the_page_says_of_access_and_area_is_found() -> None:
+    facts = [{"description": "Ramp", "details": "Behind the orangery", "send": {"point": "step_free", "answer": "yes"}}]
+    row = a_service(service_areas=[{"name": "Earlsdon"}], service_at_locations=at_a_place(accessibility=facts))
+
+    import_services([row], source="feed")
+
+    document = service_document(row["id"])
+    assert document is not None
+    assert "Behind the orangery" in document.body
+    assert "Earlsdon" in document.body

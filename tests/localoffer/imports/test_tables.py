@@ -1,0 +1,432 @@
+"""Tables and the older standard: whatever the headings, the same listings come of them."""
+
+import io
+import json
+from datetime import time
+from pathlib import Path
+from typing import Any
+from uuid import NAMESPACE_URL, uuid5
+
+import pytest
+from django.test import Client
+
+from localoffer.imports.actions.run import import_services
+from localoffer.imports.formats import csv_table, oruk_v1
+from localoffer.imports.sources import rows
+from localoffer.models import Service, Source
+from localoffer.search.documents import service_document
+from tests.localoffer.support.council import page, text
+from tests.localoffer.support.feeds import DATA, run
+
+pytestmark = pytest.mark.django_db
+
+
+def table(path: Path, text: str, encoding: str = "utf-8") -> str:
+    path.write_bytes(text.encode(encoding))
+    return str(path)
+
+
+@pytest.mark.parametrize("name", ["services-sample.csv", "services-valid.csv"])
+def test_outposts_own_table_comes_in_with_its_further_lines(directory: None, name: str) -> None:
+    said, _ = run("import_services", DATA / "outpost" / name)
+
+    assert said[-1].startswith("2 added")
+    first = Service.objects.order_by("source_id").first()
+    assert first.organization.name
+    assert first.contacts.count() == 1  # the other is not to be seen
+    assert first.places.count() == 2
+    assert [float(price.amount) for price in first.cost_options.order_by("pk")] == [1, 0]
+    assert list(first.schedules.order_by("pk").values_list("byday", "opens_at")) == [("MO", time(9)), ("TU", None)]
+    assert first.answers.count() == 1
+
+
+def test_outposts_table_twice_is_once(directory: None) -> None:
+    run("import_services", DATA / "outpost/services-valid.csv")
+
+    said, code = run("import_services", DATA / "outpost/services-valid.csv")
+
+    assert (said, code) == (["0 added, 0 changed, 2 unchanged, 0 gone, 0 refused"], 0)
+
+
+def test_a_table_with_headings_that_say_it_is_read_at_once(tmp_path: Path, directory: None) -> None:
+    text = (
+        "Service name,Provider,Post code,Address,Telephone,Age range,Day,Start time,End time,Category,Price,Colour\n"
+        '"Sunbeams, Saturday",The club,CV1 1AA,1 High St,01632 960001 / 01632 960002,5 to 11,Sat and Sunday,10:00,11:30,Autism; Kites,£3,red\n'
+    )
+
+    said, code = run("import_services", table(tmp_path / "clubs.csv", text))
+
+    service = Service.objects.get()
+    assert (said[-1], code) == ("1 added, 0 changed, 0 unchanged, 0 gone, 0 refused", 0)
+    assert (service.name, service.organization.name, service.fees) == ("Sunbeams, Saturday", "The club", "£3")
+    assert (service.minimum_age, service.maximum_age) == (5, 11)
+    assert service.places.get().location.postal_code == "CV1 1AA"
+    assert service.contacts.get().phone == "01632 960001"
+    times = service.schedules.get()
+    assert (times.freq, times.byday, times.opens_at, times.closes_at) == ("WEEKLY", "SA,SU", time(10), time(11, 30))
+    assert [link.term.code for link in service.terms.all()] == ["autism"]
+    assert service.unmapped_terms == [{"name": "Kites"}]
+    assert service.extra["Colour (column)"] == "red"
+
+
+@pytest.mark.parametrize(("said", "secret"), [("Yes", True), ("hidden", True), ("no", False), ("", False)])
+def test_a_table_can_say_that_an_address_is_kept_secret(tmp_path: Path, said: str, secret: bool) -> None:
+    text = f"Name,Address,Postcode,Hide address\nChildminder,1 Quiet Road,CV1 1AA,{said}\n"
+
+    import_services(rows(table(tmp_path / "them.csv", text), source="them"), source="them")
+
+    assert Service.objects.get().places.get().location.mask_exact_address is secret
+
+
+def test_a_table_whose_columns_nobody_named_is_not_guessed_at(tmp_path: Path) -> None:
+    file = table(tmp_path / "clubs.csv", "A,B\nSunbeams,CV1 1AA\n")
+
+    said, code = run("import_services", file)
+
+    assert code == 2
+    assert "which of its columns holds the name" in said[1]
+
+
+def test_what_an_editor_said_of_the_columns_is_remembered(tmp_path: Path) -> None:
+    Source.objects.create(name="clubs.csv", columns={"A": "name", "B": "postcode", "C": "skip"})
+    file = table(tmp_path / "clubs.csv", "A,B,C\nSunbeams,CV1 1AA,secret\n")
+
+    run("import_services", file)
+
+    service = Service.objects.get()
+    assert (service.name, service.places.get().location.postal_code) == ("Sunbeams", "CV1 1AA")
+    assert "secret" not in json.dumps(service.extra)
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "cp1252", "utf-16"])
+@pytest.mark.parametrize("mark", [",", ";", "\t"])
+def test_whatever_a_spreadsheet_saves_is_read(tmp_path: Path, encoding: str, mark: str) -> None:
+    file = table(tmp_path / "clubs.csv", f"Name{mark}Cost\nCafé{mark}£3\n", encoding)
+
+    run("import_services", file)
+
+    assert (Service.objects.get().name, Service.objects.get().fees) == ("Café", "£3")
+
+
+@pytest.mark.parametrize(
+    ("said", "ages"),
+    [
+        ("6 years - 14 years", (6, 14)),
+        ("11+", (11, None)),
+        ("0-19 years", (0, 19)),
+        ("4 to 18", (4, 18)),
+        ("up to 25", (None, 25)),
+        ("Aged 5-11 yrs", (5, 11)),
+        ("18 months to 4 years", (1, 4)),
+        ("Birth to 5", (0, 5)),
+        ("from 8", (8, None)),
+        ("11 years and over", (11, None)),
+        ("5s and under", (None, 5)),
+        ("7", (7, 7)),
+        ("all ages", (None, None)),
+        ("Years 3 to 6", (None, None)),
+        ("Reception to Year 6", (None, None)),
+        ("05-Nov", (5, 11)),  # as a spreadsheet writes 5-11
+        ("Nov-16", (11, 16)),  # and 11-16
+    ],
+)
+def test_ages_as_people_write_them(tmp_path: Path, said: str, ages: tuple[float | None, float | None]) -> None:
+    run("import_services", table(tmp_path / "clubs.csv", f"Name,Ages\nSunbeams,{said}\n"))
+
+    assert (Service.objects.get().minimum_age, Service.objects.get().maximum_age) == ages
+
+
+def test_ages_that_are_not_understood_are_there_for_families_to_read(tmp_path: Path) -> None:
+    text = "Name,Ages,Who for\nSunbeams,Years 3 to 6,Anybody\nMoonbeams,All ages,Anybody\n"
+
+    run("import_services", table(tmp_path / "clubs.csv", text))
+
+    said = dict(Service.objects.values_list("name", "eligibility_description"))
+    assert said == {"Sunbeams": "Anybody\nAges: Years 3 to 6", "Moonbeams": "Anybody"}
+
+
+@pytest.mark.parametrize(
+    ("said", "when"),
+    [
+        ("Sat and Sunday", ("WEEKLY", "SA,SU", "")),
+        ("Mon-Fri", ("WEEKLY", "MO,TU,WE,TH,FR", "")),
+        ("Tues to Thurs, Sat", ("WEEKLY", "TU,WE,TH,SA", "")),
+        ("Weekdays", ("WEEKLY", "MO,TU,WE,TH,FR", "")),
+        ("1st Wed of month", ("MONTHLY", "1WE", "")),
+        ("First and third Saturday of the month", ("MONTHLY", "1SA,3SA", "")),
+        ("Last Friday of the month", ("MONTHLY", "-1FR", "")),
+        ("Monthly", ("", "", "Monthly")),
+        ("Alternate Saturdays", ("", "", "Alternate Saturdays")),
+        ("Not Fridays", ("", "", "Not Fridays")),
+        ("Mon -", ("", "", "Mon -")),
+        ("Mon-Wed-Fri", ("", "", "Mon-Wed-Fri")),
+        ("Every second Tuesday", ("", "", "Every second Tuesday")),
+        ("Every 2nd Tuesday of the month", ("MONTHLY", "2TU", "")),
+        ("1st Monday and 3rd Tuesday", ("", "", "1st Monday and 3rd Tuesday")),
+    ],
+)
+def test_days_as_people_write_them_and_no_other_days(tmp_path: Path, said: str, when: tuple[str, str, str]) -> None:
+    run("import_services", table(tmp_path / "clubs.csv", f'Name,Day\nSunbeams,"{said}"\n'))
+
+    held = Service.objects.get().schedules.get()
+    assert (held.freq, held.byday, held.description) == when
+
+
+@pytest.mark.parametrize("named", ["Quentin Quokka", "Quentin Quokka, Happy Club", "Quentin Quokka at the office"])
+def test_whoever_a_table_names_without_a_number_is_named_to_nobody(client: Client, tmp_path: Path, named: str) -> None:
+    run("import_services", table(tmp_path / "clubs.csv", f'Name,Contact name\nSunbeams,"{named}"\n'))
+
+    service = Service.objects.get()
+    assert service.contacts.get().name == named
+    for address in (service.get_absolute_url(), f"/api/oruk/v3/services/{service.pk}"):
+        answer = client.get(address)
+        assert answer.status_code == 200
+        assert "Quokka" not in answer.content.decode()
+
+
+def test_a_desk_whose_number_is_the_listings_own_stands_without_a_colon(client: Client, tmp_path: Path) -> None:
+    run("import_services", table(tmp_path / "clubs.csv", "Name,Contact name,Phone\nSunbeams,Reception,01632 960777\n"))
+
+    said = page(client, Service.objects.get().get_absolute_url()).main
+    assert [text(line) for line in said.select("dd .listing__lines li")] == ["Call 01632 960777", "Reception"]
+
+
+def test_what_a_spreadsheet_makes_of_a_price_and_of_a_phone_number_is_put_right(tmp_path: Path) -> None:
+    run(
+        "import_services",
+        table(tmp_path / "clubs.csv", "Name,Price,Phone,Postcode\nSunbeams,3.5,1632960777,cv61aa\nOther,0,n/a,CV6\n"),
+    )
+
+    priced, free = Service.objects.order_by("-name")
+    assert (priced.fees, priced.contacts.get().phone) == ("£3.50", "01632960777")
+    assert (free.fees, free.contacts.count()) == ("Free", 0)
+    assert [each.places.get().location.postal_code for each in (priced, free)] == ["CV6 1AA", "CV6"]
+
+
+@pytest.mark.parametrize(
+    ("opens", "closes", "hours"),
+    [
+        ("10am", "12 noon", (time(10), time(12), "")),
+        ("10am", "midday", (time(10), time(12), "")),
+        ("9.30 a.m.", "1:15 PM", (time(9, 30), time(13, 15), "")),
+        ("12am", "0130", (time(0), time(1, 30), "")),
+        ("4pm", "15.30pm", (time(16), time(15, 30), "")),
+        ("4", "late", (None, None, "4 to late")),
+        ("25:00", "", (None, None, "25:00")),
+        ("9:00", "11:00", (time(9), time(11), "")),
+        ("4", "6pm", (time(16), time(18), "")),
+        ("9.30", "1.30", (time(9, 30), time(13, 30), "")),
+        ("1.30", "3.30", (None, None, "1.30 to 3.30")),  # nobody means the night
+        ("2:00", "", (None, None, "2:00")),
+    ],
+)
+def test_times_as_people_write_them(tmp_path: Path, opens: str, closes: str, hours: tuple[Any, Any, str]) -> None:
+    said, _ = run(
+        "import_services", table(tmp_path / "clubs.csv", f"Name,Day,Opens,Closes\nSunbeams,Sat,{opens},{closes}\n")
+    )
+
+    assert said[-1].startswith("1 added")
+    held = Service.objects.get().schedules.get()
+    assert (held.byday, (held.opens_at, held.closes_at, held.description)) == ("SA", hours)
+
+
+@pytest.mark.parametrize("column", ["Opening hours", "Session times", "Start time"])
+@pytest.mark.parametrize(
+    ("written", "hours"),
+    [
+        ("4-6pm", (time(16), time(18), "")),
+        ("From 4.30 pm until 6 pm", (time(16, 30), time(18), "")),
+        ("11 – 1pm", (time(11), time(13), "")),
+        ("9am-5", (time(9), time(17), "")),
+        ("10:30 to 11:30pm", (time(22, 30), time(23, 30), "")),
+        ("10:00-11:30", (time(10), time(11, 30), "")),
+        ("10am to 12 noon", (time(10), time(12), "")),
+        ("4-6", (None, None, "4-6")),  # in the morning?
+        ("1.30-3.30", (None, None, "1.30-3.30")),
+        ("4pm till late", (None, None, "4pm till late")),
+        ("4-6pm and 7-9pm", (None, None, "4-6pm and 7-9pm")),
+    ],
+)
+def test_start_and_end_in_one_cell(tmp_path: Path, column: str, written: str, hours: tuple[Any, Any, str]) -> None:
+    run("import_services", table(tmp_path / "clubs.csv", f"Name,Day,{column}\nSunbeams,Sat,{written}\n"))
+
+    held = Service.objects.get().schedules.get()
+    assert (held.byday, (held.opens_at, held.closes_at, held.description)) == ("SA", hours)
+
+
+def test_hours_without_a_day_stand_on_the_card(tmp_path: Path, directory: None) -> None:
+    run("import_services", table(tmp_path / "clubs.csv", "Name,Opening hours\nSunbeams,10am-4pm\n"))
+
+    found = service_document(str(Service.objects.get().pk))
+    assert found is not None
+    assert found.card["when"] == "10am to 4pm"
+
+
+def test_what_is_no_age_range_and_no_number_to_ring_is_kept_out_of_sight(tmp_path: Path) -> None:
+    run(
+        "import_services",
+        table(tmp_path / "clubs.csv", "Name,Youngest age,Oldest age,Phone\nSunbeams,14,5,see our website\n"),
+    )
+
+    service = Service.objects.get()
+    assert (service.minimum_age, service.maximum_age, service.extra["minimum_age"]) == (None, None, 14)
+    assert not service.phones.exists()
+    assert not any(each.phone for each in service.contacts.all())
+
+
+def test_a_line_that_cannot_be_read_is_named_as_the_table_does(tmp_path: Path) -> None:
+    said, _ = run("import_services", table(tmp_path / "clubs.csv", "Name,Ref,Cost\nSunbeams,1,£3\n,A7,£3\n,,£4\n"))
+
+    assert said[:2] == ["refused A7: name: is missing", "refused row 4: name: is missing"]
+
+
+def test_a_row_is_refused_by_the_number_that_a_spreadsheet_shows_beside_it(tmp_path: Path) -> None:
+    lines = ["Clubs of 2026,,", ",,", "Name,Postcode,Cost", "Sunbeams,CV1 1AA,£3", ",,£4", ",,", "Sunbeams,CV1 1AA,£5"]
+
+    said, _ = run("import_services", table(tmp_path / "clubs.csv", "\n".join(lines)))
+
+    assert said[:2] == [
+        "refused row 5: name: is missing",
+        "refused row 7: name and postcode: the same as in a row above",
+    ]
+
+
+def test_a_line_without_a_number_is_known_again_by_its_name_and_postcode(tmp_path: Path) -> None:
+    run(
+        "import_services",
+        table(tmp_path / "clubs.csv", "Name,Postcode,Cost\nSunbeams,CV1 1AA,£3\nSunbeams,CV6 2BB,£3\n"),
+    )
+
+    said, _ = run(
+        "import_services",
+        table(tmp_path / "clubs.csv", "Name,Postcode,Cost\nSunbeams,CV6 2BB,£4\nSunbeams,CV1 1AA,£3\n"),
+    )
+
+    assert said == ["0 added, 1 changed, 1 unchanged, 0 gone, 0 refused"]
+
+
+def test_the_columns_are_shown_with_what_stands_in_them() -> None:
+    file = io.BytesIO(b"Name,,Name\nOne,x,a\n,,\nTwo,y,b\nThree,z,c\nFour,z,d\n")
+
+    assert csv_table.headings_of(file) == {
+        "Name": ["One", "Two", "Three"],
+        "Column 2": ["x", "y", "z"],
+        "Name (3)": ["a", "b", "c"],
+    }
+
+
+def test_a_title_over_the_headings_is_passed_over() -> None:
+    text = "Clubs, as of today, for the website;;\n;;\nName;What;Cost\nSunbeams;Music, play, snacks, songs;£3\n"
+
+    assert csv_table.headings_of(io.BytesIO(text.encode())) == {
+        "Name": ["Sunbeams"],
+        "What": ["Music, play, snacks, songs"],
+        "Cost": ["£3"],
+    }
+
+
+def test_commas_in_a_cell_of_many_lines_separate_nothing() -> None:
+    text = 'Name;What\nSunbeams;"Music, play, songs,\nsnacks, drinks, cake,\na garden, a slide, mud"\n'
+
+    assert csv_table.headings_of(io.BytesIO(text.encode())) == {
+        "Name": ["Sunbeams"],
+        "What": ["Music, play, songs, snacks, drinks, cake, a garden, a slide, mud"],
+    }
+
+
+def test_how_a_computer_writes_a_cell_makes_no_other_listing_of_it(tmp_path: Path) -> None:
+    """A Mac takes “é” apart, a web page has spaces that do not break, a sum went wrong, and cents follow a comma."""
+    plain = table(tmp_path / "plain.csv", "Name;Price;Website\nCafé Lumière;3.50;\n")
+    written = table(tmp_path / "written.csv", "Name;Price;Website\nCafe\u0301\u00a0Lumie\u0300re;3,50;#N/A\n")
+
+    assert list(rows(plain, source="a table")) == list(rows(written, source="a table"))
+
+
+def test_a_nul_that_got_into_a_cell_keeps_no_listing_out(tmp_path: Path) -> None:
+    run("import_services", table(tmp_path / "clubs.csv", "Name,Cost\nSun\0beams,£3\nMoonbeams,£4\n"))
+
+    assert set(Service.objects.values_list("name", flat=True)) == {"Sunbeams", "Moonbeams"}
+
+
+@pytest.mark.parametrize("content", [b"", b"\n\n", b'"' + b"x" * 2_000_000, b"PK\x03\x04\0\0 a workbook"])
+def test_what_is_no_table_is_said(tmp_path: Path, content: bytes) -> None:
+    (tmp_path / "clubs.csv").write_bytes(content)
+
+    _, code = run("import_services", tmp_path / "clubs.csv")
+
+    assert code == 2
+
+
+def version_1(**values: Any) -> dict[str, Any]:
+    """A service as Open Referral UK 1.0 has it."""
+    key = str(uuid5(NAMESPACE_URL, "version 1"))
+    return {
+        "id": key,
+        "name": "Sunbeams",
+        "status": "active",
+        "eligibilitys": [
+            {"id": key, "minimum_age": 5, "maximum_age": 8},
+            {"id": key, "minimum_age": 7, "maximum_age": 11, "eligibility": "With a referral"},
+        ],
+        "regular_schedules": [
+            {"id": key, "weekday": "Saturday", "opens_at": "10:00", "closes_at": "11:00"},
+            {"id": key, "freq": "DAILY", "opens_at": "12:00"},
+        ],
+        "service_taxonomys": [{"id": key, "taxonomy": {"id": "esd:1", "name": "Autism", "vocabulary": "needs"}}],
+        "languages": [{"id": key, "language": "Polish"}],
+        "service_areas": [{"id": key, "service_area": "Coventry"}],
+        "fundings": [{"id": key, "source": "The council"}],
+        "service_at_locations": [
+            {
+                "id": key,
+                "location": {
+                    "id": key,
+                    "name": "Hall",
+                    "physical_addresses": [{"id": key, "address_1": "1 High St", "postal_code": "CV1 1AA"}],
+                    "accessibility_for_disabilities": [{"id": key, "accessibility": "Hearing loop"}],
+                },
+                "regular_schedule": [{"id": key, "weekday": "1", "opens_at": "09:00"}],
+            }
+        ],
+        **values,
+    }
+
+
+def test_version_1_of_the_standard_is_read_as_what_it_means(directory: None) -> None:
+    assert import_services([version_1()], source="feed").added == 1
+
+    service = Service.objects.get()
+    assert (service.minimum_age, service.maximum_age) == (5, 11)
+    assert service.eligibility_description == "With a referral"
+    assert list(service.schedules.order_by("opens_at").values_list("freq", "byday", "description")) == [
+        ("WEEKLY", "SA", ""),
+        ("", "", "DAILY"),
+    ]
+    assert [link.term.code for link in service.terms.all()] == ["autism"]
+    assert service.languages.get().name == "Polish"
+    assert service.service_areas.get().name == "Coventry"
+    assert service.extra["funding"][0]["source"] == "The council"
+    place = service.places.get()
+    assert place.location.postal_code == "CV1 1AA"
+    assert place.location.accessibility.get(point__code="hearing_loop")
+    assert place.schedules.get().byday == "MO"
+
+
+def test_the_pages_of_version_1_are_found(tmp_path: Path) -> None:
+    page = {"totalElements": 9, "number": 1, "first": True, "last": True, "content": [version_1()]}
+    (tmp_path / "feed.json").write_text(json.dumps(page))
+
+    assert [oruk_v1.recognises(row) for row in rows(str(tmp_path / "feed.json"))] == [True]
+
+
+def test_nobody_finds_the_postcode_of_a_listing_by_its_id(directory: None, tmp_path: Path) -> None:
+    place = table(tmp_path / "homes.csv", "Name,Postcode\nSunbeams,CV6 1AA\n")
+
+    for _ in range(2):
+        import_services(rows(place, source="Homes"), source="Homes")
+
+    service = Service.objects.get()
+    guessed = uuid5(NAMESPACE_URL, "Homes/Sunbeams/CV6 1AA")
+    assert service.source_id == str(guessed)
+    assert guessed not in (service.pk, service.places.get().oruk_id)
+    assert uuid5(guessed, "service_at_locations[0]") != service.places.get().oruk_id

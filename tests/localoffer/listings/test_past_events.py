@@ -1,0 +1,134 @@
+"""An event whose last day is past is nothing to look for. Whoever has its address reads that it is over."""
+
+from datetime import date, time, timedelta
+
+import pytest
+from django.core.management import call_command
+from django.test import Client
+
+from localoffer.listings.freshness import rules
+from localoffer.models import Kind, Location, Schedule, Service, ServiceAtLocation
+from localoffer.reviews.actions.request import SendingDays, a_day, close_answered, open_request, parties_to_ask
+from localoffer.reviews.selectors import forecast, standing
+from localoffer.search.documents import service_document, service_documents
+from search.keeping import rebuild
+from search.renewing import renew_if_due
+from tests.localoffer.support.council import page, text, titles
+
+DAY = date(2027, 1, 10)
+pytestmark = pytest.mark.usefixtures("directory")
+
+
+def an_event(**values) -> Service:
+    return Service.objects.create(**{"name": "Relaxed show", "kind": Kind.EVENT, "email": "box@example.org"} | values)
+
+
+def test_an_event_is_found_until_its_last_day_and_not_after_it(settings) -> None:
+    event = an_event()
+    at = ServiceAtLocation.objects.create(service=event, location=Location.objects.create(name="Theatre"))
+    Schedule.objects.create(service_at_location=at, valid_from=DAY, valid_to=DAY)
+
+    settings.TODAY = DAY
+    assert [each.id for each in service_documents()] == [str(event.pk)]
+    settings.TODAY = DAY + timedelta(days=1)
+    assert list(service_documents()) == []
+    assert service_document(str(event.pk)) is None
+
+
+@pytest.mark.parametrize("renew", [renew_if_due, lambda: call_command("look_after_listings")])
+def test_the_day_after_nobody_finds_it_any_more(client: Client, settings, tmp_path, renew) -> None:
+    settings.DATA_DIR, settings.TODAY = tmp_path, DAY
+    Schedule.objects.create(service=an_event(), valid_from=DAY, valid_to=DAY, opens_at=time(10))
+    rebuild()
+    assert titles(page(client, q="relaxed show")) == ["Relaxed show"]
+
+    settings.TODAY = DAY + timedelta(days=1)
+    renew()
+
+    assert titles(page(client, q="relaxed show")) == []
+
+
+def test_its_page_says_that_it_is_over(client: Client, settings) -> None:
+    event = an_event()
+    Schedule.objects.create(service=event, valid_from=DAY, valid_to=DAY)
+
+    settings.TODAY = DAY
+    assert not page(client, event.get_absolute_url()).select(".govuk-warning-text")
+    settings.TODAY = DAY + timedelta(days=1)
+    said = text(page(client, event.get_absolute_url()).main)
+
+    assert "This is over. The last day was 10 January 2027." in said
+    assert "No fixed times" not in said
+
+
+@pytest.mark.parametrize("first_day", ["valid_from", "dtstart"])
+def test_an_event_that_names_only_its_first_day_is_over_the_day_after(client: Client, settings, first_day: str) -> None:
+    """As feeds have it."""
+    event, course = an_event(), an_event(name="Course", kind=Kind.ACTIVITY)
+    for service in (event, course):
+        Schedule.objects.create(service=service, **{first_day: DAY}, opens_at=time(10))
+
+    assert not Service.objects.over(DAY).exists()
+    settings.TODAY = DAY + timedelta(days=1)
+    assert list(Service.objects.over(settings.TODAY)) == [event]
+    said = text(page(client, event.get_absolute_url()).main)
+    assert "This is over. The last day was 10 January 2027." in said
+    assert "The last day was" not in text(page(client, course.get_absolute_url()).main)
+
+
+def test_a_club_between_two_seasons_is_found_and_says_when_it_was_on_last(client: Client, settings) -> None:
+    club = an_event(kind=Kind.ACTIVITY, name="Summer camp")
+    Schedule.objects.create(service=club, valid_from=date(2026, 7, 20), valid_to=date(2026, 8, 28), byday="MO")
+    settings.TODAY = DAY
+
+    found = service_document(str(club.pk))
+    assert found is not None
+    assert found.card["when"] == "Last day: 28 August 2026"
+    assert "The last day was 28 August 2026. Ask them if it is on again." in text(
+        page(client, club.get_absolute_url()).main
+    )
+
+
+def test_an_event_without_a_last_day_is_not_over(settings) -> None:
+    settings.TODAY = DAY
+    an_event()
+    yearly = an_event(name="Every first Sunday")
+    Schedule.objects.create(service=yearly, valid_from=date(2026, 1, 1), valid_to=date(2026, 6, 1))
+    Schedule.objects.create(service=yearly, freq="MONTHLY", byday="1SU")
+    in_words = an_event(name="Winter fair")
+    Schedule.objects.create(service=in_words, valid_from=date(2026, 12, 1), description="Daily until spring")
+
+    assert Service.objects.over(DAY).count() == 0
+    assert len(list(service_documents())) == 3
+
+
+def test_what_is_over_is_no_work_to_come(settings) -> None:
+    """Neither in the forecast, nor among those over whom a day's mail is spread."""
+    for number in range(300):
+        Schedule.objects.create(service=an_event(name=f"Fair {number}"), valid_from=DAY, valid_to=DAY)
+    settings.TODAY = DAY + timedelta(days=1)
+
+    assert forecast(rules(), today=settings.TODAY).overdue == 0
+    assert a_day(SendingDays(), rules(), settings.TODAY) == 1
+
+
+def test_who_was_asked_about_an_event_is_not_reminded_once_it_is_over(settings) -> None:
+    event = an_event()
+    Schedule.objects.create(service=event, valid_from=DAY, valid_to=DAY)
+    settings.TODAY = DAY
+    [party] = parties_to_ask(rules(), DAY)
+    request = open_request(party=party, today=DAY)
+    assert close_answered(today=DAY) == 0
+
+    settings.TODAY = DAY + timedelta(days=1)
+    assert close_answered(today=settings.TODAY) == 1
+    assert not request.unanswered().exists()
+
+
+def test_nobody_is_asked_whether_an_event_that_is_over_is_still_right() -> None:
+    event = an_event()
+    Schedule.objects.create(service=event, valid_from=DAY, valid_to=DAY)
+
+    assert [party.listings for party in parties_to_ask(rules(), DAY)] == [(event,)]
+    assert list(parties_to_ask(rules(), DAY + timedelta(days=1))) == []
+    assert standing(rules(), today=DAY + timedelta(days=1)).whole.listings == 0

@@ -1,0 +1,369 @@
+"""What the Open Referral UK feed gives for each question, and what it never gives."""
+
+import json
+from datetime import date, timedelta
+from uuid import uuid5
+
+import pytest
+from django.db import connection
+from django.test import Client
+from django.test.utils import CaptureQueriesContext
+
+from localoffer.imports.actions.run import import_services
+from localoffer.imports.formats.oruk import listing as read_listing
+from localoffer.imports.term_mapping import Terms
+from localoffer.models import AccessFact, Location, Schedule, Service
+from localoffer.oruk.last_modified import last_of_all
+from localoffer.taxonomy.identifiers import taxonomy_id, term_id
+from search.models import Postcode
+from tests.localoffer.support.council import at, key, needs, topics, way_in
+from tests.localoffer.support.feeds import a_service
+from tests.localoffer.support.oruk_feed import FEED, everything, get, names
+
+LISTINGS = [
+    a_service(
+        "Saturday swimming",
+        organization={"id": key("Quill Trust"), "name": "Quill Trust", "website": "https://quill.example.org"},
+        minimum_age=5,
+        maximum_age=11,
+        attributes=needs("Autism") + topics("Things to do"),
+        schedules=[{"id": key("sa"), "freq": "WEEKLY", "byday": "SA", "opens_at": "10:00", "closes_at": "12:00"}],
+        cost_options=[{"id": key("free"), "option": "Child", "amount": 0}],
+        service_at_locations=[at("CV6 1AA", 52.428, -1.508, "Quill Pool")],
+    ),
+    a_service(
+        "Fair day",
+        minimum_age=8,
+        service_areas=[{"id": key("area"), "name": "Leeds"}],
+        service_at_locations=[
+            at("CV1 5LP", 52.409, -1.505, "Town baths")
+            | {"schedules": [{"id": key("fair"), "valid_from": "2026-11-30", "valid_to": "2026-11-30", "opens_at": "18:00", "closes_at": "20:00"}]}
+        ],
+    ),
+    a_service("Advice line", description="Ring about swimming.", attributes=needs("ADHD"), send={"reach": "national"}),
+    a_service("Closed pool", status="temporarily closed"),
+    a_service("Suspended club", status="inactive", organization={"id": key("Gone"), "name": "Gone"}, service_at_locations=[at("CV6 1AA", 52.4, -1.5, "Gone hall")]),
+]  # fmt: skip
+REFUGE = {
+    "name": "Larch House",
+    "description": "Behind the bakery",
+    "external_identifier": "10092008082",
+    "external_identifier_type": "UPRN",
+    "mask_exact_address": True,
+}
+
+
+@pytest.fixture
+def feed(directory):
+    Postcode.objects.create(code="CV61AA", latitude=52.428, longitude=-1.508)
+    assert import_services(LISTINGS, source="test").refused == 0
+
+
+@pytest.mark.usefixtures("feed")
+@pytest.mark.parametrize(
+    ("question", "found"),
+    [
+        ({}, {"Saturday swimming", "Fair day", "Advice line", "Closed pool"}),
+        ({"search": "swimming"}, {"Saturday swimming", "Advice line"}),
+        ({"search": "quill SWIMMING"}, {"Saturday swimming"}),
+        ({"minimum_age": 6}, {"Fair day"}),
+        ({"maximum_age": 11}, {"Saturday swimming"}),
+        ({"minimum_age": 5, "maximum_age": 10}, set()),
+        ({"day": "SA"}, {"Saturday swimming"}),
+        ({"day": "monday"}, {"Fair day"}),
+        ({"day": "SA", "start_time": "11:00"}, set()),
+        ({"start_time": "10:00", "end_time": "12:00:00"}, {"Saturday swimming"}),
+        ({"taxonomy_id": str(taxonomy_id("need"))}, {"Saturday swimming", "Advice line"}),
+        ({"taxonomy_term_id": str(term_id("need", "adhd"))}, {"Advice line"}),
+        ({"taxonomy_term_id": key("no term of ours")}, set()),
+        ({"organization_id": key("Quill Trust")}, {"Saturday swimming"}),
+        ({"organization_id": key("Advice line")}, {"Advice line"}),
+        ({"postcode": "cv6 1aa"}, {"Saturday swimming", "Advice line", "Closed pool"}),
+        ({"postcode": "CV6 1AA", "proximity": 500}, {"Saturday swimming"}),
+        ({"postcode": "CV6 1AA", "proximity": 5000}, {"Saturday swimming", "Fair day"}),
+    ],
+)
+def test_services_that_answer_every_filter_are_listed(client, question, found):
+    assert names(client, **question) == found
+
+
+@pytest.mark.usefixtures("feed")
+@pytest.mark.parametrize(
+    ("question", "found"),
+    [
+        ({}, {"Saturday swimming", "Fair day"}),
+        ({"day": "SA"}, {"Saturday swimming"}),
+        ({"day": "MO", "search": "fair"}, {"Fair day"}),
+        ({"postcode": "CV6 1AA", "proximity": 500}, {"Saturday swimming"}),
+        ({"postcode": "CV6 1AA"}, {"Saturday swimming"}),
+    ],
+)
+def test_places_are_filtered_as_services_are(client, question, found):
+    assert names(client, "/service_at_locations", **question) == found
+
+
+@pytest.mark.usefixtures("feed")
+def test_what_is_not_public_is_nowhere(client):
+    hidden = next(each for each in LISTINGS if each["name"] == "Suspended club")
+    place = hidden["service_at_locations"][0]["id"]
+
+    text = "".join(client.get(f"{FEED}/{kind}?full=true").content.decode() for kind in ("services", "organizations", "service_at_locations"))  # fmt: skip
+
+    assert "Suspended" not in text
+    assert "Gone" not in text
+    for path in (f"/services/{hidden['id']}", f"/organizations/{key('Gone')}", f"/service_at_locations/{place}"):
+        assert "error" in get(client, path, status=404)
+
+
+def test_a_secret_address_is_nowhere_in_the_feed(client, directory):
+    Postcode.objects.create(code="CV61AA", latitude=52.428, longitude=-1.508)
+    refuge = a_service("Refuge", service_at_locations=[at("CV6 1AA", 52.428123, -1.508456, **REFUGE)])
+    import_services([refuge], source="test")
+
+    text = "".join(client.get(f"{FEED}/{kind}?full=true").content.decode() for kind in ("services", "service_at_locations"))  # fmt: skip
+    [place] = get(client, f"/services/{refuge['id']}")["service_at_locations"]
+
+    held = Location.objects.get()
+    assert held.postal_code == "CV6 1AA"
+    assert place["location_id"] == place["location"]["id"]
+    # The id of a place in a table is made of its address, so that whoever guesses the address could tell.
+    ids = (str(held.pk), str(uuid5(held.pk, "address")), key("address Larch House"))
+    for secret in ("1AA", "Hall Street", "Larch", "bakery", "10092008082", "52.4", "1.50", *ids):
+        assert secret not in text
+    assert place["location"]["addresses"][0]["postal_code"] == "CV6"
+    assert names(client, postcode="CV6 1AA", proximity=100_000) == set()
+
+
+@pytest.mark.usefixtures("feed")
+def test_a_listing_of_no_organisation_stands_for_its_own(client):
+    listing = next(each for each in everything(client, "/services") if each["name"] == "Advice line")
+
+    organisation = get(client, f"/organizations/{listing['organization_id']}")
+
+    assert listing["organization"] == {"id": listing["id"], "name": "Advice line", "description": "Advice line"}
+    assert [each["name"] for each in organisation["services"]] == ["Advice line"]
+    assert names(client, "/organizations") == {"Quill Trust", "Fair day", "Advice line", "Closed pool"}
+
+
+@pytest.mark.usefixtures("feed")
+def test_who_knows_the_standard_alone_reads_that_it_is_full_and_our_import_takes_the_words_away(client):
+    full = Service.objects.first()
+    full.wait_time, full.waiting_open, full.waiting_weeks, full.waiting_as_of = "Ask Jo.", False, 12, date(2026, 11, 3)
+    full.save()
+
+    said = get(client, f"/services/{full.pk}")
+    assert said["wait_time"] == "Ask Jo.\nFull: waiting about 12 weeks (as of 3 November 2026)"
+    assert read_listing(said, terms=Terms(source="us"), source="us").values["wait_time"] == "Ask Jo."
+    said["wait_time"] = said["wait_time"].removeprefix("Ask Jo.\n")
+    assert "wait_time" not in read_listing(said, terms=Terms(source="us"), source="us").values
+
+
+@pytest.mark.usefixtures("feed")
+def test_who_knows_the_standard_alone_reads_when_it_is_not_on_and_what_an_access_fact_is_about(client):
+    listing = Service.objects.filter(places__isnull=False).first()
+    Schedule.objects.create(
+        service=listing,
+        freq="WEEKLY",
+        byday="SA",
+        season="term_time",
+        except_dates=["2027-01-09"],
+        notes="Ring the bell.",
+    )
+    AccessFact.objects.create(
+        location=listing.places.first().location,
+        point=way_in("parking_blue_badge"),
+        answer="yes",
+        description="Two at the front.",
+    )
+
+    said = get(client, f"/services/{listing.pk}")
+
+    assert "Ring the bell.\nIn term time only. Not on 9 January 2027." in [
+        each.get("notes") for each in said["schedules"]
+    ]
+    facts = [fact for at in said["service_at_locations"] for fact in at["location"].get("accessibility", ())]
+    assert ("Two at the front.", "Blue Badge parking: yes") in [
+        (each.get("description"), each["details"]) for each in facts
+    ]
+
+
+@pytest.mark.usefixtures("feed")
+def test_modified_after_tells_of_a_change_in_any_part(client):
+    listing = Service.objects.get(name="Saturday swimming")
+    last = max(each["last_modified"] for each in everything(client, "/services"))
+    later = last_of_all() + timedelta(microseconds=1)
+    assert names(client, modified_after=later.isoformat()) == set()
+
+    location = listing.places.get().location
+    location.description = "Round the back"
+    location.save()
+
+    assert names(client, modified_after=later.isoformat()) == {"Saturday swimming"}
+    changed = get(client, f"/services/{listing.pk}")["last_modified"]
+    assert changed > last
+    assert names(client, modified_after=changed) == {"Saturday swimming"}
+    [minimal] = get(client, "/services", minimal="true", modified_after=changed)["contents"]
+    assert minimal == {"id": str(listing.pk), "modified_date": changed, "last_modified": changed}
+
+
+@pytest.mark.usefixtures("feed")
+def test_modified_after_tells_of_words_that_are_masked_since_another_listing_has_a_secret_place(client):
+    listing = Service.objects.get(name="Saturday swimming")
+    location = listing.places.get().location
+    Service.objects.create(
+        name="Lessons", organization=listing.organization, description=f"Start at {location.postal_code}"
+    )
+    later = last_of_all() + timedelta(microseconds=1)
+
+    location.mask_exact_address = True
+    location.save()
+
+    assert {"Saturday swimming", "Lessons"} <= names(client, modified_after=later.isoformat())
+    [lessons] = get(client, "/services", search="Lessons")["contents"]
+    assert location.postal_code not in str(lessons)
+    assert lessons["last_modified"] >= later.isoformat()[:26]
+
+
+@pytest.mark.usefixtures("feed")
+def test_modified_after_tells_of_a_need_that_is_called_otherwise_now(client):
+    term = Service.objects.get(name="Saturday swimming").terms.first().term
+    later = last_of_all() + timedelta(microseconds=1)
+
+    term.name = "Another name"
+    term.save()
+
+    about_it = set(Service.objects.published().filter(terms__term=term).values_list("name", flat=True))
+    assert names(client, modified_after=later.isoformat()) == about_it
+
+
+@pytest.mark.usefixtures("feed")
+@pytest.mark.parametrize("how", [{"format": "ndjson"}, {"headers": {"accept": "application/x-ndjson"}}])
+def test_everything_comes_as_lines(client, how):
+    headers = how.get("headers", {})
+    response = client.get(f"{FEED}/services", {k: v for k, v in how.items() if k != "headers"}, headers=headers)
+
+    lines = b"".join(response.streaming_content).splitlines()
+
+    assert response.headers["Content-Type"] == "application/x-ndjson"
+    assert [json.loads(line) for line in lines] == everything(client, "/services")
+
+
+@pytest.mark.usefixtures("feed")
+@pytest.mark.parametrize(
+    ("parameter", "value"),
+    [
+        ("page", "0"), ("page", "-1"), ("page", "two"), ("page", "9" * 40), ("per_page", "0"), ("per_page", "501"),
+        ("minimum_age", "five"), ("minimum_age", "nan"), ("modified_after", "yesterday"), ("modified_after", "2026-02-30"),
+        ("taxonomy_term_id", "autism"), ("organization_id", "1"), ("day", "X"), ("start_time", "25:00"),
+        ("format", "xml"), ("full", "perhaps"), ("postcode", "ZZ1 1ZZ"), ("proximity", "100"), ("search", "a" * 300),
+        ("search", "\x00"),
+    ],
+)  # fmt: skip
+def test_a_bad_parameter_is_refused_in_words(client, parameter, value):
+    response = client.get(f"{FEED}/services", {parameter: value})
+
+    assert response.status_code == 400
+    assert response.json()["parameter"] == parameter
+    assert response.json()["error"].startswith("Write ")
+    assert response.headers["Access-Control-Allow-Origin"] == "*"
+
+
+@pytest.mark.usefixtures("feed")
+def test_a_page_beyond_the_end_is_empty_and_true(client):
+    assert get(client, "/services", page=9, per_page=3) == {
+        "total_items": 4, "total_pages": 2, "page_number": 9, "size": 0,
+        "first_page": False, "last_page": True, "empty": True, "contents": [],
+    }  # fmt: skip
+
+
+@pytest.mark.usefixtures("feed")
+@pytest.mark.parametrize(
+    "path", ["", "/", "/services", "/services?format=ndjson", "/taxonomies", "/openapi.json", "/send.schema.json"]
+)
+def test_a_copy_is_asked_about_again_and_not_sent_twice(client, path):
+    first = client.get(FEED + path)
+
+    again = client.get(FEED + path, headers={"if-none-match": first.headers["ETag"]})
+
+    assert (again.status_code, again.content) == (304, b"")
+    assert again.headers["Access-Control-Allow-Origin"] == "*"
+
+
+@pytest.mark.usefixtures("feed")
+@pytest.mark.parametrize("form", ["json", "ndjson"])
+def test_a_change_makes_a_copy_old(client, form):
+    first = client.get(f"{FEED}/services", {"format": form})
+    since = {"if-modified-since": first.headers["Last-Modified"]}
+    unchanged = client.get(f"{FEED}/services", {"format": form}, headers=since)
+    listing = Service.objects.get(name="Fair day")
+    listing.status = "inactive"
+    listing.save()
+
+    second = client.get(f"{FEED}/services", {"format": form}, headers={"if-none-match": first.headers["ETag"]})
+
+    assert unchanged.status_code == 304
+    assert second.status_code == 200
+    assert "Fair day" not in second.getvalue().decode()
+
+
+def test_it_can_only_be_read(client, directory):
+    asked = client.options(f"{FEED}/services", headers={"access-control-request-method": "GET"})
+
+    assert asked.status_code == 204
+    assert "If-None-Match" in asked.headers["Access-Control-Allow-Headers"]
+    said = Client(enforce_csrf_checks=True).post(f"{FEED}/services")
+    assert (said.status_code, said.json()["error"]) == (405, "This address can only be read. Use GET.")
+    assert client.head(f"{FEED}/services").status_code == 200
+
+
+def test_any_other_address_says_where_to_look(client, directory):
+    for path in ("/services/", "/nothing", "/services/7"):
+        assert "openapi.json" in get(client, path, status=404)["error"]
+
+
+LISTS = (
+    "/services",
+    "/services?minimal=true",
+    "/services?search=club",
+    "/services?modified_after=2026-01-01",
+    "/service_at_locations",
+    "/service_at_locations?full=true",
+    "/organizations",
+    "/organizations?full=true",
+    "/organizations?full_service=true",
+    "/taxonomies",
+    "/taxonomy_terms",
+)
+
+
+def test_fifty_listings_take_as_many_queries_as_two(client, directory):
+    def queries(count):
+        rows = [
+            a_service(
+                f"Club {number}",
+                organization={"id": key(f"org {number // 2}"), "name": f"Org {number // 2}"},
+                attributes=needs("Autism"),
+                service_at_locations=[at("CV6 1AA", 52.4, -1.5, f"Hall {number}")],
+            )
+            for number in range(count)
+        ]
+        import_services(rows, source="test")
+        found = {}
+        for path in LISTS:
+            with CaptureQueriesContext(connection) as asked:
+                assert client.get(FEED + path).json()["contents"]
+            found[path] = len(asked)
+        return found
+
+    client.get(FEED)
+    assert queries(2) == queries(50)
+
+
+@pytest.mark.usefixtures("feed")
+def test_terms_are_a_tree(client):
+    tops = get(client, "/taxonomy_terms", taxonomy_id=str(taxonomy_id("need")), top_only="true")["contents"]
+    below = get(client, "/taxonomy_terms", parent_id=str(term_id("need", "cognition-and-learning")))["contents"]
+
+    assert "Cognition and learning" in {each["name"] for each in tops}
+    assert "Dyslexia, dyspraxia and dyscalculia" in {each["name"] for each in below}
+    assert names(client, "/taxonomies") == {"SEND needs", "Topics"}

@@ -1,0 +1,96 @@
+"""Who has no internet gets the same help on paper: a pack for a need, an age and an area, and what was asked for is sent."""
+
+from datetime import timedelta
+
+import pytest
+from django.test import Client
+from django.urls import reverse
+
+from localoffer.imports.actions.run import import_services
+from localoffer.models import Location, PaperRequest, Term
+from localoffer.print_packs.selectors import Asked, forget_addresses, pack
+from tests.localoffer.support.council import TODAY, at, page, text, topics
+from tests.localoffer.support.editors import form_of, work
+from tests.localoffer.support.feeds import a_service
+
+pytestmark = pytest.mark.usefixtures("council")
+PRINT = "/local-offer/print/"
+
+
+def names(**asked: object) -> set[str]:
+    return {each.name for each in pack(Asked(**asked), today=TODAY).saved}  # type: ignore[arg-type]  # a test's
+
+
+def test_a_pack_holds_what_fits_the_need_the_age_and_the_area() -> None:
+    rows = [
+        a_service("Pool", minimum_age=5, maximum_age=11, service_at_locations=[at("CV6 1AA", 52.4, -1.5, "Pool")]),
+        a_service("Far pool", service_at_locations=[at("CV61 1AA", 52.4, -1.5, "Far")]),
+        a_service("Helpline", send={"reach": "national"}, service_at_locations=[at("B1 1AA", 52.4, -1.9, "Office")]),
+    ]
+    assert import_services(rows, source="pack").refused == 0
+
+    near = names(area="CV6")
+    assert {"Pool", "Helpline"} <= near
+    assert "Far pool" not in near
+    assert "Pool" in names(age=9)
+    assert "Pool" not in names(age=16)
+    whole = Term.objects.get(vocabulary__code="need", code="autism").parent
+    assert whole is not None
+    assert names(need="autism") <= names(need=whole.code)
+    assert "Pool" not in names(need="autism")
+
+
+def test_a_pack_can_be_about_one_topic() -> None:
+    rows = [a_service("Pool", attributes=topics("Things to do")), a_service("Benefits advice")]
+    import_services(rows, source="pack")
+
+    assert "Pool" in names(topic="things-to-do")
+    assert "Benefits advice" not in names(topic="things-to-do")
+
+
+def test_a_long_pack_is_printed_in_parts_that_hold_every_listing(client: Client) -> None:
+    import_services([a_service(f"Club {number:03}") for number in range(70)], source="pack")
+
+    first = page(client, PRINT, age="8", large="on").main
+    parts = first.select("nav a")
+    shown = [each.text for part in parts for each in page(client, part["href"]).main.select("section h3")]
+
+    count = len(shown)
+    assert [text(part) for part in parts] == ["1 to 60", f"61 to {count}"]
+    assert f"{count} listings, as of" in text(first)
+    assert len(set(shown)) == count
+    assert {f"Club {number:03}" for number in range(70)} <= set(shown)
+    assert page(client, parts[1]["href"]).main.select_one("section p.govuk-body-l") is not None
+
+
+def test_anybody_prints_it_also_in_large_print_and_never_reads_a_secret_address(client: Client) -> None:
+    assert "listings, as of" not in text(page(client, PRINT).main)
+    Location.objects.filter(name="Quill Pool").update(mask_exact_address=True)
+    shown = page(client, f"{PRINT}?age=8&large=on").main
+    assert "Saturday swimming Swimming for disabled children." in text(shown)
+    assert "Quill Pool" not in text(shown)
+    assert shown.select_one("section p.govuk-body-l") is not None
+    assert "Write the first half of a postcode" in text(page(client, f"{PRINT}?area=Coventry").main)
+
+
+def test_an_age_that_cannot_be_is_refused_in_plain_words(client: Client) -> None:
+    assert "Write the age as a number from 0 to 25." in text(page(client, "/local-offer/print/", age="99").main)
+
+
+def test_a_request_waits_until_it_is_sent_and_the_address_is_erased(editor: Client) -> None:
+    add = reverse("paper:add")
+    values = form_of(editor, add) | {"words": "Clubs for a boy of 9", "age": "9", "send_to": "1 Example Street"}
+    editor.post(add, values)
+    request = PaperRequest.objects.get()
+    lines = work(editor)
+    waiting = editor.get(lines["1 request for paper to send"]).content.decode()
+    assert "Clubs for a boy of 9" in waiting
+    assert "Still to send" in waiting
+    edit = reverse("paper:edit", args=[request.pk])
+    assert "/local-offer/print/?age=9" in editor.get(edit).content.decode()
+
+    editor.post(edit, form_of(editor, edit) | {"sent_on": TODAY.isoformat()})
+
+    assert "1 request for paper to send" not in work(editor)
+    assert forget_addresses(today=TODAY + timedelta(days=27)) == 0
+    assert forget_addresses(today=TODAY + timedelta(days=28)) == 1

@@ -1,0 +1,133 @@
+"""A saved search for a feed reader, and listings like another one for other programs."""
+
+import re
+from datetime import date
+from uuid import NAMESPACE_URL, uuid5
+from xml.etree import ElementTree
+
+import pytest
+
+import search.keeping
+from localoffer.imports.actions.run import import_services
+from localoffer.models import Service
+from tests.localoffer.support.council import page
+from tests.localoffer.support.feeds import a_service
+
+pytestmark = pytest.mark.usefixtures("council")
+
+ATOM = {"atom": "http://www.w3.org/2005/Atom"}
+FEED = "/local-offer/search.atom"
+
+
+def feed(client, **question):
+    answer = client.get(FEED, question)
+    assert (answer.status_code, answer.headers["Content-Type"]) == (200, "application/atom+xml; charset=utf-8")
+    return ElementTree.fromstring(answer.content)
+
+
+def titles(atom):
+    return [title.text for title in atom.findall("atom:entry/atom:title", ATOM)]
+
+
+def test_all_that_fits_is_told_and_what_was_added_last_comes_first(client):
+    import_services([a_service(f"Chess club {number}") for number in range(45)], source="clubs")
+    import_services([a_service("Games afternoon", description="Also a little chess at a club.")], source="afternoons")
+    search.keeping.rebuild()
+
+    told = titles(feed(client, q="chess club"))
+
+    assert told[0] == "Games afternoon"
+    assert len(told) == client.get("/local-offer/search.json", {"q": "chess club"}).json()["total"] == 46
+
+
+def test_what_only_comes_close_is_no_news(client):
+    asked = {"q": "swimming saturday"}
+    shown = client.get("/local-offer/search.json", asked).json()["results"]
+    assert any("lacks" in result for result in shown)
+
+    assert titles(feed(client, **asked)) == ["Saturday swimming"]
+
+
+def test_what_fits_is_told_also_where_what_comes_close_stands_before_it(client):
+    """Six are called so, eight mention it, all on Saturdays; those on Mondays fill the first page before the eight."""
+    named = [a_chess_club(f"Chess club {number}", "SA") for number in range(6)]
+    mentions = "Games, crafts and snacks for the whole family. " * 8 + "There is chess too."
+    mentioning = [a_chess_club(f"Family fun {number}", "SA", description=mentions) for number in range(8)]
+    close = [a_chess_club(f"Monday chess {number}", "MO") for number in range(25)]
+    import_services([*named, *mentioning, *close], source="clubs")
+    search.keeping.rebuild()
+    asked = {"q": "chess saturday"}
+
+    assert client.get("/local-offer/search.json", asked).json()["total"] == 14
+    assert len(titles(feed(client, **asked))) == 14
+
+
+def a_chess_club(name, day, **values):
+    return a_service(
+        name, schedules=[{"id": str(uuid5(NAMESPACE_URL, name)), "freq": "WEEKLY", "byday": day}], **values
+    )
+
+
+def test_a_new_year_is_no_news(client, settings):
+    settings.TODAY = date(2026, 12, 31)
+    before = client.get(FEED, {"q": "swimming"}).content
+    settings.TODAY = date(2027, 1, 1)
+
+    assert client.get(FEED, {"q": "swimming"}).content == before
+
+
+def test_who_finds_nothing_can_follow_the_search(client):
+    soup = page(client, q="swimming", need="deafness", day="monday")
+    assert soup.find("h2", string="Nothing fits all of that. You could try:")
+
+    following = soup.find("a", string="Follow this search")["href"]
+
+    assert titles(ElementTree.fromstring(client.get(following).content)) == []
+
+
+def test_entries_keep_their_names_and_days(client):
+    first, second = (client.get(FEED, {"q": "swimming"}).content for _ in range(2))
+
+    ids = re.findall(rb"<id>.*?</id>", first)
+    assert first == second
+    assert len(ids) == len(set(ids)) > 2
+
+
+def test_a_postcode_is_cut_to_its_district(client):
+    whole = client.get(FEED, {"q": "swimming near CV6 1AA", "near": "CV6 1AA"}).content.decode()
+
+    assert "1AA" not in whole
+    assert "CV6" in whole
+
+
+def test_danger_comes_first_with_every_contact_and_without_what_was_said(client):
+    atom = feed(client, q="he wants to die")
+
+    assert titles(atom)[0].startswith("Someone is in danger")
+    assert "116 123" in atom.find("atom:entry/atom:summary", ATOM).text
+    assert "die" not in atom.find("atom:title", ATOM).text
+
+
+@pytest.mark.parametrize("question", [{"q": "\x00\x0b<&>"}, {"page": "9" * 30}, {"near": "nowhere", "age": "400"}])
+def test_no_question_breaks_it(client, question):
+    feed(client, **question)
+
+
+def test_listings_like_one_are_given_as_json(client):
+    listing = Service.objects.get(name="Saturday swimming")
+
+    answer = client.get(f"/local-offer/services/{listing.slug}/like.json").json()
+
+    assert listing.name not in {result["title"] for result in answer["results"]}
+    assert all({"id", "title", "url", "kind"} <= result.keys() for result in answer["results"])
+    assert answer["results"]
+
+
+def test_markup_in_a_description_reaches_a_feed_reader_as_text(client):
+    import_services([a_service("Chess club")], source="clubs")
+    Service.objects.filter(name="Chess club").update(description="Chess <script>alert(1)</script> & more\uffff")
+    search.keeping.rebuild()
+
+    summary = feed(client, q="chess \uffff").find("atom:entry/atom:summary", ATOM)
+
+    assert (summary.get("type"), summary.text) == ("text", "Chess <script>alert(1)</script> & more")
