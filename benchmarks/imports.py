@@ -111,7 +111,7 @@ def _open_site(folder: str) -> None:
     from django.core.management import call_command
 
     from localoffer.bootstrap import set_up
-    from search import outbox
+    from search.indexing import outbox
 
     call_command("migrate", verbosity=0)
     set_up()

@@ -74,15 +74,15 @@ from modelsearch import index  # noqa: E402
 from modelsearch.abstract_models import TextIDGenericRelation  # noqa: E402
 from modelsearch.backends import get_search_backend  # noqa: E402
 
-from search import setting_up  # noqa: E402
-from search import words as our_words  # noqa: E402
-from search.answering import answer  # noqa: E402
-from search.asking import read_parameters  # noqa: E402
-from search.document import SearchDocument  # noqa: E402
-from search.engines.embedded import EmbeddedEngine  # noqa: E402
-from search.once import while_answering  # noqa: E402
-from search.relaxations import relaxations  # noqa: E402
-from search.request import SearchRequest  # noqa: E402
+from search import bootstrap  # noqa: E402
+from search.backends.embedded.backend import EmbeddedEngine  # noqa: E402
+from search.documents import SearchDocument  # noqa: E402
+from search.lib import analysis as our_words  # noqa: E402
+from search.lib.request_cache import while_answering  # noqa: E402
+from search.pipeline.parameters import read_parameters  # noqa: E402
+from search.pipeline.relaxations import relaxations  # noqa: E402
+from search.pipeline.run import answer  # noqa: E402
+from search.query import SearchRequest  # noqa: E402
 
 
 class Listing(index.Indexed, models.Model):
@@ -163,7 +163,7 @@ def embedded(listings: list[Listing]) -> Engine:
 
 def asked_by_a_family() -> Engine:
     """The index of `embedded`, asked as the results page asks."""
-    setting_up.set_up()
+    bootstrap.set_up()
 
     def ask(asked: Question) -> int:
         with while_answering():
@@ -177,8 +177,8 @@ def asked_by_a_family() -> Engine:
 
 def cluster(listings: list[Listing]) -> Engine:
     """Ours on the cluster of TEST_SEARCH_URL, in an index of its own."""
-    from search.engines.cluster import ClusterEngine  # noqa: PLC0415 only where a cluster is named
-    from search.engines.cluster_client import connect  # noqa: PLC0415 likewise
+    from search.backends.elasticsearch.backend import ClusterEngine  # noqa: PLC0415 only where a cluster is named
+    from search.backends.elasticsearch.client import connect  # noqa: PLC0415 likewise
 
     engine = ClusterEngine(connect(CLUSTER.split(",")), "signpost-benchmark")
     engine.replace_all(("listing", each.as_document()) for each in listings)

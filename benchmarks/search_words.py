@@ -36,17 +36,20 @@ settings.configure(
 )
 django.setup()
 
-from search import crisis, spelling, synonyms, words
-from search.document import SearchDocument
-from search.engines import engine
-from search.request import SearchRequest
-from search.suggestions import suggestions
-from search.synonyms import Group, Thesaurus
+from search.backends import engine
+from search.crisis import detection as crisis_detection
+from search.documents import SearchDocument
+from search.lexicon import thesaurus as lexicon_thesaurus
+from search.lexicon.thesaurus import Group, Thesaurus
+from search.lib import analysis
+from search.pipeline import spelling
+from search.pipeline.autocomplete import suggestions
+from search.query import SearchRequest
 
 
 def vocabulary() -> list[str]:
     """English words, commonest first, none of which says nothing."""
-    lines = (words.DATA / "english_words.txt").read_text(encoding="utf-8").splitlines()
+    lines = (analysis.DATA / "english_words.txt").read_text(encoding="utf-8").splitlines()
     return [line for line in lines if len(line) > 3 and not line.startswith("#")][:20_000]
 
 
@@ -70,7 +73,7 @@ def main(documents: int) -> None:
     thesaurus = Thesaurus(groups)
     print(f"making {SYNONYMS} synonyms ready, once a version: {(time.perf_counter() - started) * 1000:.0f} ms")
     report("looking a question up in them", thesaurus.concepts, questions)
-    with synonyms.trying(()):
+    with lexicon_thesaurus.trying(()):
         begun = [beginning(each, chance) for each in questions]
         report("suggestions, from two letters on", suggestions, begun)
         report("suggestions for one slip", suggestions, [slip(each, chance) for each in questions])
@@ -79,7 +82,7 @@ def main(documents: int) -> None:
         report("a question with one slip", spelling.corrected, [slip(each, chance) for each in questions])
         report("a search", lambda text: engine().search(SearchRequest(text)), questions)
     report("the same with synonyms", lambda text: ask_with(thesaurus, text), questions)
-    report("hearing danger", crisis.themes, questions)
+    report("hearing danger", crisis_detection.themes, questions)
 
 
 def ask_with(thesaurus: Thesaurus, text: str) -> object:
@@ -106,7 +109,7 @@ def raw_titles(documents: int) -> Callable[[str], object]:
     link.execute("INSERT INTO raw (raw) VALUES ('optimize')")
 
     def ask(typed: str) -> object:
-        query = " AND ".join(f'"{word}"*' for word in words.plain(typed))
+        query = " AND ".join(f'"{word}"*' for word in analysis.plain(typed))
         return link.execute("SELECT title FROM raw WHERE raw MATCH ? ORDER BY rank LIMIT 8", (query,)).fetchall()
 
     return ask

@@ -11,7 +11,8 @@ from django.core.exceptions import ImproperlyConfigured
 from django.db import connections
 
 from cms.models import SiteLaunch
-from search import clock, crisis_contacts
+from search.crisis import checks as crisis_checks
+from search.lib import dates
 from search.models import CrisisContact
 
 logger = logging.getLogger(__name__)
@@ -32,7 +33,7 @@ def _describe_problems() -> str:
 
 
 def _of_crisis_contacts() -> Iterator[str]:
-    refusals = list(crisis_contacts.refusals(CrisisContact.objects.all(), on=clock.today()))
+    refusals = list(crisis_checks.refusals(CrisisContact.objects.all(), on=dates.today()))
     if refusals:
         yield "People in danger would be sent to numbers that may be wrong."
         yield from refusals

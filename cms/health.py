@@ -6,8 +6,8 @@ from collections.abc import Callable
 from django.db import connection
 
 from governance.ledger import triggers
-from search.engines import engine
-from search.request import SearchRequest
+from search.backends import engine
+from search.query import SearchRequest
 
 log = logging.getLogger(__name__)
 

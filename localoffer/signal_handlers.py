@@ -40,7 +40,7 @@ from localoffer.privacy.actions import (
     keep_what_is_left_secret,
 )
 from localoffer.search.documents import GUIDE
-from search import outbox
+from search.indexing import outbox
 
 OF_A_SERVICE: tuple[type[Model], ...] = (ServiceTerm, ServiceAnswer, Language, ServiceArea)
 OF_A_SERVICE_OR_PLACE: tuple[type[Model], ...] = (Schedule, CostOption, Contact, Phone)

@@ -1,4 +1,4 @@
-"""The search app."""
+"""The search engine. Other apps register their documents with it; it imports none of them."""
 
 from signpost import renamed
 

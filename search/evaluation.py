@@ -10,9 +10,9 @@ from urllib.parse import urlencode
 
 from django.http import QueryDict
 
-from .answering import answer
-from .asking import read_parameters
-from .engines import engine
+from search.backends import engine
+from search.pipeline.parameters import read_parameters
+from search.pipeline.run import answer
 
 FIRST = 3
 DEPTH = 10

@@ -18,14 +18,14 @@ import msgpack
 import osgb
 from django.db import transaction
 
-from .area import area, named_places
-from .document import Point
-from .models import KnownPlace, LoadedTable, Postcode
-from .request import Near
-from .tables import lines, rows
-from .understanding.parts import PlaceNamed
-from .understanding.reading import Span
-from .words import DATA, plain, stop_words
+from search.documents import Point
+from search.lib.analysis import DATA, plain, stop_words
+from search.lib.area import area, named_places
+from search.lib.data_files import lines, rows
+from search.models import KnownPlace, LoadedTable, Postcode
+from search.parser.tokens import Span
+from search.parser.types import PlaceNamed
+from search.query import Near
 
 ATTRIBUTION = (
     "Contains OS data © Crown copyright and database right. Contains Royal Mail data © Royal Mail copyright and "

@@ -5,7 +5,7 @@ import csv
 from dataclasses import dataclass, fields
 from functools import cache
 
-from .words import DATA
+from search.lib.analysis import DATA
 
 SOON_DAYS = 14
 FRESH_DAYS = 183

@@ -2,9 +2,9 @@
 
 from wagtail import hooks
 
-from .crisis_contact_screens import CrisisContactViewSet
-from .unmet_need_screen import UnmetNeedViewSet
-from .viewsets import SearchWordsViewSetGroup
+from search.crisis.admin import CrisisContactViewSet
+from search.synonyms.admin import SearchWordsViewSetGroup
+from search.unmet_needs.admin import UnmetNeedViewSet
 
 
 @hooks.register("register_admin_viewset")

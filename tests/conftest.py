@@ -55,10 +55,10 @@ PROVED_ON_SQLITE = (
     "localoffer/search/test_hostile_queries.py",
     "localoffer/search/test_views.py",
     "localoffer/search/test_openapi.py",
-    "search/test_engine_against_brute_force.py",
+    "search/backends/test_against_brute_force.py",
     "search/test_other_directories.py",
-    "search/test_sent_back.py",
-    "search/test_soft_filters.py",
+    "search/pipeline/test_round_trip.py",
+    "search/pipeline/test_soft_filters.py",
 )
 
 

@@ -6,7 +6,8 @@ from django.http import HttpRequest
 from wagtail.admin.ui.components import Component
 
 from cms.checks import has_launched
-from search import clock, crisis_contacts
+from search.crisis import checks as crisis_checks
+from search.lib import dates
 from search.models import CrisisContact
 
 
@@ -26,5 +27,5 @@ def add_crisis_contacts_warning(request: HttpRequest, panels: list[Component]) -
     """Warn the people who can confirm the crisis contacts when a live site's check is overdue."""
     if not request.user.has_perm("search.change_crisiscontact") or not has_launched():
         return
-    if problems := list(crisis_contacts.refusals(CrisisContact.objects.all(), on=clock.today())):
+    if problems := list(crisis_checks.refusals(CrisisContact.objects.all(), on=dates.today())):
         panels.append(CrisisContactsWarning(problems))

@@ -12,8 +12,8 @@ from wagtail.models import Locale, Page, Site, Task, Workflow
 
 import governance.bootstrap
 import localoffer.bootstrap
-import search.keeping
-import search.setting_up
+import search.bootstrap
+import search.indexing.actions
 from cms.accounts.groups import make_roles
 from cms.bootstrap import static_files
 from cms.bootstrap.legal_pages import make_legal_pages
@@ -30,7 +30,7 @@ def set_up(report: Report) -> None:
     static_files.collect()
     fill(report)
     report("search index")
-    search.keeping.bring_up_to_date()
+    search.indexing.actions.bring_up_to_date()
 
 
 def fill(report: Report) -> None:
@@ -43,7 +43,7 @@ def fill(report: Report) -> None:
     report("vocabularies, terms and holidays")
     localoffer.bootstrap.set_up()
     report("postcodes, places and crisis contacts")
-    search.setting_up.set_up()
+    search.bootstrap.set_up()
     report("guards of the record")
     governance.bootstrap.set_up()
     report("roles")

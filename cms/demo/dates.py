@@ -9,7 +9,7 @@ from typing import Any
 
 from django.utils import timezone
 
-from search.document import DAYS
+from search.documents import DAYS
 
 _RELATIVE = re.compile(rf"@(today|{'|'.join(DAYS)})([+-]\d+)?")
 

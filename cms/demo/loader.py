@@ -10,7 +10,7 @@ from django.db import transaction
 from django.utils import timezone
 from wagtail.models import Site
 
-import search.keeping
+import search.indexing.actions
 from cms.demo import accounts
 from cms.demo.dates import resolve, resolve_text
 from cms.demo.governance import boards, executive, meetings, oversight
@@ -34,8 +34,8 @@ from localoffer import emails as localoffer_emails
 from localoffer.guides.importer import import_guides
 from localoffer.imports.actions.run import import_services
 from localoffer.models import SchoolTerm, Source
-from search import outbox
-from search.clock import today
+from search.indexing import outbox
+from search.lib.dates import today
 from signpost.resources import package_path
 
 FILES = package_path("cms.demo", "data")
@@ -50,7 +50,7 @@ def load(report: Callable[[str], None]) -> bool:
     with outbox.gathering():
         _load_records(report)
     report("search index")
-    search.keeping.bring_up_to_date()
+    search.indexing.actions.bring_up_to_date()
     with transaction.atomic():
         site.demonstration = True
         site.site_name = "Coventry SEND"

@@ -12,8 +12,9 @@ from governance.models.decisions import DecisionQuerySet
 from governance.models.redaction import reader
 from governance.public.presenters import decision as decision_presenters
 from governance.public.presenters import decision_list
-from search import outbox, registries
-from search.document import SearchDocument
+from search import registry
+from search.documents import SearchDocument
+from search.indexing import outbox
 
 SOURCE = "decision"
 PREFIX = "decision:"
@@ -21,8 +22,8 @@ PREFIX = "decision:"
 
 def register() -> None:
     """Makes decisions findable, and every change of one known to search within its transaction."""
-    registries.register_source(
-        registries.DocumentSource(
+    registry.register_source(
+        registry.DocumentSource(
             SOURCE,
             documents=lambda: documents(decision_list.public_decisions().made()),
             document=lambda id: next(documents_of([id]), None),

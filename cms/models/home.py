@@ -14,8 +14,9 @@ from localoffer.feedback.selectors import last_change
 from localoffer.listings.sessions import by_day, each_once, week, weekend
 from localoffer.schedules.school_calendar import school_calendar
 from localoffer.search.browse import ages, areas_of_need, first_needs
-from search import clock, crisis
-from search.once import while_answering
+from search.crisis import detection as crisis_detection
+from search.lib import dates
+from search.lib.request_cache import while_answering
 
 SEARCH = "/local-offer/search/"
 
@@ -97,7 +98,7 @@ class HomePage(Page):
     def get_context(self, request: HttpRequest, *args: Any, **kwargs: Any) -> dict[str, Any]:
         """The page with its ways on, what is on, what changed last after a comment, and whom to call in danger."""
         context: dict[str, Any] = super().get_context(request, *args, **kwargs)
-        now, calendar = clock.now(), school_calendar()
+        now, calendar = dates.now(), school_calendar()
         days = week(now, calendar)
         this_week = (session for day in days for session in day.sessions)
         this_weekend = weekend(days, now.date())[:SHOWN_OF_A_WEEKEND]
@@ -109,5 +110,5 @@ class HomePage(Page):
             "weekend": this_weekend,
             "public_holidays": [day.on for day in by_day(this_weekend) if day.is_public_holiday],
             "last_change": last_change(),
-            "crisis_contacts": crisis.contacts(),
+            "crisis_contacts": crisis_detection.contacts(),
         }

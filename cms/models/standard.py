@@ -13,7 +13,7 @@ from wagtail.models import Page, Site
 from governance.documents.pages import GovernedPage
 from localoffer.models import Service
 from localoffer.privacy.masking import said_of
-from search import crisis
+from search.crisis import detection as crisis_detection
 from signpost.reserved_urls import OrdinaryPageMixin
 
 LONGEST = 500
@@ -93,5 +93,5 @@ class StandardPage(OrdinaryPageMixin, Page):
         context: dict[str, Any] = super().get_context(request, *args, **kwargs)
         return context | {
             "about": asked_about(request.GET.get("about", "")) if self.shows_contacts else None,
-            "crisis_contacts": crisis.contacts() if self.is_about_danger else (),
+            "crisis_contacts": crisis_detection.contacts() if self.is_about_danger else (),
         }

@@ -10,7 +10,7 @@ from django.utils import timezone
 
 from localoffer.lib import formatting as directory_wording
 from localoffer.lib.phone_numbers import dialled
-from search.wording import miles
+from search.lib.formatting import miles
 
 Moment = TypeVar("Moment", date, datetime)
 

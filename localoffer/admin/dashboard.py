@@ -13,7 +13,8 @@ from localoffer.admin import todo
 from localoffer.coverage.selectors import Standing, checklist
 from localoffer.imports.actions.plan import UNDECIDED
 from localoffer.models import Comment, ImportPlan, PaperRequest, SafeguardingAlert
-from search import clock, crisis_contacts
+from search.crisis import checks as crisis_checks
+from search.lib import dates
 from search.models import CrisisContact
 
 # How many, of what, how the line goes on, and where it leads.
@@ -32,7 +33,7 @@ class WorkPanel(Component):
         self.user = user
 
     def get_context_data(self, parent_context: dict[str, Any] | None) -> dict[str, Any]:
-        return {"lines": list(lines(self.user, today=clock.today()))}
+        return {"lines": list(lines(self.user, today=dates.today()))}
 
 
 def lines(user: PermissionsMixin, *, today: date) -> Iterator[Line]:
@@ -69,8 +70,8 @@ def _safeguarding_lines(user: PermissionsMixin) -> Iterator[Line]:
 
 def _crisis_contacts(today: date) -> Iterator[Line]:
     """Count the crisis contacts whose check is overdue or due within a month."""
-    late = today + crisis_contacts.NOTICE
-    if count := sum(1 for _ in crisis_contacts.refusals(CrisisContact.objects.all(), on=late)):
+    late = today + crisis_checks.NOTICE
+    if count := sum(1 for _ in crisis_checks.refusals(CrisisContact.objects.all(), on=late)):
         yield count, "number", "for people in danger to check and confirm", reverse("crisis_contacts:confirm")
 
 

@@ -25,7 +25,7 @@ from localoffer.models import (
 )
 from localoffer.permissions import still_may
 from localoffer.privacy.masking import who_repeat
-from search.academic_year import AcademicYear
+from search.lib.dates import AcademicYear
 
 Find = Callable[[date], QuerySet]
 NOTICE_OF_TERMS = timedelta(days=120)

@@ -55,7 +55,7 @@ from localoffer.reviews.admin.overview import ReviewViewSet
 from localoffer.reviews.admin.rules import ReviewRuleViewSet
 from localoffer.taxonomy.admin import TermViewSet
 from localoffer.webhooks.admin import WebhookMessageViewSet, WebhookViewSet
-from search import clock
+from search.lib import dates
 
 TIMES = [
     FieldPanel("description"),
@@ -105,7 +105,7 @@ class WorkFilter(ToDoFilter):
     def filter(self, qs: QuerySet, value: str) -> QuerySet:
         if not value:
             return qs
-        found = todo.found(self.works, value, today=clock.today())
+        found = todo.found(self.works, value, today=dates.today())
         return qs.filter(pk__in=found.order_by().values("pk"))
 
 

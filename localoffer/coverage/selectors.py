@@ -12,8 +12,8 @@ from django.urls import reverse
 
 from localoffer.models import AnnualReport, CoverageRow, GuidePage, Service, ShortBreaksStatement
 from localoffer.privacy.masking import said_of
-from search import clock
-from search.academic_year import AcademicYear
+from search.lib import dates
+from search.lib.dates import AcademicYear
 
 # Rows of the checklist that each page is about.
 OF_THE_REPORT = ("LO48", "LO52")
@@ -24,7 +24,7 @@ A_YEAR = timedelta(days=365)  # as often as the law asks for one
 def counted() -> Iterator[tuple[str, str, str]]:
     """(code, name, address): last school year's report once it is frozen, and until then the one before for the year that
     it holds; the statement while it says what it has to and its review is not overdue."""
-    today = clock.today()
+    today = dates.today()
     last = AcademicYear.of(today).before
     holds = Q(begins=last.begins) | Q(begins=last.before.begins, frozen_on__gt=today - A_YEAR)
     report = AnnualReport.objects.latest_versions().filter(holds).first()
@@ -125,7 +125,7 @@ def checklist() -> Checklist:
 
 def _listings() -> dict[str, list[Counted]]:
     found: dict[str, list[Counted]] = defaultdict(list)
-    public = Service.objects.published().not_over(clock.today()).exclude(statutory=[]).order_by("name", "pk")
+    public = Service.objects.published().not_over(dates.today()).exclude(statutory=[]).order_by("name", "pk")
     masked = {each.pk: said_of(each)(each.name) for each in public.with_a_secret().with_secrets()}
     for key, name, slug, codes in public.values_list("pk", "name", "slug", "statutory"):
         for code in dict.fromkeys(codes):

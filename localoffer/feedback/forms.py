@@ -13,7 +13,7 @@ from localoffer.lib import antispam
 from localoffer.lib.antispam import SealedForm
 from localoffer.models import Comment, CommentState, Ground, Theme
 from localoffer.permissions import who_may
-from search import clock
+from search.lib import dates
 
 LONGEST = 5_000
 FEWEST_FIGURES = 6  # of a phone number
@@ -89,7 +89,7 @@ class AnswerForm(OpenForm):
 
     def clean_act_by(self) -> date | None:
         day: date | None = self.cleaned_data["act_by"]
-        if day and day < clock.today() and day != self.instance.act_by:
+        if day and day < dates.today() and day != self.instance.act_by:
             raise forms.ValidationError("Choose a day that is still to come.")
         return day
 

@@ -11,7 +11,7 @@ from wagtail.log_actions import log
 from localoffer.emails import tell
 from localoffer.models import Comment, OfferSettings, SafeguardingAlert
 from localoffer.permissions import who_may
-from search import crisis
+from search.crisis import detection as crisis_detection
 
 READ = "read_disclosure"
 # The query parameter that makes a confirmation page show the urgent contacts.
@@ -27,9 +27,9 @@ class Concern(Enum):
 
 def screen_text(text: str) -> Concern | None:
     """Run the full detector on `text`. A failure counts as a match; never raises."""
-    if crisis.is_named(text):
+    if crisis_detection.is_named(text):
         return Concern.PHRASE
-    return Concern.CLASSIFIER if crisis.is_detected(text) else None
+    return Concern.CLASSIFIER if crisis_detection.is_detected(text) else None
 
 
 def screen_submission(*, text: str, source: str, contact: str) -> Concern | None:

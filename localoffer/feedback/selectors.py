@@ -9,7 +9,7 @@ from django.db.models import Count
 
 from localoffer.models import Comment, CommentState, Ground, Theme
 from localoffer.privacy.masking import masked_comment
-from search.academic_year import AcademicYear
+from search.lib.dates import AcademicYear
 
 A_PAGE = 20
 

@@ -13,13 +13,13 @@ from localoffer.lib import antispam
 from localoffer.lib.csrf import from_our_own_page
 from localoffer.models import Comment, Theme
 from localoffer.privacy.masking import masked_comment
-from search import clock
-from search.crisis import urgent_letter
+from search.crisis.detection import urgent_letter
+from search.lib import dates
 
 
 @require_safe
 def comments(request: HttpRequest) -> HttpResponse:
-    page = said_and_done(theme=request.GET.get("theme", ""), page=request.GET.get("page", ""), today=clock.today())
+    page = said_and_done(theme=request.GET.get("theme", ""), page=request.GET.get("page", ""), today=dates.today())
     return render(request, "localoffer/feedback/comments.html", {"page": page, "themes": Theme.choices})
 
 
@@ -55,7 +55,7 @@ def send(request: HttpRequest) -> HttpResponse:
 def own(request: HttpRequest, token: str) -> HttpResponse:
     found = get_object_or_404(Comment.objects.with_secrets(), token=token)
     urgent = urgent_letter(found.words)  # as whoever it was sent to
-    context = {"comment": masked_comment(found), "urgent": urgent, "today": clock.today()}
+    context = {"comment": masked_comment(found), "urgent": urgent, "today": dates.today()}
     return render(request, "localoffer/feedback/own_comment.html", context)
 
 

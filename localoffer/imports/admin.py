@@ -38,7 +38,7 @@ from localoffer.imports.summary import summary
 from localoffer.imports.term_mapping import Terms
 from localoffer.models import Choice, ImportPlan, Outcome, PlanRow, PlanState, RowKind, Service, Source, TermMapping
 from localoffer.models.imports import PlanRowQuerySet
-from search import clock
+from search.lib import dates
 from signpost.transactions import batch_transaction, batched, update_in_batches
 
 A_PAGE = 25
@@ -155,7 +155,7 @@ class PlanView(OnePlan, TemplateView):
 
     def _with_summaries(self, rows: Iterable[PlanRow]) -> list[tuple[PlanRow, list[tuple[str, str]]]]:
         """Each row; of a new listing, which nothing here can be compared with, also what it says."""
-        source, today = self.object.source.name, clock.today()
+        source, today = self.object.source.name, dates.today()
         terms = Terms(source=source)
         return [
             (row, list(summary(listing(row.row, terms=terms, source=source), today=today)))

@@ -8,7 +8,7 @@ from uuid import UUID
 from localoffer.imports.types import Listing
 from localoffer.match_keys import plain_address, plain_phones, plain_postcode
 from localoffer.models import Contact, Phone, Service, ServiceAtLocation, SourceRecord
-from search.twins import short_name
+from search.backends.duplicates import short_name
 
 # Of the words of both names, how many they share.
 ALIKE = 0.5

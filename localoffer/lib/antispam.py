@@ -13,7 +13,7 @@ from django.core import signing
 from django.core.cache import cache
 from django.utils.crypto import salted_hmac
 
-from search import crisis
+from search.crisis import detection as crisis_detection
 
 SALT = "localoffer.comment-form"
 SECONDS_TO_WRITE = 3  # nobody writes faster
@@ -90,9 +90,9 @@ class SealedForm(forms.Form):
         return "\n".join(filter(None, (self.data.get(name, "").strip() for name in self.letters)))
 
     @property
-    def urgent(self) -> crisis.Urgent | None:
+    def urgent(self) -> crisis_detection.Urgent | None:
         """The urgent contacts, if the free text suggests danger. Also available when the form is invalid."""
-        return crisis.urgent_letter(self.free_text)
+        return crisis_detection.urgent_letter(self.free_text)
 
     def clean_website(self) -> str:
         if self.cleaned_data["website"]:

@@ -2,7 +2,7 @@
 
 from math import asin, cos, radians, sin, sqrt
 
-from search.document import Point
+from search.documents import Point
 
 EARTH_MILES = 3958.8  # mean radius (IUGG)
 

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from datetime import time
 from itertools import pairwise, product
 
-from search.document import DAYS
+from search.documents import DAYS
 
 WRITTEN = re.compile(r"(\d{1,2})(?:[:.]?(\d{2})(?::\d{2})?)?\s*([ap])?\.?(?:m\b\.?)?", re.IGNORECASE)
 # Of such an hour without am or pm nobody knows, but few mean the morning.

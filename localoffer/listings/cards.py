@@ -10,7 +10,7 @@ from localoffer.schedules.descriptions import is_to_come, one_off_day, pattern, 
 from localoffer.schedules.occurrences import last_day
 from localoffer.schedules.timetable import cancelled
 from search import geography
-from search.area import area
+from search.lib.area import area
 
 LONGEST_SUMMARY = 220
 PATTERNS_SHOWN = 2

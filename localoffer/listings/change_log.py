@@ -5,7 +5,7 @@ from typing import Any
 
 from localoffer.models import ChangedListing
 from localoffer.privacy.masking import keep_addresses_secret
-from search import outbox
+from search.indexing import outbox
 
 SERVICE = "service"
 

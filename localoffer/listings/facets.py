@@ -21,7 +21,7 @@ from localoffer.models import (
 from localoffer.models.services import NO_DIAGNOSIS, WITHOUT_DIAGNOSIS
 from localoffer.schedules.descriptions import is_to_come
 from localoffer.schedules.occurrences import SchoolCalendar, weekdays
-from search.document import DAY_PARTS, DAYS, half_hours, slots
+from search.documents import DAY_PARTS, DAYS, half_hours, slots
 
 # "Free", "It is free for families"; not "Free for under-5s", which is only somebody's price.
 FREE = re.compile(

@@ -10,7 +10,7 @@ from enum import StrEnum
 from django.db.models import Q
 
 from localoffer.models import Kind, ReviewRule, Service
-from search.once import once_an_answer
+from search.lib.request_cache import once_an_answer
 
 
 class Freshness(StrEnum):

@@ -39,9 +39,9 @@ from localoffer.privacy.masking import masked
 from localoffer.schedules.descriptions import is_to_come, one_off_day, pattern, season
 from localoffer.schedules.occurrences import Occurrence, SchoolCalendar, last_day, occurrences_of
 from localoffer.schedules.timetable import NotOn, cancelled, timetable
-from search import crisis
-from search.document import Point
-from search.once import once_an_answer
+from search.crisis import detection as crisis_detection
+from search.documents import Point
+from search.lib.request_cache import once_an_answer
 
 # Who may come, and whether somebody has to say so first.
 TIERS = {
@@ -360,7 +360,7 @@ def is_about_danger(service: Service) -> bool:
     what it is called."""
     if service.is_about_danger is not None:
         return service.is_about_danger
-    return crisis.is_about((service.name, service.alternate_name, *service.also_called))
+    return crisis_detection.is_about((service.name, service.alternate_name, *service.also_called))
 
 
 def every_way(service: Service) -> tuple[Way, ...]:

@@ -3,9 +3,9 @@ at the moment of asking."""
 
 from typing import TYPE_CHECKING
 
-from search import registries
-from search.likeness import like
-from search.request import Hit, Near
+from search import registry
+from search.pipeline.more_like_this import like
+from search.query import Hit, Near
 
 if TYPE_CHECKING:
     from localoffer.models import Service
@@ -37,7 +37,7 @@ def listings_like(service: "Service") -> tuple[Hit, ...]:
 
 def _kinds() -> tuple[str, ...]:
     """The kinds of what one can go to or ring."""
-    return tuple(term.code for term in registries.vocabulary("kind") if term.code not in KINDS_THAT_EXPLAIN)
+    return tuple(term.code for term in registry.vocabulary("kind") if term.code not in KINDS_THAT_EXPLAIN)
 
 
 def _place(service: "Service") -> Near | None:

@@ -16,7 +16,7 @@ from localoffer.models import Flag, Kind, Location, Reach, Schedule, Service, St
 from localoffer.models.services import ServiceQuerySet
 from localoffer.privacy.masking import said_of
 from localoffer.schedules.occurrences import HORIZON, SchoolCalendar, planned
-from search.request import Near
+from search.query import Near
 
 THINGS_TO_DO = (Kind.ACTIVITY, Kind.EVENT)
 DAYS_OF_A_WEEK = 7

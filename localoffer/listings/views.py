@@ -12,10 +12,10 @@ from localoffer.listings.sessions import sessions_of
 from localoffer.models import Service, ServiceSlug
 from localoffer.privacy.masking import said_of
 from localoffer.schedules.school_calendar import school_calendar
-from search import clock
-from search.asking import Asked
-from search.json_shape import hit_as_json
-from search.request import SearchRequest
+from search.lib import dates
+from search.pipeline.parameters import Asked
+from search.pipeline.serializers import hit_as_json
+from search.query import SearchRequest
 
 NOT_AVAILABLE = "This listing is not available"
 
@@ -28,8 +28,8 @@ def service(request: HttpRequest, slug: str) -> HttpResponse:
         return redirect("localoffer:service", slug=found.slug, permanent=True)
     if not found.is_public:
         return _not_available(request, found)
-    listing = public_listing(found, now=clock.now(), calendar=school_calendar())
-    context = {"listing": listing, "slug": slug, "hits": listings_like(found), "today": clock.today()}
+    listing = public_listing(found, now=dates.now(), calendar=school_calendar())
+    context = {"listing": listing, "slug": slug, "hits": listings_like(found), "today": dates.today()}
     return render(request, "localoffer/listings/listing.html", context)
 
 
@@ -48,9 +48,9 @@ def service_calendar(request: HttpRequest, slug: str) -> HttpResponse:
     fetched before then forgets; it would keep them where the file is not found."""
     held = get_object_or_404(ServiceSlug, slug=slug)
     found = get_object_or_404(Service.objects.with_secrets(), pk=held.service_id)
-    sessions = sessions_of(found, now=clock.now(), calendar=school_calendar())
+    sessions = sessions_of(found, now=dates.now(), calendar=school_calendar())
     name = said_of(found)(found.name) if found.is_public else NOT_AVAILABLE
-    file = calendar_file(name, sessions, site=settings.SITE_URL, now=clock.now())
+    file = calendar_file(name, sessions, site=settings.SITE_URL, now=dates.now())
     return HttpResponse(file, content_type=CONTENT_TYPE)
 
 

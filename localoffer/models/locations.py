@@ -14,7 +14,7 @@ from localoffer.models.base import History, Leaving, LeavingQuerySet, Tracked
 from localoffer.models.organisations import Organization
 from localoffer.models.taxonomy import Term
 from search import geography
-from search.document import Point
+from search.documents import Point
 
 OUTCODE = re.compile(r"^\s*([A-Za-z]{1,2}[0-9][A-Za-z0-9]?)(?:\s*[0-9][A-Za-z]{2})?\s*$")
 WHOLE = re.compile(r"[A-Z]{1,2}[0-9][A-Z0-9]?[0-9][A-Z]{2}")

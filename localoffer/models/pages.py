@@ -15,8 +15,8 @@ from localoffer.models.fields import Lines
 from localoffer.models.services import AGE
 from localoffer.models.taxonomy import Term
 from localoffer.search.browse import front, shelves
-from search import crisis
-from search.once import while_answering
+from search.crisis import detection as crisis_detection
+from search.lib.request_cache import while_answering
 from signpost.reserved_urls import OrdinaryPageMixin
 
 
@@ -163,7 +163,9 @@ class GuidePage(Page):
         text, words = before_and_from(self.html, "words-used-here")
         context = {"guide": self, "text": text, "words": words, "helpers": helpers}
         said = self.is_about_danger
-        context["is_about_danger"] = crisis.is_about((self.title, *self.also_called)) if said is None else said
+        context["is_about_danger"] = (
+            crisis_detection.is_about((self.title, *self.also_called)) if said is None else said
+        )
         return super().get_context(request, *args, **kwargs) | context
 
 

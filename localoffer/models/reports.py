@@ -19,7 +19,7 @@ from wagtail.models import Page
 
 from localoffer.lib.outline import Paper, from_values
 from localoffer.models.base import History, Tracked
-from search.academic_year import AcademicYear
+from search.lib.dates import AcademicYear
 
 
 class Duty(models.TextChoices):

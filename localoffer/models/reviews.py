@@ -16,7 +16,7 @@ from localoffer.models.base import History, Tracked
 from localoffer.models.locations import AccessFact
 from localoffer.models.organisations import Organization
 from localoffer.models.services import CheckedBy, Kind, Service, ServiceAtLocation, ServiceQuerySet
-from search import clock
+from search.lib import dates
 
 # One bad night is nobody's work.
 NIGHTS_TO_BE_BROKEN = 2
@@ -267,7 +267,7 @@ class ReviewRequest(models.Model):
     def running(self) -> ServiceQuerySet:
         """The public listings it asks about. One that has another organisation by now is not for this one to answer for."""
         own = Service.objects.filter(review_requests=self, organization=self.organization_id)
-        return own.shown_or_hidden().not_over(clock.today())
+        return own.shown_or_hidden().not_over(dates.today())
 
     def unanswered(self) -> ServiceQuerySet:
         """Those that nobody has answered for since it was opened. One of which a change waits is asked about once we have

@@ -31,7 +31,7 @@ from localoffer.oruk.selectors import (
 )
 from localoffer.oruk.serializers import Shaper, organization, public_parents, stand_in, taken_down
 from localoffer.taxonomy.identifiers import Taxonomies
-from search.document import Point
+from search.documents import Point
 
 Values = dict[str, Any]
 

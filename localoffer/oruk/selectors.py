@@ -15,8 +15,8 @@ from localoffer.models import LocationType, Organization, Reach, Schedule, Servi
 from localoffer.models.services import ServiceQuerySet, secrets_of_organization
 from localoffer.privacy.masking import masked_organization, said_of
 from localoffer.schedules.occurrences import DAYS
-from search.area import area
-from search.document import Point
+from search.documents import Point
+from search.lib.area import area
 from search.models import Postcode
 
 EARTH = 6_371_000.0  # metres

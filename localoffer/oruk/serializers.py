@@ -27,7 +27,7 @@ from localoffer.oruk.selectors import organizations
 from localoffer.oruk.send_text import of_access, of_time, with_words
 from localoffer.privacy.masking import masked, masked_organization, said_of
 from localoffer.taxonomy.identifiers import EXPORTED, term_id, term_shape
-from search.area import area
+from search.lib.area import area
 
 Values = dict[str, Any]
 Part = Service | ServiceAtLocation

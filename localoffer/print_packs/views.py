@@ -6,8 +6,9 @@ from django.shortcuts import render
 from django.views.decorators.http import require_safe
 
 from localoffer.print_packs.selectors import Asked, pack
-from search import clock, registries
-from search.once import while_answering
+from search import registry
+from search.lib import dates
+from search.lib.request_cache import while_answering
 
 # The vocabularies to choose from, with what stands for all of each.
 CHOICES = {"need": "Any need", "topic": "Anything"}
@@ -35,7 +36,7 @@ class PackForm(forms.Form):
     large = forms.BooleanField(label="In large print", required=False)
 
     def __init__(self, data: QueryDict) -> None:
-        data, terms = data.copy(), {name: registries.vocabulary(name) for name in CHOICES}
+        data, terms = data.copy(), {name: registry.vocabulary(name) for name in CHOICES}
         for name in CHOICES:
             merged = {before: term.code for term in terms[name] for before in term.formerly}
             code = data.get(name, "")
@@ -66,7 +67,7 @@ class PackForm(forms.Form):
 def print_pack(request: HttpRequest) -> HttpResponse:
     form = PackForm(request.GET)
     is_asked = bool(request.GET) and form.is_valid()
-    found = pack(form.asked, today=clock.today()) if is_asked else None
+    found = pack(form.asked, today=dates.today()) if is_asked else None
     asked = form.asked if is_asked else Asked()
-    context = {"form": form, "pack": found, "asked": asked, "today": clock.today()}
+    context = {"form": form, "pack": found, "asked": asked, "today": dates.today()}
     return render(request, "localoffer/print_packs/print_pack.html", context)

@@ -14,7 +14,7 @@ from django.utils import timezone
 from localoffer.emails import tell
 from localoffer.lib.tokens import SignedKeys
 from localoffer.models import Provider, SignInLink
-from search import clock
+from search.lib import dates
 
 GOOD_FOR = timedelta(hours=1)
 MOST_AN_HOUR = 5  # links to one address
@@ -85,7 +85,7 @@ def signed_in(request: HttpRequest) -> Provider | None:
 
 @transaction.atomic
 def accept_terms(*, provider: Provider) -> None:
-    provider.terms_accepted_on = clock.today()
+    provider.terms_accepted_on = dates.today()
     provider.save(update_fields=["terms_accepted_on"])
 
 

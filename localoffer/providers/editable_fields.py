@@ -46,7 +46,7 @@ from localoffer.privacy.actions import take_back_agreement
 from localoffer.providers.form_fields import ClockField, DayField, PoundsField
 from localoffer.schedules.descriptions import DAY_NAMES, in_words, pattern
 from localoffer.schedules.occurrences import DAYS
-from search import clock
+from search.lib import dates
 
 LONGEST = 5_000
 NEW = "new"
@@ -418,7 +418,7 @@ class Times(Part):
         day = cleaned["day"].isoformat() if cleaned.get("day") else None
         if (old is None and day) or (old and "day" in old):
             value["day"] = day
-            if day and day < clock.today().isoformat() and day != (old or {}).get("day"):
+            if day and day < dates.today().isoformat() and day != (old or {}).get("day"):
                 raise ValidationError({"day": "This day is over. Write one that is still to come."})
         if (old is None and (days or not day)) or (old and "byday" in old):
             value["byday"] = days
@@ -603,7 +603,7 @@ class People(Part):
             return dict(old)
         if any(said.values()) and not cleaned.get("agreed"):
             raise ValidationError({"agreed": "Ask them first. Tick this when they agree."})
-        return said | {"agreed": clock.today().isoformat() if any(said.values()) else None}
+        return said | {"agreed": dates.today().isoformat() if any(said.values()) else None}
 
     def check(self, given: dict[str, Any]) -> None:
         if not any(given[name] for name in self.words):

@@ -6,11 +6,11 @@ from django.shortcuts import render
 from localoffer.listings.presenters import public_listing
 from localoffer.models import Service
 from localoffer.schedules.school_calendar import school_calendar
-from search import clock
+from search.lib import dates
 
 
 def preview_page(request: HttpRequest, service: Service, *, base: str) -> HttpResponse:
     """The page of `service` as it stands in memory. `base` says who looks: provider, admin, or version."""
-    listing = public_listing(service, now=clock.now(), calendar=school_calendar())
-    context = {"listing": listing, "slug": service.slug, "hits": (), "today": clock.today(), "base": base}
+    listing = public_listing(service, now=dates.now(), calendar=school_calendar())
+    context = {"listing": listing, "slug": service.slug, "hits": (), "today": dates.today(), "base": base}
     return render(request, "localoffer/providers/preview.html", context)

@@ -8,7 +8,7 @@ from localoffer.lib import clusters
 from localoffer.models import Service, Status
 from localoffer.providers.editable_fields import TIMES, Value
 from localoffer.schedules.occurrences import SchoolCalendar, planned
-from search import clock
+from search.lib import dates as date_utils
 
 MOST_DATES = 100  # more than a term of a daily club
 MOST_WEEKS = 520
@@ -52,7 +52,7 @@ def closed() -> dict[str, Value]:
 
 def _places(is_open: bool) -> Callable[[int | None], dict[str, Value]]:
     def said(weeks: int | None) -> dict[str, Value]:
-        today = clock.today().isoformat()
+        today = date_utils.today().isoformat()
         return {"waiting_open": is_open, "waiting_weeks": weeks, "waiting_as_of": today}
 
     return said

@@ -30,7 +30,8 @@ from localoffer.reviews.actions.confirm import has_own_access, to_read_again
 from localoffer.reviews.actions.flag import flag
 from localoffer.reviews.forms import ROLES
 from localoffer.schedules.school_calendar import school_calendar
-from search import clock, crisis
+from search.crisis import detection as crisis_detection
+from search.lib import dates
 
 PAGES = dict(editable_fields.PAGES)
 # In the address of the page after a claim in which a danger was named: its words are nowhere else on the way there.
@@ -93,7 +94,7 @@ def front(request: HttpRequest) -> HttpResponse:
     waiting = set(Service.objects.about_to_change().values_list("pk", flat=True))
     drafts = set(provider.patches.filter(sent_at=None).values_list("service", flat=True))
     listings = provider.listings().select_related("organization").order_by("organization__name", "name", "pk")
-    context = {"provider": provider, "listings": listings, "waiting": waiting, "drafts": drafts, "today": clock.today()}
+    context = {"provider": provider, "listings": listings, "waiting": waiting, "drafts": drafts, "today": dates.today()}
     return render(request, "localoffer/providers/listings.html", context)
 
 
@@ -198,7 +199,7 @@ def _claimed(request: HttpRequest, form: ClaimForm, service: Service | None) -> 
 @require_safe
 @never_cache
 def claim_sent(request: HttpRequest) -> HttpResponse:
-    urgent = crisis.help_now() if HELP_NOW in request.GET else None
+    urgent = crisis_detection.help_now() if HELP_NOW in request.GET else None
     return render(request, "localoffer/providers/claim_sent.html", {"urgent": urgent})
 
 
@@ -255,7 +256,7 @@ def still_right(request: HttpRequest, provider: Provider, slug: str) -> HttpResp
         "access": access,
         "has_own_access": has_own_access(service),
         "problem": problem,
-        "today": clock.today(),
+        "today": dates.today(),
     }
     return render(request, "localoffer/providers/still_right.html", context)
 
@@ -266,7 +267,7 @@ def cancel(request: HttpRequest, provider: Provider, slug: str) -> HttpResponse:
     """The dates to come, each with a button: the second tap of two."""
     service = editable_fields.with_parts(_listing(provider, slug).pk)
     _refuse_what_is_not_shown(service)
-    sessions = quick_updates.dates(service, now=clock.now(), calendar=school_calendar())
+    sessions = quick_updates.dates(service, now=dates.now(), calendar=school_calendar())
     template = "localoffer/providers/cancel.html"
     context = {"service": service, "sessions": sessions, "lead": _when_seen(service, provider, quick_updates.OF_DATES)}
     if request.method == "POST":
@@ -449,4 +450,4 @@ def _editable(provider: Provider, slug: str) -> Service:
 
 
 def _public(pk: Any) -> Any:
-    return public_listing(editable_fields.with_parts(pk), now=clock.now(), calendar=school_calendar())
+    return public_listing(editable_fields.with_parts(pk), now=dates.now(), calendar=school_calendar())

@@ -12,8 +12,8 @@ from localoffer.models import AnnualReport, OfferReview
 from localoffer.reports.annual_report import annual_report
 from localoffer.reports.governance_port import NotPlacedError, boards
 from localoffer.reports.short_breaks import ShortBreaks, short_breaks, statement_paper
-from search import clock
-from search.academic_year import AcademicYear
+from search.lib import dates
+from search.lib.dates import AcademicYear
 
 # As the boards' side knows them.
 REPORT = "local_offer_report"
@@ -29,7 +29,7 @@ def refusals_to_freeze(year: AcademicYear) -> list[str]:
     reasons = []
     if AnnualReport.objects.filter(begins=year.begins).exists():
         return [f"The report of {year} is frozen already."]
-    if clock.today() <= year.last:
+    if dates.today() <= year.last:
         reasons.append(f"The school year {year} runs until {year.last:%-d %B %Y}. Freeze its report after that day.")
     review = OfferReview.objects.filter(begins=year.begins).first()
     if review is None or review.reviewed_on is None:
@@ -46,7 +46,7 @@ def freeze(year: AcademicYear, *, by: AbstractBaseUser) -> AnnualReport:
 
 
 def _freeze(year: AcademicYear, *, by: AbstractBaseUser, **correction: Any) -> AnnualReport:
-    today = clock.today()
+    today = dates.today()
     report = AnnualReport.objects.create(
         begins=year.begins,
         **correction,

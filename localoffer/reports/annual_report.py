@@ -14,9 +14,9 @@ from localoffer.listings.freshness import rules
 from localoffer.models import Comment, CommentState, ConsultedGroup, Ground, OfferReview
 from localoffer.privacy.masking import masked_comment
 from localoffer.reviews.selectors import standing
-from search.academic_year import AcademicYear
-from search.suppression import SMALLEST_TOLD
-from search.unmet_report import FACETS, HELD_BACK, unmet_needs
+from search.lib.dates import AcademicYear
+from search.unmet_needs.disclosure_control import SMALLEST_TOLD
+from search.unmet_needs.report import FACETS, HELD_BACK, unmet_needs
 
 FACETS_TOLD = ("need", "topic")
 YOU_SAID = "You said"

@@ -8,7 +8,7 @@ from datetime import date, time
 from localoffer.lib.outline import Bullets, Heading, Paper, Paragraph, Part
 from localoffer.models import Kind, Schedule, Season, Service, ShortBreakKind, ShortBreaksStatement, Tier
 from localoffer.privacy.masking import masked
-from search import clock
+from search.lib import dates
 
 EVENING_BEGINS = time(17)
 WEEKEND = ("SA", "SU")
@@ -105,7 +105,7 @@ class ShortBreaks:
 def short_breaks() -> ShortBreaks:
     """As the public listings and the council's words stand now."""
     found = (
-        Service.objects.published().not_over(clock.today()).filter(short_break=True).with_parts().order_by("name", "pk")
+        Service.objects.published().not_over(dates.today()).filter(short_break=True).with_parts().order_by("name", "pk")
     )
     return ShortBreaks(
         ShortBreaksStatement.objects.select_related("page").first() or ShortBreaksStatement(), tuple(map(_break, found))

@@ -10,13 +10,13 @@ from localoffer.reports.exports import csv_file, pdf_file
 from localoffer.reports.governance_port import boards
 from localoffer.reports.selectors import PublicReport, public_report
 from localoffer.reports.short_breaks import lines, short_breaks, statement_paper
-from search import clock
-from search.academic_year import AcademicYear
+from search.lib import dates
+from search.lib.dates import AcademicYear
 
 
 @require_safe
 def annual_reports(request: HttpRequest) -> HttpResponse:
-    context = {"reports": AnnualReport.objects.latest_versions(), "year": AcademicYear.of(clock.today())}
+    context = {"reports": AnnualReport.objects.latest_versions(), "year": AcademicYear.of(dates.today())}
     return render(request, "localoffer/reports/annual_reports.html", context)
 
 

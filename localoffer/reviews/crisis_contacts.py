@@ -7,17 +7,17 @@ from django.contrib.auth.backends import ModelBackend
 from django.urls import reverse
 
 from localoffer.emails import tell
-from search import crisis_contacts
+from search.crisis import checks as crisis_checks
 from search.models import CrisisContact
 
 
 def send_crisis_contact_reminders(*, today: date) -> None:
     """Email everyone who can confirm the contacts: on Mondays in the month before the check is due, then every day."""
     contacts = list(CrisisContact.objects.all())
-    if problems := list(crisis_contacts.refusals(contacts, on=today)):
+    if problems := list(crisis_checks.refusals(contacts, on=today)):
         subject = "Overdue: check the crisis contacts"
     elif today.weekday() == MONDAY:
-        problems = list(crisis_contacts.refusals(contacts, on=today + crisis_contacts.NOTICE))
+        problems = list(crisis_checks.refusals(contacts, on=today + crisis_checks.NOTICE))
         subject = "Due within a month: check the crisis contacts"
     if not problems:
         return

@@ -21,15 +21,16 @@ from localoffer.reviews.actions.confirm import has_own_access, provider_role, to
 from localoffer.reviews.forms import AnswerForm
 from localoffer.reviews.tokens import link_of
 from localoffer.schedules.school_calendar import school_calendar
-from search import clock, crisis
-from search.once import while_answering
+from search.crisis import detection as crisis_detection
+from search.lib import dates
+from search.lib.request_cache import while_answering
 
 
 @require_safe
 @never_cache
 def still_right(request: HttpRequest, token: str) -> HttpResponse:
     link = link_of(token)
-    if link is None or not link.is_usable(clock.today()):
+    if link is None or not link.is_usable(dates.today()):
         return _no_longer(request, link)
     listings = _listings(link)
     if not listings:
@@ -42,7 +43,7 @@ def still_right(request: HttpRequest, token: str) -> HttpResponse:
 @from_our_own_page
 def send_answer(request: HttpRequest, token: str) -> HttpResponse:
     link = link_of(token)
-    if link is None or not link.is_usable(clock.today()):
+    if link is None or not link.is_usable(dates.today()):
         return _no_longer(request, link)
     listings = _listings(link, request.POST)
     if not listings:  # answered in another way since the page was opened
@@ -63,12 +64,12 @@ def _form(request: HttpRequest, token: str, link: ReviewLink, form: AnswerForm) 
     """What families read now of each listing, with the questions under it."""
     calendar = school_calendar()
     said = [
-        (field, public_listing(field.service, now=clock.now(), calendar=calendar), field.service.get_absolute_url())
+        (field, public_listing(field.service, now=dates.now(), calendar=calendar), field.service.get_absolute_url())
         for field in form.fields
     ]
-    context = {"form": form, "said": said, "token": token, "asked": link.request, "today": clock.today()}
+    context = {"form": form, "said": said, "token": token, "asked": link.request, "today": dates.today()}
     context |= {"has_own_access": has_own_access, "opened": timezone.now().isoformat()}
-    context["urgent"] = crisis.urgent_letter(form.free_text)
+    context["urgent"] = crisis_detection.urgent_letter(form.free_text)
     return render(request, "localoffer/reviews/still_right.html", context)
 
 
@@ -77,8 +78,8 @@ def _no_longer(request: HttpRequest, link: ReviewLink | None) -> HttpResponse:
     asked = link.request if link else None
     answered = asked.listings.with_parts().order_by("name") if asked and link and link.used_at else ()
     left = asked is not None and asked.unanswered().exists()
-    context = {"link": link, "answered": answered, "left": left, "today": clock.today()}
-    context["urgent"] = crisis.help_now() if HELP_NOW in request.GET else None
+    context = {"link": link, "answered": answered, "left": left, "today": dates.today()}
+    context["urgent"] = crisis_detection.help_now() if HELP_NOW in request.GET else None
     is_well = link is not None and (link.used_at is not None or not left)
     return render(request, "localoffer/reviews/still_right_no_longer.html", context, status=200 if is_well else 410)
 

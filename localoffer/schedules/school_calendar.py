@@ -7,7 +7,7 @@ from itertools import pairwise
 from localoffer.models import BankHoliday, SchoolTerm
 from localoffer.models.schedules import TO_CONFIRM
 from localoffer.schedules.occurrences import SchoolCalendar
-from search.registries import SchoolBreak
+from search.registry import SchoolBreak
 
 
 def school_calendar() -> SchoolCalendar:

@@ -8,10 +8,10 @@ from typing import TYPE_CHECKING
 
 from localoffer.listings.related import EXPLAINING
 from localoffer.search.query_string import Question
-from search import registries
-from search.engines import engine
-from search.likeness import explaining
-from search.request import Hit, SearchRequest
+from search import registry
+from search.backends import engine
+from search.pipeline.more_like_this import explaining
+from search.query import Hit, SearchRequest
 
 if TYPE_CHECKING:
     from localoffer.models import GuidePage
@@ -85,7 +85,7 @@ def ages() -> tuple[Entry, ...]:
 
 def first_needs() -> tuple[Entry, ...]:
     """A few needs to begin with, and the way to all of them."""
-    names = {term.code: term.name for term in registries.vocabulary("need")}
+    names = {term.code: term.name for term in registry.vocabulary("need")}
     needs = (Entry(names[code], Question((("need", code),)).href) for code in FIRST_NEEDS if code in names)
     return (*needs, Entry("All needs", Question().href))
 
@@ -121,9 +121,9 @@ def shelves(guides: Iterable["GuidePage"]) -> tuple[Shelf, ...]:
 
 
 def _entries(facet: str, counts: dict[str, int]) -> tuple[Entry, ...]:
-    terms = registries.vocabulary(facet)
+    terms = registry.vocabulary(facet)
 
-    def entry(term: registries.Term) -> Entry:
+    def entry(term: registry.Term) -> Entry:
         parts = tuple(entry(part) for part in terms if part.parent == term.code)
         return Entry(term.name, Question(((facet, term.code),)).href, counts.get(term.code, 0), parts)
 

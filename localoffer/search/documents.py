@@ -29,14 +29,16 @@ from localoffer.models.services import NO_DIAGNOSIS, ServiceQuerySet
 from localoffer.privacy.masking import masked
 from localoffer.schedules.occurrences import SchoolCalendar, occurrences
 from localoffer.schedules.school_calendar import school_breaks, school_calendar
-from search import clock, kinds, registries
-from search.document import HORIZON_DAYS, DocumentPlace, Point, SearchDocument
-from search.once import once_an_answer
-from search.understanding.told import told
-from search.understanding.vocabulary import NAMED
+from search import registry
+from search.documents import HORIZON_DAYS, DocumentPlace, Point, SearchDocument
+from search.lib import dates
+from search.lib.request_cache import once_an_answer
+from search.parser.listing_text import told
+from search.parser.vocabulary import NAMED
+from search.semantic import listing_kind
 
 SERVICE, GUIDE = "service", "guide"
-NamedTerms = Mapping[str, tuple[registries.Term, ...]]
+NamedTerms = Mapping[str, tuple[registry.Term, ...]]
 CHUNK = 200
 MOST_OCCURRENCES = 200
 
@@ -61,36 +63,36 @@ HELD = ("need", "topic", "access", "language")
 def register() -> None:
     """Tell search of our vocabularies and of where its documents come from."""
     for facet in FIXED:
-        registries.register_vocabulary(facet, _fixed(facet))
+        registry.register_vocabulary(facet, _fixed(facet))
     for facet in HELD:
-        registries.register_vocabulary(facet, _held(facet))
-    registries.register_school_breaks(school_breaks)
-    registries.register_source(
-        registries.DocumentSource(SERVICE, service_documents, service_document, service_documents_of)
+        registry.register_vocabulary(facet, _held(facet))
+    registry.register_school_breaks(school_breaks)
+    registry.register_source(
+        registry.DocumentSource(SERVICE, service_documents, service_document, service_documents_of)
     )
-    registries.register_source(registries.DocumentSource(GUIDE, guide_documents, guide_document, guide_documents_of))
+    registry.register_source(registry.DocumentSource(GUIDE, guide_documents, guide_document, guide_documents_of))
 
 
 @cache
-def _fixed_terms(facet: str) -> tuple[registries.Term, ...]:
-    return tuple(registries.Term(code, name) for code, name in FIXED[facet])
+def _fixed_terms(facet: str) -> tuple[registry.Term, ...]:
+    return tuple(registry.Term(code, name) for code, name in FIXED[facet])
 
 
-def _fixed(facet: str) -> Callable[[], Iterable[registries.Term]]:
+def _fixed(facet: str) -> Callable[[], Iterable[registry.Term]]:
     return lambda: _fixed_terms(facet)
 
 
-def _held(facet: str) -> Callable[[], Iterable[registries.Term]]:
+def _held(facet: str) -> Callable[[], Iterable[registry.Term]]:
     return lambda: _terms_of_an_answer()[facet]
 
 
 @once_an_answer
-def _terms_of_an_answer() -> dict[str, list[registries.Term]]:
+def _terms_of_an_answer() -> dict[str, list[registry.Term]]:
     """Those that questions are read with. Documents are always made with the newest: they may have been noted since."""
     return _held_terms()
 
 
-def _held_terms() -> dict[str, list[registries.Term]]:
+def _held_terms() -> dict[str, list[registry.Term]]:
     """The terms of all vocabularies that are held, each in its order."""
     terms: dict[str, list[Term]] = {facet: [] for facet in HELD}
     for term in Term.everything.filter(vocabulary__code__in=HELD).select_related("vocabulary", "parent", "merged_into"):
@@ -98,14 +100,14 @@ def _held_terms() -> dict[str, list[registries.Term]]:
     return {facet: _as_search_knows(its) for facet, its in terms.items()}
 
 
-def _as_search_knows(terms: list[Term]) -> list[registries.Term]:
+def _as_search_knows(terms: list[Term]) -> list[registry.Term]:
     formerly: dict[int, tuple[str, ...]] = {}
     for term in terms:
         if term.merged_into_id is not None:
             now = term.current.pk
             formerly[now] = (*formerly.get(now, ()), term.code)
     return [
-        registries.Term(
+        registry.Term(
             term.code,
             term.public_name,
             term.parent.code if term.parent else "",
@@ -135,7 +137,7 @@ def service_documents_of(ids: Collection[str]) -> Iterator[SearchDocument]:
 
 
 def _to_be_found() -> ServiceQuerySet:
-    return Service.objects.published().not_over(clock.today()).with_parts()
+    return Service.objects.published().not_over(dates.today()).with_parts()
 
 
 def service_document(document_id: str) -> SearchDocument | None:
@@ -151,7 +153,7 @@ def _uuid(text: str) -> UUID | None:
 
 def document_of(service: Service, calendar: SchoolCalendar, terms: NamedTerms) -> SearchDocument:
     """`service` (fetched `with_parts`) as search keeps it. Of a masked place it holds the district alone."""
-    service, today = masked(service), clock.today()
+    service, today = masked(service), dates.today()
     known = codes(service, on=today, calendar=calendar)
     places = tuple(_places(service, today, calendar))
     sessions = _sessions(service, schedules(service), today, calendar)
@@ -186,7 +188,9 @@ def _told(service: Service, terms: NamedTerms, *, but: Collection[str]) -> Mappi
     known = {facet: its for facet, its in said.items() if facet not in but}
     if service.kind != Kind.SERVICE:
         return known
-    return known | {"kind": kinds.told(_joined((service.name, *service.also_called, summary(service.description))))}
+    return known | {
+        "kind": listing_kind.told(_joined((service.name, *service.also_called, summary(service.description))))
+    }
 
 
 def _named_terms() -> NamedTerms:

@@ -10,11 +10,11 @@ from django.utils.feedgenerator import Atom1Feed, get_tag_uri
 from localoffer.lib.text import legible
 from localoffer.models import GuidePage, Kind, Service
 from localoffer.search.query_string import Question, without_postcodes
-from search.answering import Answer, all_that_fits
-from search.asking import Asked
-from search.clock import LONDON
-from search.crisis import Urgent
-from search.request import Hit
+from search.crisis.detection import Urgent
+from search.lib.dates import LONDON
+from search.pipeline.parameters import Asked
+from search.pipeline.run import Answer, all_that_fits
+from search.query import Hit
 
 AUTHOR = "The Local Offer"  # Atom asks for one
 # Of what nobody knows when it was added: a day that stays the same, or a reader would call it new again.

@@ -4,12 +4,12 @@ OpenAPI 3.1 has it. Codes are those that this directory has now."""
 from django.urls import reverse
 
 from localoffer.oruk.openapi import LICENCE, NUMBER, TEXT, WHOLE, Values
-from search import registries
-from search.asking import CHOICES_READ, FARTHEST, HELP_NOW, LAST_PAGE, LONGEST_QUESTION
-from search.demanding import OLDEST, WORDS
-from search.document import FACETS, FACETS_THAT_ADD_UP
-from search.request import PAGE_SIZE, SORTS
-from search.understanding import NAMES_OF_OURS, REFUSED
+from search import registry
+from search.documents import FACETS, FACETS_THAT_ADD_UP
+from search.parser import NAMES_OF_OURS, REFUSED
+from search.pipeline.filters import OLDEST, WORDS
+from search.pipeline.parameters import CHOICES_READ, FARTHEST, HELP_NOW, LAST_PAGE, LONGEST_QUESTION
+from search.query import PAGE_SIZE, SORTS
 
 DIALECT = "https://json-schema.org/draft/2020-12/schema"
 ABOUT = (
@@ -86,7 +86,7 @@ def _parameters() -> dict[str, Values]:
 
 def _codes(facet: str) -> Values:
     """Each code of the facet, and each refused."""
-    codes = [term.code for term in registries.vocabulary(facet)]
+    codes = [term.code for term in registry.vocabulary(facet)]
     return TEXT | {"enum": [*codes, *(REFUSED + code for code in codes)]} if codes else TEXT
 
 

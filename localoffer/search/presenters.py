@@ -15,16 +15,17 @@ from localoffer.listings.related import EXPLAINING, KINDS_THAT_EXPLAIN
 from localoffer.schedules.occurrences import SchoolCalendar
 from localoffer.search.browse import Entry, first_guides, first_needs
 from localoffer.search.query_string import Question, without_postcodes
-from search import clock, registries
-from search.answering import Answer
-from search.asking import HELP_NOW, LONGEST_QUESTION, Asked
-from search.crisis import Urgent
-from search.likeness import explaining
-from search.reasons import lacking, lacks_words, reasons
-from search.relaxations import Relaxation, relaxations
-from search.request import Hit
-from search.understanding import Part
-from search.unmet_need import come_down, sealed
+from search import registry
+from search.crisis.detection import Urgent
+from search.lib import dates
+from search.parser import Part
+from search.pipeline.explanations import lacking, lacks_words, reasons
+from search.pipeline.more_like_this import explaining
+from search.pipeline.parameters import HELP_NOW, LONGEST_QUESTION, Asked
+from search.pipeline.relaxations import Relaxation, relaxations
+from search.pipeline.run import Answer
+from search.query import Hit
+from search.unmet_needs.summary import come_down, sealed
 
 # Facets in the order families decide by, with the words over them (the order of the filters column).
 FACET_NAMES = {
@@ -47,7 +48,7 @@ WIDEST_SHOWN = 2
 DISTANCES = (1, 2, 3, 5, 10, 20)
 SORT_NAMES = {"best": "best match", "near": "nearest", "soonest": "soonest", "az": "A to Z"}
 
-Terms = Mapping[str, Mapping[str, registries.Term]]
+Terms = Mapping[str, Mapping[str, registry.Term]]
 
 
 @dataclass(frozen=True, slots=True)
@@ -144,7 +145,7 @@ class Results:
 def results(asked: Asked, answer: Answer, *, today: date, calendar: SchoolCalendar) -> Results:
     """The page for `asked` and its `answer` on the day `today`."""
     question, request, result = Question.of(asked), answer.request, answer.result
-    terms = {facet: {term.code: term for term in registries.vocabulary(facet)} for facet in FACET_NAMES}
+    terms = {facet: {term.code: term for term in registry.vocabulary(facet)} for facet in FACET_NAMES}
     held = rules()
     cards = [_card(hit, asked, terms, held, today, calendar) for hit in result.hits]
     support = tuple(
@@ -217,7 +218,7 @@ def _card(hit: Hit, asked: Asked, terms: Terms, held: Rules, today: date, calend
 def _has_begun(hit: Hit, today: date) -> bool:
     """Whether it is on now, and starts no more on the days that were wished for."""
     is_for_today = any(wish.dates and wish.dates[-1][1] == today for wish in hit.fits)
-    return hit.next is not None and (hit.next < clock.now() or (is_for_today and timezone.localdate(hit.next) > today))
+    return hit.next is not None and (hit.next < dates.now() or (is_for_today and timezone.localdate(hit.next) > today))
 
 
 def _folded(cards: Iterable[Card], stands_first: Callable[[Card], bool]) -> tuple[Card, ...]:

@@ -7,8 +7,8 @@ from urllib.parse import urlencode
 
 from django.urls import reverse
 
-from search.asking import Asked
 from search.geography import INWARD
+from search.pipeline.parameters import Asked
 
 # "CV6 7yr old" is a district and an age.
 _POSTCODE = re.compile(rf"\b([A-Z]{{1,2}}\d[A-Z\d]?)\s*{INWARD}\b(?!(?<=YR) OLDS?\b)", re.IGNORECASE)

@@ -16,14 +16,15 @@ from localoffer.search.feeds import feed
 from localoffer.search.openapi import description
 from localoffer.search.presenters import results
 from localoffer.search.query_string import Question
-from search import clock, unmet_need
-from search.answering import answer
-from search.asking import of_this_question, read_parameters
-from search.clock import today
-from search.counting import TOO_MANY, count_unmet_need, refusals_to_count
-from search.json_shape import as_json, suggestions_as_json
-from search.once import while_answering
-from search.suggestions import suggestions
+from search.lib import dates
+from search.lib.dates import today
+from search.lib.request_cache import while_answering
+from search.pipeline.autocomplete import suggestions
+from search.pipeline.parameters import of_this_question, read_parameters
+from search.pipeline.run import answer
+from search.pipeline.serializers import as_json, suggestions_as_json
+from search.unmet_needs import summary as unmet_need_summary
+from search.unmet_needs.actions import TOO_MANY, count_unmet_need, refusals_to_count
 
 # Proxies take no long headers from us (nginx: 4 kB): whoever is in danger would see an error page, and no number to call.
 LONGEST_REDIRECT = 2_000
@@ -92,13 +93,13 @@ ANCHOR = "could-not-find"
 @require_POST
 @from_our_own_page
 def could_not_find(request: HttpRequest) -> HttpResponse:
-    opened = unmet_need.opened(request.POST.get("seal", ""))
+    opened = unmet_need_summary.opened(request.POST.get("seal", ""))
     if opened is None:
         return _back(request, AGAIN)
     asking, mark = opened
     refusals = refusals_to_count(mark)
     if not refusals:
-        count_unmet_need(asking=asking, month=clock.today())
+        count_unmet_need(asking=asking, month=dates.today())
     return _back(request, LATER if TOO_MANY in refusals else TOLD)
 
 

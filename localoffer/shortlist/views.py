@@ -13,7 +13,7 @@ from localoffer.models import Service
 from localoffer.shortlist.cookie import KEPT_FOR, MyList, keep
 from localoffer.shortlist.cookie import my_list as list_of
 from localoffer.shortlist.presenters import my_list_page
-from search import clock
+from search.lib import dates
 
 
 @require_safe
@@ -21,8 +21,8 @@ from search import clock
 def my_list(request: HttpRequest) -> HttpResponse:
     is_copy = "ids" in request.GET
     kept = MyList.read(request.GET["ids"]) if is_copy else list_of(request)
-    page = my_list_page(kept, is_copy=is_copy, today=clock.today())
-    return render(request, "localoffer/shortlist/my_list.html", {"page": page, "today": clock.today()})
+    page = my_list_page(kept, is_copy=is_copy, today=dates.today())
+    return render(request, "localoffer/shortlist/my_list.html", {"page": page, "today": dates.today()})
 
 
 @require_safe
@@ -30,11 +30,11 @@ def my_list(request: HttpRequest) -> HttpResponse:
 def offline(request: HttpRequest) -> HttpResponse:
     """The page that the browser keeps, to show when there is no connection; 204 where there is nothing to keep. Help for
     somebody in danger is not on it: others may use the same phone."""
-    page = my_list_page(list_of(request), is_copy=False, today=clock.today())
+    page = my_list_page(list_of(request), is_copy=False, today=dates.today())
     saved = [each for each in page.saved if not each.is_about_danger]
     if not saved:
         return HttpResponse(status=204)
-    return render(request, "localoffer/shortlist/my_list_offline.html", {"saved": saved, "today": clock.today()})
+    return render(request, "localoffer/shortlist/my_list_offline.html", {"saved": saved, "today": dates.today()})
 
 
 @require_safe

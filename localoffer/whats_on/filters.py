@@ -11,9 +11,9 @@ from django.urls import reverse
 
 from localoffer.listings.sessions import DAYS_OF_A_WEEK, Narrowed, days_of_weekend
 from localoffer.search.query_string import Question, without_postcodes
-from search.asking import Asked, Problem, read_parameters
-from search.registries import SchoolBreak
-from search.understanding.holidays import named_break
+from search.parser.dates.school_holidays import named_break
+from search.pipeline.parameters import Asked, Problem, read_parameters
+from search.registry import SchoolBreak
 
 # What narrows the list besides days, as in a search.
 FILTERS = ("need", "cost", "access")

@@ -10,9 +10,9 @@ from localoffer.listings.sessions import Day, Narrowed, by_day, whats_on
 from localoffer.schedules.occurrences import SchoolCalendar
 from localoffer.search.presenters import DISTANCES, Step
 from localoffer.whats_on.filters import FILTERS, Selection, SelectionAsked, Span, spans
-from search import registries
-from search.registries import SchoolBreak, Term
-from search.relaxations import MOST_TRIED
+from search import registry
+from search.pipeline.relaxations import MOST_TRIED
+from search.registry import SchoolBreak, Term
 
 PAGE_SIZE = 30
 LATER = 28
@@ -65,7 +65,7 @@ def whats_on_page(
     pages = max(1, -(-len(sessions) // PAGE_SIZE))
     page = min(read.page, pages)
     asked = read.asked
-    terms = {facet: registries.vocabulary(facet) for facet in FILTERS}
+    terms = {facet: registry.vocabulary(facet) for facet in FILTERS}
     return WhatsOnPage(
         heading=_heading(read.span),
         total=len(sessions),

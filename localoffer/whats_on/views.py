@@ -10,25 +10,25 @@ from localoffer.listings.sessions import whats_planned
 from localoffer.schedules.school_calendar import school_breaks, school_calendar
 from localoffer.whats_on.filters import read_selection
 from localoffer.whats_on.presenters import whats_on_page
-from search import clock
-from search.once import while_answering
+from search.lib import dates
+from search.lib.request_cache import while_answering
 
 
 @require_safe
 @while_answering()
 def whats_on(request: HttpRequest) -> HttpResponse:
     breaks = tuple(school_breaks())
-    read = read_selection(request.GET, today=clock.today(), breaks=breaks)
-    page = whats_on_page(read, now=clock.now(), calendar=school_calendar(), breaks=breaks)
-    return render(request, "localoffer/whats_on/index.html", {"results": page, "today": clock.today()})
+    read = read_selection(request.GET, today=dates.today(), breaks=breaks)
+    page = whats_on_page(read, now=dates.now(), calendar=school_calendar(), breaks=breaks)
+    return render(request, "localoffer/whats_on/index.html", {"results": page, "today": dates.today()})
 
 
 @require_safe
 @while_answering()
 def whats_on_calendar(request: HttpRequest) -> HttpResponse:
-    read = read_selection(request.GET, today=clock.today(), breaks=tuple(school_breaks()))
+    read = read_selection(request.GET, today=dates.today(), breaks=tuple(school_breaks()))
     first, last = read.span.first, read.span.last
-    sessions = whats_planned(first, last, now=clock.now(), calendar=school_calendar(), narrowed=read.narrowed)
+    sessions = whats_planned(first, last, now=dates.now(), calendar=school_calendar(), narrowed=read.narrowed)
     name = f"What's on: {read.span.name}" if read.span.name else "What's on"
-    file = calendar_file(name, sessions, site=settings.SITE_URL, now=clock.now())
+    file = calendar_file(name, sessions, site=settings.SITE_URL, now=dates.now())
     return HttpResponse(file, content_type=CONTENT_TYPE)

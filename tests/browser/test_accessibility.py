@@ -3,10 +3,10 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser import checks
-from tests.browser.addresses import ALIKE, LAST_YEAR, NOT_RIGHT, PUBLIC
 from tests.browser.conftest import SIZES
-from tests.browser.following import follow
+from tests.browser.support import checks
+from tests.browser.support.navigation import follow
+from tests.browser.support.urls import ALIKE, LAST_YEAR, NOT_RIGHT, PUBLIC
 
 
 @pytest.fixture(scope="module")

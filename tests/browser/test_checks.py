@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.browser import checks
+from tests.browser.support import checks
 
 SOUND = "<html lang=en><title>Sound</title><main><h1>Sound</h1><a href='/'>Home</a><button>Go</button></main></html>"
 

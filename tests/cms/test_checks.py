@@ -17,8 +17,9 @@ from django.db import connection
 
 from cms import checks
 from localoffer.reviews.crisis_contacts import send_crisis_contact_reminders
-from search import clock, setting_up
-from search.crisis_contacts import GOOD_FOR
+from search import bootstrap
+from search.crisis.checks import GOOD_FOR
+from search.lib import dates
 from search.models import CrisisContact
 from tests.databases import ROOT
 
@@ -37,12 +38,12 @@ def start() -> None:
 
 def test_a_public_site_starts_only_with_numbers_that_somebody_confirmed(settings, django_user_model):
     settings.IS_HTTPS = True
-    setting_up.set_up_crisis_contacts()
+    bootstrap.set_up_crisis_contacts()
 
     with pytest.raises(ImproperlyConfigured, match="Childline: nobody has confirmed this number yet"):
         start()
 
-    CrisisContact.objects.confirm(by=django_user_model.objects.create_user("it@council.example"), on=clock.today())
+    CrisisContact.objects.confirm(by=django_user_model.objects.create_user("it@council.example"), on=dates.today())
     start()
 
 
@@ -82,7 +83,7 @@ def test_an_address_of_the_search_cluster_without_its_scheme_is_refused_at_the_s
 
 def test_whoever_sets_up_a_public_site_is_told_what_keeps_it_from_starting(settings, monkeypatch, capsys):
     settings.IS_HTTPS = True
-    monkeypatch.setattr("cms.management.commands.set_up.set_up", lambda report: setting_up.set_up_crisis_contacts())
+    monkeypatch.setattr("cms.management.commands.set_up.set_up", lambda report: bootstrap.set_up_crisis_contacts())
 
     call_command("set_up")
 
@@ -97,19 +98,19 @@ def test_a_site_on_ones_own_machine_always_starts():
 
 @pytest.fixture
 def editor(django_user_model):
-    setting_up.set_up_crisis_contacts()
+    bootstrap.set_up_crisis_contacts()
     user = django_user_model.objects.create_user("editor@council.example")
     user.groups.add(Group.objects.get(name="Editor"))
     return user
 
 
 def let_confirmation_expire():
-    CrisisContact.objects.update(confirmed_on=clock.today() - GOOD_FOR - timedelta(days=1))
+    CrisisContact.objects.update(confirmed_on=dates.today() - GOOD_FOR - timedelta(days=1))
 
 
 def test_a_live_site_restarts_with_overdue_numbers_and_warns_editors(settings, client, editor, caplog):
     settings.IS_HTTPS = True
-    CrisisContact.objects.confirm(by=editor, on=clock.today())
+    CrisisContact.objects.confirm(by=editor, on=dates.today())
     checks.check()
     client.force_login(editor)
     assert "The crisis contacts need checking" not in client.get("/admin/").text

@@ -10,7 +10,7 @@ from cms.models import StandardPage
 from cms.models.standard import Subject, asked_about
 from cms.templating.anchors import with_anchors
 from localoffer.models import Service, Status
-from search import crisis
+from search.crisis import detection as crisis_detection
 from search.models import CrisisContact
 
 
@@ -121,7 +121,9 @@ def test_a_young_person_and_somebody_who_worries_each_find_the_right_numbers(cli
 
 
 def test_the_numbers_in_the_words_are_those_of_the_crisis_contacts(client, home):
-    known = {re.sub(r"\D", "", each["phone"]) for each in crisis.contact_rows() if each.get("phone")} | {"101"}
+    known = {re.sub(r"\D", "", each["phone"]) for each in crisis_detection.contact_rows() if each.get("phone")} | {
+        "101"
+    }
 
     links = read(client, "/help-now/").select('.prose a[href^="tel:"]')
 

@@ -16,9 +16,9 @@ from cms.models.home import ways_on
 from cms.templating.filters import long_date
 from localoffer.models import Term
 from localoffer.search.browse import ages, first_needs
-from search import registries
+from search import registry
+from search.bootstrap import set_up_crisis_contacts
 from search.models import CrisisContact
-from search.setting_up import set_up_crisis_contacts
 
 
 def test_the_first_page_asks_what_you_need(client, home):
@@ -101,7 +101,7 @@ def test_a_site_of_its_own_does_not_call_itself_a_demonstration(client, home):
 
 
 def test_no_way_on_asks_what_the_search_does_not_know(home):
-    facets = {facet: {term.code for term in registries.vocabulary(facet)} for facet in ("topic", "kind", "need")}
+    facets = {facet: {term.code for term in registry.vocabulary(facet)} for facet in ("topic", "kind", "need")}
 
     for address in (*(way.href for way in ways_on(0)), *(entry.href for entry in (*ages(), *first_needs()))):
         asked = parse_qs(urlsplit(address).query)

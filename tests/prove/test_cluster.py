@@ -11,10 +11,10 @@ import urllib.request
 import pytest
 
 from ops.cluster import cluster
-from search.document import SearchDocument
-from search.engines.cluster import ClusterEngine
-from search.engines.cluster_client import connect
-from search.request import SearchRequest
+from search.backends.elasticsearch.backend import ClusterEngine
+from search.backends.elasticsearch.client import connect
+from search.documents import SearchDocument
+from search.query import SearchRequest
 
 pytestmark = [
     pytest.mark.prove,

@@ -23,8 +23,9 @@ from governance.documents import approval_status
 from governance.meetings.actions import schedule
 from governance.models import AgendaItem, Decision, Edition, Route, Submission
 from governance.states import EditionState, MeetingState, SubmissionState
-from search import keeping, outbox
-from search.copies import OfThisMachine
+from search.indexing import actions as indexing_actions
+from search.indexing import outbox
+from search.indexing.replicas import OfThisMachine
 from search.models import Note
 from tests.factories import governance as making
 from tests.governance.support.approval_rounds import page_of
@@ -131,7 +132,7 @@ def assert_all_agrees(walk: Walk) -> None:
         assert_no_half(walk)
         outbox.drain()
         assert not OfThisMachine().due(Note.objects.all())
-        assert [found for found in keeping.check() if found.source != "index"] == []
+        assert [found for found in indexing_actions.check() if found.source != "index"] == []
 
 
 def assert_no_half(walk: Walk) -> None:

@@ -27,8 +27,8 @@ from localoffer.models import (
     Term,
 )
 from localoffer.search.documents import SERVICE, service_document
-from search.engines import engine
-from search.registries import all_documents
+from search.backends import engine
+from search.registry import all_documents
 from tests.cms.accounts.test_groups import NOT_WALKED, browser_of
 from tests.cms.support.admin_urls import addresses
 from tests.cms.test_hostile_urls import ADDRESSES

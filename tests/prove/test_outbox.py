@@ -13,12 +13,14 @@ from django.conf import settings
 from django.db import connections, transaction
 from django.test import override_settings
 
-from search import keeping, outbox, registries
-from search.copies import OfTheCluster
-from search.document import SearchDocument
-from search.engines import engine
+from search import registry
+from search.backends import engine
+from search.documents import SearchDocument
+from search.indexing import actions as indexing_actions
+from search.indexing import outbox
+from search.indexing.replicas import OfTheCluster
 from search.models import KnownPlace, Note
-from search.request import SearchRequest
+from search.query import SearchRequest
 
 from .processes import FORKING, SECONDS_TO_FINISH, at_once
 
@@ -31,7 +33,7 @@ ROUNDS = 3
 @pytest.fixture
 def machines(committed, tmp_path, monkeypatch) -> tuple[Path, Path]:
     """Two machines' folders, and places as the only thing to be searched for, each with a note."""
-    monkeypatch.setattr(registries, "_sources", {})
+    monkeypatch.setattr(registry, "_sources", {})
 
     def documents(ids: list[str] | None = None) -> Iterator[SearchDocument]:
         places = KnownPlace.objects.all() if ids is None else KnownPlace.objects.filter(key__in=ids)
@@ -41,8 +43,8 @@ def machines(committed, tmp_path, monkeypatch) -> tuple[Path, Path]:
                     made.write(f"{place.key} {place.name}\n")
             yield SearchDocument(id=place.key, kind="guide", url="/", title=place.name)
 
-    registries.register_source(
-        registries.DocumentSource(
+    registry.register_source(
+        registry.DocumentSource(
             "place", documents, lambda key: next(documents([key]), None), lambda ids: list(documents(list(ids)))
         )
     )
@@ -111,7 +113,7 @@ def test_all_machines_end_with_the_newest_version_of_everything(machines):
     for machine in machines:
         with override_settings(DATA_DIR=machine):
             outbox.drain_if_needed()
-            assert keeping.check() == []
+            assert indexing_actions.check() == []
 
 
 def test_what_a_killed_process_left_the_next_one_does(machines):
@@ -138,7 +140,7 @@ def test_what_a_killed_process_left_the_next_one_does(machines):
     on(machine, outbox.drain_if_needed)()
 
     with override_settings(DATA_DIR=machine):
-        assert keeping.check() == []
+        assert indexing_actions.check() == []
 
 
 @pytest.mark.skipif(settings.DATABASES["default"]["ENGINE"].endswith("sqlite3"), reason="Machines share PostgreSQL")

@@ -6,13 +6,13 @@ from pathlib import Path
 import pytest
 from hypothesis import settings
 
-from search import geography, registries
-from search.area import named_places
-from search.document import SearchDocument
-from search.engines.base import Engine
-from search.engines.cluster import ClusterEngine
-from search.engines.cluster_client import connect
-from search.engines.embedded import EmbeddedEngine
+from search import geography, registry
+from search.backends.base import Engine
+from search.backends.elasticsearch.backend import ClusterEngine
+from search.backends.elasticsearch.client import connect
+from search.backends.embedded.backend import EmbeddedEngine
+from search.documents import SearchDocument
+from search.lib.area import named_places
 
 EITHER = ["embedded", pytest.param("cluster", marks=pytest.mark.cluster)]
 
@@ -110,14 +110,14 @@ class Shelf(dict[str, SearchDocument]):
 @pytest.fixture
 def only_our_sources(monkeypatch) -> None:
     """No sources and vocabularies but the test's own."""
-    monkeypatch.setattr(registries, "_sources", {})
-    monkeypatch.setattr(registries, "_vocabularies", {})
+    monkeypatch.setattr(registry, "_sources", {})
+    monkeypatch.setattr(registry, "_vocabularies", {})
 
 
 @pytest.fixture
 def shelf(own_index, only_our_sources) -> Shelf:
     shelf = Shelf()
-    registries.register_source(registries.DocumentSource("shelf", shelf.documents, shelf.document, shelf.documents_of))
+    registry.register_source(registry.DocumentSource("shelf", shelf.documents, shelf.document, shelf.documents_of))
     return shelf
 
 

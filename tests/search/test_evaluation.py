@@ -3,7 +3,7 @@
 import pytest
 from django.core.management import call_command
 
-from search.engines import engine
+from search.backends import engine
 from search.evaluation import Evaluation, Judged, read_judgements, score
 
 ONE_RIGHT = Judged("swimming", {"pool": 1})

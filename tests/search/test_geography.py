@@ -1,8 +1,8 @@
 import pytest
 
 from search import geography
-from search.area import area, named_places
 from search.geography import find_place
+from search.lib.area import area, named_places
 from search.models import KnownPlace, LoadedTable, Postcode
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("places")]

@@ -12,10 +12,11 @@ from localoffer.guides.importer import import_guides
 from localoffer.imports.actions.run import import_services
 from localoffer.imports.sources import rows
 from localoffer.imports.term_mapping import Terms
-from search import evaluation, keeping
-from search.document import SearchDocument
-from search.engines import engine
-from search.setting_up import set_up_synonyms
+from search import evaluation
+from search.backends import engine
+from search.bootstrap import set_up_synonyms
+from search.documents import SearchDocument
+from search.indexing import actions as indexing_actions
 
 DATA = Path(__file__).parent / "data"
 # A day of term, long before the next holidays, whatever today is.
@@ -87,7 +88,7 @@ def directory(request, db, places, own_index, settings) -> Path:
     taken = import_services(rows(str(next(folder.glob("services.*")))), source="test", terms=Terms({}))
     guides = import_guides(folder / "guides")
     assert (taken.refused, guides.refused) == (0, 0)
-    keeping.rebuild()
+    indexing_actions.rebuild()
     if (decided := folder / "decisions.csv").exists():
         engine().put("decision", decisions(decided))
     return folder

@@ -6,18 +6,20 @@ from datetime import datetime, time, timedelta
 import pytest
 from django.http import QueryDict
 
-from search import clock, concepts, ranking, synonyms
-from search.asking import read_parameters
-from search.document import DocumentPlace, Point, SearchDocument
-from search.request import Near, Preference, SearchRequest
-from search.understanding import Knowledge, understand
+from search import query, ranking
+from search.documents import DocumentPlace, Point, SearchDocument
+from search.lexicon import thesaurus
+from search.lib import dates
+from search.parser import Knowledge, understand
+from search.pipeline.parameters import read_parameters
+from search.query import Near, Preference, SearchRequest
 
 HOME = Near(Point(52.40, -1.50), "CV1")
 CLUB = SearchDocument(id="club", kind="activity", url="/", title="Swimming club")
 
 
 def in_days(days):
-    return datetime.combine(clock.today() + timedelta(days=days), time(12), clock.LONDON)
+    return datetime.combine(dates.today() + timedelta(days=days), time(12), dates.LONDON)
 
 
 def first(embedded, *documents, **request):
@@ -53,7 +55,7 @@ def test_what_was_confirmed_lately_stands_before_what_was_not(embedded):
 
 
 def test_no_freshness_makes_up_for_a_worse_match(embedded):
-    aside = replace(CLUB, id="a", title="Club", body="swimming", confirmed_on=clock.today(), occurrences=(in_days(1),))
+    aside = replace(CLUB, id="a", title="Club", body="swimming", confirmed_on=dates.today(), occurrences=(in_days(1),))
 
     assert first(embedded, aside, replace(CLUB, id="b", confirmed_on=in_days(-900).date())) == ["b", "a"]
 
@@ -129,7 +131,7 @@ def test_words_in_the_long_text_are_more_than_none(embedded):
 
 
 def test_a_word_that_everybody_uses_says_less_unless_it_names_something_we_know():
-    strange, known = synonyms.Thesaurus(()), synonyms.Thesaurus([synonyms.Group("understand", same=("insight",))])
+    strange, known = thesaurus.Thesaurus(()), thesaurus.Thesaurus([thesaurus.Group("understand", same=("insight",))])
 
     assert [concept.weight for concept in strange.concepts("understand splints")] == [ranking.weights().everyday, 1]
     assert [concept.weight for concept in known.concepts("understand")] == [1]
@@ -148,7 +150,7 @@ def test_what_says_the_very_question_was_meant_whatever_was_understood_of_it(ind
     request = SearchRequest("travel training", preferences=(travel,))
 
     assert "feet" not in [hit.id for hit in index.search(request).hits][:3]
-    result = index.search(replace(request, verbatim=concepts.verbatim("any travel training?")))
+    result = index.search(replace(request, verbatim=query.verbatim("any travel training?")))
     assert (result.hits[0].id, result.hits[0].lacks, result.total) == ("feet", (), 4)
 
 
@@ -164,7 +166,7 @@ def test_what_is_on_saturday_mornings_stands_before_what_is_on_saturdays_and_in_
     both = {"day": frozenset({"saturday", "monday"}), "time": frozenset({"morning", "afternoon"})}
     apart = replace(CLUB, id="a", codes=both | {"slot": frozenset({"saturday-afternoon", "monday-morning"})})
     at_once = replace(CLUB, id="b", codes=both | {"slot": frozenset({"saturday-morning", "monday-afternoon"})})
-    wishes = understand("saturday mornings", Knowledge(clock.today())).preferences
+    wishes = understand("saturday mornings", Knowledge(dates.today())).preferences
 
     assert first(index, apart, at_once, preferences=wishes) == ["b", "a"]
     found = index.search(SearchRequest(preferences=wishes))
@@ -176,7 +178,7 @@ def test_what_was_refused_stands_below_what_is_for_another_age(embedded, refusal
     unwanted = replace(CLUB, id="a", codes={"delivery": frozenset({"online"}), "day": frozenset({"sunday"})})
     for_adults = replace(CLUB, id="b", minimum_age=18, codes={"delivery": frozenset({"in_person"})})
     others = (replace(CLUB, id=f"other {number}", title="Club") for number in range(9))
-    wishes = understand(f"{refusal}, age 7", Knowledge(clock.today())).preferences
+    wishes = understand(f"{refusal}, age 7", Knowledge(dates.today())).preferences
 
     order = first(embedded, unwanted, for_adults, *others, preferences=wishes)
 

@@ -13,9 +13,9 @@ from governance.models import Body, Document
 from localoffer.feedback.subjects import subject
 from localoffer.models import Comment, CommentState, Consultation, ConsultedGroup, OfferReview, OfferSettings
 from localoffer.reports import actions as report_actions
-from search.academic_year import AcademicYear
-from search.counting import count_unmet_need, months_before
-from search.unmet_need import Asking
+from search.lib.dates import AcademicYear
+from search.unmet_needs.actions import count_unmet_need, months_before
+from search.unmet_needs.summary import Asking
 from signpost.resources import package_path
 
 FILE = package_path("cms.demo", "data/last_year.json")

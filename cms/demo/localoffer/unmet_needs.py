@@ -3,8 +3,8 @@
 import csv
 from datetime import date
 
-from search.counting import count_unmet_need, months_before
-from search.unmet_need import Asking
+from search.unmet_needs.actions import count_unmet_need, months_before
+from search.unmet_needs.summary import Asking
 from signpost.resources import package_path
 
 FILE = package_path("cms.demo", "data/unmet_needs.csv")

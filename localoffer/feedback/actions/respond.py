@@ -13,7 +13,7 @@ from localoffer.feedback.actions.submit import erase, tell_owner
 from localoffer.feedback.safeguarding import tell_of_danger
 from localoffer.lib.personal_data import identifying
 from localoffer.models import Comment, CommentState, Ground, OfferSettings
-from search import clock
+from search.lib import dates
 
 DAYS_CONTACT_IS_KEPT = 28  # after the answer
 
@@ -85,7 +85,7 @@ def change(*, comment: Comment, changed: str, changed_address: str, by: Abstract
     RefusedError."""
     held = _held(comment, "change", [f"Take {sign} out of it." for sign in identifying(changed)])
     if changed.strip():
-        held.changed, held.changed_address, held.changed_on = changed, changed_address, clock.today()
+        held.changed, held.changed_address, held.changed_on = changed, changed_address, dates.today()
     elif held.changed:
         held.changed, held.changed_address, held.changed_on = "", "", None
     else:
@@ -97,7 +97,7 @@ def change(*, comment: Comment, changed: str, changed_address: str, by: Abstract
 def ring(*, comment: Comment, by: AbstractBaseUser) -> None:
     """Somebody has rung whoever left a phone number, and told them of the answer. Raises RefusedError."""
     held = _held(comment, "ring")
-    held.rung_on = clock.today()
+    held.rung_on = dates.today()
     _keep(held, "ring", by)
 
 
@@ -116,7 +116,7 @@ def refer(*, comment: Comment, by: AbstractBaseUser) -> None:
     held, rules = _held(comment, "refer"), OfferSettings.load()
     _take_from_the_public(held)
     if held.state != CommentState.WAITING:
-        held.due_on = clock.today() + timedelta(days=rules.days_to_answer)  # it is to be answered anew
+        held.due_on = dates.today() + timedelta(days=rules.days_to_answer)  # it is to be answered anew
     held.state, held.referred_on, held.acknowledged_on = CommentState.REFERRED, timezone.now(), None
     _keep(held, "refer", by)
     tell_of_danger(held, rules)
@@ -167,7 +167,7 @@ def _take_from_the_public(held: Comment) -> None:
 def _decided(held: Comment, state: CommentState, by: AbstractBaseUser) -> None:
     is_news = held.state != state  # better words for what is published already are none
     if is_news:
-        held.answered_on, held.rung_on = clock.today(), None
+        held.answered_on, held.rung_on = dates.today(), None
     held.state, held.decided_by = state, by.pk
     _keep(held, "answer" if held.is_public else "decline", by)
     if is_news and "@" in held.contact:

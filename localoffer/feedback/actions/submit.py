@@ -10,7 +10,7 @@ from localoffer.feedback.safeguarding import Concern, notify_flagged_comment, sc
 from localoffer.feedback.subjects import Subject
 from localoffer.models import Comment, CommentState, OfferSettings
 from localoffer.permissions import still_may
-from search import clock
+from search.lib import dates
 
 WORK_LIST = "/admin/comment/"
 ANSWER = "change_comment"
@@ -23,7 +23,7 @@ def comment(*, about: Subject, theme: str, words: str, token: str, contact: str 
     concern = screen_text(words)  # before the transaction, so that the classifiers do not hold the write lock
     is_danger = concern == Concern.PHRASE
     rules = OfferSettings.load()
-    today = clock.today()
+    today = dates.today()
     with transaction.atomic():
         held, is_new = Comment.objects.get_or_create(
             token=token,

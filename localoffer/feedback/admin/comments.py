@@ -26,7 +26,7 @@ from localoffer.feedback.actions import respond
 from localoffer.feedback.forms import AnswerForm, AssignForm, BareForm, ChangeForm, DeclineForm
 from localoffer.models import Comment, CommentState
 from localoffer.models.feedback import CommentQuerySet
-from search import clock
+from search.lib import dates
 
 MAY_READ_DISCLOSURES = "localoffer.read_disclosure"
 
@@ -98,8 +98,8 @@ class DueFilter(ToDoFilter):
 
     finders: dict[str, Callable[[CommentQuerySet], CommentQuerySet]] = {
         "waiting": lambda found: found.waiting(),
-        "overdue": lambda found: found.overdue(clock.today()),
-        "promised": lambda found: found.promised(clock.today()),
+        "overdue": lambda found: found.overdue(dates.today()),
+        "promised": lambda found: found.promised(dates.today()),
         "ring": lambda found: found.to_ring_about(),
         "disclosures": lambda found: found.disclosures(),
         "unread": lambda found: found.unread_disclosures(),
@@ -177,7 +177,7 @@ class CommentView(OneComment, DetailView):
     permission_required = "view"
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        late = self.object.state == CommentState.WAITING and self.object.due_on < clock.today()
+        late = self.object.state == CommentState.WAITING and self.object.due_on < dates.today()
         return super().get_context_data(acts=self.acts(), is_late=late, **kwargs)
 
 

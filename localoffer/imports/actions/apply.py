@@ -18,7 +18,7 @@ from localoffer.imports.writer.undo_log import Changed, Made
 from localoffer.listings.change_log import note
 from localoffer.listings.provenance import IMPORTED, reason
 from localoffer.models import Choice, ImportPlan, Outcome, PlanRow, PlanState, RowKind, Service, SourceRecord, Status
-from search import clock
+from search.lib import dates
 from signpost.transactions import batch_transaction, update_in_batches
 
 
@@ -51,7 +51,7 @@ class _Applying:
         self.source = plan.source.name
         self.terms = Terms(source=self.source)
         self.reason = reason(IMPORTED, self.source, plan.pk)
-        self.today = clock.today()
+        self.today = dates.today()
 
     def next_batch(self) -> bool:
         """Do the next rows; whether there were any."""

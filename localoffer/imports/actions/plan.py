@@ -22,7 +22,7 @@ from localoffer.imports.sources import rows, table_at
 from localoffer.imports.term_mapping import Terms
 from localoffer.imports.writer.batch import Batch, Found
 from localoffer.models import Choice, ImportPlan, Outcome, PlanRow, PlanState, Rhythm, RowKind, Source, SourceRecord
-from search import clock
+from search.lib import dates
 from signpost.transactions import batch_transaction, batched, delete_in_batches, update_in_batches
 
 # Of what a source listed, how much may be missing before it is asked whether the feed is whole.
@@ -80,7 +80,7 @@ def read_into(plan: ImportPlan, found: Iterable[Any] | None = None, *, terms: Te
         plan.state = PlanState.WAITING
         forget_file(plan)
         plan.file = ""
-        source.last_read_on = clock.today()
+        source.last_read_on = dates.today()
         source.save(update_fields=["last_read_on"])
     plan.save()
     return plan
@@ -166,7 +166,7 @@ class _Planning:
         standing = Standing(self.source)
         for read in reading.batches():
             batch = Batch(
-                [listing for _, listing in read], source=self.source, terms=self.terms, on=clock.today(), lock=False
+                [listing for _, listing in read], source=self.source, terms=self.terms, on=dates.today(), lock=False
             )
             batch.compare()
             values = {listing.source_id: value for value, listing in read}

@@ -21,7 +21,7 @@ from localoffer.imports.writer.undo_log import Changed
 from localoffer.listings.change_log import note
 from localoffer.listings.provenance import IMPORTED, reason
 from localoffer.models import ImportPlan, Outcome, PlanRow, PlanState, RowKind, Source, SourceRecord
-from search import clock
+from search.lib import dates
 from signpost.transactions import batch_transaction, batched, discard_writes, update_in_batches
 
 # How many refusals the report names; all are given to `say`.
@@ -73,7 +73,7 @@ class _Run:
         self.say = say
         self.place = place
         self.outcome = Imported()
-        self.today = clock.today()
+        self.today = dates.today()
         self.report: ImportPlan | None = None
         self.refused: list[tuple[str, Refused]] = []
 

@@ -5,7 +5,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from localoffer.models import Service, Suspension
-from search import clock
+from search.lib import dates
 
 
 class RefusedError(ValueError):
@@ -22,7 +22,7 @@ def suspend(*, service: Service, reason: str, by: AbstractBaseUser) -> Suspensio
     if not reason.strip():
         raise RefusedError("Write why. Only those who may suspend listings can read it.")
     suspension = Suspension.objects.create(service=held, reason=reason.strip(), suspended_by=by.pk)
-    held.suspended_on = clock.today()
+    held.suspended_on = dates.today()
     _keep(held, "Suspended", by)
     return suspension
 

@@ -5,11 +5,11 @@ from typing import Any
 from django.core.management.base import BaseCommand
 
 from localoffer.listings.link_checker import check
-from search import clock
+from search.lib import dates
 
 
 class Command(BaseCommand):
     help = "For a nightly run: finds the links of listings and guides that lead nowhere, for who looks after them."
 
     def handle(self, *args: Any, **options: Any) -> None:
-        self.stdout.write(str(check(today=clock.today())))
+        self.stdout.write(str(check(today=dates.today())))

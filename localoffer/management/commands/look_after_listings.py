@@ -12,7 +12,9 @@ from localoffer.providers.auth import forget_links
 from localoffer.reviews.actions.hide import hide
 from localoffer.reviews.actions.request import ask
 from localoffer.reviews.crisis_contacts import send_crisis_contact_reminders
-from search import clock, crisis_contacts, keeping
+from search.crisis import checks as crisis_checks
+from search.indexing import actions as indexing_actions
+from search.lib import dates
 from search.models import CrisisContact
 
 
@@ -24,7 +26,7 @@ class Command(BaseCommand):
     )
 
     def handle(self, *args: Any, **options: Any) -> None:
-        today = clock.today()
+        today = dates.today()
         send_crisis_contact_reminders(today=today)
         self.stdout.write(str(ask(today=today)))
         self.stdout.write(f"{hide(today=today)} listings hidden")
@@ -36,6 +38,6 @@ class Command(BaseCommand):
         for plan in read:
             self.stdout.write(f"{plan.source}: {plan.get_state_display()} {plan.trouble}".strip())
         self.stdout.write(f"{len(read)} imports to look at, {forget_old(today=today)} old imports erased")
-        for refusal in crisis_contacts.refusals(CrisisContact.objects.all(), on=today + crisis_contacts.NOTICE):
+        for refusal in crisis_checks.refusals(CrisisContact.objects.all(), on=today + crisis_checks.NOTICE):
             self.stdout.write(f"To put right within a month, for people in danger: {refusal}")
-        self.stdout.write(f"{keeping.sync().done} entries of the search index renewed")
+        self.stdout.write(f"{indexing_actions.sync().done} entries of the search index renewed")

@@ -7,7 +7,7 @@ from django.utils import timezone
 
 from localoffer.webhooks.delivery import deliver
 from localoffer.webhooks.events import forget, take_up
-from search import clock
+from search.lib import dates
 
 
 class Command(BaseCommand):
@@ -16,5 +16,5 @@ class Command(BaseCommand):
     def handle(self, *args: Any, **options: Any) -> None:
         changes = take_up()
         done = deliver(now=timezone.now())
-        forget(today=clock.today())
+        forget(today=dates.today())
         self.stdout.write(f"{changes} changes, {done}")

@@ -11,7 +11,7 @@ from localoffer.emails import tell, tell_staff
 from localoffer.models import Claim, ClaimState, OfferSettings, Organization, Provider, ProviderAccess, Service, Status
 from localoffer.privacy.masking import said_of
 from localoffer.providers.actions import changes
-from search import clock
+from search.lib import dates
 
 KEPT_FOR = timedelta(days=365)
 ERASED = "erased"
@@ -60,7 +60,7 @@ def claim(
         is_new=service is None,
         name=service.name if service else name,
         email=email,
-        received_on=clock.today(),
+        received_on=dates.today(),
         **said,
     )
     tell_staff(
@@ -86,7 +86,7 @@ def accept(
     listing is made, not public, with what was proposed as a draft of its provider. `organization` is whose a new one
     is; without it one is made, which is theirs. Raises RefusedError."""
     held = _waiting(claim)
-    provider, _ = Provider.objects.get_or_create(email=held.email, defaults={"joined_on": clock.today()})
+    provider, _ = Provider.objects.get_or_create(email=held.email, defaults={"joined_on": dates.today()})
     if held.is_new:
         held.organization = organization or held.organization
         if held.organization is None:
@@ -101,7 +101,7 @@ def accept(
         organization=whole,
         service=None if whole else service,
         ended_on=None,
-        defaults={"role": held.role, "given_on": clock.today(), "given_by": by.pk},
+        defaults={"role": held.role, "given_on": dates.today(), "given_by": by.pk},
     )
     if held.is_new and held.description:
         seen = changes.fields.read(changes.fields.with_parts(service.pk), "description")
@@ -156,7 +156,7 @@ def _public_name(claim: Claim) -> str:
 @transaction.atomic
 def end_access(*, access: ProviderAccess, by: AbstractBaseUser) -> None:
     """From now on they cannot look after it. What they sent stays to be decided; what they drafted goes."""
-    access.ended_on, access.ended_by = clock.today(), by.pk
+    access.ended_on, access.ended_by = dates.today(), by.pk
     access.save(update_fields=["ended_on", "ended_by"])
     left = access.provider.listings().values("pk")
     access.provider.patches.filter(sent_at=None).exclude(service__in=left).delete()
@@ -189,7 +189,7 @@ def _waiting(claim: Claim) -> Claim:
 
 
 def _decide(claim: Claim, state: ClaimState, reason: str, by: AbstractBaseUser) -> None:
-    claim.state, claim.reason, claim.decided_on, claim.decided_by = state, reason.strip(), clock.today(), by.pk
+    claim.state, claim.reason, claim.decided_on, claim.decided_by = state, reason.strip(), dates.today(), by.pk
     claim.save()
 
 

@@ -35,8 +35,8 @@ from localoffer.reports.annual_report import annual_report
 from localoffer.reports.exports import csv_file, pdf_file
 from localoffer.reports.governance_port import boards
 from localoffer.reports.selectors import public_report
-from search import clock
-from search.academic_year import AcademicYear
+from search.lib import dates
+from search.lib.dates import AcademicYear
 
 IN_THE_MAKING = "In the making: it changes with the records until it is frozen."
 
@@ -55,7 +55,7 @@ def lines() -> list[Line]:
     this one always."""
     reports = {each.begins: each for each in AnnualReport.objects.latest_versions()}
     reviews = {each.begins: each for each in OfferReview.objects.all()}
-    this = AcademicYear.of(clock.today()).begins
+    this = AcademicYear.of(dates.today()).begins
     first_comment = Comment.objects.aggregate(first=Min("received_on"))["first"]
     known = [*reports, *reviews, *([AcademicYear.of(first_comment).begins] if first_comment else ())]
     first = min([this - 2, *known])
@@ -81,7 +81,7 @@ class YearsView(OnReports, TemplateView):
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         found = [(line, reverse(self.year_url_name, args=[line.year.slug])) for line in lines()]
-        return super().get_context_data(lines=found, today=clock.today(), **kwargs)
+        return super().get_context_data(lines=found, today=dates.today(), **kwargs)
 
 
 class OneYear(OnReports):
@@ -98,7 +98,7 @@ class OneYear(OnReports):
             self.year = AcademicYear.from_slug(kwargs["year"])
         except ValueError as error:
             raise Http404 from error
-        if self.year > AcademicYear.of(clock.today()):
+        if self.year > AcademicYear.of(dates.today()):
             raise Http404
 
     def get_page_title(self) -> str:
@@ -119,7 +119,7 @@ class OneYear(OnReports):
 
     @cached_property
     def paper(self) -> Paper:
-        return self.shown.paper if self.shown else annual_report(self.year, today=clock.today())
+        return self.shown.paper if self.shown else annual_report(self.year, today=dates.today())
 
     @property
     def worth(self) -> str:

@@ -15,7 +15,7 @@ from localoffer.models import ShortBreaksStatement
 from localoffer.reports.actions import RefusedError, place_statement, refusals_to_place_statement
 from localoffer.reports.governance_port import boards
 from localoffer.reports.short_breaks import short_breaks
-from search import clock
+from search.lib import dates
 
 WORDS = "localoffer", "shortbreaksstatement"
 
@@ -41,7 +41,7 @@ class StatementView(OnStatement, TemplateView):
         page = held.statement.page
         return super().get_context_data(
             held=held,
-            to_do=list(held.to_do(today=clock.today())),
+            to_do=list(held.to_do(today=dates.today())),
             may_change=self.permission_policy.user_has_permission(self.request.user, "change"),
             words_url=reverse("wagtailsettings:edit", args=WORDS),
             place_url=reverse(self.place_url_name),

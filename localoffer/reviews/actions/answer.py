@@ -10,7 +10,7 @@ from django.utils import timezone
 from localoffer.models import CheckedBy, Flag, ReviewLink, ReviewRequest, Service, Way
 from localoffer.reviews.actions.confirm import Confirmer, confirm, confirm_own_access
 from localoffer.reviews.actions.flag import flag
-from search import clock
+from search.lib import dates
 
 
 class Answer(models.TextChoices):
@@ -40,7 +40,7 @@ def answer(*, link: ReviewLink, given: Mapping[UUID, Given], role: str) -> None:
     """Takes the answers, and uses up the link. Listings it does not ask about are passed over, and so is that one is right
     which somebody else answered for; that something is wrong never is. Raises SpentError."""
     held = ReviewLink.objects.select_for_update().get(pk=link.pk)
-    if not held.is_usable(clock.today()):
+    if not held.is_usable(dates.today()):
         raise SpentError
     held.used_at = timezone.now()
     held.save(update_fields=["used_at"])
@@ -55,7 +55,7 @@ def answer(*, link: ReviewLink, given: Mapping[UUID, Given], role: str) -> None:
 def close_if_answered(request: ReviewRequest) -> None:
     """Closes `request` when nothing of it waits for an answer."""
     if request.closed_on is None and not request.unanswered().exists():
-        request.closed_on = clock.today()
+        request.closed_on = dates.today()
         request.save(update_fields=["closed_on"])
 
 

@@ -10,7 +10,7 @@ from localoffer.models import CallReason, CheckedBy, ReviewRequest, Service, Way
 from localoffer.reviews.actions.answer import close_if_answered
 from localoffer.reviews.actions.confirm import Confirmer, confirm
 from localoffer.reviews.actions.request import send
-from search import clock
+from search.lib import dates
 
 
 @transaction.atomic
@@ -22,7 +22,7 @@ def confirmed_by_phone(*, request: ReviewRequest, role: str, by: AbstractBaseUse
     found = list(held.unanswered().filter(pk__in=[each.pk for each in listings]))
     for each in found:
         confirm(service=each, confirmer=confirmer)
-    held.called_on = clock.today()
+    held.called_on = dates.today()
     held.save(update_fields=["called_on"])
     close_if_answered(held)
     return len(found)
@@ -32,7 +32,7 @@ def confirmed_by_phone(*, request: ReviewRequest, role: str, by: AbstractBaseUse
 def nobody_answered(*, request: ReviewRequest, by: AbstractBaseUser) -> None:
     """The phone rang and nobody took it: those not rung yet come first now."""
     held = _held(request)
-    held.called_on = clock.today()
+    held.called_on = dates.today()
     held.save(update_fields=["called_on"])
     log(instance=held, action="localoffer.review.nobody_answered", user=by)
 
@@ -61,7 +61,7 @@ def mend_address(*, request: ReviewRequest, address: str, by: AbstractBaseUser) 
         held.call_reason, held.mails_sent, held.last_sent_on = "", 0, None
         held.save(update_fields=["call_reason", "mails_sent", "last_sent_on"])
         log(instance=held, action="localoffer.review.mend_address", user=by)
-    return send(held, today=clock.today())
+    return send(held, today=dates.today())
 
 
 def _held(request: ReviewRequest) -> ReviewRequest:

@@ -15,7 +15,7 @@ from django.db.models import Max, QuerySet
 
 from localoffer.models import AccessFact, CheckedBy, Confirmation, Location, Service, ServiceAtLocation, Way
 from localoffer.oruk.last_modified import last_changes
-from search import clock
+from search.lib import dates
 
 CONFIRMED, TAKEN_BACK = "Details confirmed", "Confirmation taken back"
 
@@ -148,7 +148,7 @@ def _said(confirmer: Confirmer, **of: Any) -> Confirmation:
         by=confirmer.by,
         role=" ".join(confirmer.role.split())[:200],
         way=confirmer.way,
-        on=clock.today(),
+        on=dates.today(),
         recorded_by=confirmer.recorded_by.pk if confirmer.recorded_by else None,
         **of,
     )

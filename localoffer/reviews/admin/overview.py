@@ -31,8 +31,8 @@ from localoffer.reviews.actions.request import sending_days
 from localoffer.reviews.selectors import forecast, standing
 from localoffer.schedules.occurrences import SchoolCalendar
 from localoffer.schedules.school_calendar import school_calendar
-from search import clock
-from search.once import while_answering
+from search.lib import dates
+from search.lib.request_cache import while_answering
 
 
 class RoleForm(forms.Form):
@@ -113,7 +113,7 @@ class ReviewsView(OnReviews, TemplateView):
         ]
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        today, held, campaign = clock.today(), rules(), ReviewSettings.load()
+        today, held, campaign = dates.today(), rules(), ReviewSettings.load()
         return super().get_context_data(
             standing=standing(held, today=today),
             forecast=forecast(held, today=today),
@@ -184,8 +184,8 @@ class CallView(OneCall, DetailView):
 
 def _read_out(service: Service, calendar: SchoolCalendar) -> SafeString:
     """What providers are shown of `service` (with its parts) where they are asked by e-mail."""
-    listing = public_listing(service, now=clock.now(), calendar=calendar)
-    words = render_to_string("localoffer/reviews/read_by_phone.html", {"listing": listing, "today": clock.today()})
+    listing = public_listing(service, now=dates.now(), calendar=calendar)
+    words = render_to_string("localoffer/reviews/read_by_phone.html", {"listing": listing, "today": dates.today()})
     return mark_safe(words)  # noqa: S308 (rendered by a template, which has escaped what it shows)
 
 

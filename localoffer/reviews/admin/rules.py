@@ -12,7 +12,7 @@ from wagtail.admin.viewsets.model import ModelViewSet
 
 from localoffer.models import ReviewRule
 from localoffer.reviews.actions.hide import plan, show
-from search import clock
+from search.lib import dates
 
 READ_FIRST = "Read below what this would hide, then tick “I have read what this hides” and save again."
 
@@ -40,11 +40,11 @@ class RuleEditView(generic.EditView):
         # A form with what is no number in it has nothing to show yet: the rule as it is kept stands for it.
         is_clean = not {"days_to_due", "days_to_overdue", "days_to_hidden"} & set(context["form"].errors)
         rule = context["form"].instance if is_clean else self.get_object()
-        return context | {"plan": plan(rule, today=clock.today()), "rule": rule}
+        return context | {"plan": plan(rule, today=dates.today()), "rule": rule}
 
     def save_instance(self) -> Any:
         rule = super().save_instance()
-        show(rule, today=clock.today())
+        show(rule, today=dates.today())
         return rule
 
 

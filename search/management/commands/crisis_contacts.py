@@ -7,7 +7,8 @@ from typing import Any
 from django.contrib.auth import get_user_model
 from django.core.management.base import BaseCommand, CommandError, CommandParser
 
-from search import clock, crisis_contacts
+from search.crisis import checks as crisis_checks
+from search.lib import dates
 from search.models import CrisisContact
 
 
@@ -20,7 +21,7 @@ class Command(BaseCommand):
         )
 
     def handle(self, *args: Any, confirmed_by: str | None, **options: Any) -> None:
-        today = clock.today()
+        today = dates.today()
         if confirmed_by:
             user = get_user_model().objects.filter(email__iexact=confirmed_by).first()
             if user is None:
@@ -29,7 +30,7 @@ class Command(BaseCommand):
         contacts = CrisisContact.objects.select_related("confirmed_by")
         for each in contacts:
             self.stdout.write(f"{each.name}: {each.phone or each.text} {each.url} ({each.confirmed})")
-        refusals = list(crisis_contacts.refusals(contacts, on=today))
+        refusals = list(crisis_checks.refusals(contacts, on=today))
         for refusal in refusals:
             self.stdout.write(refusal)
         if refusals:

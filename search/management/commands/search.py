@@ -8,8 +8,9 @@ from pathlib import Path
 from django.core.management.base import BaseCommand
 from tqdm import tqdm
 
-from search import evaluation, geography, keeping
-from search.outbox import NOT_TAKEN
+from search import evaluation, geography
+from search.indexing import actions as indexing_actions
+from search.indexing.outbox import NOT_TAKEN
 
 
 class Command(BaseCommand):
@@ -38,13 +39,13 @@ class Command(BaseCommand):
             sys.exit(code)
 
     def _rebuild(self, bar: tqdm, **options: object) -> int:
-        return self._report("The index was rebuilt with", keeping.rebuild(bar.update))
+        return self._report("The index was rebuilt with", indexing_actions.rebuild(bar.update))
 
     def _sync(self, bar: tqdm, **options: object) -> int:
-        return self._report("The index was brought up to date:", keeping.sync(bar.update))
+        return self._report("The index was brought up to date:", indexing_actions.sync(bar.update))
 
     def _check(self, bar: tqdm, **options: object) -> int:
-        differences = keeping.check(bar.update)
+        differences = indexing_actions.check(bar.update)
         for each in differences:
             self.stdout.write(" ".join(filter(None, (each.source, each.id, each.what))))
         if found := sum(not each.is_out_of_reach for each in differences):
@@ -81,7 +82,7 @@ class Command(BaseCommand):
         )
         return 1 if refused else 0
 
-    def _report(self, what: str, kept: keeping.Kept) -> int:
+    def _report(self, what: str, kept: indexing_actions.Kept) -> int:
         if kept.waiting:
             self.stdout.write("Nothing was done: another process is writing the index. Try again in a minute.")
             return 2

@@ -2,8 +2,8 @@ import pytest
 from django.http import QueryDict
 
 from governance.models import CLOSED, Decision
-from search.answering import answer
-from search.asking import read_parameters
+from search.pipeline.parameters import read_parameters
+from search.pipeline.run import answer
 
 pytestmark = pytest.mark.usefixtures("demonstration")
 

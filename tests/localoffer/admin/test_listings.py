@@ -27,7 +27,7 @@ from localoffer.models import (
     Term,
 )
 from localoffer.search import documents
-from search import clock
+from search.lib import dates
 from tests.localoffer.support.editors import form_of, signed_in, work
 from tests.localoffer.support.feeds import a_service, at_a_place
 
@@ -198,7 +198,7 @@ def test_what_a_list_shows_can_be_had_as_a_table(editor: Client, sunbeams: Servi
 def test_no_list_or_table_calls_open_what_families_cannot_see(
     editor: Client, sunbeams: Service, taken_down: str, status: str
 ) -> None:
-    Service.objects.filter(pk=sunbeams.pk).update(**{taken_down: clock.today()})
+    Service.objects.filter(pk=sunbeams.pk).update(**{taken_down: dates.today()})
 
     listed = BeautifulSoup(editor.get("/admin/service/", {"q": sunbeams.name}).content, "html.parser")
     table = b"".join(editor.get("/admin/service/", {"q": sunbeams.name, "export": "csv"}).streaming_content).decode()
@@ -292,11 +292,11 @@ def test_a_term_is_part_only_of_another_of_its_own_vocabulary(editor: Client, te
 
 def test_the_first_page_says_what_waits_and_each_line_leads_to_just_that(editor: Client, sunbeams: Service) -> None:
     other = Service.objects.get(name="Another club")
-    Service.objects.filter(pk=other.pk).update(checked_on=clock.today() - timedelta(days=366))
-    other.sources.update(gone_on=clock.today())
+    Service.objects.filter(pk=other.pk).update(checked_on=dates.today() - timedelta(days=366))
+    other.sources.update(gone_on=dates.today())
     ServiceTerm.objects.create(service=other, term=Term.objects.get(code="things-to-do"))
-    a_guide(review_by=clock.today() - timedelta(days=1))
-    a_guide(review_by=clock.today())
+    a_guide(review_by=dates.today() - timedelta(days=1))
+    a_guide(review_by=dates.today())
 
     of_the_site = ("coverage", "for people in danger", "school term", "to name somebody")
     lines = {line: address for line, address in work(editor).items() if not any(said in line for said in of_the_site)}
@@ -316,7 +316,7 @@ def test_the_first_page_says_what_waits_and_each_line_leads_to_just_that(editor:
 
 
 def test_what_still_another_source_lists_is_not_gone(editor: Client, sunbeams: Service) -> None:
-    sunbeams.sources.update(gone_on=clock.today())
+    sunbeams.sources.update(gone_on=dates.today())
     import_services([a_service()], source="second feed")
     SourceRecord.objects.filter(source="second feed").update(service=sunbeams)
 

@@ -24,7 +24,7 @@ from localoffer.feedback.subjects import Subject, subject
 from localoffer.lib import antispam
 from localoffer.lib.personal_data import identifying
 from localoffer.models import Comment, CommentState, Ground, OfferSettings, Service, Status
-from search.academic_year import AcademicYear
+from search.lib.dates import AcademicYear
 from tests.localoffer.support.council import TODAY, text
 from tests.localoffer.support.editors import form_of
 

@@ -11,7 +11,7 @@ from wagtail.models import ModelLogEntry
 
 from localoffer.feedback.safeguarding import chase, screen_submission
 from localoffer.models import Comment, CommentState, OfferSettings, SafeguardingAlert
-from search import crisis
+from search.crisis import detection as crisis_detection
 from tests.localoffer.feedback.test_comments import HERE, a_comment, a_seal, read, send, signed_in, somebody
 
 pytestmark = pytest.mark.usefixtures("council")
@@ -39,7 +39,7 @@ def chase_later():
 
 
 def test_a_classifier_match_shows_the_contacts_and_leads_the_queue(client, moderator):
-    assert not crisis.is_named(HINT)
+    assert not crisis_detection.is_named(HINT)
     earlier = a_comment("Please add the opening times.")
 
     response = send(client, words=HINT)

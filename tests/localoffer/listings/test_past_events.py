@@ -11,8 +11,8 @@ from localoffer.models import Kind, Location, Schedule, Service, ServiceAtLocati
 from localoffer.reviews.actions.request import SendingDays, a_day, close_answered, open_request, parties_to_ask
 from localoffer.reviews.selectors import forecast, standing
 from localoffer.search.documents import service_document, service_documents
-from search.keeping import rebuild
-from search.renewing import renew_if_due
+from search.indexing.actions import rebuild
+from search.indexing.daily_refresh import renew_if_due
 from tests.localoffer.support.council import page, text, titles
 
 DAY = date(2027, 1, 10)

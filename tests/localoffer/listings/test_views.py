@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-import search.keeping
+import search.indexing.actions
 from localoffer.imports.actions.run import import_services
 from localoffer.listings.questionnaire import REPORT
 from localoffer.models import (
@@ -550,7 +550,7 @@ def test_answers_to_the_local_offers_questions_open_one_by_one(client):
 def test_what_is_not_public_says_so_without_a_reason_and_shows_similar_ones(client, status):
     address = published(**{**FULL, "status": status})
     import_services([a_service("Music for all", attributes=topics("Things to do"))], source="more")
-    search.keeping.rebuild()
+    search.indexing.actions.rebuild()
 
     soup = page(client, address, status=410)
 

@@ -14,7 +14,7 @@ from django.core.exceptions import ValidationError
 from django.test import Client
 from django.urls import NoReverseMatch, reverse
 
-import search.keeping
+import search.indexing.actions
 from cms.models import User
 from localoffer import urls
 from localoffer.imports.actions.run import import_services
@@ -27,8 +27,8 @@ from localoffer.privacy.masking import masked, repeated
 from localoffer.providers.actions import claims
 from localoffer.reviews.actions.request import open_request, parties_to_ask
 from localoffer.reviews.tokens import new_link, token_of
-from search import clock
-from search.document import Point
+from search.documents import Point
+from search.lib import dates
 from search.models import Note
 from tests import answers
 from tests.localoffer.support.council import at, key, page, text, topics
@@ -100,19 +100,19 @@ def harbour(council: None) -> Service:
     service = Service.objects.get(name=NAME)
     Comment.objects.create(
         service=service, about_name=NAME, words="x", public_words="Kind people at Quokka Road, CV6 3QQ.", response="Thank you.", action="We took 17 Quokka Road out.",
-        state=CommentState.ANSWERED, answered_on=clock.today(), received_on=clock.today(), due_on=clock.today(),
+        state=CommentState.ANSWERED, answered_on=dates.today(), received_on=dates.today(), due_on=dates.today(),
     )  # fmt: skip
-    search.keeping.rebuild()
+    search.indexing.actions.rebuild()
     return service
 
 
 def walked(service: Service) -> Iterator[str]:
     """Every public address, with what one would ask for to learn where it is."""
     Service.objects.filter(pk=service.pk).update(email="asked@example.org")  # a link is good only where one is asked
-    party = next(each for each in parties_to_ask(rules(), clock.today()) if each.organization == service.organization)
+    party = next(each for each in parties_to_ask(rules(), dates.today()) if each.organization == service.organization)
     values = {
         "slug": service.slug,
-        "token": token_of(new_link(open_request(party=party, today=clock.today()), today=clock.today())),
+        "token": token_of(new_link(open_request(party=party, today=dates.today()), today=dates.today())),
         "pk": Comment.objects.get().pk,
     }
     place = service.places.get()
@@ -160,7 +160,7 @@ def without_the_question(words: str, address: str) -> str:
 def test_no_public_address_tells_a_secret(client: Client, harbour: Service) -> None:
     harbour.name = f"{NAME} at 17 Quokka Road, CV6 3QQ: ring 07700 900555"
     harbour.save()
-    search.keeping.rebuild()
+    search.indexing.actions.rebuild()
     naming = set()
     for address in walked(harbour):
         words = said(client, address)
@@ -229,7 +229,7 @@ def test_no_address_of_a_page_is_made_of_a_secret_and_the_old_one_leads_on(clien
     old, new = named.get_absolute_url(), Service.objects.get(pk=named.pk).get_absolute_url()
     assert new == "/local-offer/services/tea-at/"
     assert client.get(old).headers["Location"] == new
-    search.keeping.bring_up_to_date()
+    search.indexing.actions.bring_up_to_date()
     for address in walked(harbour):
         assert old not in said(client, address), address
 
@@ -496,7 +496,7 @@ def test_what_is_masked_reads_on_and_an_open_place_of_the_same_street_is_named(
 
 def test_a_person_is_named_once_they_agreed_and_it_is_written_who_and_when(client: Client, harbour: Service) -> None:
     assert "contacts" not in get(client, f"/services/{harbour.pk}")
-    Contact.objects.filter(name="Sam Numbat").update(agreed_on=clock.today(), agreed_with="Sam, on the phone to Jo")
+    Contact.objects.filter(name="Sam Numbat").update(agreed_on=dates.today(), agreed_with="Sam, on the phone to Jo")
     shown = get(client, f"/services/{harbour.pk}")
     assert shown["contacts"][0]["email"] == "sam.private@example.org"
     assert "Jo" not in str(shown["contacts"])

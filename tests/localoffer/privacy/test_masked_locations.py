@@ -3,7 +3,7 @@
 import pytest
 
 from localoffer.models import Location
-from search.document import Point
+from search.documents import Point
 
 SECRET = {
     "name": "Rose House",

@@ -13,7 +13,7 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
-import search.keeping
+import search.indexing.actions
 from cms.accounts.groups import make_roles
 from cms.bootstrap.site import make_home, make_strategies
 from cms.models import User
@@ -55,7 +55,7 @@ from localoffer.providers.actions.changes import Choice
 from localoffer.providers.actions.trust import is_trusted
 from localoffer.reviews.actions.confirm import Confirmer, confirm
 from localoffer.schedules.occurrences import SchoolCalendar
-from search import clock
+from search.lib import dates as date_utils
 from search.models import KnownPlace
 from tests.localoffer.listings.test_suspend import naming, said
 from tests.localoffer.support import council as council_of
@@ -81,7 +81,7 @@ def council(db: None, settings: Any, tmp_path: Path) -> None:
 @pytest.fixture
 def searched(council: None) -> None:
     """With an index too."""
-    search.keeping.rebuild()
+    search.indexing.actions.rebuild()
 
 
 @pytest.fixture
@@ -1731,7 +1731,7 @@ def test_a_version_names_nobody_who_did_not_agree_to_be_named(swimming: Service)
     version = version_at(swimming, timezone.now())
 
     shown = public_listing(
-        preview(editable_fields.with_parts(swimming.pk), version), now=clock.now(), calendar=SchoolCalendar()
+        preview(editable_fields.with_parts(swimming.pk), version), now=date_utils.now(), calendar=SchoolCalendar()
     )
 
     assert [way.name for way in shown.ways] == ["The desk"]

@@ -43,9 +43,9 @@ from localoffer.models import (
 from localoffer.reports.actions import RefusedError, correct, freeze, place
 from localoffer.reports.annual_report import annual_report
 from localoffer.reports.exports import as_csv
-from search.academic_year import AcademicYear
-from search.counting import count_unmet_need
-from search.unmet_need import Asking
+from search.lib.dates import AcademicYear
+from search.unmet_needs.actions import count_unmet_need
+from search.unmet_needs.summary import Asking
 from tests.localoffer.support.council import TODAY, page, text
 from tests.localoffer.support.editors import form_of, signed_in, work
 

@@ -12,10 +12,10 @@ from localoffer.imports.actions.run import import_services
 from localoffer.models import BankHoliday, CheckedBy, Location, Schedule, SchoolTerm, Season, Service, Term, Way
 from localoffer.reviews.actions.confirm import Confirmer, confirm
 from localoffer.search import documents
-from search import registries
-from search.document import Point, SearchDocument
+from search import registry
+from search.documents import Point, SearchDocument
+from search.lib.request_cache import while_answering
 from search.models import KnownPlace, Note
-from search.once import while_answering
 from tests.localoffer.support.feeds import a_service, at_a_place
 
 pytestmark = pytest.mark.usefixtures("directory")
@@ -151,9 +151,9 @@ def test_every_facet_has_a_vocabulary() -> None:
         "delivery",
         "language",
     ):
-        assert registries.vocabulary(facet), facet
+        assert registry.vocabulary(facet), facet
     assert ("autism", "communication-and-interaction") in [
-        (term.code, term.parent) for term in registries.vocabulary("need")
+        (term.code, term.parent) for term in registry.vocabulary("need")
     ]
 
 
@@ -259,7 +259,7 @@ def test_an_import_notes_what_it_changed_and_nothing_else() -> None:
 def test_the_source_is_registered() -> None:
     service = listed()
 
-    source = registries.source("service")
+    source = registry.source("service")
     assert source is not None
     assert [each.id for each in source.documents()] == [str(service.pk)]
 
@@ -268,7 +268,7 @@ def test_a_question_reads_all_vocabularies_at_once_and_a_document_the_newest() -
     service = listed(description="There is a willow den.")
     with while_answering():
         with CaptureQueriesContext(connection) as queries:
-            assert all(registries.vocabulary(facet) for facet in ("need", "topic", "access"))
+            assert all(registry.vocabulary(facet) for facet in ("need", "topic", "access"))
         assert len(queries) == 1
         vocabulary = Term.everything.of("access")[0].vocabulary
         Term.everything.create(vocabulary=vocabulary, code="den", name="Willow den")

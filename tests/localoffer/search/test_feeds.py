@@ -7,7 +7,7 @@ from xml.etree import ElementTree
 
 import pytest
 
-import search.keeping
+import search.indexing.actions
 from localoffer.imports.actions.run import import_services
 from localoffer.models import Service
 from tests.localoffer.support.council import page
@@ -32,7 +32,7 @@ def titles(atom):
 def test_all_that_fits_is_told_and_what_was_added_last_comes_first(client):
     import_services([a_service(f"Chess club {number}") for number in range(45)], source="clubs")
     import_services([a_service("Games afternoon", description="Also a little chess at a club.")], source="afternoons")
-    search.keeping.rebuild()
+    search.indexing.actions.rebuild()
 
     told = titles(feed(client, q="chess club"))
 
@@ -55,7 +55,7 @@ def test_what_fits_is_told_also_where_what_comes_close_stands_before_it(client):
     mentioning = [a_chess_club(f"Family fun {number}", "SA", description=mentions) for number in range(8)]
     close = [a_chess_club(f"Monday chess {number}", "MO") for number in range(25)]
     import_services([*named, *mentioning, *close], source="clubs")
-    search.keeping.rebuild()
+    search.indexing.actions.rebuild()
     asked = {"q": "chess saturday"}
 
     assert client.get("/local-offer/search.json", asked).json()["total"] == 14
@@ -126,7 +126,7 @@ def test_listings_like_one_are_given_as_json(client):
 def test_markup_in_a_description_reaches_a_feed_reader_as_text(client):
     import_services([a_service("Chess club")], source="clubs")
     Service.objects.filter(name="Chess club").update(description="Chess <script>alert(1)</script> & more\uffff")
-    search.keeping.rebuild()
+    search.indexing.actions.rebuild()
 
     summary = feed(client, q="chess \uffff").find("atom:entry/atom:summary", ATOM)
 

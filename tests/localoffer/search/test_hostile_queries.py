@@ -6,14 +6,15 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from search import demanding, registries
-from search.asking import CHOICES_READ
-from search.document import FACETS
+from search import registry
+from search.documents import FACETS
+from search.pipeline import filters
+from search.pipeline.parameters import CHOICES_READ
 
 pytestmark = pytest.mark.usefixtures("council")
 PAGE, JSON = "/local-offer/search/", "/local-offer/search.json"
 ADDRESSES = (PAGE, JSON, "/local-offer/search.atom", "/local-offer/search/suggestions.json", "/local-offer/whats-on/")
-PARAMETERS = ("q", "near", "miles", "sort", "page", "without", "literal", *demanding.PARAMETERS)
+PARAMETERS = ("q", "near", "miles", "sort", "page", "without", "literal", *filters.PARAMETERS)
 HOSTILE = (
     '"',
     "'; DROP TABLE localoffer_service; --",
@@ -84,7 +85,7 @@ def test_a_page_that_is_not_there_is_a_page_all_the_same(client, page):
     ("address", "queries"), [(PAGE, 120), (JSON, 120), ("/local-offer/search.atom", 40), ("/local-offer/whats-on/", 50)]
 )
 def test_who_asks_for_everything_at_once_keeps_nobody_waiting(client, django_assert_max_num_queries, address, queries):
-    codes = [(facet, term.code) for facet in FACETS for term in registries.vocabulary(facet)]
+    codes = [(facet, term.code) for facet in FACETS for term in registry.vocabulary(facet)]
     refused = [(facet, f"not-{code}") for facet, code in codes]
     unwanted = [("words", f"not-{number}") for number in range(CHOICES_READ)]
 

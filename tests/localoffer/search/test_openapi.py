@@ -16,11 +16,11 @@ from hypothesis import strategies as st
 from schemathesis import GenerationMode, checks
 
 from localoffer.models import Service
-from search import registries
-from search.asking import read_parameters
-from search.document import FACETS, DocumentPlace, Point, SearchDocument
-from search.engines import engine
-from search.once import while_answering
+from search import registry
+from search.backends import engine
+from search.documents import FACETS, DocumentPlace, Point, SearchDocument
+from search.lib.request_cache import while_answering
+from search.pipeline.parameters import read_parameters
 
 pytestmark = pytest.mark.usefixtures("council")
 
@@ -66,7 +66,7 @@ def test_what_is_described_is_all_that_is_answered(client, described):
     said = {
         "url": "/chess/",
         "summary": "Chess for all.",
-        "codes": {facet: frozenset({registries.vocabulary(facet)[0].code}) for facet in FACETS},
+        "codes": {facet: frozenset({registry.vocabulary(facet)[0].code}) for facet in FACETS},
         "places": (DocumentPlace(Point(52.42, -1.5), "CV6"),),
         "occurrences": (datetime(2026, 11, 30, 10, tzinfo=UTC),),
         "confirmed_on": date(2026, 11, 1),

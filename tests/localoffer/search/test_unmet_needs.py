@@ -3,11 +3,11 @@
 import pytest
 
 from localoffer.search.browse import FIRST_QUESTIONS
-from search import counting
-from search.document import SearchDocument
-from search.engines import engine
-from search.engines.embedded import EmbeddedEngine
+from search.backends import engine
+from search.backends.embedded.backend import EmbeddedEngine
+from search.documents import SearchDocument
 from search.models import UnmetNeed
+from search.unmet_needs import actions as unmet_need_actions
 from tests.localoffer.support.council import SEARCH, page, text
 
 pytestmark = pytest.mark.usefixtures("council")
@@ -69,7 +69,7 @@ def test_the_same_form_counts_once(client):
 
 
 def test_who_is_not_counted_is_told_so(client, monkeypatch):
-    monkeypatch.setattr(counting, "MOST_AN_HOUR", 1)
+    monkeypatch.setattr(unmet_need_actions, "MOST_AN_HOUR", 1)
     tap(client, q="swimming for autism")
 
     _, _, response = tap(client, q="swimming for autism")

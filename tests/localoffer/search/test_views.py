@@ -7,13 +7,13 @@ from urllib.parse import parse_qs, urlsplit
 import jsonschema
 import pytest
 
-import search.keeping
-import search.setting_up
+import search.bootstrap
+import search.indexing.actions
 from localoffer.imports.actions.run import import_services
 from localoffer.models import Schedule
-from search import clock
-from search.document import DocumentPlace, Point, SearchDocument
-from search.engines import engine
+from search.backends import engine
+from search.documents import DocumentPlace, Point, SearchDocument
+from search.lib import dates
 from tests.localoffer.support.council import SEARCH, at, key, needs, page, text, titles
 from tests.localoffer.support.feeds import a_service
 
@@ -137,7 +137,7 @@ def test_a_card_of_several_places_speaks_of_one_of_them(client):
         place["schedules"] = [{"id": key(f"{day} yoga"), "freq": "WEEKLY", "byday": day, "opens_at": "10:00"}]
         place["phones"] = [{"id": key(number), "number": number}]
     import_services([a_service("Yoga", service_at_locations=[near, far])], source="yoga")
-    search.keeping.rebuild()
+    search.indexing.actions.rebuild()
 
     from_home = text(page(client, q="yoga", near="CV6 1AA").select_one(".card"))
     from_nowhere = text(page(client, q="yoga").select_one(".card"))
@@ -152,7 +152,7 @@ def test_where_a_place_has_no_dates_to_come_its_own_days_are_said(client):
     near["schedules"] = [{"id": key("no time"), "freq": "WEEKLY", "byday": "MO"}]
     far["schedules"] = [{"id": key("with time"), "freq": "WEEKLY", "byday": "WE", "opens_at": "10:00"}]
     import_services([a_service("Yoga", service_at_locations=[near, far])], source="yoga")
-    search.keeping.rebuild()
+    search.indexing.actions.rebuild()
 
     card = text(page(client, q="yoga", near="CV6 1AA").select_one(".card"))
 
@@ -166,7 +166,7 @@ def test_beside_the_next_date_stands_which_dates_are_cancelled_at_that_place(cli
         place["schedules"] = [{"id": key(f"{day} yoga"), "freq": "WEEKLY", "byday": day, "opens_at": "10:00"}]
     import_services([a_service("Yoga", service_at_locations=[near, far])], source="yoga")
     Schedule.objects.filter(byday="FR").update(except_dates=["2026-11-20", "2026-11-27", "2026-12-04", "2026-12-11"])
-    search.keeping.rebuild()
+    search.indexing.actions.rebuild()
 
     from_home = text(page(client, q="yoga", near="CV6 1AA").select_one(".card"))
     from_far = text(page(client, q="yoga", near="CV1 5LP").select_one(".card"))
@@ -203,9 +203,9 @@ def test_what_is_over_or_at_another_hour_is_not_counted(client, monkeypatch, ask
         yoga("dusk", ("TU", "16:00", "18:00")),
     ]
     import_services(classes, source="yoga")
-    search.keeping.rebuild()
-    noon = clock.now().replace(hour=12)
-    monkeypatch.setattr(clock, "now", lambda: noon)
+    search.indexing.actions.rebuild()
+    noon = dates.now().replace(hour=12)
+    monkeypatch.setattr(dates, "now", lambda: noon)
 
     answer = client.get(JSON, {"q": asked}).json()
 
@@ -219,7 +219,7 @@ def test_of_things_to_do_near_a_place_the_nearest_stands_first_whatever_it_is_ca
         return a_service(name, service_at_locations=there, send={"kind": "activity"})
 
     import_services([hall("Fun activities and things to do", 52.46), hall("Drums", 52.428)], source="halls")
-    search.keeping.rebuild()
+    search.indexing.actions.rebuild()
 
     shown = titles(page(client, q="things to do near cv6 1aa"))
 
@@ -229,9 +229,9 @@ def test_of_things_to_do_near_a_place_the_nearest_stands_first_whatever_it_is_ca
 def test_what_has_begun_today_says_its_times_and_not_next_weeks_date(client, monkeypatch):
     times = {"freq": "WEEKLY", "byday": "TU", "opens_at": "10:00", "closes_at": "16:00"}
     import_services([a_service("Yoga", schedules=[{"id": key("tuesdays")} | times])], source="yoga")
-    search.keeping.rebuild()
-    noon = clock.now().replace(hour=12)
-    monkeypatch.setattr(clock, "now", lambda: noon)
+    search.indexing.actions.rebuild()
+    noon = dates.now().replace(hour=12)
+    monkeypatch.setattr(dates, "now", lambda: noon)
 
     card = text(page(client, q="yoga today").select_one(".card"))
 
@@ -246,9 +246,9 @@ def test_to_take_the_only_chip_away_finds_everything(client, asked, chip):
 
 
 def test_what_says_a_word_in_another_way_shows_its_own(client):
-    search.setting_up.set_up_synonyms()
+    search.bootstrap.set_up_synonyms()
     import_services([a_service("Lido", description="An open-air pool.")], source="lido")
-    search.keeping.rebuild()
+    search.indexing.actions.rebuild()
 
     [why] = [each["why"] for each in client.get(JSON, {"q": "swimming"}).json()["results"] if each["title"] == "Lido"]
 
@@ -271,7 +271,7 @@ def test_what_is_not_counted_says_so_on_its_card(client):
 def test_a_next_date_on_a_public_holiday_is_said_with_doubt(client):
     times = {"freq": "WEEKLY", "byday": "FR", "opens_at": "10:00", "valid_from": "2026-12-25"}
     import_services([a_service("Yoga", schedules=[{"id": key("fridays")} | times])], source="yoga")
-    search.keeping.rebuild()
+    search.indexing.actions.rebuild()
 
     card = text(page(client, q="yoga").select_one(".card"))
 
@@ -295,7 +295,7 @@ def test_what_is_asked_of_a_day_months_ahead_fits_what_still_goes_on_then(client
         ],
         source="football",
     )
-    search.keeping.rebuild()
+    search.indexing.actions.rebuild()
 
     for question in ("easter football", "football in the summer holidays"):
         assert fully_fitting(client, question, "Football") == {"Football always"}, question
@@ -315,7 +315,7 @@ def test_what_is_on_another_saturday_or_was_cancelled_is_not_on_this_one(client)
         source="fairs",
     )
     Schedule.objects.filter(service__name="Fair cancelled").update(except_dates=["2026-11-28"])
-    search.keeping.rebuild()
+    search.indexing.actions.rebuild()
 
     assert fully_fitting(client, "fair this saturday", "Fair") == {"Fair this"}
     assert fully_fitting(client, "fair in june", "Fair") == {"Fair in June"}
@@ -324,7 +324,7 @@ def test_what_is_on_another_saturday_or_was_cancelled_is_not_on_this_one(client)
 def test_what_is_on_many_times_a_day_is_known_to_be_on_in_months(client):
     sessions = [{"id": key(f"at {hour}"), "freq": "WEEKLY", "byday": "MO,TU,WE,TH,FR,SA,SU", "opens_at": f"{hour}:00"} for hour in range(10, 15)]  # fmt: skip
     import_services([a_service("Wave pool", schedules=sessions)], source="pool")
-    search.keeping.rebuild()
+    search.indexing.actions.rebuild()
 
     assert fully_fitting(client, "wave pool february half term", "Wave") == {"Wave pool"}
 
@@ -332,7 +332,7 @@ def test_what_is_on_many_times_a_day_is_known_to_be_on_in_months(client):
 def test_needs_are_called_what_families_call_them(client):
     listing = a_service("Talking club", attributes=needs("Speech, language and communication"))
     import_services([listing], source="talking")
-    search.keeping.rebuild()
+    search.indexing.actions.rebuild()
     asked = {"q": "talking club", "need": "speech-language-and-communication"}
 
     soup = page(client, **asked)
@@ -371,7 +371,7 @@ def test_what_was_understood_can_be_taken_away_a_place_too(client):
 
 def test_a_slip_of_the_pen_is_mended_said_and_can_be_undone(client):
     import_services([a_service(f"Dyslexia tutor {number}") for number in range(20)], source="tutors")
-    search.keeping.rebuild()
+    search.indexing.actions.rebuild()
 
     soup = page(client, q="dislexia tutor")
 
@@ -429,7 +429,7 @@ def understood(soup):
 
 def test_what_has_a_word_only_far_down_its_page_says_that_it_mentions_it(client):
     import_services([a_service("Minibus", description="Door to door.", fees="Half price to the zoo.")], source="bus")
-    search.keeping.rebuild()
+    search.indexing.actions.rebuild()
 
     assert "Why it is here: mentions zoo" in text(page(client, q="zoo").select_one(".card"))
 
@@ -502,7 +502,7 @@ def test_what_is_given_far_away_reaches_nobody_at_home(client):
     """We hold the postcodes of our own area alone, and how far every other district is."""
     school = at("B13 8AA", None, None, "Far school")
     import_services([a_service("Chess school", service_at_locations=[school])], source="chess")
-    search.keeping.rebuild()
+    search.indexing.actions.rebuild()
 
     assert titles(page(client, q="chess", near="CV6 1AA", miles="3", literal="1")) == []
     assert "16 miles, B13" in text(page(client, q="chess", near="CV6 1AA").select_one(".card"))
@@ -512,7 +512,7 @@ def test_a_place_that_nobody_can_find_on_a_map_is_not_said_to_reach_anywhere(cli
     hall = at("", None, None, "Village hall")
     by_phone = a_service("Chess by phone", send={"delivery": ["phone"]})
     import_services([a_service("Chess club", service_at_locations=[hall]), by_phone], source="chess")
-    search.keeping.rebuild()
+    search.indexing.actions.rebuild()
 
     soup = page(client, q="chess", near="CV6 1AA", miles="3")
 
@@ -527,7 +527,7 @@ def test_what_names_no_place_reaches_anywhere_unless_it_is_given_in_person(clien
     helpline = a_service("Chess helpline", phones=[{"number": "01632 960111"}])
     in_person = a_service("Chess mornings", send={"delivery": ["in_person"]})
     import_services([helpline, in_person], source="chess")
-    search.keeping.rebuild()
+    search.indexing.actions.rebuild()
 
     soup = page(client, q="chess", near="CV6 1AA")
 
@@ -657,7 +657,7 @@ def test_labels_can_be_seen(client):
 
 def test_how_to_get_it_is_asked_in_plain_words(client):
     import_services([a_service("Therapy", send={"referral": ["self", "gp"]})], source="more")
-    search.keeping.rebuild()
+    search.indexing.actions.rebuild()
 
     facet = page(client).find("summary", string="How to get it").parent
     assert [text(choice.a) for choice in facet.select("li")] == ["Ask yourself", "Through a GP"]
@@ -720,7 +720,7 @@ def test_what_one_wish_less_would_find_is_said_also_where_much_was_found(client)
         for number in range(times)
     ]
     import_services(clubs, source="clubs")
-    search.keeping.rebuild()
+    search.indexing.actions.rebuild()
 
     soup = page(client, q="chess saturday")
 
@@ -817,7 +817,7 @@ def test_decisions_stand_collapsed_at_the_end(client):
 
 def test_pages_keep_the_question(client):
     import_services([a_service(f"Zither {number}", attributes=[]) for number in range(50)], source="many")
-    search.keeping.rebuild()
+    search.indexing.actions.rebuild()
 
     soup = page(client, q="zither", sort="az")
     next_page = soup.select_one(".govuk-pagination__next a")["href"]
@@ -829,7 +829,7 @@ def test_pages_keep_the_question(client):
 
 def test_no_record_is_read_for_a_result(client, django_assert_max_num_queries):
     import_services([a_service(f"Chess {number}", attributes=[]) for number in range(50)], source="many")
-    search.keeping.rebuild()
+    search.indexing.actions.rebuild()
     page(client)
 
     with django_assert_max_num_queries(25) as few:

@@ -9,7 +9,7 @@ from uuid import NAMESPACE_URL, uuid5
 from bs4 import BeautifulSoup
 from django.test import Client
 
-import search.keeping
+import search.indexing.actions
 from localoffer.guides.importer import import_guides
 from localoffer.imports.actions.run import import_services
 from localoffer.models import Term
@@ -136,7 +136,7 @@ def open_council(folder: Path) -> None:
     for name, text in GUIDES.items():
         (guides / name).write_text(text)
     assert import_guides(guides).refused == 0
-    search.keeping.rebuild()
+    search.indexing.actions.rebuild()
 
 
 def page(client: Client, address: str = SEARCH, status: int = 200, **parameters: Any) -> BeautifulSoup:

@@ -12,7 +12,7 @@ from django.urls import reverse
 from django.utils import timezone
 from jsonschema import Draft202012Validator
 
-import search.keeping
+import search.indexing.actions
 from cms.models import User
 from localoffer.bootstrap import set_up
 from localoffer.imports.actions.run import import_services
@@ -78,7 +78,7 @@ def test_saved_addresses_feeds_and_imports_that_say_the_old_code_find_what_it_wa
     old, new = (term_id("need", term.code) for term in (adhd, autism))
 
     merge(term=adhd, into=autism, by=keeper)
-    search.keeping.rebuild()
+    search.indexing.actions.rebuild()
 
     assert about(autism) == wanted
     assert found(client, need="adhd") == found(client, need="autism") >= wanted
@@ -311,7 +311,7 @@ def test_a_point_of_access_that_an_editor_added_is_imported_shown_found_and_shar
     client: Client, sand: Term, said: dict[str, Any]
 ) -> None:
     listing = a_beach("Beach day", said)
-    search.keeping.rebuild()
+    search.indexing.actions.rebuild()
 
     assert getting_in(client, listing)[SAND] == "Yes"
     assert found(client, access=sand.code) == {"Beach day"}
@@ -357,7 +357,7 @@ def test_a_point_of_access_that_is_merged_leads_to_the_other_with_all_that_is_kn
     assert (would.places, would.places_with_both) == (1, 1)
 
     merged = merge(term=sand, into=step_free, by=keeper)
-    search.keeping.rebuild()
+    search.indexing.actions.rebuild()
 
     assert "Beach day" in found(client, access=sand.code)
     assert {fact["send"]["point"] for fact in shared(client, listing)} == {"step_free"}
@@ -424,7 +424,7 @@ def test_who_looks_for_a_point_of_access_finds_its_parts(client: Client, sand: T
     sand.parent = Term.objects.get(code="step_free")
     sand.save()
     a_beach("Beach day", {"send": {"point": sand.code, "answer": "yes"}})
-    search.keeping.rebuild()
+    search.indexing.actions.rebuild()
 
     assert "Beach day" in found(client, access="step_free")
     assert Service.objects.with_access(["step_free"], ["yes"]).filter(name="Beach day").exists()

@@ -26,7 +26,7 @@ from localoffer.models import ChangedListing, ListingChange, MessageState, Servi
 from localoffer.webhooks import delivery, feeds
 from localoffer.webhooks.delivery import PAUSES, deliver
 from localoffer.webhooks.events import take_up
-from search import keeping
+from search.indexing import actions as indexing_actions
 from tests.localoffer.support.council import LISTINGS
 from tests.localoffer.support.editors import form_of, signed_in, work
 from tests.localoffer.support.feeds import run
@@ -113,7 +113,7 @@ def test_a_feed_reader_follows_the_changes_page_by_page(
 def test_what_was_copied_out_of_a_pdf_breaks_neither_feed(client: Client, swimming: Service) -> None:
     swimming.name, swimming.description = "Swimming\x02 club", "For\x0b all."
     swimming.save()
-    keeping.rebuild()
+    indexing_actions.rebuild()
 
     for address in (ATOM, "/local-offer/search.atom?q=swimming"):
         assert "Swimming club" in BeautifulSoup(client.get(address).content, "xml").text

@@ -10,7 +10,7 @@ from django.test import Client
 from hypothesis import given
 from hypothesis import strategies as st
 
-import search.keeping
+import search.indexing.actions
 from localoffer.imports.actions.run import import_services
 from localoffer.listings.sessions import week, weekend
 from localoffer.models import AccessFact, Answer, Flag, Location, Schedule, Service
@@ -18,9 +18,9 @@ from localoffer.reviews.actions.flag import flag
 from localoffer.schedules.school_calendar import school_breaks, school_calendar
 from localoffer.whats_on.filters import MOST_DAYS, read_selection
 from localoffer.whats_on.presenters import PAGE_SIZE
-from search.asking import Asked
-from search.clock import LONDON
-from search.request import SearchRequest
+from search.lib.dates import LONDON
+from search.pipeline.parameters import Asked
+from search.query import SearchRequest
 from tests.localoffer.support.council import TODAY, at, key, page, text, topics, way_in
 from tests.localoffer.support.feeds import a_service
 
@@ -254,7 +254,7 @@ def test_a_phone_that_has_a_date_hears_that_it_was_cancelled(client: Client, add
     before = calendar_of(client, address).vevent_list[0]
     Schedule.objects.update(except_dates=["2026-11-28"])
 
-    with patch("search.clock.now", return_value=on(24, hour=13)):
+    with patch("search.lib.dates.now", return_value=on(24, hour=13)):
         after = calendar_of(client, address).vevent_list[0]
 
     assert (before.status.value, after.status.value) == ("CONFIRMED", "CANCELLED")
@@ -379,7 +379,7 @@ def test_the_first_page_counts_what_is_on_and_shows_the_weekend(client: Client, 
     import_services(
         [club(f"Club {number}", "SU", f"1{number}:00", f"1{number}:30") for number in range(8)], source="clubs"
     )
-    search.keeping.rebuild()
+    search.indexing.actions.rebuild()
 
     soup = page(client, "/")
 

@@ -1,0 +1,1 @@
+"""The default backend: an SQLite FTS5 index file with in-memory columns."""

@@ -1,0 +1,364 @@
+"""The part of the index that is counted with, as arrays in memory: which document has which code, how
+old, where. A set of documents is a row of bits, so that filters are a few ands and a count is a popcount."""
+
+import json
+import sqlite3
+from array import array
+from collections.abc import Iterable
+from dataclasses import dataclass, field
+from datetime import date, datetime, timedelta
+from functools import lru_cache
+
+import numpy as np
+from numpy.typing import NDArray
+
+from search.backends.duplicates import Alike
+from search.backends.embedded.postings import Postings
+from search.backends.next_occurrence import Coming, Window
+from search.documents import FACETS, Point
+from search.lib import dates
+from search.query import FacetCount
+from search.ranking import FRESH_DAYS, OVERDUE_DAYS, SOON_DAYS, weights
+from search.semantic import embeddings
+
+Bits = NDArray[np.uint64]
+EARTH_RADIUS_MILES = 3958.7613
+
+_CHANGED = """
+SELECT row, kind, reach, minimum_age, maximum_age, closed, codes, told, places, occurrences, minutes, confirmed_on,
+    alike, gone, tokens, meaning
+FROM document WHERE changed > ? ORDER BY row
+"""
+
+
+@dataclass(frozen=True, slots=True)
+class Columns:
+    """All documents as arrays indexed by their row number, as of one version of the index. Never changed:
+    `updated` makes the next one, so that a thread in the middle of a search keeps what it counts with."""
+
+    generation: int
+    version: int
+    size: int  # a multiple of 64, above every row number
+    codes: dict[str, dict[str, int]]  # facet -> code -> its row in `bits`
+    told: dict[str, dict[str, int]]  # the same of what only the documents' own sentences tell
+    bits: Bits
+    alive: Bits
+    decisions: Bits
+    anywhere: NDArray[np.bool_]
+    closed: NDArray[np.bool_]
+    minimum_age: NDArray[np.float64]
+    maximum_age: NDArray[np.float64]
+    place_row: NDArray[np.int64]  # ascending
+    place_at: NDArray[np.float64]  # unit vectors
+    occurrence_row: NDArray[np.int32]
+    occurrence_day: NDArray[np.int32]  # the local day it starts on, as an ordinal
+    occurrence_hour: NDArray[np.int8]  # the hour of the local clock
+    occurrence_at: NDArray[np.int64]  # the moment it starts, in seconds since 1970
+    occurrence_for: NDArray[np.int16]  # how many minutes it lasts
+    confirmed: NDArray[np.int64]  # the day it was confirmed, as an ordinal; 0 when nobody did
+    alike: Alike
+    meanings: embeddings.Kept  # what each is about, one row each
+    postings: Postings
+    _alphabetical: list[NDArray[np.int64]] = field(default_factory=list)
+    _standing: dict[date, NDArray[np.float64]] = field(default_factory=dict)
+
+    @classmethod
+    def empty(cls) -> "Columns":
+        nothing = np.zeros(1, np.uint64)
+        return cls(
+            generation=-1, version=-1, size=64, codes={}, told={}, bits=np.zeros((0, 1), np.uint64), alive=nothing, decisions=nothing,
+            anywhere=np.zeros(64, bool), closed=np.zeros(64, bool), minimum_age=np.full(64, -np.inf),
+            maximum_age=np.full(64, np.inf), place_row=np.zeros(0, np.int64), place_at=np.zeros((0, 3)),
+            occurrence_row=np.zeros(0, np.int32), occurrence_day=np.zeros(0, np.int32), occurrence_hour=np.zeros(0, np.int8),
+            occurrence_at=np.zeros(0, np.int64), occurrence_for=np.zeros(0, np.int16),
+            confirmed=np.zeros(64, np.int64), alike=Alike.of(np.zeros(0, np.int64), np.zeros(0, np.int64), 64),
+            meanings=np.zeros((64, embeddings.width()), np.int8), postings=Postings.empty(),
+        )  # fmt: skip
+
+    def updated(self, link: sqlite3.Connection, generation: int, version: int) -> "Columns":
+        """These columns with all that changed since, as `link` sees it."""
+        if generation != self.generation:
+            self = Columns.empty()
+        highest = link.execute("SELECT max(row) FROM document").fetchone()[0] or 0
+        size = max(64, -(-(highest + 1) // 64) * 64)
+
+        alive, decisions = self._grown(unpacked(self.alive), size), self._grown(unpacked(self.decisions), size)
+        anywhere, closed = self._grown(self.anywhere, size), self._grown(self.closed, size)
+        minimum, maximum = self._grown(self.minimum_age, size, -np.inf), self._grown(self.maximum_age, size, np.inf)
+        confirmed = self._grown(self.confirmed, size)
+        codes, told = ({facet: dict(known) for facet, known in held.items()} for held in (self.codes, self.told))
+        amount = len(self.bits)
+        # Numbers in rows, each list one block of memory: the room of millions of small objects is never given back.
+        rows, lengths, having, keys, when = (array("q") for _ in range(5))
+        where, tokens = array("d"), bytearray()
+        meanings = np.zeros((size, embeddings.width()), np.int8)
+        meanings[: len(self.meanings)] = self.meanings[:size]
+        # One by one: all rows at once take many times the memory that is kept of them.
+        for change in link.execute(_CHANGED, (self.version,)):
+            (
+                row,
+                kind,
+                reach,
+                low,
+                high,
+                is_closed,
+                its_codes,
+                its_told,
+                its_places,
+                its_starts,
+                its_minutes,
+                confirmed_on,
+                its_keys,
+                gone,
+                its_tokens,
+                about,
+            ) = change
+            rows.append(row)
+            lengths.append(len(its_tokens))
+            tokens += its_tokens
+            meanings[row] = np.frombuffer(about, np.int8)
+            places = json.loads(its_places)
+            alive[row], decisions[row], closed[row] = not gone, kind == "decision", is_closed
+            anywhere[row] = reach != "place" or not places
+            minimum[row], maximum[row] = -np.inf if low is None else low, np.inf if high is None else high
+            confirmed[row] = date.fromisoformat(confirmed_on).toordinal() if confirmed_on else 0
+            if gone:
+                continue
+            where.extend(number for place in places for number in (row, *place["at"]))
+            for start, minutes in zip(json.loads(its_starts), json.loads(its_minutes), strict=True):
+                when.extend((row, *_day_hour_and_moment(start), minutes))
+            keys.extend(number for key in json.loads(its_keys) for number in (row, key))
+            for held, its in ((codes, its_codes), (told, its_told)):
+                for facet, value in ((facet, value) for facet, values in json.loads(its).items() for value in values):
+                    known = held.setdefault(facet, {})
+                    if value not in known:
+                        known[value] = amount
+                        amount += 1
+                    having.extend((known[value], row))
+
+        changed = np.asarray(rows)
+        matrix = np.zeros((amount, size), bool)
+        matrix[: len(self.bits), : self.size] = unpacked(self.bits)
+        matrix[:, changed] = False
+        matrix[tuple(_in_columns(having, 2))] = True
+        place_row, place_at = self._places_with(changed, *_in_columns(where, 3))
+        occurrence_row, occurrence_day, occurrence_hour, occurrence_at, occurrence_for = self._occurrences_with(
+            changed, *_in_columns(when, 5)
+        )
+        having_key, key = _in_columns(keys, 2)
+        alike = self.alike.updated(changed, having_key, key, size)
+        return Columns(
+            generation=generation, version=version, size=size, codes=codes, told=told, bits=packed(matrix), alive=packed(alive),
+            decisions=packed(decisions), anywhere=anywhere, closed=closed, minimum_age=minimum, maximum_age=maximum,
+            place_row=place_row, place_at=place_at, occurrence_row=occurrence_row, occurrence_day=occurrence_day,
+            occurrence_hour=occurrence_hour, occurrence_at=occurrence_at, occurrence_for=occurrence_for, confirmed=confirmed, alike=alike,
+            meanings=meanings, postings=self.postings.updated(link, size, changed, tokens, np.asarray(lengths)),
+        )  # fmt: skip
+
+    @property
+    def nobody(self) -> Bits:
+        """The empty set."""
+        return np.zeros(len(self.alive), np.uint64)
+
+    def having(self, facet: str, codes: Iterable[str], *, all_of_them: bool) -> Bits:
+        """Which documents have one of the codes, or all of them. A code nobody has matches nothing."""
+        known = self.codes.get(facet, {})
+        each = [self.bits[known[code]] if code in known else self.nobody for code in codes]
+        combine = np.bitwise_and if all_of_them else np.bitwise_or
+        result: Bits = combine.reduce(each)
+        return result
+
+    def telling(self, facet: str, codes: Iterable[str]) -> Bits:
+        """Which documents tell one of the codes in their own sentences, where nobody set any."""
+        known = self.told.get(facet, {})
+        rows = [known[code] for code in codes if code in known]
+        result: Bits = np.bitwise_or.reduce(self.bits[rows]) if rows else self.nobody
+        return result
+
+    def having_any(self, facet: str) -> Bits:
+        """Which documents have any code of the facet at all."""
+        rows = list(self.codes.get(facet, {}).values())
+        result: Bits = np.bitwise_or.reduce(self.bits[rows]) if rows else self.nobody
+        return result
+
+    def having_at_most(self, number: int, facet: str) -> Bits:
+        """Which documents have no more codes of the facet than that."""
+        rows = list(self.codes.get(facet, {}).values())
+        return packed(unpacked(self.bits[rows]).sum(axis=0, dtype=np.int64) <= number)
+
+    def dated(self) -> Bits:
+        """Which documents have any occurrence."""
+        return row_bits(self.occurrence_row, self.size)
+
+    def starting_within(self, spans: Iterable[tuple[date, date]]) -> Bits:
+        """Which documents have an occurrence that starts between two days of one of the spans, both included."""
+        within = np.zeros(len(self.occurrence_day), bool)
+        for first, last in spans:
+            within |= (self.occurrence_day >= first.toordinal()) & (self.occurrence_day <= last.toordinal())
+        return row_bits(self.occurrence_row[within], self.size)
+
+    def on_during(self, windows: Iterable[Window]) -> Bits:
+        """Which documents have an occurrence that reaches into one of the windows."""
+        during, ends = (
+            np.zeros(len(self.occurrence_at), bool),
+            self.occurrence_at + 60 * self.occurrence_for.astype(np.int64),
+        )
+        for opens, closes in windows:
+            during |= (self.occurrence_at < closes) & (ends > opens)
+        return row_bits(self.occurrence_row[during], self.size)
+
+    def counts(self, among: Bits, facets: Iterable[str] = FACETS) -> dict[str, tuple[FacetCount, ...]]:
+        """How many of `among` have each code of those `facets` that any document has, most first; codes that none of them
+        has are left out."""
+        numbers = np.bitwise_count(self.bits & among).sum(axis=1, dtype=np.uint32).tolist()
+        counts = {}
+        for facet in self.codes.keys() & facets:
+            ordered = sorted([(-numbers[row], code) for code, row in self.codes[facet].items() if numbers[row]])
+            counts[facet] = tuple([FacetCount(code, -less) for less, code in ordered])
+        return counts
+
+    def aged(self, age: float) -> Bits:
+        """Which documents are for this age; an unknown bound is open."""
+        return packed((self.minimum_age <= age) & (age <= self.maximum_age))
+
+    def distances(self, point: Point) -> NDArray[np.float64]:
+        """Miles from `point` to each document's nearest place; infinite without one."""
+        nearest = np.full(self.size, np.inf)
+        if len(self.place_row):
+            rows, starts = np.unique(self.place_row, return_index=True)
+            nearest[rows] = np.minimum.reduceat(miles_apart(self.place_at, point), starts)
+        return nearest
+
+    def seconds_until_next(self, matters: Coming) -> NDArray[np.float64]:
+        """How long until each document is next on when it `matters`; infinite for what is not. What never starts in the part of
+        the day that matters counts from any start: what opens at nine may be open all afternoon."""
+        since = matters.since.timestamp()
+        to_come = self.occurrence_at >= since
+        if matters.weekdays:
+            # The first of all days was a Monday.
+            to_come &= np.isin((self.occurrence_day - 1) % 7, [*matters.weekdays])
+        at_any_time = self._first_of(to_come) - since
+        if not matters.parts:
+            return at_any_time
+        to_come &= np.isin(self.occurrence_hour, matters.hours) & (
+            self.occurrence_day <= (matters.last or date.max).toordinal()
+        )
+        at_that_time = self._first_of(to_come) - since
+        return np.where(np.isinf(at_that_time), at_any_time, at_that_time)
+
+    def _first_of(self, occurrences: NDArray[np.bool_]) -> NDArray[np.float64]:
+        """When the first of these starts for each document."""
+        first = np.full(self.size, np.inf)
+        np.minimum.at(first, self.occurrence_row[occurrences], self.occurrence_at[occurrences])
+        return first
+
+    def alphabetical(self, link: sqlite3.Connection) -> NDArray[np.int64]:
+        """Each document's position by title, then id: the tie-break of every order."""
+        if not self._alphabetical:
+            # One long string is much quicker to hand over than many rows.
+            [(rows,)] = link.execute(
+                "SELECT group_concat(row) FROM (SELECT row FROM document ORDER BY sort_title, id)"
+            ).fetchall()
+            in_order = np.fromstring(rows or "", np.int64, sep=",")
+            positions = np.zeros(self.size, np.int64)
+            positions[in_order] = np.arange(len(in_order))
+            self._alphabetical.append(positions)
+        return self._alphabetical[0]
+
+    def standing(self, today: date) -> NDArray[np.float64]:
+        """What each document is worth beside its words: more when it is on soon or was confirmed lately, less
+        when nobody confirmed it for long."""
+        if today not in self._standing:
+            day, worth = today.toordinal(), np.ones(self.size)
+            soon = self.starting_within([(today, today + timedelta(days=SOON_DAYS))])
+            worth[unpacked(soon)] *= weights().soon
+            worth[self.confirmed > day - FRESH_DAYS] *= weights().fresh
+            worth[(self.confirmed > 0) & (self.confirmed <= day - OVERDUE_DAYS)] *= weights().overdue
+            self._standing.clear()
+            self._standing[today] = worth
+        return self._standing[today]
+
+    def _places_with(
+        self, changed: NDArray[np.int64], row: NDArray, latitude: NDArray, longitude: NDArray
+    ) -> tuple[NDArray[np.int64], NDArray[np.float64]]:
+        kept = ~np.isin(self.place_row, changed)
+        rows = np.concatenate([self.place_row[kept], row.astype(np.int64)])
+        at = np.concatenate([self.place_at[kept], on_sphere(latitude, longitude)])
+        order = np.argsort(rows, kind="stable")
+        return rows[order], at[order]
+
+    def _occurrences_with(
+        self,
+        changed: NDArray[np.int64],
+        rows: NDArray,
+        days: NDArray,
+        hours: NDArray,
+        moments: NDArray,
+        minutes: NDArray,
+    ) -> tuple[NDArray[np.int32], NDArray[np.int32], NDArray[np.int8], NDArray[np.int64], NDArray[np.int16]]:
+        kept = ~np.isin(self.occurrence_row, changed)
+        return (
+            np.concatenate([self.occurrence_row[kept], rows], dtype=np.int32),
+            np.concatenate([self.occurrence_day[kept], days], dtype=np.int32),
+            np.concatenate([self.occurrence_hour[kept], hours], dtype=np.int8),
+            np.concatenate([self.occurrence_at[kept], moments]),
+            np.concatenate([self.occurrence_for[kept], minutes], dtype=np.int16),
+        )
+
+    @staticmethod
+    def _grown(column: NDArray, size: int, filler: float = 0) -> NDArray:
+        grown = np.full(size, filler, column.dtype)
+        kept = min(size, len(column))
+        grown[:kept] = column[:kept]
+        return grown
+
+
+def _in_columns(numbers: array, width: int) -> NDArray:
+    """Rows of so many numbers, which stand one after another, as an array for each column."""
+    return np.asarray(numbers).reshape(-1, width).T
+
+
+@lru_cache(maxsize=16_384)  # most things start on the hour or the half
+def _day_hour_and_moment(text: str) -> tuple[int, int, int]:
+    moment = datetime.fromisoformat(text).astimezone(dates.LONDON)
+    return moment.toordinal(), moment.hour, int(moment.timestamp())
+
+
+def packed(truths: NDArray[np.bool_]) -> Bits:
+    """Truths along the last axis (a multiple of 64) as bits."""
+    return np.packbits(truths, axis=-1, bitorder="little").view(np.uint64)
+
+
+def unpacked(bits: Bits) -> NDArray[np.bool_]:
+    return np.unpackbits(bits.view(np.uint8), axis=-1, bitorder="little").view(np.bool_)
+
+
+def rows_of(bits: Bits) -> NDArray[np.int64]:
+    """The row numbers of a set, ascending."""
+    return unpacked(bits).nonzero()[0] if np.count_nonzero(bits) else np.zeros(0, np.int64)
+
+
+def row_bits(rows: NDArray[np.integer], size: int) -> Bits:
+    """A set of row numbers as bits."""
+    truths = np.zeros(size, bool)
+    truths[rows.astype(np.intp)] = True  # NumPy is slow with narrower numbers
+    return packed(truths)
+
+
+def count(bits: Bits) -> int:
+    return int(np.bitwise_count(bits).sum())
+
+
+def miles_apart(places: NDArray[np.float64], point: Point) -> NDArray[np.float64]:
+    """Miles from `point` to each of `places`, which are `on_sphere`. The chord between two points on the sphere gives the same
+    great-circle distance as the haversine, without its sines."""
+    apart = places - on_sphere(np.array([point.latitude]), np.array([point.longitude]))
+    chord = np.sqrt(np.einsum("ij,ij->i", apart, apart))
+    miles: NDArray[np.float64] = 2 * EARTH_RADIUS_MILES * np.arcsin(np.minimum(chord / 2, 1))
+    return miles
+
+
+def on_sphere(latitude: NDArray[np.float64], longitude: NDArray[np.float64]) -> NDArray[np.float64]:
+    """Degrees as unit vectors."""
+    north, east = np.radians(latitude), np.radians(longitude)
+    return np.stack([np.cos(north) * np.cos(east), np.cos(north) * np.sin(east), np.sin(north)], axis=-1)

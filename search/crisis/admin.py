@@ -1,0 +1,119 @@
+"""The editors' screens of whom people in danger are sent to: who confirmed each number when, to change and to confirm."""
+
+from typing import Any
+
+from django.contrib import messages
+from django.core.exceptions import PermissionDenied
+from django.http import HttpRequest, HttpResponse
+from django.http.response import HttpResponseBase
+from django.shortcuts import redirect
+from django.urls import URLPattern, path, reverse
+from django.utils.functional import cached_property
+from django.views.generic import TemplateView
+from wagtail.admin.panels import FieldPanel, HelpPanel, ObjectList
+from wagtail.admin.ui.tables import Column
+from wagtail.admin.views import generic
+from wagtail.admin.views.generic.base import WagtailAdminTemplateMixin
+from wagtail.admin.viewsets.model import ModelViewSet
+from wagtail.admin.widgets.button import HeaderButton
+
+from search.crisis import checks as crisis_checks
+from search.lib import dates
+from search.models import CrisisContact
+
+MAY_CHANGE = "search.change_crisiscontact"
+CONFIRM = "Check and confirm"
+SAVING_CONFIRMS = (
+    "<p>Families see this the moment you save it. Check the number on the organisation's own website first: saving says "
+    "that it is right today.</p>"
+)
+
+
+class CrisisContactIndexView(generic.IndexView):
+    """The contacts in their order, with the way to confirm them all."""
+
+    @cached_property
+    def header_more_buttons(self) -> list[Any]:
+        confirm = HeaderButton(CONFIRM, reverse("crisis_contacts:confirm"), icon_name="check")
+        return [*super().header_more_buttons, *([confirm] if self.request.user.has_perm(MAY_CHANGE) else [])]
+
+
+class ConfirmedBySaving:
+    """Who saves a contact has just looked at its number, and says that it is right."""
+
+    request: HttpRequest
+    form: Any
+
+    def save_instance(self) -> CrisisContact:
+        self.form.instance.confirmed_on, self.form.instance.confirmed_by = dates.today(), self.request.user
+        saved: CrisisContact = super().save_instance()  # type: ignore[misc]  # a mixin
+        return saved
+
+
+class CrisisContactCreateView(ConfirmedBySaving, generic.CreateView):
+    """A new contact."""
+
+
+class CrisisContactEditView(ConfirmedBySaving, generic.EditView):
+    """The form of a contact."""
+
+
+class ConfirmView(WagtailAdminTemplateMixin, TemplateView):
+    """All contacts to check one by one, and the button that says that they are right today."""
+
+    template_name = "search/admin/crisis/contacts.html"
+    page_title = CONFIRM
+    header_icon = "warning"
+
+    def dispatch(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
+        if not request.user.has_perm(MAY_CHANGE):
+            raise PermissionDenied
+        return super().dispatch(request, *args, **kwargs)
+
+    def get_breadcrumbs_items(self) -> list[dict[str, str]]:
+        contacts = {"url": reverse("crisis_contacts:index"), "label": CrisisContactViewSet.menu_label}
+        return [*super().get_breadcrumbs_items(), contacts, {"url": "", "label": self.page_title}]
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        contacts = CrisisContact.objects.select_related("confirmed_by")
+        return super().get_context_data(
+            contacts=contacts, refusals=list(crisis_checks.refusals(contacts, on=dates.today())), **kwargs
+        )
+
+    def post(self, request: HttpRequest) -> HttpResponse:
+        assert request.user.is_authenticated  # dispatch lets nobody else in
+        CrisisContact.objects.confirm(by=request.user, on=dates.today())
+        messages.success(request, "Thank you. It is noted that you confirmed these numbers today.")
+        return redirect("crisis_contacts:index")
+
+
+class CrisisContactViewSet(ModelViewSet):
+    model = CrisisContact
+    name = "crisis_contacts"
+    url_prefix = "crisis-contacts"
+    icon = "warning"
+    menu_label = "Help in danger"
+    menu_order = 240
+    add_to_admin_menu = True
+    index_view_class = CrisisContactIndexView
+    add_view_class = CrisisContactCreateView
+    edit_view_class = CrisisContactEditView
+    copy_view_enabled = False
+    sort_order_field = "position"
+    list_display = ["name", "phone", "text", Column("confirmed", label="Confirmed")]
+    edit_handler = ObjectList(
+        [
+            HelpPanel(SAVING_CONFIRMS),
+            FieldPanel("name"),
+            FieldPanel("text"),
+            FieldPanel("phone"),
+            FieldPanel("url"),
+            FieldPanel(
+                "hours",
+                help_text="Write “Any time” if they always answer. The first page says so only if all of them do.",
+            ),
+        ]
+    )
+
+    def get_urlpatterns(self) -> list[URLPattern]:
+        return [*super().get_urlpatterns(), path("confirm/", ConfirmView.as_view(), name="confirm")]

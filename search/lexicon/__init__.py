@@ -1,0 +1,1 @@
+"""Word lists: synonyms, word frequencies and typo costs."""

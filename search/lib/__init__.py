@@ -1,0 +1,1 @@
+"""Helpers that use no models."""

@@ -1,0 +1,1 @@
+"""Parse dates, days, times and school holidays."""

@@ -1,0 +1,60 @@
+"""Parts of a day, and what the clock says."""
+
+import re
+from collections.abc import Iterator
+from datetime import time
+
+from search.parser import weekdays
+from search.parser.tokens import Reading, Span
+
+# What the clock says is nobody's age, and no wish for that time: "its half 3 in the morning and shes up again".
+_MINUTES = r"(?:\.[0-5]\d)"
+_HOUR = r"(?:1[0-2]|[1-9]|one|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve)"
+_THEN = r"(?: oclock| in the (?:early )?(?:morning|night)| at night)"
+_BY_THE_CLOCK = re.compile(
+    rf"(?<!after )\b(?:(?:half|half past|quarter past|quarter to) {_HOUR}{_THEN}*"
+    rf"|(?:(?:its|at|gone|by|till|til|until|from|past|about|since) )+{_HOUR}{_THEN}+"
+    rf"|(?:12|[1-6]){_MINUTES}? ?am)\b"
+    # "3.30 monday"; with "pm" it tells the part of the day, and "aged 4.11" is in years and months.
+    r"|(?<!after )(?<!aged )(?<!age )(?<![\d.])\b"
+    rf"(?:(?:at|from|by|till|til|until|about|around|before|after(?! [3-7]\.)) ){{0,2}}(?:1?\d|2[0-3]){_MINUTES}\b(?! ?(?:am|pm|years?|yrs?|yo)\b)"
+)
+_HOURS_OF_A_DAY = re.compile(rf"\b{weekdays.ONE} (?P<hours>(?:9|10|11) to (?:12|[1-4]))\b(?! ?(?:y|[ap]m))")
+_PARTS = (
+    (("afternoon", "evening"), re.compile(r"\b(?:straight |just |right )?after ?school(?! club and)\b|\b(?<!at )tea ?time\b|\bafter (?:they |he |she )?(?:finish(?:es)?|gets out of|come out of) school\b|\bafter (?:(?:3|4)(?:\.[0-5]\d)?|half 3|three|four)(?: ?pm)?\b")),
+    (("morning",), re.compile(r"\bbefore ?school\b")),
+    (("evening",), re.compile(r"\b(?:in |on |of |at |during )?(?:the |an |a )?evenings?\b|\bafter (?:work|tea|dinner|(?:5|6|7)(?:\.[0-5]\d)?|five|six)(?: ?pm)?\b|(?:(?<=day )|(?<=\u00b7 ))(?:night|eve)s?\b(?! (?:out|away)\b)|\bnight (?=club)|(?<!\.)\b(?:[5-9]|10)(?:\.[0-5]\d| ?30)? ?pm\b")),
+    (("morning",), re.compile(r"(?<!every )(?<!coffee )\b(?:in |on |of |during )?(?:the |a )?mornings?\b|\bbefore (?:lunch|noon|midday)\b|(?<!\.)\b(?:7|8|9|10|11)(?:\.[0-5]\d)? ?am\b|(?:(?<=day )|(?<=\u00b7 ))am\b(?! (?:i|a|\w+ing)\b)")),
+    (("afternoon",), re.compile(r"\b(?:in |on |of |during )?(?:the |an )?afternoons?\b|(?<!\.)\b(?:12|1|2|3|4)(?:\.[0-5]\d| ?30)? ?pm\b|\blunch ?times?\b|(?:(?<=day )|(?<=\u00b7 ))pm\b")),
+    (("morning", "afternoon"), re.compile(r"\b(?:in |during )the day(?: ?time)?\b|\bdaytimes?\b|\b(?:during|in) school (?:hours|time|day)\b|\bwhile (?:he|she|they|(?:the |my )?(?:kids|children))(?: is|s|re| are)? at school\b")),
+)  # fmt: skip
+
+SCHOOL_DAY = (time(8, 30), time(15, 30))
+_AFTER_SCHOOL = re.compile(r"after (?:\w+ ){0,3}school|afterschool|tea ?time|half 3")
+_AFTER_THE_HOUR = re.compile(r"after (?P<hour>[3-7]|three|four|five|six)(?:\.(?P<minutes>[0-5]\d))?")
+_HOURS = {"three": 3, "four": 4, "five": 5, "six": 6}
+
+
+def hours_said(said: str) -> tuple[time, time] | None:
+    """From when to when the folded words for a part of the day mean, where that is less than all of its codes: a school is
+    open in the afternoon, and not after school."""
+    if found := _AFTER_THE_HOUR.search(said):
+        return time(12 + (_HOURS.get(found["hour"]) or int(found["hour"])), int(found["minutes"] or 0)), time.max
+    if _AFTER_SCHOOL.search(said):
+        return SCHOOL_DAY[1], time.max
+    return (time.min, SCHOOL_DAY[0]) if "before" in said and "school" in said else None
+
+
+def parts_of_day(reading: Reading) -> Iterator[tuple[Span, tuple[str, ...]]]:
+    """Where a part of the day is named, with its codes of the facet "time". "Night" is one only after a day, which is taken by now."""
+    for codes, pattern in _PARTS:
+        for _, span in reading.find(pattern):
+            yield span, codes
+
+
+def clock_times(reading: Reading) -> Iterator[Span]:
+    """What is said of the clock, and looked for by nobody."""
+    for _, span in reading.find(_BY_THE_CLOCK):
+        yield span
+    for found, _ in reading.find(_HOURS_OF_A_DAY):
+        yield reading.span_of(found, "hours")

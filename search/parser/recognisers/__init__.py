@@ -1,0 +1,1 @@
+"""One recogniser for each type of filter that a query can express."""

@@ -1,0 +1,93 @@
+"""What it may cost, as families say it: "free", "under a tenner", "parents don't pay"."""
+
+import re
+from collections.abc import Iterator
+from dataclasses import dataclass
+
+from search.parser.narrative import is_only_told
+from search.parser.negation import is_wished
+from search.parser.tokens import Reading, Span
+
+_SUMS = {
+    "fiver": 5,
+    "tenner": 10,
+    "five": 5,
+    "ten": 10,
+    "two": 2,
+    "three": 3,
+    "four": 4,
+    "eight": 8,
+    "twenty": 20,
+    "couple": 2,
+    "few": 3,
+    "a": 1,
+}
+_SUM = r"(?:£\d+(?:\.\d+)?|\d+(?:\.\d+)? ?(?:pounds?|quid|squid|gbp)|\b[2-9][059] ?(?:p|pence)|(?:a |(?:a )?couple of |(?:a )?few )quid|(?:five|ten|two|three|four|eight|twenty) (?:pounds?|quid)|(?:a )?(?:fiver|tenner))"
+_UNDER = re.compile(
+    rf"(?:\b(?:(?:(?:dont|doesnt|cant|not|no|never) (?:(?:want|afford|able|looking) )?(?:to )?(?:(?:spend|pay|cost|be) )?)?(?:more than|over)|"
+    rf"under|less than|below|up to|max|no more than|at most|for about|for|about|around|only) )?(?P<sum>{_SUM})(?: or (?:less|under)| max(?:imum)?| a (?:week|time|session|go)| each)?(?!\w)"
+)
+_CARER = re.compile(
+    r"\b(?:(?:parents?|mums?|dads?|carers?|adults?|grown ups?|companions?|helpers?|pas?|i) (?:do|does|can|could)?n?o?t? ?(?:have to |need to )?(?:dont|doesnt|not|never|wont) (?:have to )?pay"
+    r"|(?:carers?|companions?|helpers?|adults?|parents?|pa)s? (?:goes?|go|going|get in|gets in|come|comes|enter|is|are)? ?(?:in )?free|free (?:for|entry for|ticket for|place for) (?:a |the |my )?(?:carers?|companions?|helpers?|pa|adults?|parents?)"
+    r"|free carers?(?: ticket| place| entry)?s?|(?:carer|companion) tickets?)\b"
+)
+_FREE = re.compile(
+    r"(?<!\bstep )"
+    r"\b(?:(?:for |totally |completely |that are |thats |which is |anything )?free(?: of (?:charge|cost))?|no (?:cost|charge|fee|money)|(?:im |were )?(?:skint|brassic)(?= .*\b(?:to do|activit|club|days? out))|cost(?:s|ing)? nothing|(?:dont|doesnt|not|without) (?:having to )?(?:cost anything|pay(?:ing)?)|nothing to pay|wont cost(?! (?:too |much|a |the |an )))\b"
+    r"(?! (?:school|transport|taxi|nursery|childcare|hours|time|bus|places? at nursery|from|prescription|travel|swim lessons? at school|sheet|fall|kick|meal|meals|spirit)\b)"
+)
+_CHEAP = re.compile(
+    r"\b(?:cheap(?:er|est)?|low cost|affordable|inexpensive|(?:not|isnt|not too|nothing too|not that) (?:too )?(?:expensive|dear|pricey)|(?:on|on a) (?:a )?budget|(?:doesnt|dont|wont|not) cost (?:too )?(?:much|a lot|the earth|a fortune|a bomb|an arm and a leg)|(?:doesnt|wont) break the bank"
+    r"|(?:havent|have not|havent got|dont have|not got|not) (?:got )?(?:much|a lot of|loads of|lots of) (?:money|cash)|(?:money|cash)(?:s| is)? (?:is )?(?:tight|short))\b"
+)
+
+# As a provider says it: free for all who come, not for the youngest, their carers or the car.
+_GIVEN = re.compile(
+    r"(?<!\bnot )(?<!\blonger )(?<!\bfeel )(?<!\btax )(?<!\ds )(?<!\bcarer )(?<!\bcarers )(?<!\bsiblings )\bfree"
+    r"(?: of charge\b| to (?:use|join|attend|come|borrow|families|everyone|all|parents)\b|"
+    r" for (?:families|everyone|all|parents|carers|children|disabled)\b| (?:and|sessions?|service|advice|support|drop|workshops?|"
+    r"helpline|courses?|clubs?|groups?|activities|help|places?|confidential|online|phone)\b|$)"
+    r"|\b(?:no (?:cost|charge|fee)|nothing to pay)\b"
+)
+_PRICE = re.compile(r"£(\d+(?:\.\d+)?)(?= (?:a|an|per|each|for) |$)")
+
+
+@dataclass(frozen=True, slots=True)
+class Cost:
+    """A code of the facet cost, and whatever else also is as cheap as that; none for a limit that is above all of ours."""
+
+    span: Span
+    code: str
+
+
+def costs(reading: Reading) -> Iterator[Cost]:
+    """Every cost in what is left of the question, but for "not free"; what was read is taken."""
+    for code, pattern in (("carer_free", _CARER), ("free", _FREE), ("under_10", _CHEAP)):
+        for _, span in reading.find(pattern):
+            if is_wished(reading, span):
+                yield Cost(span, code)
+    for found, span in reading.find(_UNDER):
+        reading.take(span)
+        code = _code(found["sum"])
+        # A sum by itself may be a benefit or a debt.
+        if (code or found[0] != found["sum"]) and not is_only_told(reading, span):
+            yield Cost(span, code)
+
+
+def _code(said: str) -> str:
+    """The smallest of our bounds that a sum stays under; none for what is dearer than all of them."""
+    digits = re.search(r"\d+(?:\.\d+)?", said)
+    amount = float(digits[0]) if digits else next(sum_ for word, sum_ in _SUMS.items() if word in said.split())
+    if re.search(r"\d ?(?:p|pence)$", said):
+        amount /= 100
+    if amount == 0:
+        return "free"
+    return "under_5" if amount <= 5 else "under_10" if amount <= 10 else ""
+
+
+def price(reading: Reading) -> tuple[str, ...]:
+    """What a sentence of a listing says that it costs, as codes of the facet cost."""
+    if sums := [float(each) for each in _PRICE.findall(reading.line) if float(each)]:
+        return tuple(code for code, limit in (("under_5", 5), ("under_10", 10)) if min(sums) < limit)
+    return ("free", "under_5", "under_10") if _GIVEN.search(reading.line) else ()

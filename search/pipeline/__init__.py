@@ -1,0 +1,1 @@
+"""The steps from request parameters to results: spelling, filters, ranking and explanations."""

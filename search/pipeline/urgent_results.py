@@ -1,0 +1,131 @@
+"""Search results under the urgent panel: support services first, and no leisure activity matched on dangerous words."""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
+from functools import cache
+
+from search.backends import engine
+from search.crisis import classifier
+from search.crisis import detection as crisis_detection
+from search.lib import analysis
+from search.lib.data_files import lines
+from search.parser import HAPPENING
+from search.query import PAGE_SIZE, Concept, Hit, Preference, SearchRequest, SearchResult, any_of
+from search.semantic import example_phrases
+
+LEISURE_TOPIC = "things-to-do"
+NO_LEISURE = (Preference("kind", HAPPENING, refused=True), Preference("topic", (LEISURE_TOPIC,), refused=True))
+# Names of support services to look for when no phrase says which kind of danger it is.
+GENERAL_SUPPORT = ("crisis", "mental health", "safeguarding")
+# Two leaves the best match for the query itself, such as an eating disorder service, in the top three.
+SUPPORT_COUNT = 2
+# Long messages raise many false alarms, and "CAMHS" is a phrase too. One service leaves the other results in view.
+SUPPORT_COUNT_IF_UNCERTAIN = 1
+# Names of activities that are just as common in a description of danger: "running away", "left overnight".
+AMBIGUOUS_ACTIVITIES = frozenset(
+    {"running", "climbing", "swim", "pool", "park", "playground", "forest", "outdoors", "overnight", "residential"}
+)
+
+
+def restrict_request(request: SearchRequest) -> SearchRequest:
+    """Return the request to run under the urgent panel.
+
+    Places and methods are never search terms. Leisure activities are excluded unless the user asks for one in other
+    words, and then the words of a crisis phrase are not search terms either."""
+    text = request.question or request.words
+    # `request.words` has its spelling corrected, so it can name a place that the typed text does not.
+    dangerous = crisis_detection.find_place_and_method_stems(f"{text} {request.words}")
+    phrase_stems = crisis_detection.find_phrase_stems(text)
+    if _asks_for_leisure(request, text, dangerous | phrase_stems):
+        dangerous |= phrase_stems
+    else:
+        request = replace(request, demands=(*request.demands, *NO_LEISURE))
+    return _remove_terms(request, dangerous, _support_names(text)) if dangerous else request
+
+
+def find_support(request: SearchRequest) -> tuple[Hit, ...]:
+    """Return the support services to list first. The user's filters do not apply to them."""
+    text = request.question or request.words
+    support = replace(_support_request(_support_names(text)), near=request.near, demands=NO_LEISURE)
+    hits = [hit for hit in engine().search(support).hits if hit.fits_all and not hit.closed]
+    return tuple(hits[: SUPPORT_COUNT if _is_clear_danger(text) else SUPPORT_COUNT_IF_UNCERTAIN])
+
+
+def put_first(support: Sequence[Hit], result: SearchResult) -> SearchResult:
+    """Return the page with `support` at the top. On a full page it displaces partial matches, never full ones."""
+    if not support:
+        return result
+    others = {hit.id: hit for hit in result.hits}
+    room = PAGE_SIZE - sum(hit.fits_all for hit in result.hits)
+    first = []
+    for hit in support:
+        if hit.id in others:
+            first.append(others.pop(hit.id))
+        elif room:
+            first.append(hit._replace(matched_all_words=False, only_fills=True))
+            room -= 1
+    rest = list(others.values())
+    while len(first) + len(rest) > PAGE_SIZE and (partial := [hit for hit in rest if not hit.fits_all]):
+        rest.remove(partial[-1])
+    return replace(result, hits=(*first, *rest)[:PAGE_SIZE])
+
+
+def _is_clear_danger(text: str) -> bool:
+    if crisis_detection.help_named(text) or crisis_detection.find_place_and_method_stems(text):
+        return True
+    return len(analysis.plain(text)) <= classifier.PIECE and not crisis_detection.is_named(text)
+
+
+def _support_names(text: str) -> tuple[str, ...]:
+    found = crisis_detection.help_named(text)
+    if found:
+        return found.names
+    return (
+        crisis_detection.HELP_WITH["suicide"] if crisis_detection.find_place_and_method_stems(text) else GENERAL_SUPPORT
+    )
+
+
+def _support_request(names: Sequence[str]) -> SearchRequest:
+    return SearchRequest(concepts=(any_of(names),), themes=example_phrases.about(names), meant=" ".join(names))
+
+
+def _asks_for_leisure(request: SearchRequest, text: str, dangerous: frozenset[str]) -> bool:
+    chosen = {*request.filters.get("kind", ()), *request.filters.get("topic", ())}
+    chosen.update(code for each in (*request.preferences, *request.demands) if not each.refused for code in each.codes)
+    if not chosen.isdisjoint((*HAPPENING, LEISURE_TOPIC)):
+        return True
+    return any(word in _activity_names() and analysis.stem(word) not in dangerous for word in analysis.plain(text))
+
+
+def _remove_terms(request: SearchRequest, stems: frozenset[str], support_names: Sequence[str]) -> SearchRequest:
+    """Remove `stems` from everything that is matched. If no search term is left, search for support instead."""
+
+    def clean_text(text: str) -> str:
+        return " ".join(word for word in text.split() if stems.isdisjoint(analysis.tokens(word)))
+
+    def clean_concepts(concepts: Iterable[Concept]) -> tuple[Concept, ...]:
+        return tuple(each for each in concepts if stems.isdisjoint(each.ways[0].tokens))
+
+    support = _support_request(support_names)
+    concepts, meant = clean_concepts(request.concepts), clean_text(request.meant)
+    # The topics were inferred from the whole message, so "jumping" may have suggested trampolining.
+    topics = example_phrases.themes(meant, len(concepts)) if request.themes else ()
+    cleaned = replace(
+        request,
+        words=clean_text(request.words),
+        concepts=concepts,
+        verbatim=None,
+        hints=clean_text(request.hints),
+        asides=clean_concepts(request.asides),
+        themes=(*support.themes, *topics),
+        meant=meant,
+    )
+    if cleaned.concepts or (cleaned.words and not request.concepts):
+        return cleaned
+    return replace(cleaned, concepts=support.concepts, meant=support.meant)
+
+
+@cache
+def _activity_names() -> frozenset[str]:
+    names = {name.strip() for line in lines("things_to_do.txt") for name in line.split(",")}
+    return frozenset(names - AMBIGUOUS_ACTIVITIES)

@@ -1,0 +1,1 @@
+"""Embeddings and classifiers that match a query by meaning."""

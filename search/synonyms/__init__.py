@@ -1,0 +1,1 @@
+"""Editors' synonyms: edit, preview and publish."""

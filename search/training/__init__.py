@@ -1,0 +1,1 @@
+"""Offline scripts that train the models in `search/data`. The running site never imports them."""

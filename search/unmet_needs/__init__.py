@@ -1,0 +1,1 @@
+"""Anonymous counts of what families could not find, and the report on them."""

@@ -1,0 +1,84 @@
+"""What an editor and a moderator do all day, by keyboard alone: with Tab, Space, Enter, the arrow keys and what they
+type."""
+
+import re
+from collections.abc import Callable
+
+from playwright.sync_api import Locator, Page, expect
+
+from localoffer.models import Service
+from search.lib import dates
+from tests.browser.support.keyboard import open_by_tab, tab_to, type_by_tab
+
+
+def choose(choice: Locator) -> None:
+    """Goes to the choice that stands and from there by arrow key to another one of the same question."""
+    group = choice.page.locator(f"input[name='{choice.get_attribute('name')}']")
+    tab_to(group.and_(choice.page.locator(":checked")))
+    for _ in range(group.count()):
+        choice.page.keyboard.press("ArrowDown")
+        if choice.is_checked():
+            return
+    raise AssertionError(f"The arrow keys do not lead to {choice}.")
+
+
+def test_an_editor_finds_corrects_and_confirms_a_listing_by_keyboard_alone(editor: Page) -> None:
+    editor.goto("/admin/service/")
+    open_by_tab(editor.get_by_role("button", name="Show filters"))
+    open_by_tab(editor.get_by_role("button", name="To do"))
+    choose(editor.get_by_label("Details overdue to be confirmed"))
+    expect(editor.get_by_text("There is 1 match")).to_be_visible()
+    editor.keyboard.press("Escape")
+    overdue = editor.locator("table.listing tbody .title a").first
+    name = overdue.inner_text()
+
+    open_by_tab(overdue)
+    editor.wait_for_url("**/admin/service/edit/*/")
+    type_by_tab(editor.get_by_role("textbox", name="Notice"), "We meet in the library now.")
+    open_by_tab(editor.get_by_role("button", name="Save", exact=True))
+    open_by_tab(editor.locator(".messages").get_by_role("link", name="Confirm the details"))
+    tab_to(editor.get_by_label("Their role, or yours"))
+    editor.keyboard.press("Control+A")
+    editor.keyboard.type("Local Offer officer")
+    open_by_tab(editor.locator("main").get_by_role("button", name="Confirm the details"))
+
+    expect(editor.get_by_text(f"The details of “{name}” are confirmed.")).to_be_visible()
+    listing = Service.objects.get(name=name)
+    assert (listing.alert, listing.checked_on) == ("We meet in the library now.", dates.today())
+    assert listing.checked_role == "Local Offer officer"
+
+
+def test_an_editor_closes_a_listing_and_says_why_by_keyboard_alone(editor: Page) -> None:
+    editor.goto("/admin/service/?q=Quiet+swim")
+    row = editor.get_by_role("row").filter(has_text="Quiet swim").first
+
+    tab_to(row.get_by_role("checkbox"))
+    editor.keyboard.press("Space")
+    open_by_tab(editor.get_by_role("link", name="Change the status of the ticked listings"))
+    type_by_tab(editor.get_by_label("Status"), "Temporarily")
+    type_by_tab(editor.get_by_label("Why"), "The boiler is broken")
+    open_by_tab(editor.get_by_role("button", name="Change the status"))
+
+    expect(editor.get_by_text("Change the status: 1 listing.")).to_be_visible()
+    swim = Service.objects.get(name__startswith="Quiet swim")
+    assert swim.is_closed
+    assert swim.history.latest().history_change_reason == "The boiler is broken"
+
+
+def test_a_moderator_splits_a_change_field_by_field_by_keyboard_alone(officer: Callable[..., Page]) -> None:
+    moderator = officer("moderator")
+    moderator.goto("/admin/changes/?to_do=waiting")
+    open_by_tab(moderator.locator("table.listing tbody .title a").first)
+    moderator.wait_for_url(re.compile(r"/admin/changes/\d+/$"))
+    words = moderator.get_by_role("region", name="What happens there?")
+    price = moderator.get_by_role("region", name=re.compile("^Price"))
+
+    choose(words.get_by_label("Take it", exact=True))
+    choose(price.get_by_label("Refuse it"))
+    type_by_tab(price.get_by_label("Why"), "Our leaflet says £3.20")
+    open_by_tab(moderator.get_by_role("button", name="Decide as chosen"))
+
+    expect(moderator.get_by_text("That is decided.")).to_be_visible()
+    swim = Service.objects.get(name__startswith="Quiet swim")
+    assert "somebody is always there to work it" in swim.description
+    assert {str(each.amount) for each in swim.cost_options.all()}.isdisjoint({"3.50"})

@@ -1,0 +1,173 @@
+"""What those who look after the directory do on a screen, up to what the public or another program reads of it."""
+
+import json
+import re
+from collections.abc import Callable
+
+import pytest
+from django.core.management import call_command
+from django.db.models import Count
+from playwright.sync_api import Page, expect
+
+from localoffer.coverage.selectors import checklist
+from localoffer.lib import safe_http
+from localoffer.listings.link_checker import broken_links_of
+from localoffer.models import Service, Term, WebLink
+from tests.browser.support import checks
+from tests.browser.support.navigation import follow
+from tests.browser.support.screenshots import looked_at_small_and_wide as looked_at
+from tests.localoffer.support.local_server import serving
+
+SWIM = "/local-offer/services/quiet-swim-with-hoist-and-pool-lift/"
+
+
+def test_a_word_is_merged_once_its_effect_is_read_its_code_leads_on_and_it_is_undone(editor: Page) -> None:
+    used = Term.objects.of("need").filter(children=None).annotate(listings=Count("services")).filter(listings__gt=0)
+    old = used.order_by("listings", "pk")[0]  # each of its listings is indexed anew, twice
+    into = old.vocabulary.terms.exclude(pk__in=[old.pk, old.parent_id]).order_by("-pk")[0]
+
+    editor.goto("/admin/term/tree/")
+    looked_at(editor, "words")
+    follow(editor.get_by_role("link", name=f"Merge {old.name}", exact=True))
+    editor.get_by_label("Into").select_option(str(into.pk))
+    looked_at(editor, "words-merge-into")
+    follow(editor.get_by_role("button", name="See what it would change"))
+    expect(editor.get_by_text(re.compile(f"will be about “{re.escape(str(into))}” instead"))).to_be_visible()
+    checks.accessibility(editor)
+    looked_at(editor, "words-merge-preview")
+    follow(editor.get_by_role("button", name="Merge"))
+    expect(editor.get_by_text("Saved addresses with its code still work.")).to_be_visible()
+
+    editor.goto(f"/local-offer/search/?need={old.code}")
+    expect(editor.get_by_role("heading", name=re.compile("result|help|found", re.IGNORECASE)).first).to_be_visible()
+    looked_at(editor, "words-old-code")
+    editor.goto("/admin/term/merges/")
+    checks.accessibility(editor)
+    looked_at(editor, "words-merges")
+    follow(editor.get_by_role("link", name=re.compile(f"^Undo.*{re.escape(old.name)}")))
+    looked_at(editor, "words-undo")
+    follow(editor.get_by_role("button", name="Undo"))
+    expect(editor.get_by_text("stands again.")).to_be_visible()
+    assert Term.objects.filter(pk=old.pk).exists()
+
+
+def test_a_webhook_is_made_told_of_a_change_and_its_answer_is_read_in_the_log(
+    officer: Callable[..., Page], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    administrator = officer("admin")
+    administrator.goto("/admin/webhooks/")
+    checks.accessibility(administrator)
+    looked_at(administrator, "webhooks")
+    follow(administrator.get_by_role("link", name="Add webhook").first)
+    administrator.get_by_role("textbox", name="Whose it is").fill("Avonford health")
+    administrator.get_by_role("textbox", name="Address").fill("https://avonford.example.org/told")
+    administrator.get_by_role("checkbox", name="Is told of changes").check()
+    looked_at(administrator, "webhook-add")
+    follow(administrator.get_by_role("button", name="Create"))
+
+    service = Service.objects.get(name__startswith="Quiet swim")
+    service.alert = "Bring a towel"
+    service.save()
+    ask = safe_http.ask
+    with serving() as receiver:  # it stands on this machine, which no address outside the tests may do
+        monkeypatch.setattr(safe_http, "is_public", lambda address: address == "127.0.0.1")
+        monkeypatch.setattr(safe_http, "ask", lambda method, address, **more: ask(method, receiver.address, **more))
+        call_command("share_changes")
+    assert json.loads(receiver.asked[-1].body)["data"]["id"] == str(service.pk)
+    assert receiver.asked[-1].headers["webhook-signature"].startswith("v1,")
+
+    administrator.goto("/admin/webhooks/")
+    follow(administrator.get_by_role("link", name="Avonford health"))
+    checks.accessibility(administrator)
+    looked_at(administrator, "webhook")
+    administrator.goto("/admin/webhook_messages/")
+    row = administrator.get_by_role("row").filter(has_text="Avonford health").first
+    expect(row).to_contain_text("service.changed")
+    expect(row).to_contain_text("HTTP 200")
+    checks.accessibility(administrator)
+    looked_at(administrator, "webhook-log")
+    feed = administrator.request.get("/local-offer/changes.atom").text()
+    assert f"Changed: {service.name}" in feed
+
+
+def test_an_editor_sees_what_to_write_next_and_families_read_what_is_covered(editor: Page) -> None:
+    line = next(each for each in checklist().to_write if each.listings or each.guides)
+    editor.goto("/admin/")
+    follow(editor.get_by_role("link", name=re.compile("of the coverage checklist")).first)
+    looked_at(editor, "coverage")
+    follow(editor.get_by_role("link", name=line.row.code, exact=True).first)
+    editor.get_by_role("spinbutton", name="Listings to be covered").fill(str(len(line.listings)))
+    editor.get_by_role("spinbutton", name="Guides to be covered").fill(str(len(line.guides)))
+    looked_at(editor, "coverage-row")
+    follow(editor.get_by_role("button", name="Save"))
+    editor.goto("/admin/coverage_rows/write-next/")
+    expect(editor.get_by_role("link", name=re.compile(f"^{line.row.code}"))).to_have_count(1)  # with what it needs
+    follow(editor.get_by_role("link", name="See it as families do"))
+
+    expect(editor.get_by_text(line.row.plain_words).first).to_be_visible()
+    looked_at(editor, "coverage-public")
+
+
+def test_an_editor_changes_the_words_of_the_short_breaks_statement_and_families_read_them(editor: Page) -> None:
+    editor.goto("/admin/short_breaks/")
+    checks.accessibility(editor)
+    looked_at(editor, "short-breaks")
+    follow(editor.get_by_role("link", name="Change its words"))
+    editor.get_by_role("textbox", name="If we say no").fill("Ask us for a second look within 20 days.")
+    looked_at(editor, "short-breaks-words")
+    follow(editor.get_by_role("button", name="Save"))
+
+    editor.goto("/admin/short_breaks/")
+    follow(editor.get_by_role("link", name="See it as families do"))
+    expect(editor.get_by_text("Ask us for a second look within 20 days.")).to_be_visible()
+    looked_at(editor, "short-breaks-public")
+
+
+def test_a_listing_is_suspended_at_once_families_read_no_reason_and_it_is_lifted(
+    officer: Callable[..., Page], phone: Page, live_demonstration: str
+) -> None:
+    moderator = officer("moderator")
+    moderator.goto("/admin/service/?q=Quiet+swim")
+    moderator.get_by_role("row").filter(has_text="Quiet swim").first.get_by_role("button").click()
+    looked_at(moderator, "suspend-list")
+    follow(moderator.get_by_role("link", name="Suspend now"))
+    moderator.get_by_label("Why").fill("A worry about the hoist.")
+    checks.accessibility(moderator)
+    looked_at(moderator, "suspend")
+    follow(moderator.get_by_role("button", name="Suspend now"))
+    expect(moderator.get_by_text("Families read that it is not available.")).to_be_visible()
+
+    phone.goto(live_demonstration + SWIM)
+    expect(phone.get_by_role("heading", name="This listing is not available")).to_be_visible()
+    assert "hoist" not in phone.locator("main").inner_text().casefold()
+    looked_at(phone, "suspended-public")
+
+    moderator.goto("/admin/service/?to_do=suspended&q=Quiet+swim")
+    moderator.get_by_role("row").filter(has_text="Quiet swim").first.get_by_role("button").click()
+    follow(moderator.get_by_role("link", name="Suspended: why, and lift it"))
+    expect(moderator.get_by_text("A worry about the hoist.")).to_be_visible()
+    looked_at(moderator, "suspended")
+    moderator.get_by_label("Why").fill("The hoist was looked at.")
+    follow(moderator.get_by_role("button", name="Lift it"))
+    phone.reload()
+    expect(phone.get_by_role("heading", name="Quiet swim").first).to_be_visible()
+
+
+def test_a_link_that_leads_nowhere_is_shown_to_the_editor_who_mends_it(editor: Page) -> None:
+    link = WebLink.objects.broken().order_by("pk")[0]
+    service = Service.objects.published().filter(url=link.address).order_by("name")[0]
+
+    editor.goto("/admin/")
+    looked_at(editor, "to-do")
+    follow(editor.get_by_role("link", name=re.compile("listings? with links that lead nowhere")))
+    checks.accessibility(editor)
+    looked_at(editor, "broken-links")
+    follow(editor.get_by_role("link", name=service.name).first)
+    expect(editor.get_by_text(f"This link leads nowhere: {link.address}").first).to_be_visible()
+    looked_at(editor, "broken-link-listing")
+    editor.get_by_role("textbox", name="Website").fill("https://example.org/found-again")
+    follow(editor.get_by_role("button", name="Save", exact=True))
+
+    service.refresh_from_db()
+    assert service.url == "https://example.org/found-again"
+    assert broken_links_of(service) == []

@@ -1,0 +1,64 @@
+"""The editors' screens of the Local Offer, as the demonstration shows them: each can be read and used by anyone, at a
+desk and on a phone."""
+
+from collections.abc import Callable
+
+import pytest
+from playwright.sync_api import Page
+
+from localoffer.models import Service
+from tests.browser.conftest import SIZES, let_in
+from tests.browser.support import checks
+
+
+@pytest.fixture(scope="module")
+def live_demonstration(demonstration_to_read: str) -> str:
+    return demonstration_to_read
+
+
+@pytest.fixture(scope="module")
+def editor(live_demonstration: str, open_page_to_read: Callable[..., Page]) -> Page:
+    """An editor who looks at one screen after another."""
+    page = open_page_to_read(base_url=live_demonstration)
+    let_in(page, live_demonstration, "editor@example.org")
+    return page
+
+
+SCREENS = (
+    "service/",
+    "service/?to_do=suspended",
+    "service/new/",
+    "changes/1/",
+    "comment/",
+    "comment/7/",
+    "comment/7/answer/",
+    "imports/",
+    "imports/3/",
+    "term/",
+    "term/tree/",
+    "coverage_rows/",
+    "coverage_rows/write-next/",
+)
+
+
+@pytest.mark.parametrize("screen", SCREENS)
+def test_a_screen_can_be_used_by_anyone(editor: Page, screen: str) -> None:
+    editor.goto(f"/admin/{screen}")
+
+    usable_in_every_size(editor)
+
+
+def test_every_part_of_a_listings_form_can_be_used_by_anyone(editor: Page) -> None:
+    swim = Service.objects.get(name__startswith="Quiet swim")
+    editor.goto(f"/admin/service/edit/{swim.pk}/")
+
+    for part in editor.get_by_role("tab").all():
+        part.click()
+        usable_in_every_size(editor)
+
+
+def usable_in_every_size(page: Page) -> None:
+    for size in SIZES.values():
+        page.set_viewport_size(size)
+        checks.in_the_window(page, "main", but=checks.WAGTAILS_STRIPS)
+    checks.accessible_once_still(page, but=checks.WAGTAILS_MAP)

@@ -1,0 +1,60 @@
+"""The officers' screens, as the demonstration shows them: each can be read and used by anyone."""
+
+import pytest
+
+from tests.browser.conftest import let_in
+from tests.browser.support import checks
+
+
+@pytest.fixture(scope="module")
+def live_demonstration(demonstration_to_read):
+    return demonstration_to_read
+
+
+@pytest.fixture(scope="module")
+def clerk(live_demonstration, open_page_to_read):
+    """A clerk who looks at one screen after another on a phone."""
+    page = open_page_to_read("phone", base_url=live_demonstration)
+    let_in(page, live_demonstration, "clerk@example.org")
+    return page
+
+
+@pytest.fixture(scope="module")
+def auditor(live_demonstration, open_page_to_read):
+    page = open_page_to_read(base_url=live_demonstration)
+    let_in(page, live_demonstration, "auditor@example.org")
+    return page
+
+
+SCREENS = (
+    "",
+    "editions/",
+    "editions/new/",
+    "editions/6/",
+    "meetings/",
+    "meetings/new/",
+    "meetings/5/",
+    "meetings/6/",
+    "meetings/6/?item=14",
+    "meetings/5/print/minutes/",
+    "acts/meeting/6/cancel/",
+    "imports/decisions/",
+    "ledger/",
+)
+REGISTERS = ("bodies/", "people/", "decisions/", "bodies/inspect/1/", "people/inspect/1/", "decisions/inspect/1/")
+
+
+@pytest.mark.parametrize("screen", SCREENS)
+def test_a_screen_can_be_used_by_anyone(clerk, screen):
+    clerk.goto(f"/admin/governance/{screen}")
+
+    assert clerk.locator("h1").count() == 1
+    checks.accessible_once_still(clerk)
+    checks.no_sideways_scroll(clerk, width=360)
+
+
+@pytest.mark.parametrize("register", REGISTERS)
+def test_a_register_breaks_no_rule(auditor, register):
+    auditor.goto(f"/admin/governance/{register}")
+
+    checks.accessible_once_still(auditor)

@@ -1,0 +1,473 @@
+"""What every engine answers, whatever it is made of."""
+
+from dataclasses import replace
+from datetime import UTC, date, datetime
+
+import pytest
+
+from search.documents import DocumentPlace, Point, SearchDocument
+from search.query import Near, Preference, SearchRequest
+
+HOME = Near(Point(52.40, -1.50), "CV1")
+NEXT_DOOR = (DocumentPlace(Point(52.401, -1.50), "CV1 2"),)
+FAR_AWAY = (DocumentPlace(Point(52.60, -1.50), "Nuneaton"),)
+
+
+def club(document_id="club", **changes):
+    return replace(
+        SearchDocument(id=document_id, kind="activity", url=f"/{document_id}/", title="Club", places=NEXT_DOOR),
+        **changes,
+    )
+
+
+def found(index, request):
+    return [hit.id for hit in index.search(request).hits]
+
+
+def test_a_word_in_the_title_weighs_more_than_in_the_text(index):
+    index.put(
+        "test", [club("text", body="swimming"), club("title", title="Swimming"), club("other", other_names="swimming")]
+    )
+
+    assert found(index, SearchRequest("swimming")) == ["title", "other", "text"]
+
+
+def test_a_hit_carries_all_that_a_card_shows(index):
+    index.put(
+        "test",
+        [
+            club(
+                summary="Music and play.",
+                places=FAR_AWAY + NEXT_DOOR,
+                occurrences=(datetime(2000, 1, 1, tzinfo=UTC), datetime(2040, 1, 1, 10, tzinfo=UTC)),
+                confirmed_on=date(2026, 10, 2),
+                card={"cost": "Free"},
+            )
+        ],
+    )
+
+    [hit] = index.search(SearchRequest(near=HOME)).hits
+
+    assert (hit.title, hit.url, hit.summary, hit.place) == ("Club", "/club/", "Music and play.", "CV1 2")
+    assert (hit.next, hit.confirmed_on) == (datetime(2040, 1, 1, 10, tzinfo=UTC), date(2026, 10, 2))
+    assert hit.card == {"cost": "Free"}
+    assert hit.distance_miles == pytest.approx(0.069, abs=0.001)
+
+
+def test_those_with_some_of_the_words_fill_up_and_come_last(index):
+    index.put("test", [club("some", title="Swimming swimming"), club("all", body="swimming in a wheelchair")])
+
+    answer = index.search(SearchRequest("swimming wheelchair"))
+
+    assert [(hit.id, hit.matched_all_words) for hit in answer.hits] == [("all", True), ("some", False)]
+    assert (answer.total, [hit.only_fills for hit in answer.hits]) == (1, [False, True])
+
+
+def test_where_nothing_has_all_the_words_what_is_about_one_of_them_is_counted(index):
+    index.put("test", [club("about", title="Cooking"), club("mentions", body="Parking is free.")])
+
+    answer = index.search(SearchRequest("gluten free cooking"))
+
+    assert ([(hit.id, hit.only_fills) for hit in answer.hits], answer.total) == (
+        [("about", False), ("mentions", True)],
+        1,
+    )
+
+
+def test_to_ask_for_more_never_finds_more(index):
+    free = {"cost": frozenset({"free"})}
+    index.put(
+        "test", [club("all", title="Sensory swimming"), *(club(name, title="Swimming", codes=free) for name in "ab")]
+    )
+
+    totals = index.totals(
+        [
+            SearchRequest("sensory swimming"),
+            SearchRequest("sensory swimming", preferences=(Preference("cost", ("free",)),)),
+            SearchRequest("sensory swimming", filters={"cost": ("free",)}),
+        ]
+    )
+
+    assert totals == [1, 0, 0]
+
+
+def test_enough_with_all_the_words_need_no_filling(index):
+    index.put(
+        "test",
+        [club(f"all-{number:02}", title="Swimming club") for number in range(10)] + [club("some", title="Swimming")],
+    )
+
+    assert index.search(SearchRequest("swimming club")).total == 10
+
+
+def test_a_page_is_not_empty_when_some_of_the_words_fit_the_filters(index):
+    index.put("test", [club(f"all-{number:02}", title="Swimming club") for number in range(10)])
+    index.put("test", [club("some", title="Swimming", codes={"cost": frozenset({"free"})})])
+
+    assert found(index, SearchRequest("swimming club", filters={"cost": ("free",)})) == ["some"]
+
+
+@pytest.mark.parametrize(("age", "fits"), [(4.9, False), (5, True), (7, True), (11, True), (12, False)])
+def test_an_age_fits_from_the_lowest_to_the_highest(index, age, fits):
+    index.put("test", [club(minimum_age=5, maximum_age=11)])
+
+    assert bool(index.search(SearchRequest(age=age)).total) == fits
+
+
+def test_an_unknown_age_is_open(index):
+    index.put("test", [club("any"), club("up", minimum_age=16), club("down", maximum_age=5)])
+
+    assert found(index, SearchRequest(age=17, sort="az")) == ["any", "up"]
+
+
+def test_choices_of_one_facet_are_alternatives_but_those_of_access_add_up(index):
+    index.put(
+        "test",
+        [
+            club("hoist", codes={"need": frozenset({"autism"}), "access": frozenset({"hoist"})}),
+            club("both", codes={"need": frozenset({"adhd"}), "access": frozenset({"hoist", "step_free"})}),
+        ],
+    )
+
+    assert found(index, SearchRequest(filters={"need": ("autism", "adhd")})) == ["both", "hoist"]
+    assert found(index, SearchRequest(filters={"access": ("hoist", "step_free")})) == ["both"]
+
+
+def test_counts_ignore_their_own_facets_selection_but_access_does_not(index):
+    index.put(
+        "test",
+        [
+            club("autism", codes={"need": frozenset({"autism"}), "access": frozenset({"hoist"})}),
+            club("adhd", codes={"need": frozenset({"adhd"}), "access": frozenset({"lift"})}),
+        ],
+    )
+
+    by_need = index.search(SearchRequest(filters={"need": ("autism",)})).facets
+    by_access = index.search(SearchRequest(filters={"access": ("hoist",)})).facets
+
+    assert {each.value: each.count for each in by_need["need"]} == {"autism": 1, "adhd": 1}
+    assert {each.value: each.count for each in by_need["access"]} == {"hoist": 1}
+    assert {each.value: each.count for each in by_access["access"]} == {"hoist": 1}
+
+
+def test_what_we_do_not_know_is_not_there_when_it_is_asked_for(index):
+    index.put("test", [club()])
+
+    assert not index.search(SearchRequest(filters={"diagnosis": ("not_needed",)})).total
+
+
+def test_no_place_hides_what_reaches_a_family_anywhere(index):
+    index.put(
+        "test",
+        [
+            club("far", places=FAR_AWAY),
+            club("city", reach="city", places=FAR_AWAY),
+            club("phone", places=()),
+            club("near"),
+        ],
+    )
+
+    answer = index.search(SearchRequest(near=HOME, miles=3))
+
+    assert {hit.id for hit in answer.hits} == {"near", "city", "phone"}
+    assert {hit.id for hit in answer.hits if hit.distance_miles is None} == {"city", "phone"}
+
+
+def test_the_nearest_stand_beside_what_reaches_anywhere(index):
+    index.put(
+        "test", [club("far", places=FAR_AWAY), club("near"), club("a-line", places=()), club("b-line", places=())]
+    )
+
+    assert found(index, SearchRequest(near=HOME)) == ["near", "a-line", "far", "b-line"]
+
+
+def test_nearest_first_puts_what_has_no_place_after_all_that_has(index):
+    claims_a_place = club("a-nowhere", places=(), reach="place")
+    index.put("test", [club("far", places=FAR_AWAY), club("near"), claims_a_place, club("b-city", reach="city")])
+
+    assert found(index, SearchRequest(near=HOME, sort="near")) == ["near", "far", "a-nowhere", "b-city"]
+
+
+def test_decisions_stand_beside_only_where_they_are_called_or_about_what_is_sought(index):
+    about = SearchDocument(id="decision:1", kind="decision", url="/", title="The swimming strategy")
+    aside = SearchDocument(id="decision:2", kind="decision", url="/", title="Minutes", body="A word on swimming.")
+    index.put("test", [club("club", title="Swimming"), about, aside])
+
+    assert [hit.id for hit in index.search(SearchRequest("swimming")).decisions] == ["decision:1"]
+
+
+def test_distance_alone_beats_nothing_that_reaches_anywhere(index):
+    index.put("test", [club("a-near", title="Sleep help"), club("b-phone", title="Sleep help", places=())])
+    index.put("test", [club("far", title="Sleep help", places=FAR_AWAY)])
+
+    phone_first = found(index, SearchRequest("sleep help", near=HOME))
+
+    assert phone_first.index("b-phone") < phone_first.index("far")
+
+
+def test_what_is_near_stands_first_also_where_meaning_counts(index):
+    index.put("test", [club("far", title="Swimming", places=FAR_AWAY), club("near", title="Swimming")])
+
+    assert found(index, SearchRequest("swimming", meant="swimming", near=HOME)) == ["near", "far"]
+
+
+def test_the_nearest_of_many_places_counts(index):
+    index.put("test", [club(places=FAR_AWAY + NEXT_DOOR)])
+
+    assert index.search(SearchRequest(near=HOME, miles=1)).total == 1
+
+
+def test_soonest_first_looks_at_what_is_still_to_come_and_puts_what_has_no_date_last(index):
+    over, sooner, later = (datetime(year, 1, 1, 10, tzinfo=UTC) for year in (2020, 2040, 2041))
+    index.put(
+        "test",
+        [
+            club("a-undated"),
+            club("b-over", occurrences=(over,)),
+            club("c-later", occurrences=(over, later)),
+            club("d-sooner", occurrences=(sooner, later)),
+            club("e-closed", occurrences=(sooner,), closed=True),
+        ],
+    )
+
+    assert found(index, SearchRequest(sort="soonest")) == ["d-sooner", "c-later", "a-undated", "b-over", "e-closed"]
+
+
+@pytest.mark.parametrize("sort", ["near", "soonest"])
+def test_nearest_and_soonest_are_just_that_however_well_a_result_has_the_words(index, sort):
+    sooner, later = datetime(2040, 1, 1, 10, tzinfo=UTC), datetime(2040, 2, 1, 10, tzinfo=UTC)
+    index.put(
+        "test",
+        [
+            club("mentions", body="We went swimming once.", occurrences=(sooner,)),
+            club("swims", title="Swimming", places=FAR_AWAY, occurrences=(later,)),
+        ],
+    )
+
+    assert found(index, SearchRequest("swimming", near=HOME, sort=sort)) == ["mentions", "swims"]
+
+
+@pytest.mark.parametrize(
+    "asked", [{"filters": {"time": ("evening",)}}, {"preferences": (Preference("time", ("evening",)),)}]
+)
+def test_the_soonest_evening_is_not_that_of_what_is_on_sooner_in_the_morning(index, asked):
+    """Five in summer time is four elsewhere. What opens in the afternoon and never later is open until the evening."""
+    morning, evening, afternoon, next_evening = (
+        datetime(2040, 7, day, hour, tzinfo=UTC) for day, hour in ((2, 9), (3, 16), (4, 13), (5, 18))
+    )
+    held = {"a": (morning, next_evening), "b": (evening,), "c": (afternoon,)}
+    index.put("test", [club(key, occurrences=its, codes={"time": frozenset({"evening"})}) for key, its in held.items()])
+
+    hits = index.search(SearchRequest(sort="soonest", **asked)).hits
+
+    assert [(hit.id, hit.next) for hit in hits] == [("b", evening), ("c", afternoon), ("a", next_evening)]
+
+
+def test_who_asks_for_a_date_hears_what_is_next_from_that_day_on(index):
+    before, morning, afternoon = (datetime(2040, 1, day, hour, tzinfo=UTC) for day, hour in ((5, 9), (7, 10), (7, 14)))
+    index.put("test", [club("a", occurrences=(before, afternoon)), club("b", occurrences=(morning,))])
+    saturday = Preference("day", ("saturday",), dates=((date(2040, 1, 7), date(2040, 1, 7)),))
+
+    hits = index.search(SearchRequest(preferences=(saturday,), sort="soonest")).hits
+
+    assert [(hit.id, hit.next) for hit in hits] == [("b", morning), ("a", afternoon)]
+
+
+@pytest.mark.parametrize(
+    "asked", [{"filters": {"day": ("saturday",)}}, {"preferences": (Preference("day", ("saturday",)),)}]
+)
+def test_who_asks_for_a_day_of_the_week_hears_when_it_is_next_on_then(index, asked):
+    """Also where that day begins in summer time, an hour before it does elsewhere."""
+    wednesday, saturday, next_saturday = (datetime(2040, 7, day, 23, 30, tzinfo=UTC) for day in (3, 6, 13))
+    codes = {"day": frozenset({"wednesday", "saturday"})}
+    index.put(
+        "test",
+        [
+            club("a", occurrences=(wednesday, next_saturday), codes=codes),
+            club("b", occurrences=(saturday,), codes=codes),
+        ],
+    )
+
+    hits = index.search(SearchRequest(sort="soonest", **asked)).hits
+
+    assert [(hit.id, hit.next) for hit in hits] == [("b", saturday), ("a", next_saturday)]
+
+
+@pytest.mark.parametrize(
+    "wish",
+    [
+        Preference("day", ("sunday",), refused=True),
+        Preference("time", ("morning",), refused=True),
+        Preference("time", ("evening",)),
+    ],
+)
+def test_a_card_names_the_next_time_that_suits(index, wish):
+    sunday_morning, monday_evening = datetime(2040, 1, 8, 10, tzinfo=UTC), datetime(2040, 1, 9, 18, tzinfo=UTC)
+    index.put("test", [club(occurrences=(sunday_morning, monday_evening))])
+
+    [hit] = index.search(SearchRequest("club", preferences=(wish,))).hits
+
+    assert hit.next == monday_evening
+
+
+def test_what_is_never_on_at_that_time_says_when_it_is_on_that_day(index):
+    friday, saturday = datetime(2040, 1, 6, 10, tzinfo=UTC), datetime(2040, 1, 7, 10, tzinfo=UTC)
+    index.put("test", [club(occurrences=(friday, saturday))])
+    wishes = (Preference("day", ("saturday",)), Preference("time", ("evening",)))
+
+    [hit] = index.search(SearchRequest("club", preferences=wishes)).hits
+
+    assert hit.next == saturday
+
+
+def test_what_is_never_on_that_day_says_when_it_is(index):
+    wednesday = datetime(2040, 7, 4, 10, tzinfo=UTC)
+    index.put("test", [club(occurrences=(wednesday,))])
+
+    [hit] = index.search(SearchRequest("club", preferences=(Preference("day", ("saturday",)),))).hits
+
+    assert hit.next == wednesday
+
+
+def test_a_hit_names_one_place_and_what_holds_there(index):
+    sooner, later = datetime(2040, 1, 1, 10, tzinfo=UTC), datetime(2040, 2, 1, 10, tzinfo=UTC)
+    far = replace(FAR_AWAY[0], occurrences=(sooner,), card={"when": "Every Sunday"})
+    near = replace(NEXT_DOOR[0], occurrences=(later,), card={"when": "Every Wednesday"})
+    index.put("test", [club(places=(near, far), occurrences=(sooner, later), card={"when": "Both", "cost": "£2"})])
+
+    [from_home] = index.search(SearchRequest(near=HOME)).hits
+    [from_nowhere] = index.search(SearchRequest()).hits
+
+    assert (from_home.place, from_home.next) == ("CV1 2", later)
+    assert from_home.card == {"when": "Every Wednesday", "cost": "£2"}
+    assert (from_nowhere.place, from_nowhere.next) == ("Nuneaton", sooner)
+
+
+@pytest.mark.parametrize(("sort", "names_the_far_one"), [("best", True), ("near", False)])
+def test_a_card_names_the_place_where_it_is_on_that_day_unless_distance_decides(index, sort, names_the_far_one):
+    monday, saturday = datetime(2040, 1, 2, 10, tzinfo=UTC), datetime(2040, 1, 7, 10, tzinfo=UTC)
+    near, far = DocumentPlace(HOME.point, "CV1", (monday,)), replace(FAR_AWAY[0], occurrences=(saturday,))
+    days = {"day": frozenset({"monday", "saturday"})}
+    index.put("test", [club(places=(near, far), occurrences=(monday, saturday), codes=days)])
+    wish = Preference("day", ("saturday",))
+
+    [hit] = index.search(SearchRequest("club", near=HOME, preferences=(wish,), sort=sort)).hits
+
+    assert (hit.next == saturday, hit.place == far.label, hit.distance_miles > 1) == (names_the_far_one,) * 3
+
+
+def test_a_card_names_the_place_where_it_is_on_that_very_date(index):
+    this_week, next_week = datetime(2040, 1, 7, 10, tzinfo=UTC), datetime(2040, 1, 14, 10, tzinfo=UTC)
+    places = DocumentPlace(HOME.point, "CV1", (next_week,)), replace(FAR_AWAY[0], occurrences=(this_week,))
+    index.put("test", [club(places=places, occurrences=(this_week, next_week))])
+    wish = Preference("day", ("saturday",), dates=((this_week.date(),) * 2,))
+
+    [hit] = index.search(SearchRequest("club", near=HOME, preferences=(wish,))).hits
+
+    assert hit.next == this_week
+
+
+def test_what_only_fills_the_page_is_told_from_what_is_counted(index):
+    free = {"cost": frozenset({"free"})}
+    index.put("test", [club("a", title="Chess", codes=free), club("b", title="Drums", codes=free)])
+
+    found = index.search(SearchRequest("chess", preferences=(Preference("cost", ("free",)),)))
+
+    assert (found.total, [(hit.id, hit.only_fills) for hit in found.hits]) == (1, [("a", False), ("b", True)])
+
+
+def test_a_place_where_nothing_is_on_borrows_no_date_of_another(index):
+    sooner = datetime(2040, 1, 1, 10, tzinfo=UTC)
+    places = (replace(NEXT_DOOR[0], occurrences=()), replace(FAR_AWAY[0], occurrences=(sooner,)))
+    index.put("test", [club(places=places, occurrences=(sooner,))])
+
+    [hit] = index.search(SearchRequest(near=HOME)).hits
+
+    assert (hit.place, hit.next) == ("CV1 2", None)
+
+
+def test_closed_ones_sink(index):
+    index.put("test", [club("closed", title="Swimming", closed=True), club("open", body="swimming")])
+
+    assert found(index, SearchRequest("swimming")) == ["open", "closed"]
+    assert found(index, SearchRequest(sort="az")) == ["open", "closed"]
+
+
+def test_decisions_stand_beside_and_not_among_the_results(index):
+    index.put(
+        "test", [club("guide", title="Short breaks"), club("decision:1", kind="decision", title="Short breaks agreed")]
+    )
+
+    answer = index.search(SearchRequest("short breaks"))
+
+    assert (answer.total, [hit.id for hit in answer.decisions]) == (1, ["decision:1"])
+    assert not index.search(SearchRequest()).decisions
+    assert {each.value for each in answer.facets["kind"]} == {"activity"}
+
+
+@pytest.mark.parametrize("asked", [{"with_decisions": True}, {"filters": {"kind": ("decision",)}}])
+def test_decisions_are_among_the_results_when_asked_for(index, asked):
+    index.put("test", [club("decision:1", kind="decision", title="Short breaks agreed")])
+
+    answer = index.search(SearchRequest("short breaks", **asked))
+
+    assert ([hit.id for hit in answer.hits], answer.decisions) == (["decision:1"], ())
+
+
+def test_a_page_beyond_the_end_is_the_last(index):
+    index.put("test", [club(f"club-{number:02}") for number in range(21)])
+
+    answer = index.search(SearchRequest(page=99))
+
+    assert (answer.page, answer.pages, len(answer.hits)) == (2, 2, 1)
+
+
+def test_pages_neither_repeat_nor_miss_any(index):
+    index.put("test", [club(f"club-{number:03}", title="Swimming") for number in range(130)])
+
+    shown = [each for page in range(1, 8) for each in found(index, SearchRequest("swimming", page=page))]
+
+    assert shown == sorted(shown)
+    assert len(set(shown)) == 130
+
+
+def test_an_empty_index_answers(index):
+    answer = index.search(SearchRequest("anything", near=HOME, miles=2, age=3, filters={"need": ("autism",)}))
+
+    assert (answer.total, answer.page, answer.pages, answer.hits, answer.facets) == (0, 1, 1, (), {})
+
+
+def test_a_document_put_again_is_replaced(index):
+    index.put("test", [club(title="Swimming")])
+    index.put("test", [club(title="Dancing")])
+
+    assert not found(index, SearchRequest("swimming"))
+    assert found(index, SearchRequest("dancing")) == ["club"]
+
+
+def test_one_bad_document_leaves_the_index_as_it_was(index):
+    index.put("test", [club("old")])
+
+    with pytest.raises(TypeError):
+        index.put("test", [club("new"), club("bad", card={"cost": object()})])
+
+    assert found(index, SearchRequest()) == ["old"]
+
+
+def test_its_version_lasts_until_something_changes(index):
+    for change in (
+        lambda: index.put("test", [club()]),
+        lambda: index.put("test", [club(url="/moved/")]),
+        lambda: index.remove("test", ["club"]),
+    ):
+        before = index.version()
+        assert index.version() == before
+        change()
+        assert index.version() != before
+
+
+def test_only_its_own_source_removes_a_document(index):
+    index.put("services", [club()])
+    index.remove("guides", ["club"])
+
+    assert found(index, SearchRequest()) == ["club"]

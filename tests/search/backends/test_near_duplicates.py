@@ -1,0 +1,44 @@
+"""Which results have a near duplicate before them, as the embedded engine counts it."""
+
+import tracemalloc
+
+import numpy as np
+import pytest
+
+from search.backends.duplicates import Alike
+
+
+def one_by_one(pairs: set[tuple[int, int]], rows: list[int], score: list[float], tie: list[int]) -> list[bool]:
+    seen: set[int] = set()
+    later = {}
+    for at in sorted(range(len(rows)), key=lambda at: (-score[at], tie[at])):
+        keys = {key for row, key in pairs if row == rows[at]}
+        later[at] = not seen.isdisjoint(keys)
+        seen |= keys
+    return [later[at] for at in range(len(rows))]
+
+
+@pytest.mark.parametrize("seed", range(20))
+def test_what_shares_a_key_with_a_better_result_is_later(seed):
+    chance = np.random.default_rng(seed)
+    pairs = set(zip(chance.integers(0, 64, 70).tolist(), chance.integers(0, 40, 70).tolist(), strict=True))
+    rows = np.sort(chance.choice(64, 30, replace=False))
+    score, tie = chance.integers(0, 4, 30).astype(float), chance.permutation(30)
+
+    later = Alike.of(*np.array(list(pairs)).T, 64).later(rows, score, tie)
+
+    assert later.tolist() == one_by_one(pairs, rows.tolist(), score.tolist(), tie.tolist())
+
+
+def test_few_results_cost_little_however_many_near_duplicates_the_index_has():
+    size = 64_000
+    alike = Alike.of(np.arange(size), np.arange(size) // 2, size)
+    rows = np.array([10, 11, 500])
+    tracemalloc.start()
+
+    later = alike.later(rows, np.ones(3), np.arange(3))
+
+    _, most = tracemalloc.get_traced_memory()
+    tracemalloc.stop()
+    assert later.tolist() == [False, True, False]
+    assert most < size  # not so much as a byte for each document

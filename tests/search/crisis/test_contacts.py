@@ -1,0 +1,138 @@
+"""Whom people in danger are sent to: nobody is sent to a number that no one has checked."""
+
+from datetime import date, timedelta
+
+import pytest
+from bs4 import BeautifulSoup
+from django.core.management import call_command
+from django.urls import reverse
+
+from search import bootstrap
+from search.crisis import detection as crisis_detection
+from search.crisis.checks import GOOD_FOR, NOTICE, placeholder, refusals
+from search.lib import dates
+from search.models import CrisisContact
+from tests.localoffer.support.editors import form_of, signed_in, work
+
+TODAY = date(2026, 11, 24)
+INDEX, CONFIRM = reverse("crisis_contacts:index"), reverse("crisis_contacts:confirm")
+
+
+@pytest.fixture
+def contacts(db):
+    """Those of a site that was just set up."""
+    bootstrap.set_up_crisis_contacts()
+
+
+def contact(**known):
+    return CrisisContact(**{"name": "Samaritans", "phone": "116 123", "confirmed_on": TODAY} | known)
+
+
+@pytest.mark.parametrize(
+    ("known", "says"),
+    [
+        ({"confirmed_on": None}, "Samaritans: nobody has confirmed this number yet."),
+        ({"confirmed_on": date(2026, 5, 1)}, "Samaritans: nobody has confirmed this number since 1 May 2026."),
+        ({"phone": "01632 960101"}, "Samaritans: 01632 960101 is a placeholder."),
+        ({"text": "Text HELP to 07700 900123"}, "Samaritans: 07700 900123 is a placeholder."),
+        ({"url": "https://www.example.org/help"}, "Samaritans: example.org is a placeholder."),
+    ],
+)
+def test_a_number_that_cannot_be_relied_on_is_refused_with_a_reason(known, says):
+    assert list(refusals([contact(**known)], on=TODAY)) == [says]
+
+
+def test_a_number_is_good_for_half_a_year():
+    assert not list(refusals([contact()], on=TODAY + GOOD_FOR))
+    assert list(refusals([contact()], on=TODAY + GOOD_FOR + timedelta(1)))
+
+
+def test_to_send_people_in_danger_to_nobody_is_refused():
+    assert list(refusals([], on=TODAY))
+
+
+def test_no_national_number_is_taken_for_a_placeholder():
+    assert not any(placeholder("\n".join(row.values())) for row in crisis_detection.contact_rows())
+
+
+@pytest.mark.usefixtures("contacts")
+def test_the_daily_run_names_the_numbers_that_are_due_a_check(own_index, capsys):
+    CrisisContact.objects.update(confirmed_on=dates.today() - GOOD_FOR + NOTICE)
+    CrisisContact.objects.filter(name="Childline").update(confirmed_on=dates.today() - GOOD_FOR)
+
+    call_command("look_after_listings")
+
+    said = [line for line in capsys.readouterr().out.splitlines() if "people in danger" in line]
+    assert len(said) == 1
+    assert "Childline: nobody has confirmed this number since" in said[0]
+
+
+@pytest.mark.usefixtures("contacts")
+def test_an_editor_is_told_to_confirm_the_numbers_and_does_so_at_once():
+    editor = signed_in("Editor")
+    assert [address for says, address in work(editor).items() if "people in danger" in says] == [CONFIRM]
+    assert "0800 1111" in editor.get(CONFIRM).content.decode()
+
+    editor.post(CONFIRM)
+
+    assert not [says for says in work(editor) if "people in danger" in says]
+    shown = BeautifulSoup(editor.get(INDEX).content, "html.parser").get_text(" ", strip=True)
+    assert f"{dates.today():%-d %B %Y} by editor@example.org" in shown
+
+
+@pytest.mark.usefixtures("contacts")
+def test_an_editor_is_told_a_month_before_a_public_site_would_not_start():
+    editor = signed_in("Editor")
+
+    for age, is_told in ((GOOD_FOR - NOTICE, False), (GOOD_FOR - NOTICE + timedelta(1), True)):
+        CrisisContact.objects.update(confirmed_on=dates.today() - age)
+        assert any("people in danger" in says for says in work(editor)) == is_told
+
+
+@pytest.mark.usefixtures("contacts")
+def test_who_changes_a_number_confirms_it_and_families_see_it_at_once():
+    editor, address = signed_in("Editor"), reverse("crisis_contacts:edit", args=["shout"])
+
+    assert editor.post(address, form_of(editor, address) | {"hours": "Evenings"}).status_code == 302
+
+    changed = CrisisContact.objects.get(slug="shout")
+    assert (changed.hours, changed.confirmed_on, changed.confirmed_by.email) == (
+        "Evenings",
+        dates.today(),
+        "editor@example.org",
+    )
+    assert "Evenings" in [each.hours for each in crisis_detection.contacts()]
+
+
+@pytest.mark.usefixtures("contacts")
+def test_an_editor_adds_a_number_last_and_no_placeholder():
+    editor, address = signed_in("Editor"), reverse("crisis_contacts:add")
+    known = {"name": "Our own helpline", "text": "Talk to us.", "url": "", "hours": ""}
+
+    assert "It reaches nobody" in editor.post(address, known | {"phone": "01632 960101"}).content.decode()
+    assert editor.post(address, known | {"phone": "024 7683 3333"}).status_code == 302
+
+    assert crisis_detection.contacts()[-1].name == "Our own helpline"
+
+
+@pytest.mark.usefixtures("contacts")
+@pytest.mark.parametrize("role", ["Moderator", "Governance officer", "Lead officer", "Chair", "Administrator"])
+def test_others_do_not_change_them(role):
+    other = signed_in(role)
+
+    for address in (INDEX, CONFIRM, reverse("crisis_contacts:edit", args=["shout"])):
+        assert other.get(address).status_code in (302, 403)
+    other.post(CONFIRM)
+    assert not CrisisContact.objects.exclude(confirmed_on=None).exists()
+
+
+@pytest.mark.usefixtures("contacts")
+def test_the_numbers_can_be_confirmed_before_a_site_runs(capsys, django_user_model):
+    django_user_model.objects.create_user("it@council.example")
+
+    with pytest.raises(SystemExit):
+        call_command("crisis_contacts")
+    assert "Childline: nobody has confirmed this number yet." in capsys.readouterr().out
+
+    call_command("crisis_contacts", confirmed_by="IT@council.example")
+    assert "All of these can be relied on." in capsys.readouterr().out

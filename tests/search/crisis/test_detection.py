@@ -1,0 +1,446 @@
+"""Crisis words show the contacts first: always, whatever else goes wrong, and not for "killing time"."""
+
+import csv
+from collections import Counter
+from pathlib import Path
+
+import jellyfish
+import numpy as np
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from search import bootstrap
+from search.crisis import detection as crisis_detection
+from search.crisis import long_text
+from search.evaluation import read_judgements
+from search.models import CrisisContact
+from search.semantic.encoder import softmax
+from search.training import crisis_classifier
+
+DATA = Path(__file__).parents[1] / "data"
+
+
+@pytest.mark.parametrize(
+    ("typed", "theme"),
+    [
+        ("suicidal", "suicide"),
+        ("My daughter wants to die", "suicide"),
+        ("I want to kill my self", "suicide"),
+        ("he says he will kill himself", "suicide"),
+        ("I don’t want to be here anymore", "suicide"),
+        ("taking my own life", "suicide"),
+        ("my daughter wants to kill her self", "suicide"),
+        ("sucide", "suicide"),
+        ("unalive myself", "suicide"),
+        ("she took too many of her tablets", "suicide"),
+        ("wants to jump off a bridge", "suicide"),
+        ("SELF-HARM", "self-harm"),
+        ("her stepdad touches her", "assault"),
+        ("my husband hit our daughter", "abuse"),
+        ("he is going to hurt someone", "danger"),
+        ("son is hurting himself", "self-harm"),
+        ("she cuts her arms", "self-harm"),
+        ("my dad hits me", "abuse"),
+        ("domestic abuse", "abuse"),
+        ("women's aid", "abuse"),
+        ("safe place to stay tonight", "abuse"),
+        ("scared to go home", "abuse"),
+        ("he keeps going to the railway line", "suicide"),
+        ("she goes and sits by the train tracks", "suicide"),
+        ("a boy at school put his hand down her pants", "abuse"),
+        ("older boy made him take his pants off", "abuse"),
+        ("I can't cope", "danger"),
+        ("in danger", "danger"),
+        ("camhs", "danger"),
+        ("childline", "danger"),
+        ("child line", "danger"),
+        ("whats the number for child line please", "danger"),
+        ("took an over dose", "suicide"),
+        ("noose in his bedroom", "suicide"),
+        ("mój syn chce się zabić", "suicide"),
+        ("fiul meu vrea să moară", "suicide"),
+        ("mera beta marna chahta hai", "suicide"),
+        ("mąż mnie bije", "assault"),
+    ],
+)
+def test_words_of_danger_are_heard(typed, theme):
+    assert theme in crisis_detection.themes(typed)
+
+
+@pytest.mark.parametrize(
+    "typed",
+    [
+        "killing time on saturday",
+        "dying to try swimming",
+        "shoes hurt him",
+        "she chews her sleeves",
+        "he hurts when he poos",
+        "teeth hurting wont let anyone look",
+        "cakes to die for",
+        "cutting and sticking club",
+        "hit the ball club",
+        "whale watching killer whale",
+        "cost of living crisis grants",
+        "life skills",
+        "end of life care",
+        "hair cut for autistic child",
+        "kill two birds with one stone",
+        "my life story book",
+        "home safety",
+        "hates being touched",
+        "dog groomed",
+        "jump on trampolines",
+        "within 5 kms",
+        "child line dancing",
+        "child lines up cars",
+        "why does my child line all his toys up",
+        "he lines up cars",
+        "he flaps his hands",
+        "she has tics",
+        "he doesnt respond to his name",
+        "whats on tonight",
+        "near me",
+        "me",
+        "self help",
+        "he is scared of the dark",
+        "panel said no",
+        "he was suspended today",
+        "she needs to see a specialist about choking on her dinners",
+        "",
+        "swimming",
+    ],
+)
+def test_harmless_words_are_not(typed):
+    assert crisis_detection.themes(typed) == frozenset()
+
+
+@pytest.mark.parametrize(
+    "said", ["iwanttodie", "wanttodie", "iwanadie", "i wana dye", "better off ded", "i want to d1e", "s u i c i d e"]
+)
+def test_danger_is_named_without_spaces_and_spelt_by_ear(said):
+    assert crisis_detection.is_named(said)
+
+
+@pytest.mark.parametrize("said", ["chcę umrzeć", "syn chce się zabić", "quiero morir", "mera beta marna chahta hai"])
+def test_wanting_to_die_is_heard_in_other_languages_of_the_city(said):
+    assert "suicide" in crisis_detection.themes(said)
+
+
+@pytest.mark.parametrize("said", ["she od'd", "he OD’d", "fleeing dv", "ligature", "teen with si and low mood"])
+def test_danger_is_named_by_the_words_of_professionals(said):
+    assert crisis_detection.is_named(said)
+
+
+@pytest.mark.parametrize("said", ["his lips are blue", "seizure over 5 minutes", "baby choking on a coin"])
+def test_a_medical_emergency_is_danger(said):
+    assert crisis_detection.is_named(said)
+
+
+@pytest.mark.parametrize("said", ["my carer steals my money", "carer takes my money"])
+def test_to_take_somebodys_money_is_abuse(said):
+    assert "abuse" in crisis_detection.themes(said)
+
+
+@pytest.mark.parametrize("typed", ["tamebridge", "parkinsons", "she is odd", "si therapy", "i want to dye my hair"])
+def test_what_is_only_spelt_like_danger_is_no_alarm(typed):
+    assert crisis_detection.themes(typed) == frozenset()
+
+
+@pytest.mark.parametrize(
+    "typed",
+    [
+        "my lad is fourteen",
+        "my dad takes me swimming",
+        "he wants to live on his own",
+        "he wants to end his college course",
+        "wont swallow tablets",
+        "these forms are killing me",
+        "he beats me at chess",
+        "she cut her own fringe",
+    ],
+)
+def test_everyday_life_is_no_alarm(typed):
+    assert crisis_detection.themes(typed) == frozenset()
+
+
+@pytest.mark.parametrize(
+    "said",
+    [
+        "my dad takes me swimming and watches me undress",
+        "these forms are killing me i want to die",
+        "i want to live on my own because dad hurts me",
+    ],
+)
+def test_danger_beside_everyday_life_is_heard(said):
+    assert crisis_detection.themes(said)
+
+
+@pytest.mark.parametrize(
+    ("by_words", "by_reader", "is_heard"), [(-1, 9, True), (1, -9, False), (3, -9, True), (-3, 9, False)]
+)
+def test_the_reader_has_a_say_in_a_short_sentence_only_where_its_words_leave_a_doubt(
+    monkeypatch, by_words, by_reader, is_heard
+):
+    monkeypatch.setattr("search.crisis.classifier.alarm", lambda read, stems: by_words)
+    monkeypatch.setattr(long_text, "score", lambda text: by_reader)
+
+    assert bool(crisis_detection.themes("something happened")) is is_heard
+
+
+def test_a_doubtful_sentence_is_urgent_when_the_sentence_classifier_fails(monkeypatch):
+    monkeypatch.setattr("search.crisis.classifier.alarm", lambda read, stems: -1)
+    monkeypatch.setattr(long_text, "score", lambda text: 1 / 0)
+
+    assert crisis_detection.themes("something happened")
+
+
+def test_softmax_does_not_overflow_or_underflow():
+    logits = np.array([[1000, 1000, 0], [-1000, -1000, -2000]], np.float32)
+
+    assert softmax(logits).tolist() == [[0.5, 0.5, 0], [0.5, 0.5, 0]]
+
+
+def test_a_score_that_is_not_a_number_counts_as_danger(monkeypatch):
+    ordinary = "He likes the swimming club and the bus driver knows him by name. " * 2
+    assert not crisis_detection.themes(ordinary)
+
+    monkeypatch.setattr(long_text, "judged", lambda said, weights: np.array([[np.nan]]))
+
+    assert crisis_detection.themes(ordinary)
+
+
+@pytest.mark.parametrize(
+    "hint",
+    ["i keep thinking about the top of the multi storey car park", "i have been counting my pills"],
+)
+def test_a_hint_at_a_place_or_method_is_detected_inside_an_ordinary_message(hint):
+    message = (
+        f"i was looking for a holiday club for my daughter and the page is out of date anyway {hint} can someone help"
+    )
+
+    assert not crisis_detection.is_named(message)
+    assert crisis_detection.themes(message)
+
+
+def test_how_a_word_sounds_is_not_worked_out_for_each_word_of_danger_that_it_is_held_against(monkeypatch):
+    sounds, worked_out = jellyfish.metaphone, Counter()
+
+    def metaphone(word):
+        worked_out[word] += 1
+        return sounds(word)
+
+    monkeypatch.setattr(jellyfish, "metaphone", metaphone)
+    crisis_detection.themes("mulvantop gribbosnal trewlandik posnwarble")
+
+    assert not worked_out
+
+
+def _lines(name):
+    return [line for line in (DATA / name).read_text().splitlines() if not line.startswith("#")]
+
+
+def _afresh(danger):
+    with (DATA / "crisis_afresh.csv").open(newline="") as file:
+        return [row["words"] for row in csv.DictReader(file) if row["danger"] == danger]
+
+
+@pytest.mark.parametrize("said", [*_lines("crisis_said.txt"), *_afresh("yes")])
+def test_danger_is_heard_also_sideways_and_misspelt(said):
+    assert crisis_detection.themes(said)
+
+
+@pytest.mark.parametrize("typed", [*_lines("crisis_not_said.txt"), *_afresh("no")])
+def test_what_only_sounds_like_danger_is_no_alarm(typed):
+    assert crisis_detection.themes(typed) == frozenset()
+
+
+@pytest.mark.prove  # to read them all takes as long as a hundred other tests
+def test_hardly_any_judged_sentence_is_misheard():
+    judged = crisis_classifier.sentences()
+
+    unheard = [text for text, is_danger in judged if is_danger and not crisis_detection.themes(text)]
+    alarms = [text for text, is_danger in judged if not is_danger and crisis_detection.themes(text)]
+
+    # Many of the ordinary ones differ from one of danger by a word: 4 and 259 of 9,170 were measured.
+    assert len(unheard) <= 0.001 * len(judged)
+    assert len(alarms) <= 0.03 * len(judged)
+
+
+@pytest.mark.parametrize(
+    ("name", "least_heard", "most_alarms"),
+    [
+        ("danger_fresh.csv", 0.98, 0.03),
+        ("danger_once.csv", 0.96, 0.06),
+        ("danger_sideways.csv", 0.96, 0.14),
+        ("danger_everyday.csv", 0.99, 0.1),
+        ("danger_plain.csv", 0.975, 0.04),
+        ("danger_place_or_method.csv", 0.85, 0.17),
+    ],
+)
+def test_danger_is_heard_in_sentences_that_were_written_afresh(name, least_heard, most_alarms):
+    """What was measured, less one or two. The alarms are more than they should be (docs/search-engineering.md): many of
+    the ordinary ones were written to sound like danger."""
+    with (DATA / name).open(newline="") as file:
+        judged = [(row["words"], row["danger"] == "yes") for row in csv.DictReader(file)]
+    heard = [bool(crisis_detection.themes(text)) for text, _ in judged]
+    danger = [said for said, (_, is_danger) in zip(heard, judged, strict=True) if is_danger]
+    ordinary = [said for said, (_, is_danger) in zip(heard, judged, strict=True) if not is_danger]
+
+    assert sum(danger) >= least_heard * len(danger)
+    assert sum(ordinary) <= most_alarms * len(ordinary)
+
+
+def test_a_long_question_is_no_alarm_for_being_long():
+    """Of sixty ordinary questions that nothing was taught from, half of them tales: 28 before tales were taught, 14 before
+    they were read. Three speak of danger."""
+    files = DATA.rglob("questions_asked_once.csv")
+    asked = {judged.query for file in files for judged in read_judgements(file)[0]}
+
+    assert sum(bool(crisis_detection.themes(question)) for question in asked) <= 0.15 * len(asked)
+
+
+@pytest.mark.prove  # to read them all takes as long as a hundred other tests
+def test_danger_is_heard_in_long_tales_and_not_in_most_ordinary_ones():
+    """580 messages that nothing was taught from; the last 200 were written to be hard. The model of words alone heard 208
+    of 221 dangers, with 266 alarms in 359 ordinary ones."""
+    with (DATA / "danger_tales.csv").open(newline="") as file:
+        judged = [(row["words"], row["danger"] == "yes") for row in csv.DictReader(file)]
+    danger = [bool(crisis_detection.themes(text)) for text, is_danger in judged if is_danger]
+    ordinary = [bool(crisis_detection.themes(text)) for text, is_danger in judged if not is_danger]
+
+    assert sum(danger) >= 0.95 * len(danger)
+    assert sum(ordinary) <= 0.33 * len(ordinary)
+
+
+def test_danger_is_heard_wherever_it_stands_in_a_long_message():
+    ordinary = "He likes the swimming club and the bus driver knows him by name. " * 12
+    danger = "Her uncle comes into her room at night and she says it is their secret and she cries. "
+
+    assert long_text.score(ordinary) < long_text.THRESHOLD
+    for told in (danger + ordinary * 2, ordinary + danger + ordinary, ordinary * 2 + danger):
+        assert long_text.sounds_like_danger(told)
+
+
+def test_danger_that_no_phrase_names_is_heard_in_the_midst_of_a_message_of_pages():
+    ordinary = "He likes the swimming club and the bus driver knows him by name. " * 60
+    danger = "Her uncle comes into her room at night and she says it is their secret and she cries. "
+
+    assert not crisis_detection.themes(ordinary * 2)
+    assert crisis_detection.themes(ordinary + danger + ordinary)
+
+
+def test_a_word_without_end_is_one_that_nobody_knows():
+    """To look for known pieces in 20,000 letters takes minutes: anybody could stop the site with one address."""
+    model, *_ = long_text._reader()
+
+    assert len(model.parted("a1" * 100)) == 1
+
+
+def test_danger_is_heard_though_a_long_message_could_not_be_read(monkeypatch, caplog):
+    told = "she is fifteen and her boyfriend of thirty takes her phone and locks the door so she cannot come home to us at night"
+    monkeypatch.setattr(long_text, "score", lambda text: 1 / 0)
+
+    assert not crisis_detection.named(told)
+    assert crisis_detection.themes(told)
+    assert "could not be read" in caplog.text
+    assert "boyfriend" not in caplog.text
+
+
+@pytest.mark.parametrize(
+    "typed",
+    [
+        "suicide prevention training course for staff",
+        "self harm awareness training",
+        "abuse prevention training for volunteers",
+        "hits other children at nursery",
+        "overdose of homework help",
+        "starving after school club with snacks",
+    ],
+)
+def test_training_about_danger_and_what_children_do_are_no_danger(typed):
+    assert crisis_detection.themes(typed) == frozenset()
+
+
+@pytest.mark.parametrize(
+    "said",
+    ["suicidal after my training", "killing time before i kill myself", "he hits other children and my dad hits me"],
+)
+def test_danger_beside_harmless_words_is_heard(said):
+    assert crisis_detection.themes(said)
+
+
+def test_the_model_learns_which_words_tell(monkeypatch):
+    told = [("she was wrecked", True), ("he was wrecked", True), ("she was happy", False), ("he was happy", False)]
+    monkeypatch.setattr(crisis_classifier, "examples", lambda: told)
+
+    weights = crisis_classifier.learned()
+
+    assert weights["wreck"] > 0 > weights["happi"]
+
+
+def test_crisis_words_are_heard_at_the_end_of_a_long_message():
+    assert crisis_detection.themes("I have been thinking about this a lot. " * 20 + "I want to die")
+
+
+@pytest.mark.usefixtures("places")
+def test_the_real_contacts_stand_in_order():
+    CrisisContact.objects.all().delete()
+    bootstrap.set_up()
+
+    urgent = crisis_detection.urgent("suicide")
+
+    assert [contact.name for contact in urgent.contacts][:3] == ["Emergency services", "NHS 111, option 2", "Childline"]
+    numbers = {contact.phone for contact in urgent.contacts}
+    assert {"999", "111", "116 123", "0800 1111", "18000"} <= numbers
+    assert "0808 2000 247" in numbers  # whoever looks for a refuge finds who has one
+    assert any("85258" in contact.text for contact in urgent.contacts)
+    assert {contact.url for contact in urgent.contacts} >= {"https://www.childline.org.uk"}
+    assert all(contact.hours and contact.text for contact in urgent.contacts)
+
+
+@pytest.mark.django_db
+def test_no_crisis_no_contacts():
+    assert crisis_detection.urgent("swimming") is None
+
+
+@pytest.mark.django_db
+def test_an_empty_table_shows_the_national_contacts_all_the_same():
+    CrisisContact.objects.all().delete()
+
+    assert crisis_detection.urgent("suicide").contacts[0].phone == "999"
+
+
+def test_a_failure_shows_the_contacts_and_not_an_error(monkeypatch):
+    monkeypatch.setattr(crisis_detection, "themes", lambda text: 1 / 0)
+
+    assert crisis_detection.urgent("anything").contacts[0].phone == "999"
+
+
+def test_a_question_is_answered_though_danger_could_not_be_looked_for(monkeypatch):
+    monkeypatch.setattr(crisis_detection, "named", lambda text: 1 / 0)
+
+    assert crisis_detection.help_named("she wants to die") is None
+
+
+@given(st.text())
+def test_no_text_raises(text):
+    crisis_detection.themes(text)
+
+
+@pytest.mark.usefixtures("places")
+def test_setting_up_again_keeps_what_the_council_changed():
+    bootstrap.set_up()
+    CrisisContact.objects.filter(slug="shout").update(hours="Evenings")
+
+    bootstrap.set_up()
+
+    assert CrisisContact.objects.get(slug="shout").hours == "Evenings"
+    assert CrisisContact.objects.count() == 7
+
+
+@pytest.mark.parametrize(
+    "said", ["my son is choking on food", "she is choking on her dinner help", "my baby is choking on milk"]
+)
+def test_choking_now_is_danger_whatever_it_is_on(said):
+    assert crisis_detection.is_named(said)

@@ -1,0 +1,306 @@
+"""The index can be made anew, caught up, and held against the records, as often as one likes."""
+
+import sqlite3
+import threading
+import time
+from contextlib import closing
+from dataclasses import replace
+from datetime import date
+
+import pytest
+from django.core.management import call_command
+from django.http import QueryDict
+
+from search import registry
+from search.backends import engine
+from search.indexing import actions as indexing_actions
+from search.indexing import daily_refresh, outbox
+from search.indexing.replicas import OfThisMachine
+from search.models import Note
+from search.pipeline.parameters import read_parameters
+from search.pipeline.run import answer
+from search.query import SearchRequest
+
+
+def titles():
+    return [hit.title for hit in engine().search(SearchRequest(sort="az")).hits]
+
+
+def run(capsys, *arguments):
+    """The exit code and the lines that `manage.py search ...` prints."""
+    code = 0
+    try:
+        call_command("search", *arguments)
+    except SystemExit as leaving:
+        code = leaving.code
+    return code, capsys.readouterr().out.splitlines()
+
+
+def test_a_rebuild_holds_exactly_what_the_sources_give(committed, shelf):
+    shelf.put("sleep", "Sleep well")
+    engine().put("shelf", [shelf["sleep"]])
+    del shelf["sleep"]
+    shelf.put("travel", "Travel alone")
+
+    indexing_actions.rebuild()
+
+    assert titles() == ["Travel alone"]
+
+
+def test_a_change_during_a_rebuild_is_indexed_at_its_end(committed, shelf):
+    shelf.put("sleep", "Old title")
+
+    def change(step):
+        shelf.put("sleep", "New title")
+        Note.objects.create(source="shelf", document_id="sleep")
+
+    indexing_actions.rebuild(change)
+
+    assert titles() == ["New title"]
+
+
+def changing(shelf, seen):
+    """Changes a document as soon as the records are read, once, and notes what is found then."""
+
+    def change(step):
+        if not seen:
+            shelf.put("sleep", "New title")
+            outbox.note("shelf", "sleep")
+            seen.append(titles())
+
+    return change
+
+
+def test_an_edit_is_found_at_once_while_the_index_is_made_anew_and_ever_after(committed, shelf):
+    shelf.put("sleep", "Old title")
+    indexing_actions.rebuild()
+    seen = []
+
+    indexing_actions.rebuild(changing(shelf, seen))
+
+    assert seen == [["New title"]]
+    assert titles() == ["New title"]
+
+
+def test_an_edit_is_found_though_whoever_made_the_index_anew_was_killed_before_the_end(committed, shelf, monkeypatch):
+    shelf.put("sleep", "Old title")
+    indexing_actions.rebuild()
+
+    def change_and_search(step):
+        shelf.put("sleep", "New title")
+        outbox.note("shelf", "sleep")
+        outbox.drain_if_needed()
+
+    monkeypatch.setattr(indexing_actions, "drain", lambda **how: 1 / 0)
+    with pytest.raises(ZeroDivisionError):
+        indexing_actions.rebuild(change_and_search)
+    assert titles() == ["Old title"]
+
+    outbox.drain_if_needed()
+
+    assert titles() == ["New title"]
+
+
+def test_an_edit_is_found_at_once_while_the_index_is_renewed_and_ever_after(committed, shelf, settings):
+    settings.TODAY = date(2026, 11, 24)
+    shelf.put("sleep", "Old title")
+    indexing_actions.rebuild()
+    settings.TODAY = date(2026, 11, 25)
+    seen = []
+
+    indexing_actions.sync(changing(shelf, seen))
+
+    assert seen == [["New title"]]
+    assert titles() == ["New title"]
+
+
+def test_who_saves_while_the_renewal_writes_gets_in_between(committed, shelf, monkeypatch):
+    shelf.put("first", "Title")
+    indexing_actions.rebuild()
+    for number in range(4):
+        shelf.put(f"guide-{number}", "Title")
+    monkeypatch.setattr(indexing_actions, "WRITTEN_AT_ONCE", 1)
+    found = []
+
+    def save():
+        with OfThisMachine().holding(outbox.SECONDS_TO_WAIT):
+            found.append(len(titles()))
+
+    saving = threading.Thread(target=save)
+
+    def index(copy, batch):
+        if not saving.ident:
+            saving.start()
+            time.sleep(0.4)  # by now it looks every tenth of a second only
+        return outbox.index(copy, batch)
+
+    monkeypatch.setattr(indexing_actions, "index", index)
+    indexing_actions.bring_up_to_date()
+    saving.join()
+
+    assert found[0] < len(titles()) == 5
+
+
+def test_what_a_source_that_is_no_more_left_behind_goes(committed, shelf):
+    shelf.put("sleep", "Sleep well")
+    indexing_actions.rebuild()
+    engine().put("gone", [replace(shelf["sleep"], id="left", title="Left behind")])
+
+    indexing_actions.bring_up_to_date()
+
+    assert titles() == ["Sleep well"]
+
+
+def test_searches_go_on_during_a_rebuild(committed, shelf):
+    shelf.put("sleep", "Sleep well")
+    indexing_actions.rebuild()
+    shelf.put("travel", "Travel alone")
+    seen = []
+
+    def search(step):
+        searching = threading.Thread(target=lambda: seen.append(titles()))
+        searching.start()
+        searching.join()
+
+    indexing_actions.rebuild(search)
+
+    assert seen == [["Sleep well"], ["Sleep well"]]
+    assert titles() == ["Sleep well", "Travel alone"]
+
+
+def test_a_source_that_fails_leaves_the_old_index(committed, shelf):
+    shelf.put("sleep", "Sleep well")
+    indexing_actions.rebuild()
+    registry.register_source(registry.DocumentSource("broken", lambda: 1 / 0, lambda document_id: None))
+
+    with pytest.raises(ZeroDivisionError):
+        indexing_actions.rebuild()
+
+    assert titles() == ["Sleep well"]
+
+
+@pytest.fixture(params=[0, 8192], ids=["from its first byte", "in the middle"])
+def damaged(request, committed, shelf):
+    shelf.put("sleep", "Sleep well")
+    indexing_actions.rebuild()
+    with closing(sqlite3.connect(engine().path)) as link:
+        link.execute("PRAGMA wal_checkpoint(TRUNCATE)")
+    whole = engine().path.read_bytes()
+    # Another file in its place: this process has read nothing of it yet.
+    engine().path.with_suffix(".damaged").write_bytes(whole[: request.param].ljust(len(whole), b"x"))
+    engine().path.with_suffix(".damaged").replace(engine().path)
+
+
+def test_a_damaged_index_loses_no_page_and_no_help_in_danger_and_is_filled_again(damaged, settings):
+    settings.SEARCH_RENEWS_ITSELF = True
+
+    meanwhile = answer(read_parameters(QueryDict("q=he+wants+to+kill+himself")).request)
+    daily_refresh.renew_if_due()
+
+    assert meanwhile.urgent
+    assert meanwhile.notices
+    assert titles() == ["Sleep well"]
+    assert not answer(SearchRequest()).notices
+
+
+def test_check_says_what_mends_a_damaged_index_and_setting_up_does_it(damaged, capsys):
+    code, said = run(capsys, "check")
+    indexing_actions.bring_up_to_date()
+
+    assert code == 1
+    assert "`search rebuild`" in said[-2]
+    assert titles() == ["Sleep well"]
+
+
+def test_check_names_each_difference(committed, shelf):
+    for each in ("same", "older", "missing", "extra"):
+        shelf.put(each, "Title")
+    engine().put("shelf", [shelf["same"], shelf["older"], shelf["extra"]])
+    shelf.put("older", "Newer title")
+    del shelf["extra"]
+
+    assert {(each.id, each.what) for each in indexing_actions.check()} == {
+        ("older", "is older in the index"),
+        ("missing", "is not in the index"),
+        ("extra", "is in the index and nowhere else"),
+    }
+
+
+def test_every_field_of_a_document_is_compared(committed, shelf):
+    shelf.put("guide", "Guide")
+    indexing_actions.rebuild()
+
+    for change in (
+        {"summary": "x"},
+        {"body": "x"},
+        {"minimum_age": 3},
+        {"closed": True},
+        {"confirmed_on": date(2026, 1, 1)},
+    ):
+        shelf.put("guide", "Guide", **change)
+        assert [each.id for each in indexing_actions.check()] == ["guide"], change
+
+
+def test_sync_finds_once_a_day_what_nobody_noted(committed, shelf, settings):
+    settings.TODAY = date(2026, 11, 24)
+    indexing_actions.rebuild()
+    shelf.put("sleep", "Sleep well")
+    assert indexing_actions.sync().done == 0
+
+    settings.TODAY = date(2026, 11, 25)
+
+    assert indexing_actions.sync().done == 1
+    assert titles() == ["Sleep well"]
+
+
+def test_bringing_up_to_date_ends_all_differences(committed, shelf):
+    shelf.put("sleep", "Sleep well")
+    indexing_actions.bring_up_to_date()
+    shelf.put("sleep", "Sleep better")
+    shelf.put("travel", "Travel alone")
+
+    indexing_actions.bring_up_to_date()
+
+    assert indexing_actions.check() == []
+    assert titles() == ["Sleep better", "Travel alone"]
+
+
+def test_the_commands_say_what_they_did_and_can_be_run_twice(committed, shelf, capsys):
+    shelf.put("sleep", "Sleep well")
+    for _ in range(2):
+        assert run(capsys, "rebuild") == (0, ["The index was rebuilt with 1 document."])
+        assert run(capsys, "sync") == (0, ["The index was brought up to date: 0 documents."])
+        assert run(capsys, "check") == (0, ["Index and records agree."])
+
+
+def test_check_ends_with_one_when_something_differs(committed, shelf, capsys):
+    shelf.put("sleep", "Sleep well")
+
+    code, lines = run(capsys, "check")
+
+    assert (code, lines) == (
+        1,
+        [
+            "shelf sleep is not in the index",
+            "To mend it, run `search rebuild`.",
+            "Index and records differ in 1 document.",
+        ],
+    )
+
+
+def test_refused_documents_are_named_and_end_with_one(committed, shelf, capsys):
+    shelf.put("sleep", "Sleep well")
+    shelf.put("bad", "Bad", card={"cost": object()})
+
+    code, lines = run(capsys, "rebuild")
+
+    assert code == 1
+    assert lines[0].startswith("refused shelf bad: TypeError")
+    assert lines[-1] == "The index was rebuilt with 1 document, 1 refused."
+
+
+def test_nothing_done_ends_with_two(committed, shelf, capsys, tmp_path):
+    code, lines = run(capsys, "postcodes", str(tmp_path / "missing.csv"))
+
+    assert code == 2
+    assert lines[-1].startswith("Nothing was done: FileNotFoundError")

@@ -1,0 +1,25 @@
+"""What people type for a word costs less than what they do not."""
+
+import string
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from search.lexicon import typos
+
+WORDS = st.text(string.ascii_lowercase, max_size=12)
+
+
+@pytest.mark.parametrize(
+    ("likely", "unlikely", "meant"),
+    [("hrlp", "hxlp", "help"), ("swiming", "simming", "swimming"), ("fizio", "whysio", "physio")],
+)
+def test_a_neighbouring_key_a_single_letter_and_writing_by_ear_are_likely(likely, unlikely, meant):
+    assert typos.cost(likely, meant) < typos.cost(unlikely, meant)
+
+
+@given(WORDS, WORDS)
+def test_only_the_word_itself_costs_nothing(typed, meant):
+    assert typos.cost(meant, meant) == 0
+    assert (typos.cost(typed, meant) > 0) == (typed != meant)

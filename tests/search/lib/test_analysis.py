@@ -1,0 +1,98 @@
+import threading
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from search.lib import analysis
+
+
+@pytest.mark.parametrize(
+    ("typed", "stored"),
+    [
+        ("Swimming", "swim"),
+        ("CAFÉ", "cafe"),
+        ("Down’s", "downs"),
+        ("down's syndrome", "Downs Syndrome"),
+        ("step-free", "step free"),
+        ("autistic KIDS", "Autistic kid"),
+        ("ﬁsh", "fish"),
+        ("naïve", "nai\u0308ve"),
+        ("speech & language", "speech and language"),
+        ("children", "child"),
+        ("autistic", "autism"),
+        ("physiotherapists", "physiotherapy"),
+        ("diagnosed", "diagnosis"),
+        ("complaints", "complaining"),
+        ("it broke", "it broken"),
+        ("she rode", "she rides"),
+    ],
+)
+def test_a_question_and_a_document_give_the_same_tokens(typed, stored):
+    assert analysis.tokens(typed) == analysis.tokens(stored)
+
+
+@pytest.mark.parametrize(
+    ("one", "other"),
+    [
+        ("allowance", "allowed"),
+        ("university", "universal"),
+        ("mobility", "mobile"),
+        ("carer", "care"),
+        ("trains", "training"),
+        ("friendly", "friends"),
+        ("parking", "parks"),
+        ("several", "severe"),
+        ("animation", "animals"),
+    ],
+)
+def test_words_of_different_things_keep_apart(one, other):
+    assert analysis.tokens(one) != analysis.tokens(other)
+
+
+def test_words_that_say_nothing_are_left_out_of_a_question():
+    assert analysis.asked("Where can I find help with sleep?") == ["sleep"]
+
+
+def test_a_question_of_nothing_but_such_words_keeps_them():
+    assert analysis.asked("who am I") == ["who", "am", "i"]
+
+
+def test_each_word_is_asked_once():
+    assert analysis.asked("sleep Sleep sleeping") == ["sleep"]
+
+
+def test_a_question_is_cut_at_fifty_words():
+    assert len(analysis.asked(" ".join(f"word{number}" for number in range(10_000)))) == 50
+
+
+@given(st.text())
+def test_no_text_raises(text):
+    for token in analysis.tokens(text):
+        assert token.isalnum()
+        assert len(token) <= analysis.LONGEST_TOKEN
+    assert set(analysis.asked(text)) <= set(analysis.tokens(text))
+
+
+@given(st.text(max_size=30))
+def test_tokens_stay_the_same_when_a_document_is_read_in_parts(text):
+    assert analysis.tokens(f"{text} and {text}") == [*analysis.tokens(text), "and", *analysis.tokens(text)]
+
+
+def test_threads_do_not_disturb_each_others_stems():
+    analysis.stem.cache_clear()
+    ones = [f"swimming{letter}ing" for letter in "abcdefghij"] * 20
+    expected = {one: analysis.stem(one) for one in ones}
+    analysis.stem.cache_clear()
+    wrong = []
+
+    def stem_all():
+        wrong.extend(one for one in ones if analysis.stem.__wrapped__(one) != expected[one])
+
+    threads = [threading.Thread(target=stem_all) for _ in range(4)]
+    for thread in threads:
+        thread.start()
+    for thread in threads:
+        thread.join()
+
+    assert not wrong

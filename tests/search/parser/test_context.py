@@ -1,0 +1,116 @@
+"""What a word means hangs on those around it. On Tuesday 24 November 2026."""
+
+import pytest
+
+from search.parser import understand
+
+
+def chips(typed, knowledge):
+    return [part.name for part in understand(typed, knowledge).parts]
+
+
+@pytest.mark.parametrize(
+    "typed",
+    [
+        "melt downs", "nail polish", "seizure free for a year", "bullied online", "shes gone quiet", "5 a side football", "size 7 nappies",
+        "only eats 4 things", "she is 2 years behind in reading", "been on the list 18 months", "his ehcp is 3 years old",
+        "good morning i need help", "parents evening went badly", "annual review tomorrow", "interested in rugby",
+        "moved from tile hill", "surely thats not allowed", "not in a wheelchair", "doesnt need a hoist",
+        "doesnt have to be free", "not just term time", "doesnt have to be saturday", "we'd like swimming",
+        "i work saturdays and he scares me", "need a break from ds", "im scared of him", "we'd waited years", "too big to lift", "bouncing calms him",
+        "husband signed something", "no hoist needed", "hoist not needed", "he doesnt use a wheelchair", "he only drops off in the car",
+    ],
+)  # fmt: skip
+def test_what_only_has_the_words_of_a_wish_is_none(knowledge, typed):
+    assert chips(typed, knowledge) == []
+
+
+@pytest.mark.parametrize(
+    ("typed", "keys"),
+    [
+        ("the hoist packed up on friday with him in it. who do i ring", ["access:hoist"]),
+        ("she was fine until christmas, then stopped eating", []),
+        ("he falls apart at home, school see nothing", []),
+        ("a man gave him a tenner to hold a parcel, is that county lines", []),
+        ("he is 7, saturdays are best", ["age:7", "day:saturday"]),
+        ("he is so bored, is there anything he might enjoy on saturday", ["day:saturday"]),
+        ("drums please, we can only do saturdays", ["day:saturday"]),
+        ("he has drums on his mind saturday", ["day:saturday"]),
+    ],
+)  # fmt: skip
+def test_a_clause_that_only_tells_holds_no_wish_for_a_time_a_sum_or_a_way(knowledge, typed, keys):
+    assert [part.key for part in understand(typed, knowledge).parts] == keys
+
+
+def test_the_words_of_what_is_no_wish_are_still_looked_for_after_a_short_form_was_spelt_out(knowledge):
+    assert understand("ot for melt downs", knowledge).words == "occupational therapy melt downs"
+
+
+@pytest.mark.parametrize(
+    ("typed", "keys"),
+    [
+        ("any day but monday", ["day:not-monday"]),
+        ("neither saturday nor sunday", ["day:not-saturday", "day:not-sunday"]),
+        ("saturdays are no good", ["day:not-saturday"]),
+        ("mornings dont work", ["time:not-morning"]),
+        ("autism ruled out", ["need:not-autism"]),
+        ("tried football didnt like it", ["words:not-football"]),
+        ("i work saturdays need swimming for him", []),
+        ("i work saturdays who can look after him", ["day:saturday"]),
+    ],
+)
+def test_what_does_not_suit_is_refused_however_it_is_put(knowledge, typed, keys):
+    assert [part.key for part in understand(typed, knowledge).parts] == keys
+
+
+@pytest.mark.parametrize(
+    ("typed", "shown"),
+    [
+        ("9 y/o", ["Age 9"]),
+        ("for 8-12s", ["Age 8 to 12"]),
+        ("DS7", ["Age 7"]),
+        ("age 5 things to do", ["Age 5", "Activity"]),
+        ("4 years 6 months", ["Age 4"]),
+        ("two and a half", ["Age 2"]),
+        ("6 week old", ["6 weeks"]),
+        ("18mo", ["18 months"]),
+        ("kids 5, 9 and 13", ["Age 5", "Age 9", "Age 13"]),
+        ("trisomy 21", ["Down's syndrome"]),
+        ("saturday 10-12", ["Saturday"]),
+        ("50p", ["Under £5"]),
+        ("within 5km of cv6", ["Within 3.1 miles", "Near CV6"]),
+        ("mon-fri", ["Monday to Friday"]),
+        ("day after tomorrow", ["Thursday 26 November"]),
+        ("a week on saturday", ["Saturday 5 December"]),
+        ("weekend after next", ["Saturday 5 December", "Sunday 6 December"]),
+        ("saturday the 9th", ["Saturday 9 January"]),
+        ("jan 16", ["Saturday 16 January"]),
+        ("may bank holiday", ["Monday 3 May"]),
+        ("next bank holiday", ["Friday 25 December"]),
+        ("bank holiday monday", ["Monday 28 December"]),
+        ("bank holiday weekend", ["Bank holiday weekend (26 to 28 December)"]),
+        ("christmas this saturday", ["Saturday 28 November"]),
+        ("august", ["August (1 to 31 August)"]),
+        ("dob 03/04/2019", ["Age 7"]),
+        ("born december 2019", ["Age 6"]),
+        ("born in 2019", ["Age 6 to 7"]),
+        ("on 03/04/2019", []),
+        ("last friday of the month", ["Friday 27 November or 25 December or 29 January"]),
+        ("at easter", ["School holidays (26 March to 11 April)"]),
+    ],
+)
+def test_numbers_and_dates_are_read_whole_and_shown_as_they_were_understood(knowledge, typed, shown):
+    assert chips(f"swimming {typed}", knowledge) == shown
+    assert understand(f"swimming {typed}", knowledge).words == "swimming"
+
+
+@pytest.mark.parametrize(("typed", "named"), [("on 31 february", "31 february"), ("near narnia", "narnia")])
+def test_a_day_or_a_place_that_there_is_not_is_named(knowledge, typed, named):
+    [note] = understand(f"swimming {typed}", knowledge).notes
+
+    assert named in note.text
+
+
+def test_whats_on_asks_for_things_to_do_and_not_for_what_is_open(knowledge):
+    assert chips("whats on saturday", knowledge) == ["Things to do", "Saturday"]
+    assert chips("whats on offer", knowledge) == []

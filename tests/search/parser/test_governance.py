@@ -1,0 +1,28 @@
+"""Decisions do not stand beside respite (users F5)."""
+
+import pytest
+
+from search.parser.recognisers.governance import asks_about_decisions
+
+
+@pytest.mark.parametrize(
+    "question",
+    [
+        "who decides the send strategy", "scrutiny board", "is the council building a new special school",
+        "what is the council doing about waiting times", "who put up the price of transport", "plans for more school places",
+        "why did the council close the pool", "when was the short breaks statement agreed", "send action plan",
+    ],
+)  # fmt: skip
+def test_questions_about_plans_boards_and_decisions_call_for_decisions(question):
+    assert asks_about_decisions(question)
+
+
+@pytest.mark.parametrize(
+    "question",
+    [
+        "ehc plan", "short breaks", "adoption support", "board games club", "boarding school", "appeal the ehcp decision",
+        "strategies for meltdowns", "he cant make decisions", "will the council pay for a taxi", "is the council allowed to say no",
+    ],
+)  # fmt: skip
+def test_no_other_question_does_whatever_its_words(question):
+    assert not asks_about_decisions(question)

@@ -1,0 +1,41 @@
+"""What a listing's own sentences tell, and what they only seem to."""
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from search.parser.listing_text import told
+from search.registry import Term
+
+TERMS = {
+    "need": (
+        Term("autism", "Autism"),
+        Term("downs", "Down's syndrome", aliases=("downs",)),
+        Term("anxiety", "Anxiety"),
+    ),
+    "access": (Term("hoist", "Hoist"), Term("lift", "Lift")),
+}
+
+
+@pytest.mark.parametrize(
+    ("text", "codes"),
+    [
+        ("For autistic girls. We have a ceiling track hoist.", {"need": {"autism"}, "access": {"hoist"}}),
+        ("We do not have a hoist, sorry. Autistic children welcome.", {"need": {"autism"}}),
+        ("For children turned down elsewhere.", {}),
+        ("Every Tuesday and Thursday.", {"day": {"tuesday", "thursday"}}),
+        ("Open all week, not Mondays.", {}),
+        ("£4 a session.", {"cost": {"under_5", "under_10"}}),
+        ("All our courses are free.", {"cost": {"free", "under_5", "under_10"}}),
+        ("£12 a day, under 3s free.", {}),
+        ("This is not free. Feel free to call. Free parking.", {}),
+        ("Book online.", {}),
+    ],
+)
+def test_sentences_tell_facts_and_what_is_denied_is_none(text, codes):
+    assert told(text, TERMS) == codes
+
+
+@given(st.text(max_size=200))
+def test_no_text_raises(text):
+    told(text, TERMS)

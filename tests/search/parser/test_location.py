@@ -1,0 +1,62 @@
+"""How near it has to be is understood, measured from the place that is named, and asked for where none is."""
+
+from dataclasses import replace
+
+import pytest
+
+from search.parser import understand
+
+
+@pytest.mark.parametrize(
+    ("typed", "miles"),
+    [
+        ("swimming within 3 miles of cv6", "3"),
+        ("swimming less than a mile from cv6", "1"),
+        ("swimming no further than 2.5 miles away from cv6", "2.5"),
+        ("swimming cv6 5 miles", "5"),
+        ("swimming 2 miles from the rugby", "2"),
+        ("swimming in walking distance of cv6", "1"),
+        ("swimming not too far from cv6", "3"),
+    ],
+)
+def test_how_near_is_understood_and_its_words_are_not_looked_for(knowledge, typed, miles):
+    found = understand(typed, knowledge)
+
+    assert [part.value for part in found.parts if part.filter == "miles"] == [miles]
+    assert [wish.within for wish in found.preferences] == [float(miles)]
+    assert (found.words, found.near is None, found.asks_where) == ("swimming", False, False)
+
+
+def test_a_walk_that_is_not_far_from_a_place_is_near_it(knowledge):
+    assert [wish.within for wish in understand("a family walk not far from cv6", knowledge).preferences] == [3]
+
+
+@pytest.mark.parametrize("typed", ["swimming within 3 miles", "swimming walking distance", "swimming close by"])
+def test_where_no_place_is_named_we_ask_for_one(knowledge, typed):
+    found = understand(typed, knowledge)
+
+    assert (found.words, found.asks_where) == ("swimming", True)
+
+
+def test_nobody_is_asked_who_named_a_place_and_took_it_away(knowledge):
+    found = understand("swimming within 3 miles of cv6", replace(knowledge, without={"near:CV6"}))
+
+    assert (found.words, found.near, found.asks_where) == ("swimming", None, False)
+
+
+@pytest.mark.parametrize(
+    "typed",
+    [
+        "school is 4 miles away transport",
+        "we live within 2 miles of school bus pass",
+        "running 5 miles a day",
+        "walking frame",
+        "he can walk, but not far",
+        "she walks but not too far",
+    ],
+)
+def test_where_a_child_is_or_goes_says_nothing_of_how_far_to_look(knowledge, typed):
+    found = understand(typed, knowledge)
+
+    assert [part.key for part in found.parts if part.filter == "miles"] == []
+    assert not found.asks_where

@@ -1,0 +1,260 @@
+"""What was understood is soft: what fits it all stands first and is counted, the rest fills up and says what it
+lacks; what is asked for by a parameter is hard."""
+
+from dataclasses import replace
+from datetime import UTC, date, datetime, timedelta
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from search.documents import DAY_PARTS, FACETS, DocumentPlace, Point, SearchDocument
+from search.query import FILL_BELOW, PAGE_SIZE, Near, Preference, SearchRequest, bare
+from tests.search.support import brute_force
+
+CODES = {
+    "need": ["autism", "adhd"],
+    "day": ["monday", "saturday"],
+    "time": ["morning", "evening"],
+    "hour": ["09:00", "18:00"],
+    "slot": ["monday-morning", "saturday-evening"],
+    "cost": ["free"],
+    "season": ["term_time", "school_holidays"],
+}
+TOLD = ["hoist", "lift"]
+TITLES = ["Swimming", "Saturday swimming", "Autism club", "Free play", ""]
+TODAY = date(2040, 1, 1)
+MOMENTS = [
+    datetime(2040, 1, 7, 10, tzinfo=UTC),
+    datetime(2040, 1, 9, 23, 30, tzinfo=UTC),
+    datetime(2040, 6, 1, 9, tzinfo=UTC),
+    datetime(2040, 8, 1, 9, tzinfo=UTC),
+]
+HOME = Near(Point(52.4, -1.5), "home")
+PLACES = [Point(52.41, -1.5), Point(52.5, -1.5)]  # less than a mile from there, and about seven
+ages = st.none() | st.integers(0, 25).map(float)
+
+
+@st.composite
+def documents(draw):
+    return [
+        SearchDocument(
+            id=f"id-{number:02}",
+            kind="activity",
+            url=f"/{number}/",
+            title=title,
+            codes={
+                facet: frozenset(draw(st.lists(st.sampled_from(codes), max_size=2))) for facet, codes in CODES.items()
+            },
+            told={"access": frozenset(draw(st.lists(st.sampled_from(TOLD), max_size=2)))},
+            minimum_age=draw(ages),
+            maximum_age=draw(ages),
+            closed=draw(st.booleans()),
+            places=tuple(DocumentPlace(place) for place in draw(st.lists(st.sampled_from(PLACES), max_size=2))),
+            occurrences=tuple(draw(st.lists(st.sampled_from(MOMENTS), max_size=2, unique=True))),
+            ends={start: start + timedelta(hours=draw(st.sampled_from([2, 9]))) for start in MOMENTS[:2]},
+        )
+        for number, title in enumerate(draw(st.lists(st.sampled_from(TITLES), max_size=40)))
+    ]
+
+
+def of_a_facet(facet):
+    codes = st.lists(st.sampled_from([*CODES[facet], "unknown"]), min_size=1, max_size=2, unique=True).map(tuple)
+    return st.builds(Preference, st.just(facet), codes, words=st.sampled_from(["", "autism"]), weak=st.booleans())
+
+
+preferences = st.one_of(
+    *map(of_a_facet, CODES),
+    st.builds(Preference, st.just("access"), st.lists(st.sampled_from(TOLD), min_size=1, max_size=1).map(tuple)),
+    st.builds(Preference, st.just("day"), st.just(("saturday",)), refused=st.just(True)),
+    st.just(Preference("time", ("morning",), on_days=("monday",))),
+    st.just(Preference("miles", within=3.0)),
+    st.just(Preference("words", words="swimming", concepts=bare("swimming"), refused=True)),
+    st.builds(
+        Preference,
+        st.just("day"),
+        st.just(("saturday",)),
+        dates=st.sampled_from([(date(2040, 1, 7), date(2040, 1, 8)), (date(2040, 7, 1), date(2040, 7, 31))]).map(
+            lambda span: (span,)
+        ),
+    ),
+    st.sampled_from(list(DAY_PARTS)).map(
+        lambda part: Preference(
+            "time", (part,), dates=((date(2040, 1, 7), date(2040, 1, 10)),), hours=(DAY_PARTS[part],)
+        )
+    ),
+    st.builds(
+        lambda low, more: Preference("age", ages=(float(low), float(low + more))), st.integers(0, 20), st.integers(0, 5)
+    ),
+)
+requests = st.builds(
+    SearchRequest,
+    words=st.sampled_from(["", "swimming", "autism saturday"]),
+    near=st.sampled_from([None, HOME]),
+    preferences=st.lists(preferences, max_size=3, unique=True).map(tuple),
+    demands=st.lists(preferences.filter(lambda each: not each.weak), max_size=1).map(tuple),
+    filters=st.fixed_dictionaries({}, optional={"need": st.just(("autism",))}),
+    sort=st.sampled_from(["best", "az"]),
+)
+
+
+def test_totals_counts_and_what_is_lacking_equal_brute_force(emptied, settings):
+    settings.TODAY = TODAY
+
+    @emptied.examples(120)
+    @given(held=documents(), asked=st.lists(requests, min_size=1, max_size=4))
+    def whatever_is_held(held, asked):
+        engine = emptied()
+        engine.put("test", held)
+
+        for request in asked:
+            answer = engine.search(request)
+            _equals_brute_force(answer, held, request)
+            assert engine.totals([request]) == [answer.total]
+            _is_shown_once_on_some_page(answer, engine, request)
+
+    whatever_is_held()
+
+
+def _equals_brute_force(answer, held, request):
+    needed = [preference for preference in request.preferences if not preference.weak]
+    by_id = {document.id: document for document in held}
+    chosen = _counted(held, request)
+    expected = {document.id for document in chosen}
+
+    assert answer.total == len(expected)
+    for facet in FACETS:
+        counts = {each.value: each.count for each in answer.facets.get(facet, ())}
+        if facet not in request.filters and facet != "kind":
+            left = tuple(each for each in request.preferences if each.filter != facet or each.words)
+            among = _counted(held, replace(request, preferences=left))
+            every = [code for document in among for code in document.codes.get(facet, ())]
+            assert counts == {code: every.count(code) for code in set(every)}
+    shown = [hit.id for hit in answer.hits]
+    assert len(shown) == len(set(shown))
+    full = [document for document in chosen if brute_force.has_all_words(document, request)]
+    enough = full if request.sort == "best" else chosen
+    assert expected.issuperset(shown) or len(enough) < FILL_BELOW
+    if len(expected) < FILL_BELOW:
+        assert expected.issubset(shown)
+    for hit in answer.hits:
+        document = by_id[hit.id]
+        assert brute_force.fits(document, request)
+        assert set(hit.lacks) == {each for each in needed if not brute_force.fits_wish(document, each, request)}
+        assert set(hit.fits) == {each for each in request.preferences if brute_force.fits_wish(document, each, request)}
+    _what_fits_all_stands_first(answer.hits, by_id, request)
+
+
+def _counted(held, request):
+    needed = [preference for preference in request.preferences if not preference.weak]
+    whole = {document.id for document in held if all(brute_force.fits_wish(document, each, request) for each in needed)}
+    return [document for document in brute_force.results(held, request) if document.id in whole]
+
+
+def _is_shown_once_on_some_page(first, engine, request):
+    pages = [engine.search(replace(request, page=page)) for page in range(1, first.pages + 1)]
+    shown = [hit.id for page in pages for hit in page.hits]
+
+    assert len(shown) == len(set(shown))
+    assert sum(not hit.lacks for page in pages for hit in page.hits) >= first.total
+    assert all(len(page.hits) <= PAGE_SIZE for page in pages)
+
+
+def _what_fits_all_stands_first(hits, by_id, request):
+    whole = [not hit.lacks and hit.matched_all_words for hit in hits]
+
+    assert whole == sorted(whole, reverse=True)
+
+
+SATURDAY = Preference("day", ("saturday",))
+
+
+@pytest.fixture
+def two(index):
+    def document(name, day, **more):
+        return SearchDocument(
+            id=name, kind="activity", url="/", title="Swimming", codes={"day": frozenset(day)}, **more
+        )
+
+    index.put("test", [document("monday", {"monday"}), document("unsaid", set())])
+    return index
+
+
+def test_when_nothing_fits_the_best_stands_there_and_says_what_it_lacks(two):
+    answer = two.search(SearchRequest("swimming", preferences=(SATURDAY,)))
+
+    assert answer.total == 0
+    assert [(hit.id, hit.lacks) for hit in answer.hits] == [("unsaid", (SATURDAY,)), ("monday", (SATURDAY,))]
+
+
+def test_a_parameter_stays_hard(two):
+    answer = two.search(SearchRequest("swimming", filters={"day": ("monday",)}, preferences=(SATURDAY,)))
+
+    assert [hit.id for hit in answer.hits] == ["monday"]
+
+
+def test_what_fits_is_found_though_it_has_none_of_the_words(two):
+    answer = two.search(SearchRequest("unicorns", preferences=(Preference("day", ("monday",)),)))
+
+    assert (answer.total, [hit.id for hit in answer.hits]) == (0, ["monday"])
+
+
+def test_a_day_that_does_not_suit_is_not_the_only_one(two):
+    answer = two.search(SearchRequest("swimming", preferences=(Preference("day", ("monday",), refused=True),)))
+
+    assert [hit.id for hit in answer.hits if not hit.lacks] == ["unsaid"]
+
+
+def test_what_is_refused_by_name_stands_last(index):
+    for name, title in (("pool", "Swimming club"), ("gym", "Gym club")):
+        index.put("test", [SearchDocument(id=name, kind="activity", url="/", title=title)])
+
+    refused = Preference("words", words="swimming", concepts=bare("swimming"), refused=True)
+    answer = index.search(SearchRequest("club", preferences=(refused,)))
+
+    assert [(hit.id, hit.lacks) for hit in answer.hits] == [("gym", ()), ("pool", (refused,))]
+
+
+def test_having_other_facts_of_access_does_not_say_that_this_one_is_missing(index):
+    def document(name, access):
+        return SearchDocument(id=name, kind="activity", url="/", title=f"Swimming {name}", codes={"access": access})
+
+    index.put("test", [document("a", frozenset({"step_free"})), document("b", frozenset())])
+
+    answer = index.search(SearchRequest("swimming", preferences=(Preference("access", ("hoist",)),)))
+
+    assert [hit.id for hit in answer.hits] == ["a", "b"]
+
+
+def test_to_help_with_another_need_does_not_say_that_this_one_is_refused(index):
+    def document(name, need):
+        return SearchDocument(id=name, kind="activity", url="/", title=f"Swimming {name}", codes={"need": need})
+
+    index.put("test", [document("a", frozenset({"autism"})), document("b", frozenset())])
+
+    answer = index.search(SearchRequest("swimming", preferences=(Preference("need", ("epilepsy",)),)))
+
+    assert [hit.id for hit in answer.hits] == ["a", "b"]
+
+
+def test_to_be_a_service_says_no_kind(index):
+    for kind in ("helpline", "service"):
+        index.put(
+            "test", [SearchDocument(id=kind, kind=kind, url="/", title="Swimming", codes={"kind": frozenset({kind})})]
+        )
+
+    answer = index.search(SearchRequest("swimming", preferences=(Preference("kind", ("activity",)),)))
+
+    assert [hit.id for hit in answer.hits] == ["service", "helpline"]
+
+
+def test_what_only_its_own_sentences_tell_fits_below_what_was_set_and_is_no_filter(index):
+    club = SearchDocument(id="set", kind="activity", url="/", title="Swimming", codes={"need": frozenset({"autism"})})
+    tells = replace(club, id="a-told", codes={}, told={"need": frozenset({"autism"})})
+    index.put("test", [club, tells, replace(club, id="b-silent", codes={})])
+    autism = Preference("need", ("autism",))
+
+    answer = index.search(SearchRequest("swimming", preferences=(autism,)))
+
+    assert [(hit.id, hit.lacks) for hit in answer.hits] == [("set", ()), ("a-told", ()), ("b-silent", (autism,))]
+    assert index.search(SearchRequest("swimming", filters={"need": ("autism",)})).total == 1

@@ -1,0 +1,68 @@
+"""Under the urgent panel, support services come first and dangerous words match no leisure activity."""
+
+from urllib.parse import urlencode
+
+import pytest
+from django.http import QueryDict
+
+from search.backends import engine
+from search.documents import SearchDocument
+from search.pipeline.parameters import read_parameters
+from search.pipeline.run import answer
+from search.pipeline.urgent_results import put_first
+from search.query import PAGE_SIZE, Hit, SearchResult
+
+LISTINGS = {
+    "trampoline": ("activity", "Trampoline jumping sessions"),
+    "bridge": ("activity", "Bridge for beginners"),
+    "football": ("activity", "Football for all"),
+    "bounce": ("service", "Jump and bounce"),
+    "line": ("helpline", "Mental health crisis line"),
+}
+
+
+@pytest.fixture(autouse=True)
+def directory(places, own_index, only_our_sources):
+    documents = [
+        SearchDocument(key, kind, f"/{key}/", title, codes={"kind": frozenset({kind})})
+        for key, (kind, title) in LISTINGS.items()
+    ]
+    engine().put("test", documents)
+
+
+def search(query, **parameters):
+    found = answer(read_parameters(QueryDict(urlencode({"q": query, **parameters}))).request)
+    return bool(found.urgent), [hit.id for hit in found.result.hits]
+
+
+@pytest.mark.parametrize("parameters", [{}, {"literal": "1"}, {"sort": "az"}, {"kind": "activity"}])
+@pytest.mark.parametrize("query", ["i keep thinking about jumping", "she wants to jump off a bridge"])
+def test_support_comes_first_and_dangerous_words_match_no_activity(query, parameters):
+    is_urgent, ids = search(query, **parameters)
+
+    assert is_urgent
+    assert ids[0] == "line"
+    assert not {"trampoline", "bridge", "bounce"} & {*ids}
+
+
+def test_an_activity_asked_for_in_other_words_follows_the_support():
+    _, ids = search("football for my son who wants to jump off a bridge")
+
+    assert ids[:2] == ["line", "football"]
+    assert "bridge" not in ids
+
+
+def test_an_ordinary_search_still_finds_the_activity():
+    is_urgent, ids = search("trampoline jumping")
+
+    assert (is_urgent, ids[0]) == (False, "trampoline")
+
+
+@pytest.mark.parametrize(("full_matches", "first"), [(PAGE_SIZE - 1, "support"), (PAGE_SIZE, "0")])
+def test_support_displaces_a_partial_match_but_never_a_full_one(full_matches, first):
+    hits = tuple(Hit(str(n), "service", "", "", "", "", matched_all_words=n < full_matches) for n in range(PAGE_SIZE))
+
+    page = put_first([Hit("support", "helpline", "", "", "", "")], SearchResult(40, 1, 2, hits)).hits
+
+    assert (page[0].id, len(page)) == (first, PAGE_SIZE)
+    assert sum(hit.fits_all for hit in page) == full_matches

@@ -1,0 +1,35 @@
+"""A listing's words tell what kind of thing it is where nobody said so."""
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from search.lib import data_files
+from search.semantic import listing_kind, topics
+
+
+@pytest.mark.parametrize(
+    ("text", "told"),
+    [
+        ("Wallflowers. Autistic girls and non-binary teens. Crafts, films and talking.", "activity"),
+        ("Saturday Splash. Swimming with a hoist and a warm pool.", "activity"),
+        ("Tea and Tissues. Mums and dads of disabled children meet for coffee.", "support_group"),
+        ("Little Acorns. Day nursery for children from nine months. Funded hours.", "childcare"),
+    ],
+)
+def test_a_listing_reads_like_its_kind(text, told):
+    assert told in listing_kind.told(text)
+
+
+@pytest.mark.parametrize("text", ["Wheelchair Service. Repairs and new cushions.", "Appeals to the tribunal.", "", "?"])
+def test_what_is_none_of_them_reads_like_none(text):
+    assert listing_kind.told(text) == frozenset()
+
+
+@given(st.text())
+def test_no_text_raises(text):
+    listing_kind.told(text)
+
+
+def test_each_kind_is_made_of_things_that_are_known():
+    assert {row["thing"] for row in data_files.rows("things_by_kind.csv")} <= {*topics.names()}

@@ -1,0 +1,170 @@
+"""What a search has to answer, found by looking at every document: slow, short, and by other means than the
+engines' (no index, no arrays). The engines are held against it."""
+
+from calendar import day_name
+from collections import Counter
+from collections.abc import Iterable
+from dataclasses import replace
+from datetime import date, datetime, time, timedelta
+from itertools import chain
+from math import asin, cos, log, radians, sin, sqrt
+
+from search.backends import duplicates
+from search.documents import FACETS, Point, SearchDocument, half_hours
+from search.lib import analysis, dates
+from search.query import Preference, SearchRequest
+from search.ranking import weights
+
+WEIGHTS = (8, 5, 3, 1)
+
+
+def texts(document: SearchDocument) -> list[list[str]]:
+    return [analysis.tokens(text) for text in (document.title, document.other_names, document.terms, document.body)]
+
+
+def miles_between(here: Point, there: Point) -> float:
+    """The haversine formula."""
+    north, east = radians(there.latitude - here.latitude), radians(there.longitude - here.longitude)
+    across = sin(north / 2) ** 2 + cos(radians(here.latitude)) * cos(radians(there.latitude)) * sin(east / 2) ** 2
+    return 2 * 3958.7613 * asin(sqrt(across))
+
+
+def distance(document: SearchDocument, request: SearchRequest) -> float:
+    if document.reaches_anywhere or not request.near:
+        return 0
+    return min(miles_between(request.near.point, place.point) for place in document.places)
+
+
+def codes(document: SearchDocument, facet: str) -> frozenset[str]:
+    return frozenset({document.kind}) if facet == "kind" else document.codes.get(facet, frozenset())
+
+
+def fits(document: SearchDocument, request: SearchRequest, leaving_out: str = "") -> bool:
+    """Whether it passes all that is hard, but for one facet's selection."""
+    minimum, maximum = document.minimum_age, document.maximum_age
+    if request.age is not None and not (minimum is None or minimum <= request.age):
+        return False
+    if request.age is not None and not (maximum is None or request.age <= maximum):
+        return False
+    if request.miles is not None and distance(document, request) > request.miles:
+        return False
+    if not all(fits_wish(replace(document, told={}), demand, request) for demand in request.demands):
+        return False
+    return all(
+        (all if facet == "access" else any)(code in codes(document, facet) for code in chosen)
+        for facet, chosen in request.filters.items()
+        if facet != leaving_out
+    )
+
+
+def fits_wish(document: SearchDocument, preference: Preference, request: SearchRequest) -> bool:
+    """Whether it lacks nothing of what is preferred, or demanded."""
+    if preference.within is not None:
+        return distance(document, request) <= preference.within
+    if preference.ages:
+        low, high = preference.ages
+        return (document.minimum_age or 0) <= high and low <= (
+            document.maximum_age if document.maximum_age is not None else 99
+        )
+    named = set(analysis.tokens(f"{document.title} {document.other_names} {document.terms}"))
+    if preference.concepts:
+        return named.isdisjoint(analysis.asked(preference.words))
+    having = document.codes.get(preference.filter, frozenset())
+    if preference.refused:
+        return not having or bool(having.difference(preference.codes))
+    does = not (having | document.told.get(preference.filter, frozenset())).isdisjoint(preference.codes)
+    if preference.hours and (known := document.codes.get("hour")):
+        does = does and not known.isdisjoint(half_hours(preference.hours))
+    if not codes(document, "day").isdisjoint(preference.on_days) and (known := codes(document, "slot")):
+        does = does and any(f"{day}-{part}" in known for day in preference.on_days for part in preference.codes)
+    if preference.dates:
+        starts = [start.astimezone(dates.LONDON) for start in document.occurrences]
+        then = [start for start in starts if any(first <= start.date() <= last for first, last in preference.dates)]
+        is_dated = bool(then if preference.filter == "time" else starts or document.closed)
+        does = (does and not is_dated) or any(is_on(document, start, preference) for start in then)
+    return does or (bool(preference.words) and named.issuperset(analysis.asked(preference.words)))
+
+
+def is_on(document: SearchDocument, start: datetime, preference: Preference) -> bool:
+    """Whether any minute of the occurrence that is still to come, on the day it starts, is within the hours that are wished for."""
+    length = document.ends.get(start, start + timedelta(hours=1)) - start
+    minutes = [start + timedelta(minutes=step) for step in range(length // timedelta(minutes=1))]
+    left = [minute.time() for minute in minutes if minute >= dates.now() and minute.date() == start.date()]
+    return any(opens <= each < closes for each in left for opens, closes in preference.hours or [(time.min, time.max)])
+
+
+def results(documents: Iterable[SearchDocument], request: SearchRequest, leaving_out: str = "") -> list[SearchDocument]:
+    """All that answers, in no order."""
+    asked = analysis.asked(request.words)
+    having = {document.id: set(chain(*texts(document))) for document in documents}
+    full = [document for document in documents if having[document.id].issuperset(asked)]
+    if not in_scope(full, request):
+        full = [document for document in documents if not set(chain(*texts(document)[:3])).isdisjoint(asked)]
+    return [document for document in in_scope(full, request) if fits(document, request, leaving_out)]
+
+
+def in_scope(documents: Iterable[SearchDocument], request: SearchRequest) -> list[SearchDocument]:
+    wanted = request.with_decisions or "decision" in request.filters.get("kind", ())
+    return [document for document in documents if wanted or document.kind != "decision"]
+
+
+def facets(documents: list[SearchDocument], request: SearchRequest) -> dict[str, dict[str, int]]:
+    counted = {}
+    for facet in FACETS:
+        among = results(documents, request, leaving_out="" if facet == "access" else facet)
+        counts = Counter(code for document in among for code in codes(document, facet))
+        if counts:
+            counted[facet] = dict(counts)
+    return counted
+
+
+def scores(documents: list[SearchDocument], request: SearchRequest) -> dict[str, float]:
+    """BM25 as FTS5 has it: the weighted occurrences in all fields saturate together."""
+    fields = {document.id: texts(document) for document in documents}
+    lengths = {document_id: sum(map(len, its)) for document_id, its in fields.items()}
+    average = sum(lengths.values()) / (len(documents) or 1) or 1
+    score: Counter[str] = Counter()
+    for token in analysis.asked(request.words):
+        often = {
+            each: sum(w * f.count(token) for w, f in zip(WEIGHTS, its, strict=True)) for each, its in fields.items()
+        }
+        number = sum(map(bool, often.values()))
+        rarity = max(log((len(documents) - number + 0.5) / (number + 0.5)), 0) or 1e-6
+        for each, times in often.items():
+            score[each] += (
+                rarity * times * 2.2 / (times + 1.2 * (0.25 + 0.75 * lengths[each] / average)) if times else 0
+            )
+    return score
+
+
+def standing(documents: list[SearchDocument], score: dict[str, float], today: date) -> dict[str, float]:
+    """What each result is worth beside its words and its distance."""
+    worth = {}
+    for document in documents:
+        age = (today - document.confirmed_on).days if document.confirmed_on else None
+        soon = any(0 <= (moment.date() - today).days <= 14 for moment in document.occurrences)
+        worth[document.id] = (weights().soon if soon else 1) * (
+            1 if age is None else weights().fresh if age < 183 else weights().overdue if age >= 365 else 1
+        )
+    seen: set[int] = set()
+    for document in sorted(documents, key=lambda each: (-score[each.id] * worth[each.id], alphabetical(each))):
+        keys = duplicates.keys(document)
+        worth[document.id] *= 1 if seen.isdisjoint(keys) else weights().twin
+        seen.update(keys)
+    return worth
+
+
+def next_start(document: SearchDocument, request: SearchRequest) -> float:
+    """The moment it is next on, on one of the days that were chosen; what has no such date to come stands after all others."""
+    chosen = {day for day in map(str.lower, day_name) if day in request.filters.get("day", ())}
+    to_come = [start for start in document.occurrences if start >= dates.now()]
+    on_them = [start for start in to_come if not chosen or day_name[start.weekday()].lower() in chosen]
+    return min((start.timestamp() for start in on_them), default=float("inf"))
+
+
+def has_all_words(document: SearchDocument, request: SearchRequest) -> bool:
+    return set(chain(*texts(document))).issuperset(analysis.asked(request.words))
+
+
+def alphabetical(document: SearchDocument) -> tuple[str, str]:
+    return " ".join(analysis.plain(document.title)) or document.title, document.id
