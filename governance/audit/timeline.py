@@ -36,7 +36,8 @@ from governance.models import (
     Route,
     Submission,
 )
-from governance.models.redaction.reader import ERASED, keeps_back
+from governance.models.redaction.columns import ERASED
+from governance.models.redaction.reader import keeps_back
 
 # What was done, by action of the entry; `{what}` is the row, `{state}` what was entered for it then.
 DEEDS = {

@@ -31,19 +31,10 @@ from governance.models import (
     PinnedFile,
     Submission,
 )
-from governance.models.redaction.reader import (
-    ADDRESS,
-    ERASED,
-    Copy,
-    copies_of,
-    neutral_address,
-    plainly,
-    says_something,
-    scopes,
-    texts,
-    titles_of_open_texts,
-    withheld_parts,
-)
+from governance.models.redaction.columns import ADDRESS, ERASED, texts
+from governance.models.redaction.hidden import scopes, titles_of_open_texts, withheld_parts
+from governance.models.redaction.matching import Copy, copies_of, plainly, says_something
+from governance.models.redaction.reader import neutral_address
 from governance.models.redaction.related_rows import belongings, may_tell_of
 from governance.rules.effective_dates import UNANSWERED
 from governance.states import TO_COME, EditionState

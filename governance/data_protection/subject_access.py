@@ -17,7 +17,8 @@ from governance.data_protection import erasure_scope
 from governance.ledger import registry as ledger_registry
 from governance.ledger.serializers import held, subject_of
 from governance.models import Appointment, Body, KeptFile, Membership, Person, PinnedFile, Post
-from governance.models.redaction.reader import COMPUTED, ERASED, plainly, searched, texts
+from governance.models.redaction.columns import COMPUTED, ERASED, texts
+from governance.models.redaction.matching import plainly, searched
 from governance.models.redaction.related_rows import by_kind
 from governance.redaction import permissions as redaction_permissions
 

@@ -23,7 +23,7 @@ from wagtail.models import Page, Revision
 from governance.documents import approval_status, serializers
 from governance.documents.permissions import GovernedPagePermissions
 from governance.models import Edition
-from governance.models.redaction import reader
+from governance.models.redaction import columns, reader
 from governance.redaction import permissions as redaction_permissions
 from governance.states import EditionState
 
@@ -166,9 +166,9 @@ class GovernedPage(Page):
         text = strip_tags(self.readable_html())
         if not text.strip():
             return ["There is no text yet."]
-        if reader.ERASED in f"{self.title} {text}":
+        if columns.ERASED in f"{self.title} {text}":
             return [
-                f"Words were erased where “{reader.ERASED}” stands. Write that part anew, so that it can be read without them."
+                f"Words were erased where “{columns.ERASED}” stands. Write that part anew, so that it can be read without them."
             ]
         return []
 

@@ -16,7 +16,7 @@ from django.db import connection
 
 from governance.ledger import registry
 from governance.models import Erasure, LedgerEntry, Pin
-from governance.models.redaction.reader import ERASED, texts
+from governance.models.redaction.columns import ERASED, texts
 
 # What tells the database which row is being erased, and which words of it.
 POSTGRESQL_SUBJECT, POSTGRESQL_WORDS = "governance.erasing", "governance.erased_words"

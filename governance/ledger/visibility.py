@@ -33,7 +33,8 @@ from governance.models import (
 )
 from governance.models.decisions import ABOUT, kept_private
 from governance.models.redaction.cache import while_unchanged
-from governance.models.redaction.reader import Hidden, as_held, withheld
+from governance.models.redaction.hidden import Hidden, withheld
+from governance.models.redaction.reader import as_held
 from governance.models.submissions import CLOSED, Access
 from governance.states import EditionState
 

@@ -14,7 +14,7 @@ from django.utils.formats import date_format
 from simple_history.models import HistoricalRecords
 
 from governance.models.base import GovernedQuerySet, Ledgered
-from governance.models.redaction.reader import ERASED
+from governance.models.redaction.columns import ERASED
 
 
 def new_salt() -> str:

@@ -8,7 +8,7 @@ from governance.models.bodies import Person
 from governance.models.decisions import Decision
 from governance.models.files import KeptFile
 from governance.models.meetings import Meeting
-from governance.models.redaction.reader import plainly
+from governance.models.redaction.matching import plainly
 from governance.states import CallInState, ConditionState
 
 

@@ -10,7 +10,7 @@ from governance.exceptions import refuse_for
 from governance.ledger import chain
 from governance.ledger.serializers import subject_of
 from governance.models import AgendaItem, Appointment, Decision, Erasure, Membership, Paper, Person, Post, Withholding
-from governance.models.redaction.reader import NAMES, WORDS
+from governance.models.redaction.columns import NAMES, WORDS
 from governance.models.redaction.related_rows import belongings, by_kind, hanging_on
 from governance.redaction.references import row_of
 from governance.signals import announce

@@ -27,19 +27,9 @@ from governance.models import (
     Withholding,
 )
 from governance.models.redaction.cache import while_unchanged
-from governance.models.redaction.reader import (
-    ADDRESS,
-    NAMES,
-    NEVER_PUBLIC,
-    WORDS,
-    Hidden,
-    Reading,
-    as_held,
-    neutral_address,
-    officer,
-    put,
-    withheld,
-)
+from governance.models.redaction.columns import ADDRESS, NAMES, NEVER_PUBLIC, WORDS
+from governance.models.redaction.hidden import Hidden, withheld
+from governance.models.redaction.reader import Reading, as_held, neutral_address, officer, put
 from governance.models.redaction.related_rows import by_kind
 from governance.models.submissions import Access
 

@@ -5,7 +5,7 @@ from django.apps import apps
 from django.db import models
 
 from governance.exceptions import Refused
-from governance.models.redaction.reader import NAMES, WORDS
+from governance.models.redaction.columns import NAMES, WORDS
 
 # What people call a column whose own name is a word for those who build the site.
 _CALLED = {"html": "Text"}

@@ -21,7 +21,7 @@ from governance.decisions.actions import record as record_actions
 from governance.documents.actions import editions
 from governance.ledger import actors
 from governance.ledger.actors import Command
-from governance.meetings.actions import attendance, schedule
+from governance.meetings.actions import agenda, attendance, schedule
 from governance.meetings.actions import minutes as minutes_actions
 from governance.models import (
     AgendaItem,
@@ -225,7 +225,7 @@ def item(before: Board, submission: Submission | None = None, *, held: bool = Tr
         in_the_past=True,
         by=before.clerk,
     )
-    listed = schedule.list_item(meeting=meeting, title="The strategy", submission=submission, by=before.clerk)
+    listed = agenda.list_item(meeting=meeting, title="The strategy", submission=submission, by=before.clerk)
     if held:
         schedule.hold_meeting(meeting=meeting, by=before.clerk)
     return AgendaItem.objects.get(pk=listed.pk)

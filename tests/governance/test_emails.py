@@ -14,7 +14,7 @@ from governance.approvals.actions import submit
 from governance.audit import integrity, timeline
 from governance.bodies.actions import appointments
 from governance.decisions.actions import confirm, reminders
-from governance.meetings.actions import action_items, papers, schedule
+from governance.meetings.actions import action_items, agenda, papers, schedule
 from governance.models import Basis, Condition, LegalKind, MeetingAction, Post, Seat
 from governance.scrutiny.actions import recommendations
 from governance.states import ConditionState, Outcome
@@ -59,7 +59,7 @@ def test_members_with_an_account_hear_that_papers_are_out(send, sent):
     reads = making.person("Mia Member", signs_in=True)
     appointments.seat_member(person=reads, body=send.body, seat=Seat.NHS, valid_from=making.LONG_AGO, by=making.BY)
     meeting = schedule.schedule_meeting(body=send.body, starts_at=timezone.now() + timedelta(days=14), by=send.clerk)
-    schedule.list_item(meeting=meeting, title="Short breaks", recommendation="To note.", by=send.clerk)
+    agenda.list_item(meeting=meeting, title="Short breaks", recommendation="To note.", by=send.clerk)
 
     (mail,) = sent(papers.publish_papers, meeting=meeting, by=send.clerk)
 
@@ -221,7 +221,7 @@ def test_who_heard_of_the_papers_hears_that_the_meeting_is_off(send, sent):
         schedule.schedule_meeting(body=send.body, starts_at=starts_at + timedelta(hours=hour), by=send.clerk)
         for hour in (0, 1)
     ]
-    schedule.list_item(meeting=told, title="Short breaks", recommendation="To note.", by=send.clerk)
+    agenda.list_item(meeting=told, title="Short breaks", recommendation="To note.", by=send.clerk)
     papers.publish_papers(meeting=told, by=send.clerk)
 
     assert sent(schedule.cancel_meeting, meeting=quiet, reason="Snow.", by=send.clerk) == []

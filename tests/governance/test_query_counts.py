@@ -11,7 +11,7 @@ from django.utils import timezone
 from governance.decisions.actions import confirm, publish
 from governance.files import actions as file_actions
 from governance.imports.actions import historic
-from governance.meetings.actions import action_items, attendance, papers, schedule
+from governance.meetings.actions import action_items, agenda, attendance, papers, schedule
 from governance.models import Attendance, Condition, Document, Meeting, Post
 from governance.states import EditionState, Outcome
 from tests import databases
@@ -30,9 +30,7 @@ def held(cast, members, count: int) -> Meeting:
         body=cast.board, starts_at=timezone.now() - timedelta(days=7, hours=1), in_the_past=True, by=cast.clerk
     )
     items = [
-        schedule.list_item(
-            meeting=meeting, title=f"Budget {number}", recommendation="That it be agreed.", by=cast.clerk
-        )
+        agenda.list_item(meeting=meeting, title=f"Budget {number}", recommendation="That it be agreed.", by=cast.clerk)
         for number in range(count)
     ]
     for item in items:

@@ -19,7 +19,7 @@ from governance.documents.actions import snapshots
 from governance.exceptions import Refused
 from governance.files import storage
 from governance.imports.actions import historic
-from governance.meetings.actions import action_items, attendance, papers, private_session, schedule
+from governance.meetings.actions import action_items, agenda, attendance, papers, private_session, schedule
 from governance.models import (
     Access,
     Basis,
@@ -347,7 +347,7 @@ def test_scenario_16_the_chairs_urgent_action_is_put_before_the_next_meeting(sen
 def test_scenario_17_what_is_exempt_is_in_no_public_list(db):
     committee = board("Committee", kind=LegalKind.COUNCIL_COMMITTEE)
     with_closed = item(committee, held=False)
-    private = schedule.list_item(meeting=with_closed.meeting, title="A contract with Larkspur", by=committee.clerk)
+    private = agenda.list_item(meeting=with_closed.meeting, title="A contract with Larkspur", by=committee.clerk)
     ground = {"exempt_paragraph": 3, "public_title": "A contract", "closed_reason": "It would show the price."}
     private_session.close_item(agenda_item=private, access=Access.EXEMPT, by=committee.clerk, **ground)
     schedule.hold_meeting(meeting=with_closed.meeting, by=committee.clerk)

@@ -20,7 +20,7 @@ from governance.approvals.actions import submit
 from governance.audit import integrity
 from governance.decisions.actions import confirm
 from governance.documents import approval_status
-from governance.meetings.actions import schedule
+from governance.meetings.actions import agenda, schedule
 from governance.models import AgendaItem, Decision, Edition, Route, Submission
 from governance.states import EditionState, MeetingState, SubmissionState
 from search.indexing import actions as indexing_actions
@@ -97,7 +97,7 @@ class Walk:
         meeting = board.body.meetings.filter(state=MeetingState.SCHEDULED).first() or schedule.schedule_meeting(
             body=board.body, starts_at=timezone.now() - timedelta(hours=1), in_the_past=True, by=board.clerk
         )
-        schedule.list_item(meeting=meeting, title="The strategy", submission=submission, by=board.clerk)
+        agenda.list_item(meeting=meeting, title="The strategy", submission=submission, by=board.clerk)
 
     def _bring_into_force(self) -> None:
         with making.clock(self.begins + A_DAY):

@@ -10,7 +10,7 @@ from governance.approvals.actions import submit
 from governance.audit import integrity
 from governance.bodies.actions import appointments
 from governance.decisions.actions import confirm
-from governance.meetings.actions import schedule
+from governance.meetings.actions import agenda, schedule
 from governance.models import AgendaItem, Confirmation, Decision, LedgerEntry, Meeting, Person, Post, Submission
 from governance.states import MeetingState, Outcome, SubmissionState
 from tests.factories import governance as making
@@ -105,8 +105,8 @@ def test_two_clerks_list_the_same_submission(send, submissions):
     meetings = [schedule.schedule_meeting(body=send.body, starts_at=timezone.now(), by=send.clerk) for _ in range(2)]
     for races, submission in enumerate(submissions(), start=1):
         results = at_once(
-            lambda listed=submission: schedule.list_item(meeting=meetings[0], submission=listed, by=send.clerk),
-            lambda listed=submission: schedule.list_item(meeting=meetings[1], submission=listed, by=other),
+            lambda listed=submission: agenda.list_item(meeting=meetings[0], submission=listed, by=send.clerk),
+            lambda listed=submission: agenda.list_item(meeting=meetings[1], submission=listed, by=other),
         )
 
         assert "It is scheduled already." in the_loser(results)
@@ -119,7 +119,7 @@ def test_the_lead_officer_withdraws_what_the_clerk_puts_on_the_agenda(send, subm
     meeting = schedule.schedule_meeting(body=send.body, starts_at=timezone.now(), by=send.clerk)
     for submission in submissions():
         results = at_once(
-            lambda listed=submission: schedule.list_item(meeting=meeting, submission=listed, by=send.clerk),
+            lambda listed=submission: agenda.list_item(meeting=meeting, submission=listed, by=send.clerk),
             lambda edition=submission.passage.edition: submit.withdraw_edition(
                 edition=edition, reason="A new law.", by=send.lead
             ),

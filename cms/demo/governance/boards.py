@@ -32,7 +32,7 @@ from governance.documents.actions import editions
 from governance.documents.pages import GovernedPage
 from governance.imports.actions import historic
 from governance.ledger.actors import Command
-from governance.meetings.actions import attendance, papers, schedule
+from governance.meetings.actions import agenda, attendance, papers, schedule
 from governance.models import (
     AgendaItem,
     Attendance,
@@ -338,7 +338,7 @@ def _what_the_paper_says(bodies: dict[str, Body], documents: dict[str, Document]
     scrutiny = schedule.report_meeting(
         body=bodies["scrutiny"], starts_at=moment(date(2025, 3, 13)), source=PAPER, by=people["clerk"]
     )
-    schedule.list_item(
+    agenda.list_item(
         meeting=scrutiny,
         title="SEND and Alternative Provision Strategy Refresh",
         recommendation=SCRUTINY_IS_ASKED_TO,
@@ -391,7 +391,7 @@ def _a_strategy_on_its_route(
         workshop = schedule.report_meeting(
             body=bodies["workshop"], starts_at=moment(date(2025, 3, 11)), source=PAPER, by=people["clerk"]
         )
-        schedule.list_item(
+        agenda.list_item(
             meeting=workshop,
             title="Shared priorities for the new SEND and AP strategy",
             purpose=AgendaItem.Purpose.DISCUSS,
@@ -498,8 +498,8 @@ def _meeting_with(
             by=clerk,
         )
         for usual in ("Apologies and declarations of interest", "Minutes of the last meeting and matters arising"):
-            schedule.list_item(meeting=meeting, title=usual, by=clerk)
-        item = schedule.list_item(
+            agenda.list_item(meeting=meeting, title=usual, by=clerk)
+        item = agenda.list_item(
             meeting=meeting,
             submission=submission,
             title=title,

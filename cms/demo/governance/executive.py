@@ -7,7 +7,7 @@ from cms.demo.dates import as_of
 from cms.demo.governance.boards import INVENTED, moment
 from governance.decisions.actions import confirm, delegated, publish
 from governance.forward_plan import actions as forward_plan_actions
-from governance.meetings.actions import schedule
+from governance.meetings.actions import agenda, schedule
 from governance.models import Access, Basis, Body, CallIn, Decision, Membership, Person, PlannedDecision, Post, Seat
 from governance.rules.types import Formalities, Mandate, Privacy, Resolution
 from governance.scrutiny.actions import call_in as call_in_actions
@@ -124,7 +124,7 @@ def _hear(call_in: CallIn, scrutiny: Body, clerk: Person) -> None:
         in_the_past=True,
         by=clerk,
     )
-    schedule.list_item(meeting=meeting, title=f"Call-in: {TITLE}", by=clerk)
+    agenda.list_item(meeting=meeting, title=f"Call-in: {TITLE}", by=clerk)
     call_in_actions.answer_call_in(
         call_in=call_in,
         state=CallInState.UPHELD,

@@ -10,7 +10,7 @@ from governance.documents.actions import editions, implications, reviews
 from governance.exports.minutes import begun
 from governance.forward_plan import actions as forward_plan_actions
 from governance.ledger.actors import Command
-from governance.meetings.actions import action_items, papers, private_session, schedule, work_programme
+from governance.meetings.actions import action_items, agenda, papers, private_session, work_programme
 from governance.meetings.actions import minutes as minutes_actions
 from governance.models import Access, AgendaItem, Body, Condition, Document, Edition, Meeting, Person, Post
 from governance.rules.types import Privacy
@@ -172,9 +172,9 @@ def _submit_in_private(board: Body, health: Body, lead: Person) -> None:
 
 def _send_out_the_papers(meeting: Meeting, clerk: Person) -> None:
     """The Health and Wellbeing Board's papers are out, one item in private among them; one came off before that."""
-    mistake = schedule.list_item(meeting=meeting, title="School bus times", by=clerk)
-    schedule.take_off_item(agenda_item=mistake, reason="It is for the Schools Forum, not for this board.", by=clerk)
-    private = schedule.list_item(
+    mistake = agenda.list_item(meeting=meeting, title="School bus times", by=clerk)
+    agenda.take_off_item(agenda_item=mistake, reason="It is for the Schools Forum, not for this board.", by=clerk)
+    private = agenda.list_item(
         meeting=meeting,
         title="Fees of one provider of short breaks",
         recommendation="That the fees be agreed.",

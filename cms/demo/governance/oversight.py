@@ -6,7 +6,7 @@ from zoneinfo import ZoneInfo
 
 from governance.data_protection.actions import erase, rectify
 from governance.decisions.actions import duty_overrides
-from governance.meetings.actions import action_items, schedule
+from governance.meetings.actions import action_items, agenda, schedule
 from governance.models import (
     Body,
     Condition,
@@ -94,7 +94,7 @@ def _scrutiny_waits(scrutiny: Body, cabinet: Body, clerk: Person, today: date) -
         in_the_past=True,
         by=clerk,
     )
-    schedule.list_item(meeting=meeting, title="Waiting times for EHC plans", by=clerk)
+    agenda.list_item(meeting=meeting, title="Waiting times for EHC plans", by=clerk)
     held = schedule.hold_meeting(meeting=meeting, by=clerk)
     recommendations.recommend(
         agenda_item=held.agenda.get(),

@@ -14,7 +14,7 @@ from governance.data_protection.actions import erase
 from governance.data_protection.retention import DueForDisposal
 from governance.ledger.serializers import subject_of
 from governance.models import Body, Edition, ErasureRequest, RetentionRule
-from governance.models.redaction.reader import texts
+from governance.models.redaction.columns import texts
 from governance.redaction.references import called
 
 

@@ -9,7 +9,7 @@ from django.utils import timezone
 from django.utils.formats import date_format
 
 from governance.models import Decision, Meeting, Person
-from governance.models.redaction.reader import ERASED
+from governance.models.redaction.columns import ERASED
 from governance.rules import exempt_information
 from governance.states import RESOLVABLE
 from signpost import limits

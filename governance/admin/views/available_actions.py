@@ -12,7 +12,7 @@ from governance.admin.forms import AgendaOfForm, RouteForm
 from governance.admin.views import agenda_item_panel
 from governance.approvals.actions import submit
 from governance.decisions.actions import conditions, confirm, record
-from governance.meetings.actions import schedule
+from governance.meetings.actions import base
 from governance.models import Decision, Edition, Meeting, Person, Route, RouteStage, Submission
 from governance.states import ConditionState, EditionState, MeetingState, SubmissionState
 
@@ -76,7 +76,7 @@ def _next_step(edition: Edition, by: Person | None) -> Iterator[Possibility]:
 
 def _put_on_agenda(edition: Edition, submission: Submission, by: Person | None) -> Possibility:
     diary = meetings_for(submission)
-    refusals = why_not(schedule.refusals, body=submission.body, by=by)
+    refusals = why_not(base.refusals, body=submission.body, by=by)
     label = f"Put it on an agenda of the {submission.body}"
     if not refusals and not diary:
         note = f"The {submission.body} has no meeting in the diary whose papers are not out yet."

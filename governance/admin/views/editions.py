@@ -22,7 +22,7 @@ from governance.decisions.actions import amend
 from governance.documents import draft_diff, implications, text_diff
 from governance.documents.actions import editions as edition_actions
 from governance.documents.text_diff import Difference
-from governance.meetings.actions import schedule
+from governance.meetings.actions import agenda
 from governance.models import OPEN_STATES, Condition, Decision, Document, Edition, Person, Route, Submission
 from governance.public import selectors as public_selectors
 from governance.redaction import permissions as redaction_permissions
@@ -125,7 +125,7 @@ def put_on_agenda(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
     if waiting is None:
         raise Http404
     typed = AgendaOfForm(request.POST, meetings=meetings_for(waiting))
-    return _done(request, found, typed, partial(schedule.list_item, submission=waiting, by=by), "On the agenda.")
+    return _done(request, found, typed, partial(agenda.list_item, submission=waiting, by=by), "On the agenda.")
 
 
 def _edition(pk: int) -> Edition:

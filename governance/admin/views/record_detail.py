@@ -16,7 +16,8 @@ from governance.ledger import registry as ledger_registry
 from governance.ledger import visibility
 from governance.ledger.serializers import read, subject_of
 from governance.models import KeptFile, Withholding
-from governance.models.redaction.reader import WORDS, redacted
+from governance.models.redaction.columns import WORDS
+from governance.models.redaction.reader import redacted
 from governance.public.views.documents import served
 from governance.redaction import permissions as redaction_permissions
 from governance.redaction import references

@@ -43,18 +43,10 @@ from governance.models import (
     Post,
 )
 from governance.models.bodies import new_salt
-from governance.models.redaction.reader import (
-    ERASED,
-    NAMES,
-    WORDS,
-    Copy,
-    copies_of,
-    neutral_address,
-    texts,
-    with_texts,
-    withheld,
-    without,
-)
+from governance.models.redaction.columns import ERASED, NAMES, WORDS, texts
+from governance.models.redaction.hidden import withheld
+from governance.models.redaction.matching import Copy, copies_of, with_texts, without
+from governance.models.redaction.reader import neutral_address
 from governance.signals import announce
 
 # Whose titles and names stand as labels in Wagtail's logs.

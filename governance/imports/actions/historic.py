@@ -11,7 +11,7 @@ from governance.ledger import chain
 from governance.ledger.actors import Actor, person_of
 from governance.ledger.serializers import subject_of
 from governance.models import AgendaItem, Basis, Body, Decision, Document, Edition, Passage, Person, Post, Submission
-from governance.models.redaction.reader import withheld
+from governance.models.redaction.hidden import withheld
 from governance.rules.resolutions import in_words
 from governance.signals import announce
 from governance.states import GRANTING, RESOLVABLE, EditionState, Outcome, SubmissionState

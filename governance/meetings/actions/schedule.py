@@ -1,40 +1,34 @@
-"""Meetings and their agendas: when a body meets, what it takes, and what becomes of a meeting that does
-not take place or breaks off. Only the body's clerk writes this."""
+"""Schedule, hold, cancel, postpone and adjourn meetings, and carry their unfinished business forward.
+Only the body's clerk can do this."""
 
 from datetime import date, datetime, timedelta
 
-from django.db.models import Max, Q, QuerySet
+from django.db.models import Q, QuerySet
 from django.utils import timezone
 from django.utils.formats import date_format
 
-from governance import emails, permissions
-from governance.documents import workflow
+from governance import emails
 from governance.exceptions import refuse_for
 from governance.ledger import chain
 from governance.lib import dates
-from governance.meetings import papers as meeting_papers
 from governance.meetings.actions import papers
+from governance.meetings.actions.agenda import list_item
+from governance.meetings.actions.base import refusals, release_submission
 from governance.models import (
     CLOSED,
-    Access,
     AgendaItem,
     Body,
     CallIn,
-    Decision,
-    Edition,
     Meeting,
     MeetingAction,
     Minutes,
     Person,
-    Post,
     Submission,
-    WorkItem,
 )
 from governance.redaction import actions as redaction_actions
-from governance.rules import agenda, exempt_information
+from governance.rules import exempt_information
 from governance.states import (
     CALLED_OFF,
-    HAS_MET,
     MEETING_TRANSITIONS,
     ON_AN_AGENDA,
     TO_COME,
@@ -56,11 +50,6 @@ def schedule_meeting(
         refuse_for(refusals_to_schedule(body=body, starts_at=starts_at, by=by, in_the_past=in_the_past))
         meeting = Meeting(body=body, starts_at=starts_at, place=place, source=source)
         return chain.keep(meeting, action="meeting.scheduled", by=by)
-
-
-def refusals(*, body: Body, by: Person) -> list[str]:
-    """Why `by` may not convene the body: only its clerk does."""
-    return permissions.lacks(by, post=Post.CLERK, body=body, on=timezone.localdate())
 
 
 def refusals_to_schedule(*, body: Body, starts_at: datetime, by: Person, in_the_past: bool = False) -> list[str]:
@@ -312,242 +301,6 @@ def left_undone(meeting: Meeting, onto: Meeting | None = None) -> list[AgendaIte
     ]
 
 
-def list_item(
-    *,
-    meeting: Meeting,
-    by: Person,
-    title: str = "",
-    submission: Submission | None = None,
-    recommendation: str = "",
-    access: Access = Access.OPEN,
-    purpose: AgendaItem.Purpose = AgendaItem.Purpose.DECIDE,
-    presented_by: str = "",
-    number: int | None = None,
-    urgent_reason: str = "",
-    edition: Edition | None = None,
-    came_from: AgendaItem | None = None,
-) -> AgendaItem:
-    """Puts an item on the agenda, next in number unless told, with or without an edition to decide on;
-    the text that the body decides on is its paper. `urgent_reason`: why the chair takes it without
-    notice, once the papers are out. `edition`: what it is about, when nothing is decided on that edition. A text
-    that a body before took in private is listed as it was taken there, also when `access` says it is open; and so is
-    what `came_from` an item that is private."""
-    with chain.writing():
-        meeting = Meeting.objects.select_for_update().get(pk=meeting.pk)
-        if submission:
-            submission = Submission.objects.select_for_update().get(pk=submission.pk)
-        day = timezone.localdate(meeting.starts_at)
-        private = exempt_information.columns(submission) if submission else {}
-        if came_from and exempt_information.is_private(came_from):
-            private = exempt_information.columns_for(meeting.body, came_from, on=day)
-        access = access if access in CLOSED else Access(private.get("access", Access.OPEN))
-        title = title or (submission.passage.edition.title if submission else "")
-        if submission is None or access != submission.access:
-            refuse_for(exempt_information.refusals_of_access(meeting.body, access, on=day))
-        refuse_for(
-            refusals_to_list(
-                meeting=meeting, by=by, title=title, submission=submission, number=number, urgent_reason=urgent_reason
-            )
-        )
-        item = AgendaItem(
-            meeting=meeting,
-            number=number or (meeting.agenda.aggregate(last=Max("number"))["last"] or 0) + 1,
-            title=title,
-            recommendation=recommendation,
-            purpose=purpose,
-            presented_by=presented_by,
-            submission=submission,
-            edition=edition,
-            urgent_reason=urgent_reason,
-            **private | {"access": access},
-        )
-        chain.keep(item, action="item.listed", by=by)
-        if submission:
-            submission.state = SubmissionState.SCHEDULED
-            if access in CLOSED:
-                submission.access = access
-            chain.keep(submission, action="submission.scheduled", by=by)
-            if submission.pin:
-                papers.attach_paper(agenda_item=item, pin=submission.pin, by=by)
-            workflow.follow(submission.passage.edition)
-        return item
-
-
-def refusals_to_list(
-    *,
-    meeting: Meeting,
-    by: Person,
-    title: str | None = None,
-    submission: Submission | None = None,
-    number: int | None = None,
-    urgent_reason: str | None = None,
-) -> list[str]:
-    """Why the item may not go on the agenda; as long as `urgent_reason` is not asked for, none is missing."""
-    reasons = refusals(body=meeting.body, by=by)
-    reasons += _agenda_stands(meeting, urgent_reason)
-    if title is not None and not title.strip():
-        reasons.append("Give the item a title.")
-    if title and number is None and submission is None and (there := meeting.agenda.filter(title=title).first()):
-        reasons.append(
-            f"“{title}” is on this agenda already, as item {there.number}. If the body takes both, give this one another title."
-        )
-    if number is not None and (there := meeting.agenda.filter(number=number).first()):
-        reasons.append(f"Item {number} is “{there.title}” already. Choose another number.")
-    if submission and submission.body_id != meeting.body_id:
-        reasons.append(f"It waits for the {submission.body}, not for the {meeting.body}.")
-    if submission and Decision.objects.unconfirmed().filter(submission=submission).exists():
-        reasons.append("What was decided on it is not confirmed yet. If it was put off, list it after that.")
-    elif submission and submission.state != SubmissionState.PROPOSED:
-        reasons.append(f"It is {submission.get_state_display().lower()} already.")
-    if submission and meeting.state == MeetingState.REPORTED:
-        reasons.append("A meeting that is known only from a paper decides nothing here.")
-    return reasons
-
-
-def amend_item(
-    *,
-    agenda_item: AgendaItem,
-    title: str,
-    by: Person,
-    recommendation: str = "",
-    purpose: AgendaItem.Purpose = AgendaItem.Purpose.DECIDE,
-    presented_by: str = "",
-    number: int | None = None,
-) -> AgendaItem:
-    """Puts right how an item stands on an agenda that nobody has read yet; its history keeps what stood there. `number`:
-    its place, for which the others make room."""
-    with chain.writing():
-        item = AgendaItem.objects.select_for_update().get(pk=agenda_item.pk)
-        refuse_for(refusals_to_amend(agenda_item=item, by=by, title=title, number=number))
-        if number and number != item.number:
-            _move_to(item, number, by=by)
-        item.title, item.recommendation = title, recommendation
-        item.purpose, item.presented_by = purpose, presented_by
-        return chain.keep(item, action="item.amended", by=by)
-
-
-def _move_to(item: AgendaItem, number: int, *, by: Person) -> None:
-    """Those between its place and the new one move by one. No two have the same number at any moment, so it steps aside."""
-    step = 1 if number > item.number else -1
-    between = list(_between(item, number).order_by("number" if step > 0 else "-number"))
-    item.number = 0
-    chain.keep(item, action="item.renumbered", by=by)
-    for moved in between:
-        moved.number -= step
-        chain.keep(moved, action="item.renumbered", by=by)
-    item.number = number
-
-
-def _between(item: AgendaItem, number: int) -> QuerySet[AgendaItem]:
-    """The others from its place to that one. The numbers may have gaps, where they were typed or read from elsewhere."""
-    first, last = sorted((item.number, number))
-    return item.meeting.agenda.filter(number__gte=first, number__lte=last).exclude(pk=item.pk)
-
-
-def refusals_to_amend(
-    *, agenda_item: AgendaItem, by: Person, title: str | None = None, number: int | None = None
-) -> list[str]:
-    """Why the item stays as it was listed."""
-    meeting = agenda_item.meeting
-    reasons = refusals(body=meeting.body, by=by) + agenda.refusals(agenda_item)
-    reasons += _is_decided(agenda_item)
-    if not _is_being_written(meeting):
-        reasons.append("The agenda is out, so it stands. Say what has changed in a paper or in the minutes.")
-    if title is not None and not title.strip():
-        reasons.append("Give the item a title.")
-    if number is not None and not meeting.agenda.filter(number=number).exists():
-        reasons.append(f"The agenda has {meeting.agenda.count()} items. Choose the place of one of them.")
-    if number is not None and (decided := _between(agenda_item, number).filter(decisions__isnull=False).first()):
-        reasons.append(
-            f"What was decided on item {decided.number} is recorded under that number, so nothing moves past it."
-        )
-    return reasons
-
-
-def take_off_item(*, agenda_item: AgendaItem, reason: str, by: Person) -> AgendaItem:
-    """An item that should not be there goes off an agenda that nobody has read yet; those after it move up, unless one of
-    them is decided on and known by its number. The edition
-    that was to be decided on waits for another agenda, and its lead officer may take it back; what came from the work
-    programme stands there again."""
-    with chain.writing():
-        item = AgendaItem.objects.select_for_update().get(pk=agenda_item.pk)
-        refuse_for(refusals_to_take_off(agenda_item=item, reason=reason, by=by))
-        item.state = ItemState.TAKEN_OFF
-        chain.keep(item, action="item.taken_off", by=by, why=reason)
-        later = item.meeting.agenda.filter(number__gt=item.number).order_by("number")
-        for each in () if later.filter(decisions__isnull=False).exists() else later:
-            each.number -= 1
-            chain.keep(each, action="item.renumbered", by=by)
-        if work_item := WorkItem.objects.filter(agenda_item=item).first():
-            # The item that it was stays with it: what was private there is so in the programme too.
-            work_item.meeting = None
-            work_item.state = WorkItem.State.DROPPED if item.is_of_a_mistake else WorkItem.State.PLANNED
-            chain.keep(work_item, action="work.freed", by=by, why=reason)
-        # It may have been decided on at a meeting that broke off, and was written up since.
-        if item.submission and item.submission.state in ON_AN_AGENDA:
-            _free(item.submission, reason=reason, by=by)
-            emails.is_taken_off(item.submission)
-        return item
-
-
-def refusals_to_take_off(*, agenda_item: AgendaItem, by: Person, reason: str | None = None) -> list[str]:
-    """Why the item stays on the agenda."""
-    meeting = agenda_item.meeting
-    reasons = refusals(body=meeting.body, by=by) + agenda.refusals(agenda_item)
-    reasons += _is_decided(agenda_item)
-    is_settled = not _is_being_written(meeting)
-    if is_settled and meeting.state in {MeetingState.PUBLISHED, *HAS_MET}:
-        reasons.append(
-            "The agenda is out, so the item stays on it. If it is not taken after all, record at the meeting that it "
-            "is withdrawn, and why."
-        )
-    elif is_settled:
-        reasons.append(f"The meeting is {meeting.get_state_display().lower()}; its agenda stands.")
-    if reason is not None and not reason.strip():
-        reasons.append("Say why it comes off.")
-    return reasons
-
-
-def _is_being_written(meeting: Meeting) -> bool:
-    """Whether nobody goes by its agenda yet. That of a meeting entered afterwards never came out here: it is written down
-    until the minutes are confirmed."""
-    if meeting.state == MeetingState.HELD and meeting.papers_published_at is None:
-        return not meeting.minutes.exclude(state=Minutes.State.DRAFT).exists()
-    return meeting.state == MeetingState.SCHEDULED
-
-
-def _is_decided(item: AgendaItem) -> list[str]:
-    if not item.decisions.exists():
-        return []
-    return [f"What was decided on item {item.number} is recorded, so the item stands."]
-
-
-def _agenda_stands(meeting: Meeting, urgent_reason: str | None) -> list[str]:
-    """Once its papers are out, an item needs as many clear days as they did, or the chair's reason
-    (section 100B(4) of the Local Government Act 1972). Of a meeting that is entered afterwards none were published here, so
-    its agenda is written down as it was."""
-    has_reason = urgent_reason is None or bool(urgent_reason.strip())
-    match meeting.state:
-        case MeetingState.SCHEDULED | MeetingState.REPORTED:
-            return []
-        case MeetingState.PUBLISHED if has_reason or not meeting_papers.is_late(meeting):
-            return []
-        case MeetingState.PUBLISHED:
-            return [
-                "The papers are out, and too few clear days are left for another item. "
-                "Say why the chair takes it as urgent, or list it for the next meeting."
-            ]
-        case MeetingState.HELD if has_reason or meeting.papers_published_at is None:
-            if meeting.minutes.exclude(state=Minutes.State.DRAFT).exists():
-                return ["The minutes are confirmed; its agenda stands."]
-            return []
-    if meeting.state == MeetingState.HELD:
-        return [
-            "The meeting was held. Say why the chair took the item without notice, or list it for the next meeting."
-        ]
-    return [f"The meeting is {meeting.get_state_display().lower()}; its agenda stands."]
-
-
 def _call_off(meeting: Meeting, state: MeetingState, *, reason: str, by: Person) -> Meeting:
     meeting = Meeting.objects.select_for_update().get(pk=meeting.pk)
     refuse_for(refusals_to_call_off(meeting=meeting, state=state, by=by, reason=reason))
@@ -561,14 +314,7 @@ def _call_off(meeting: Meeting, state: MeetingState, *, reason: str, by: Person)
 def _set_free(meeting: Meeting, *, reason: str, by: Person) -> None:
     """What was on the agenda and is not decided waits for another meeting."""
     for submission in Submission.objects.filter(agenda_items__in=_not_taken(meeting), state__in=ON_AN_AGENDA):
-        _free(submission, reason=reason, by=by)
-
-
-def _free(submission: Submission, *, reason: str, by: Person) -> None:
-    """It waits for another meeting."""
-    submission.state = SubmissionState.PROPOSED
-    chain.keep(submission, action="submission.relisted", by=by, why=reason)
-    workflow.follow(submission.passage.edition)
+        release_submission(submission, reason=reason, by=by)
 
 
 def _not_taken(meeting: Meeting) -> QuerySet[AgendaItem]:

@@ -10,6 +10,7 @@ from governance import permissions
 from governance.exceptions import refuse_for
 from governance.ledger import chain
 from governance.meetings import work_programme
+from governance.meetings.actions import agenda as agenda_actions
 from governance.meetings.actions import papers, schedule
 from governance.models import AgendaItem, Body, Decision, Meeting, Person, Post, WorkItem
 from governance.redaction import actions as redaction_actions
@@ -101,7 +102,7 @@ def list_planned(*, work_item: WorkItem, meeting: Meeting, by: Person, recommend
         is_again = before and (before.meeting.body_id, before.title) == (planned.body_id, planned.title)
         if before and is_again:
             recommendation = recommendation or before.recommendation
-        item = schedule.list_item(
+        item = agenda_actions.list_item(
             meeting=meeting,
             title=planned.title,
             purpose=AgendaItem.Purpose(planned.purpose),
@@ -126,7 +127,7 @@ def refusals_to_list(*, work_item: WorkItem, by: Person, meeting: Meeting | None
         return reasons + permissions.lacks(by, post=Post.CLERK, body=work_item.body, on=timezone.localdate())
     if meeting.body_id != work_item.body_id:
         reasons.append(f"It is in the work programme of the {work_item.body}, not of the {meeting.body}.")
-    return reasons + schedule.refusals_to_list(meeting=meeting, by=by, urgent_reason="")
+    return reasons + agenda_actions.refusals_to_list(meeting=meeting, by=by, urgent_reason="")
 
 
 def draft_agenda(*, meeting: Meeting, work_items: Iterable[WorkItem], by: Person) -> list[AgendaItem]:
@@ -137,7 +138,7 @@ def draft_agenda(*, meeting: Meeting, work_items: Iterable[WorkItem], by: Person
 
 def refusals_to_draft(*, meeting: Meeting, by: Person) -> list[str]:
     """Why nothing that was planned goes on the agenda."""
-    reasons = schedule.refusals_to_list(meeting=meeting, by=by, urgent_reason="")
+    reasons = agenda_actions.refusals_to_list(meeting=meeting, by=by, urgent_reason="")
     if not work_programme.planned_for(meeting).exists():
         reasons.append("Nothing is planned for it.")
     return reasons
@@ -151,7 +152,7 @@ def take_again(*, meeting: Meeting, agenda_items: Iterable[AgendaItem], by: Pers
 
 
 def _take_again(before: AgendaItem, meeting: Meeting, by: Person) -> AgendaItem:
-    item = schedule.list_item(
+    item = agenda_actions.list_item(
         meeting=meeting,
         title=before.title,
         recommendation=before.recommendation,
@@ -165,7 +166,7 @@ def _take_again(before: AgendaItem, meeting: Meeting, by: Person) -> AgendaItem:
 
 def refusals_to_take_again(*, meeting: Meeting, by: Person) -> list[str]:
     """Why nothing of an earlier meeting goes on the agenda."""
-    reasons = schedule.refusals_to_list(meeting=meeting, by=by, urgent_reason="")
+    reasons = agenda_actions.refusals_to_list(meeting=meeting, by=by, urgent_reason="")
     if not work_programme.taken_before(meeting).items:
         reasons.append("There is nothing of an earlier meeting to take again.")
     return reasons

@@ -10,7 +10,7 @@ from django.utils import timezone
 from playwright.sync_api import Locator, Page, expect
 
 from governance.admin.views import agenda_item_panel
-from governance.meetings.actions import schedule
+from governance.meetings.actions import agenda, schedule
 from governance.models import Body, Decision, Document, Edition, Meeting, Person, Seat
 from governance.states import EditionState
 from tests.browser.conftest import SIZES
@@ -29,7 +29,7 @@ def tonight(live_demonstration: str) -> Meeting:
     clerk = Person.objects.get(user__email="clerk@example.org")
     began = timezone.now() - timedelta(minutes=5)
     meeting = schedule.schedule_meeting(body=board, starts_at=began, in_the_past=True, by=clerk)
-    schedule.list_item(meeting=meeting, title="Budget", recommendation="That it be approved.", by=clerk)
+    agenda.list_item(meeting=meeting, title="Budget", recommendation="That it be approved.", by=clerk)
     return meeting
 
 
@@ -191,7 +191,7 @@ def test_a_long_word_moves_nothing_out_of_the_window(officer, tonight):
     long = "Zusammenarbeitsvereinbarung" * 4
     clerk = Person.objects.get(user__email="clerk@example.org")
     member(tonight.body, Seat.NHS, long)
-    item = schedule.list_item(meeting=tonight, title=long, recommendation=long, by=clerk)
+    item = agenda.list_item(meeting=tonight, title=long, recommendation=long, by=clerk)
     schedule.hold_meeting(meeting=tonight, by=clerk)
     page = officer("clerk")
 

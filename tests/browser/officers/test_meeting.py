@@ -13,7 +13,7 @@ from playwright.sync_api import Locator, Page
 
 from governance.admin.views import agenda_item_panel
 from governance.decisions.actions import confirm
-from governance.meetings.actions import schedule, work_programme
+from governance.meetings.actions import agenda, schedule, work_programme
 from governance.models import (
     AgendaItem,
     Body,
@@ -109,7 +109,7 @@ def begun(clerk: Person) -> AgendaItem:
         in_the_past=True,
         by=clerk,
     )
-    return schedule.list_item(meeting=meeting, title="Lease of the centre", by=clerk)
+    return agenda.list_item(meeting=meeting, title="Lease of the centre", by=clerk)
 
 
 def answer_scrutiny(clerk: Page) -> None:

@@ -14,7 +14,7 @@ from governance.decisions.actions import confirm, duty_overrides, publish
 from governance.exceptions import Refused
 from governance.files import actions as file_actions
 from governance.forward_plan import actions as forward_plan_actions
-from governance.meetings.actions import action_items, papers, schedule
+from governance.meetings.actions import action_items, agenda, papers, schedule
 from governance.meetings.actions import minutes as minutes_actions
 from governance.models import Condition, ImplicationType, LegalKind, Override, Post, Seat, Terms, Withholding
 from governance.redaction import actions as redaction_actions
@@ -42,7 +42,7 @@ from tests.factories.governance import (
 def coming(send):
     """A meeting in two weeks with one item on its agenda."""
     meeting = schedule.schedule_meeting(body=send.body, starts_at=timezone.now() + timedelta(days=14), by=send.clerk)
-    schedule.list_item(meeting=meeting, title="Short breaks", recommendation="To note.", by=send.clerk)
+    agenda.list_item(meeting=meeting, title="Short breaks", recommendation="To note.", by=send.clerk)
     return meeting
 
 

@@ -9,7 +9,7 @@ from django.utils import timezone
 
 from governance.admin.dashboard import todo
 from governance.bodies.actions import appointments
-from governance.meetings.actions import schedule
+from governance.meetings.actions import agenda, schedule
 from tests.governance.support import approval_rounds, officers
 
 pytestmark = pytest.mark.django_db
@@ -48,7 +48,7 @@ def test_a_meeting_comes_up_then_is_to_be_held_then_recorded(cast, submission):
     over = schedule.schedule_meeting(
         body=cast.board, starts_at=timezone.now() - timedelta(days=3), in_the_past=True, by=cast.clerk
     )
-    schedule.list_item(meeting=over, submission=submission, by=cast.clerk)
+    agenda.list_item(meeting=over, submission=submission, by=cast.clerk)
 
     assert [sentence.partition(":")[0] for sentence in told(cast.clerk)] == [
         "Say whether this meeting was held",

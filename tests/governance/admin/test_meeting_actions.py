@@ -17,8 +17,8 @@ from governance.bodies.actions import appointments, registers
 from governance.imports import moderngov
 from governance.imports.actions.meetings import import_meeting
 from governance.ledger.actors import acting
+from governance.meetings.actions import agenda, schedule
 from governance.meetings.actions import attendance as attendance_actions
-from governance.meetings.actions import schedule
 from governance.models import (
     AgendaItem,
     Attendance,
@@ -63,7 +63,7 @@ def submission(beginning):
 def coming(cast, submission) -> Meeting:
     """In a month, with the strategy on its agenda."""
     meeting = schedule.schedule_meeting(body=cast.board, starts_at=timezone.now() + timedelta(days=30), by=cast.clerk)
-    schedule.list_item(meeting=meeting, submission=submission, recommendation="That it be approved.", by=cast.clerk)
+    agenda.list_item(meeting=meeting, submission=submission, recommendation="That it be approved.", by=cast.clerk)
     return meeting
 
 
@@ -73,7 +73,7 @@ def item(cast, submission) -> AgendaItem:
     meeting = schedule.schedule_meeting(
         body=cast.board, starts_at=begun() - timedelta(days=1), in_the_past=True, by=cast.clerk
     )
-    item = schedule.list_item(meeting=meeting, submission=submission, recommendation="That it go.", by=cast.clerk)
+    item = agenda.list_item(meeting=meeting, submission=submission, recommendation="That it go.", by=cast.clerk)
     schedule.hold_meeting(meeting=meeting, by=cast.clerk)
     for membership in cast.board.memberships.all():
         attendance_actions.record_attendance(
@@ -215,7 +215,7 @@ def test_a_meeting_is_put_off_with_its_agenda(clerk, coming):
 
 def test_an_item_is_taken_off_until_the_agenda_is_out_and_the_page_says_what_then(cast, clerk, coming):
     strategy = coming.agenda.get()
-    schedule.list_item(meeting=coming, title="The plan", by=cast.clerk)
+    agenda.list_item(meeting=coming, title="The plan", by=cast.clerk)
 
     do(clerk, strategy, "take-off", reason="It comes in May.")
 
@@ -224,7 +224,7 @@ def test_an_item_is_taken_off_until_the_agenda_is_out_and_the_page_says_what_the
     assert "1. The plan" in shown
     line = clerk.get(reverse("governance_admin:record", args=["agendaitem", strategy.pk]))
     assert "It comes in May." in officers.text(line)
-    schedule.list_item(meeting=coming, title="The budget", by=cast.clerk)
+    agenda.list_item(meeting=coming, title="The budget", by=cast.clerk)
     do(clerk, coming, "publish")
     assert "record at the meeting that it is withdrawn, and why" in officers.text(clerk.get(page(coming)))
 
@@ -474,7 +474,7 @@ def elsewhere(cast) -> Body:
 
 def test_for_a_record_elsewhere_only_what_was_decided_is_asked(cast, elsewhere, clerk):
     meeting = schedule.schedule_meeting(body=elsewhere, starts_at=begun(), in_the_past=True, by=cast.clerk)
-    item = schedule.list_item(meeting=meeting, title="Budget", recommendation="That it be noted.", by=cast.clerk)
+    item = agenda.list_item(meeting=meeting, title="Budget", recommendation="That it be noted.", by=cast.clerk)
     schedule.hold_meeting(meeting=meeting, by=cast.clerk)
     shown = officers.text(clerk.get(page(meeting)))
     assert "The signed minutes are the official record" in shown

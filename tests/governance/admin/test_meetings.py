@@ -9,9 +9,9 @@ from django.urls import reverse
 from django.utils import timezone
 
 from governance.bodies.actions import appointments
+from governance.meetings.actions import agenda, papers, schedule, work_programme
 from governance.meetings.actions import attendance as attendance_actions
 from governance.meetings.actions import minutes as minutes_actions
-from governance.meetings.actions import papers, schedule, work_programme
 from governance.models import AgendaItem, Attendance, Decision, Interest, Meeting
 from governance.states import MeetingState, Outcome
 from tests import databases
@@ -37,7 +37,7 @@ def meeting(cast, submission) -> Meeting:
     meeting = schedule.schedule_meeting(
         body=cast.board, starts_at=begun() - timedelta(days=1), in_the_past=True, by=cast.clerk
     )
-    schedule.list_item(meeting=meeting, submission=submission, recommendation="That it be approved.", by=cast.clerk)
+    agenda.list_item(meeting=meeting, submission=submission, recommendation="That it be approved.", by=cast.clerk)
     return meeting
 
 
@@ -209,11 +209,11 @@ def test_a_new_agenda_begins_with_what_the_body_takes_at_every_meeting(cast, cle
         schedule.schedule_meeting(body=cast.board, starts_at=timezone.now() + timedelta(days=days), by=cast.clerk)
         for days in (10, 20, 25, 30)
     )
-    schedule.list_item(meeting=special, submission=submission, by=cast.clerk)
+    agenda.list_item(meeting=special, submission=submission, by=cast.clerk)
     usual = ["Apologies and interests", "Minutes of the last meeting"]
     for meeting, titles in ((first, usual), (last, [usual[0], "A burst pipe", usual[1]])):
         for title in titles:
-            schedule.list_item(meeting=meeting, title=title, presented_by="Chair", by=cast.clerk)
+            agenda.list_item(meeting=meeting, title=title, presented_by="Chair", by=cast.clerk)
     address = reverse("governance_admin:act", args=["meeting", new.pk, "take-again"])
     shown = clerk.get(page(new))
     (offered,) = shown.context["take_again"]

@@ -15,7 +15,7 @@ from governance.forward_plan import actions as forward_plan_actions
 from governance.ledger import actors, chain
 from governance.meetings.actions import action_items, attendance
 from governance.models import Attendance, LedgerEntry, Person, Seat
-from governance.models.redaction.reader import ERASED
+from governance.models.redaction.columns import ERASED
 from governance.redaction import actions as redaction_actions
 from governance.states import EditionState, MeetingState
 from tests.databases import ROOT

@@ -34,7 +34,8 @@ from governance.models import (
     Terms,
     Withholding,
 )
-from governance.models.redaction.reader import ERASED, plainly
+from governance.models.redaction.columns import ERASED
+from governance.models.redaction.matching import plainly
 from governance.redaction import actions as redaction_actions
 from tests.factories import governance as making
 from tests.factories.files import pdf

@@ -18,15 +18,16 @@ from governance.decisions.actions import confirm
 from governance.documents.actions import snapshots
 from governance.exceptions import Refused
 from governance.ledger import chain
+from governance.meetings.actions import agenda, schedule
 from governance.meetings.actions import minutes as minutes_actions
-from governance.meetings.actions import schedule
 from governance.models import (
     Membership,
     Minutes,
     Person,
     Seat,
 )
-from governance.models.redaction.reader import ERASED, as_the_public
+from governance.models.redaction.columns import ERASED
+from governance.models.redaction.reader import as_the_public
 from governance.states import EditionState
 from tests.factories import governance as making
 from tests.factories.governance import BY, LONG_AGO
@@ -140,7 +141,7 @@ def test_what_a_body_decided_on_a_text_is_confirmed_and_corrected_after_a_name_w
     decision = making.record_decision(**again, **said, by=cast.clerk)
     confirm.confirm_decision(decision=decision, by=cast.chair)
     meeting = schedule.schedule_meeting(body=cast.board, starts_at=making.begun(), in_the_past=True, by=cast.clerk)
-    item = schedule.list_item(meeting=meeting, title="Minutes", by=cast.clerk)
+    item = agenda.list_item(meeting=meeting, title="Minutes", by=cast.clerk)
     schedule.hold_meeting(meeting=meeting, by=cast.clerk)
     corrected = making.record_decision(
         agenda_item=item, **said, kind="correction", concerns=decision, reasons="A slip.", by=cast.clerk

@@ -12,7 +12,7 @@ from governance.decisions.actions import record as record_actions
 from governance.exports.minutes import begun
 from governance.files import storage
 from governance.ledger import chain
-from governance.meetings.actions import attendance, schedule
+from governance.meetings.actions import agenda, attendance, schedule
 from governance.models import (
     AgendaItem,
     Confirmation,
@@ -210,7 +210,7 @@ def test_a_board_short_of_its_quorum_may_note_and_defer_and_nothing_follows(send
 def test_what_was_recommended_is_not_what_too_few_noted(client, db):
     short = board("Forum", rule={"at_least": 2}, seats=(Seat.NHS, Seat.SCHOOL))
     meeting = on_the_agenda(short, held=False).meeting
-    listed = schedule.list_item(meeting=meeting, title="A grant", recommendation="That it be granted.", by=short.clerk)
+    listed = agenda.list_item(meeting=meeting, title="A grant", recommendation="That it be granted.", by=short.clerk)
     schedule.hold_meeting(meeting=meeting, by=short.clerk)
     listed.refresh_from_db()
     attend(listed, short.clerk, short.members[0])
@@ -440,7 +440,7 @@ def test_who_leaves_after_a_confirmed_item_is_still_written_down(send, submissio
     item = on_the_agenda(send, submission, days_ago=1)
     nurse, head = member(send.body, Seat.NHS, "A nurse"), member(send.body, Seat.SCHOOL, "A head")
     attend(item, send.clerk, nurse, head)
-    after = schedule.list_item(meeting=item.meeting, title="Next", urgent_reason="It came up.", by=send.clerk)
+    after = agenda.list_item(meeting=item.meeting, title="Next", urgent_reason="It came up.", by=send.clerk)
     confirm.confirm_decision(decision=record(send, item), by=send.chair)
 
     attendance.record_attendance(

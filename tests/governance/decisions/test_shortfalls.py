@@ -18,7 +18,7 @@ from governance.decisions.actions import confirm
 from governance.documents.actions import implications
 from governance.exports.decision_notice import notice
 from governance.exports.minutes import minutes
-from governance.meetings.actions import papers, private_session, schedule
+from governance.meetings.actions import agenda, papers, private_session, schedule
 from governance.models import Access, Basis, Decision, ErasureRequest, LegalKind, Membership, Terms, Withholding
 from governance.public import selectors as public_selectors
 from governance.redaction import actions as redaction_actions
@@ -46,7 +46,7 @@ def days_before_meeting(days: int) -> datetime:
 def publish_agenda(board, submission, *, days_before: int, reason: str = ""):
     with making.clock(days_before_meeting(days_before)):
         meeting = schedule.schedule_meeting(body=board.body, starts_at=days_before_meeting(0), by=board.clerk)
-        item = schedule.list_item(meeting=meeting, submission=submission, by=board.clerk)
+        item = agenda.list_item(meeting=meeting, submission=submission, by=board.clerk)
         papers.publish_papers(meeting=meeting, short_notice_reason=reason, by=board.clerk)
     item.refresh_from_db()
     return item
@@ -87,7 +87,7 @@ def test_late_papers_are_a_shortfall_and_the_form_suggests_the_reason_already_gi
 def test_a_late_item_or_missing_paper_affects_only_its_own_item(send, submission):
     in_time = publish_agenda(send, submission, days_before=14)
     with making.clock(days_before_meeting(2)):
-        urgent = schedule.list_item(meeting=in_time.meeting, title="Funding", urgent_reason=REASON, by=send.clerk)
+        urgent = agenda.list_item(meeting=in_time.meeting, title="Funding", urgent_reason=REASON, by=send.clerk)
         papers.attach_paper(agenda_item=urgent, title="Report to follow", by=send.clerk)
 
     assert shortfalls.find_for_item(in_time) == []

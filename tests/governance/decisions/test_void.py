@@ -14,7 +14,7 @@ from governance.documents import approval_status, text_diff
 from governance.forward_plan import actions as forward_plan_actions
 from governance.imports.actions import historic
 from governance.ledger import chain
-from governance.meetings.actions import papers, private_session, schedule, work_programme
+from governance.meetings.actions import agenda, papers, private_session, schedule, work_programme
 from governance.models import Access, Basis, Condition, Decision, LegalKind, PlannedDecision, WorkItem
 from governance.rules import effective_dates
 from governance.rules.types import Formalities, Privacy
@@ -314,7 +314,7 @@ def test_off_the_next_agenda_it_returns_to_none(send):
 
     struck_out(send, decision)
 
-    schedule.take_off_item(agenda_item=listed, reason="Nobody decided it.", by=send.clerk)
+    agenda.take_off_item(agenda_item=listed, reason="Nobody decided it.", by=send.clerk)
     assert WorkItem.objects.get().state == WorkItem.State.DROPPED
 
 

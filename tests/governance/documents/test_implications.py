@@ -10,7 +10,7 @@ from governance.audit import integrity, timeline
 from governance.documents import implications as document_implications
 from governance.documents.actions import implications
 from governance.exceptions import Refused
-from governance.meetings.actions import papers, schedule
+from governance.meetings.actions import agenda, papers, schedule
 from governance.models import Document, Implication, ImplicationType, LedgerEntry
 from tests.factories import governance as making
 from tests.governance.support import approval_rounds, officers
@@ -44,7 +44,7 @@ def meeting(cast, edition):
     """In three weeks, with the edition on its agenda."""
     submission = approval_rounds.submit(cast, edition)
     found = schedule.schedule_meeting(body=cast.board, starts_at=timezone.now() + timedelta(days=21), by=cast.clerk)
-    schedule.list_item(meeting=found, submission=submission, by=cast.clerk)
+    agenda.list_item(meeting=found, submission=submission, by=cast.clerk)
     return found
 
 

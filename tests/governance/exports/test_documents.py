@@ -18,6 +18,7 @@ from governance.exports.minutes import begun
 from governance.exports.outline import Bullets, Heading, Outline, Paragraph, PinnedText, Table
 from governance.ledger import chain, checkpoints
 from governance.meetings.actions import action_items, papers, schedule
+from governance.meetings.actions import agenda as agenda_actions
 from governance.meetings.actions import minutes as minutes_actions
 from governance.models import Condition, LegalKind, MeetingAction
 from governance.scrutiny.actions import recommendations
@@ -196,7 +197,7 @@ def test_members_appear_in_their_public_form(send, decided):
 
 def test_the_agenda_lists_the_papers_and_what_is_left_from_before(send, submission):
     meeting = schedule.schedule_meeting(body=send.body, starts_at=timezone.now() + timedelta(days=21), by=send.clerk)
-    schedule.list_item(meeting=meeting, submission=submission, recommendation="To approve it.", by=send.clerk)
+    agenda_actions.list_item(meeting=meeting, submission=submission, recommendation="To approve it.", by=send.clerk)
     chain.keep(MeetingAction(body=send.body, text="Ask the schools"), action="action.added", by=BY)
 
     agenda = said(export_registry.KINDS["agenda"].outline(meeting))
@@ -230,7 +231,7 @@ def test_a_body_reads_what_changed_since_it_decided_last(client, send, route, ed
     making.write(edition, "Every child is heard, and every parent.", author=send.lead)
     again = making.submit(edition, route, send)
     meeting = schedule.schedule_meeting(body=send.body, starts_at=timezone.now() + timedelta(days=21), by=send.clerk)
-    schedule.list_item(meeting=meeting, submission=again, by=send.clerk)
+    agenda_actions.list_item(meeting=meeting, submission=again, by=send.clerk)
     papers.publish_papers(meeting=meeting, by=send.clerk)
 
     table = next(each for each in export_registry.KINDS["pack"].outline(meeting).parts if isinstance(each, Table))

@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 from governance.admin.forms import attendance_forms
 from governance.bodies.actions import appointments
 from governance.exceptions import Refused
-from governance.meetings.actions import attendance, schedule
+from governance.meetings.actions import agenda, attendance, schedule
 from governance.meetings.actions import minutes as minutes_actions
 from governance.models import AgendaItem, Attendance, Interest, LedgerEntry, LegalKind, Membership, Post, Seat, Terms
 from governance.rules import attendance as attendance_rules
@@ -116,7 +116,7 @@ def test_who_left_and_came_back_counts_while_they_were_there(send, agenda_item, 
 
 def test_only_the_item_for_which_a_member_was_gone_is_inquorate(send):
     strategy = item(send, days_ago=1)
-    plan = schedule.list_item(
+    plan = agenda.list_item(
         meeting=strategy.meeting, title="The plan", urgent_reason="Schools wait for it.", by=send.clerk
     )
     attend(strategy, send.clerk, *send.members, left_at=None)
@@ -344,7 +344,7 @@ def test_nothing_said_of_a_member_is_not_an_absence(send, agenda_item):
 
 def test_before_a_meeting_its_quorum_is_only_the_rule(send):
     meeting = schedule.schedule_meeting(body=send.body, starts_at=timezone.now() + timedelta(days=1), by=send.clerk)
-    listed = schedule.list_item(meeting=meeting, title="The strategy", by=send.clerk)
+    listed = agenda.list_item(meeting=meeting, title="The strategy", by=send.clerk)
 
     for found in (quorum.of_meeting(meeting), quorum.for_item(listed)):
         assert found.met is None
@@ -409,7 +409,7 @@ def of_an_evening(send, *, begins=time(19)):
         in_the_past=True,
         by=send.clerk,
     )
-    listed = schedule.list_item(meeting=meeting, title="The budget", by=send.clerk)
+    listed = agenda.list_item(meeting=meeting, title="The budget", by=send.clerk)
     schedule.hold_meeting(meeting=meeting, by=send.clerk)
     return AgendaItem.objects.get(pk=listed.pk)
 
@@ -510,7 +510,7 @@ def test_nothing_of_a_meeting_is_written_down_before_it_happened(send):
         meeting = schedule.schedule_meeting(
             body=send.body, starts_at=afternoon.replace(hour=14, minute=0, second=0), by=send.clerk
         )
-        listed = schedule.list_item(meeting=meeting, title="The strategy", by=send.clerk)
+        listed = agenda.list_item(meeting=meeting, title="The strategy", by=send.clerk)
     with clock(afternoon):
         schedule.hold_meeting(meeting=meeting, by=send.clerk)
         found = AgendaItem.objects.get(pk=listed.pk)

@@ -18,7 +18,7 @@ from governance.exceptions import Refused
 from governance.files import actions as file_actions
 from governance.files import storage
 from governance.meetings import papers as meeting_papers
-from governance.meetings.actions import papers, schedule
+from governance.meetings.actions import agenda, papers, schedule
 from governance.models import Access, AgendaItem, KeptFile, Paper
 from governance.states import MeetingState, SubmissionState
 from signpost import limits
@@ -49,7 +49,7 @@ def meeting(send):
 
 @pytest.fixture
 def listed(send, meeting) -> AgendaItem:
-    return schedule.list_item(meeting=meeting, title="Finance report", by=send.clerk)
+    return agenda.list_item(meeting=meeting, title="Finance report", by=send.clerk)
 
 
 def report(clerk, text=b"All is well.") -> KeptFile:
@@ -62,14 +62,14 @@ def publish(meeting, clerk, at=IN_TIME, **told):
 
 
 def test_the_text_that_a_body_decides_on_is_its_paper(send, meeting, submission):
-    schedule.list_item(meeting=meeting, submission=submission, by=send.clerk)
+    agenda.list_item(meeting=meeting, submission=submission, by=send.clerk)
 
     paper = Paper.objects.get()
     assert (paper.number, paper.pin, paper.title) == (1, submission.pin, "Strategy 2026")
 
 
 def test_papers_are_public_from_their_publication_on(send, meeting, submission, listed):
-    schedule.list_item(meeting=meeting, submission=submission, by=send.clerk)
+    agenda.list_item(meeting=meeting, submission=submission, by=send.clerk)
     papers.attach_paper(agenda_item=listed, file=report(send.clerk), by=send.clerk)
     assert not meeting_papers.public(meeting).exists()
 
@@ -160,7 +160,7 @@ def test_a_correction_says_why_and_is_another_file(send, meeting, listed):
 
 
 def test_the_pinned_text_is_not_corrected_as_a_paper(send, meeting, submission):
-    schedule.list_item(meeting=meeting, submission=submission, by=send.clerk)
+    agenda.list_item(meeting=meeting, submission=submission, by=send.clerk)
 
     with pytest.raises(Refused, match="the very text that the body decides on"):
         papers.correct_paper(
@@ -187,7 +187,7 @@ def test_only_what_is_not_private_is_public(send, meeting, listed):
 
 
 def test_a_private_item_is_published_with_its_lawful_public_part_only(send, meeting):
-    schedule.list_item(meeting=meeting, title="A placement", access=Access.NOT_FOR_PUBLICATION, by=send.clerk)
+    agenda.list_item(meeting=meeting, title="A placement", access=Access.NOT_FOR_PUBLICATION, by=send.clerk)
 
     with pytest.raises(Refused, match="Item 1 is private: give it a title that anyone may read"):
         publish(meeting, send.clerk)
@@ -212,12 +212,12 @@ def test_only_the_clerk_circulates(send, meeting, listed):
 def test_after_the_papers_an_item_needs_its_clear_days_or_the_chairs_reason(send, meeting, listed):
     publish(meeting, send.clerk)
     with clock(IN_TIME):
-        schedule.list_item(meeting=meeting, title="In time", by=send.clerk)
+        agenda.list_item(meeting=meeting, title="In time", by=send.clerk)
 
     with clock(TOO_LATE):
         with pytest.raises(Refused, match="Say why the chair takes it as urgent"):
-            schedule.list_item(meeting=meeting, title="Too late", by=send.clerk)
-        urgent = schedule.list_item(
+            agenda.list_item(meeting=meeting, title="Too late", by=send.clerk)
+        urgent = agenda.list_item(
             meeting=meeting, title="Too late", urgent_reason="A school closes on Friday.", by=send.clerk
         )
 
@@ -225,7 +225,7 @@ def test_after_the_papers_an_item_needs_its_clear_days_or_the_chairs_reason(send
 
 
 def test_papers_go_with_their_item_to_the_meeting_it_is_put_off_to(send, meeting, submission, listed):
-    schedule.list_item(meeting=meeting, submission=submission, by=send.clerk)
+    agenda.list_item(meeting=meeting, submission=submission, by=send.clerk)
     papers.attach_paper(agenda_item=listed, file=report(send.clerk), by=send.clerk)
     publish(meeting, send.clerk)
 
@@ -336,7 +336,7 @@ def test_the_route_of_an_edition_may_ask_for_more_notice_than_the_terms(send, me
     registers.enter(row=stage, by=BY)
     assert meeting_papers.notice(meeting).days == 5
 
-    schedule.list_item(meeting=meeting, submission=submit(draft(send, slug="2030"), route, send), by=send.clerk)
+    agenda.list_item(meeting=meeting, submission=submit(draft(send, slug="2030"), route, send), by=send.clerk)
 
     assert meeting_papers.notice(meeting).days == 10
     with pytest.raises(Refused, match="10 clear days before the meeting"):

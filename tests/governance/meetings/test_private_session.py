@@ -17,7 +17,7 @@ from governance.exceptions import Refused
 from governance.exports.minutes import begun
 from governance.files import actions as file_actions
 from governance.ledger import chain, visibility
-from governance.meetings.actions import action_items, private_session, schedule, work_programme
+from governance.meetings.actions import action_items, agenda, private_session, schedule, work_programme
 from governance.meetings.actions import minutes as minutes_actions
 from governance.meetings.actions import papers as paper_actions
 from governance.models import (
@@ -93,7 +93,7 @@ def test_an_exempt_item_shows_its_safe_title_and_ground_and_nothing_else(client,
 def test_that_a_private_item_is_urgent_is_public_and_why_is_not(client, committee):
     first = making.item(committee, held=False)
     paper_actions.publish_papers(meeting=first.meeting, short_notice_reason="It cannot wait.", by=committee.clerk)
-    urgent = schedule.list_item(
+    urgent = agenda.list_item(
         meeting=first.meeting,
         title=SECRET,
         access=Access.EXEMPT,
@@ -110,7 +110,7 @@ def test_that_a_private_item_is_urgent_is_public_and_why_is_not(client, committe
 
 def test_minutes_written_before_an_item_was_taken_in_private_say_its_public_part_alone(client, committee, tmp_path):
     meeting = making.item(committee, days_ago=14, held=False).meeting
-    secret = schedule.list_item(meeting=meeting, title=SECRET, by=committee.clerk)
+    secret = agenda.list_item(meeting=meeting, title=SECRET, by=committee.clerk)
     schedule.hold_meeting(meeting=meeting, by=committee.clerk)
     secret.refresh_from_db()
     making.record(committee, secret, wording=f"{SECRET} is let.", decided_on=attendance.day_of(secret.meeting))
@@ -163,7 +163,7 @@ def test_an_open_item_is_minuted_in_the_words_in_which_a_private_one_was_resolve
     usual = "That the recommendations contained in the report be approved."
     private = close(committee, making.item(committee))
     making.record(committee, private, wording=usual)
-    item = schedule.list_item(meeting=private.meeting, title="The budget", by=committee.clerk)
+    item = agenda.list_item(meeting=private.meeting, title="The budget", by=committee.clerk)
     making.record(committee, item, wording=usual)
 
     minutes = minutes_actions.write_minutes(meeting=item.meeting, text=begun(item.meeting), by=committee.clerk)
@@ -253,7 +253,7 @@ def test_what_came_off_an_agenda_in_private_stays_private_in_the_work_programme(
     item = work_programme.list_planned(work_item=planned, meeting=meeting, by=committee.clerk)
     close(committee, item)
 
-    schedule.take_off_item(agenda_item=item, reason="Not ready.", by=committee.clerk)
+    agenda.take_off_item(agenda_item=item, reason="Not ready.", by=committee.clerk)
 
     assert f"workitem:{planned.pk}" in visibility.grounds()
     again = work_programme.list_planned(work_item=planned, meeting=meeting, by=committee.clerk)
@@ -448,7 +448,7 @@ def postponed(committee, **listed):
     """A meeting whose papers are out, and the one to which it was put off, each with the same item."""
     soon = timezone.now() + timedelta(days=20)
     first = schedule.schedule_meeting(body=committee.body, starts_at=soon, by=committee.clerk)
-    item = schedule.list_item(meeting=first, by=committee.clerk, **listed)
+    item = agenda.list_item(meeting=first, by=committee.clerk, **listed)
     offers = file_actions.keep_file(name="offers.txt", data=b"Ten pounds.", by=committee.clerk)
     paper_actions.attach_paper(agenda_item=item, title="Offers compared", file=offers, by=committee.clerk)
     paper_actions.publish_papers(meeting=first, by=committee.clerk)
@@ -466,7 +466,7 @@ def test_it_is_private_on_the_agenda_from_which_it_came_and_opened_there_too(cli
     called_off = f"/meetings/{first.pk}/"
     papers = [f"{called_off}papers/{each.number}/" for each in first.papers.all()]
     assert SECRET in client.get(called_off).content.decode()
-    schedule.amend_item(agenda_item=last.agenda.get(), title="Larkspur", by=committee.clerk)
+    agenda.amend_item(agenda_item=last.agenda.get(), title="Larkspur", by=committee.clerk)
 
     close(committee, last.agenda.get())
 
@@ -483,7 +483,7 @@ def test_it_is_private_on_the_agenda_from_which_it_came_and_opened_there_too(cli
 
 def test_confirmed_minutes_are_read_as_they_are_when_an_item_is_taken_in_private_at_the_next_meeting(client, committee):
     first = making.item(committee, held=False, days_ago=7).meeting
-    schedule.list_item(meeting=first, title=SECRET, by=committee.clerk)
+    agenda.list_item(meeting=first, title=SECRET, by=committee.clerk)
     schedule.find_inquorate(meeting=first, reason="Two came.", by=committee.clerk)
     minutes = minutes_actions.write_minutes(meeting=first, text="Two came, and went home.", by=committee.clerk)
     last = making.item(committee, held=False).meeting
@@ -514,7 +514,7 @@ def test_a_scan_confirms_no_minutes_that_were_written_before_an_item_was_taken_i
 def test_the_agenda_of_a_meeting_called_off_closes_no_text_that_was_decided_on_in_public_since(committee):
     edition = making.draft(committee)
     first, last = postponed(committee, submission=making.submit(edition, making.route(committee), committee))
-    schedule.take_off_item(agenda_item=last.agenda.get(), reason="It is taken earlier.", by=committee.clerk)
+    agenda.take_off_item(agenda_item=last.agenda.get(), reason="It is taken earlier.", by=committee.clerk)
     making.decide(committee, edition)
 
     with pytest.raises(Refused, match="the monitoring officer"):
@@ -611,7 +611,7 @@ def test_a_text_submitted_in_private_is_read_by_nobody_outside_from_its_draft_to
     meeting = schedule.schedule_meeting(
         body=committee.body, starts_at=timezone.now() + timedelta(days=30), by=committee.clerk
     )
-    schedule.list_item(meeting=meeting, submission=submission, by=committee.clerk)
+    agenda.list_item(meeting=meeting, submission=submission, by=committee.clerk)
     paper_actions.publish_papers(meeting=meeting, by=committee.clerk)
 
     addresses.append(f"/meetings/{meeting.pk}/")
@@ -659,7 +659,7 @@ def test_the_lead_officer_opens_what_no_body_has_before_it_yet(client, committee
         private_session.open_text(edition=edition, reason=" ", by=committee.lead)
     item = making.item(committee, submission, held=False)
     assert private_session.refusals_to_open_text(edition=edition, by=committee.lead)
-    schedule.take_off_item(agenda_item=item, reason="Not ready.", by=committee.clerk)
+    agenda.take_off_item(agenda_item=item, reason="Not ready.", by=committee.clerk)
 
     private_session.open_text(edition=edition, reason="The contract is signed.", by=committee.lead)
 

@@ -14,6 +14,7 @@ from governance.exceptions import Refused
 from governance.lib import dates
 from governance.meetings import papers as meeting_papers
 from governance.meetings.actions import action_items, attendance, papers, private_session, schedule, work_programme
+from governance.meetings.actions import agenda as agenda_actions
 from governance.models import (
     Access,
     AgendaItem,
@@ -76,8 +77,8 @@ def test_a_meeting_is_called_off_with_a_reason_and_before_it_was_held(send, act)
 def test_items_are_numbered_in_order_and_take_the_editions_title(send, submission):
     meeting = meeting_of(send, days=1)
 
-    schedule.list_item(meeting=meeting, title="Apologies", by=send.clerk)
-    strategy = schedule.list_item(meeting=meeting, submission=submission, by=send.clerk)
+    agenda_actions.list_item(meeting=meeting, title="Apologies", by=send.clerk)
+    strategy = agenda_actions.list_item(meeting=meeting, submission=submission, by=send.clerk)
 
     submission.refresh_from_db()
     assert (strategy.number, strategy.title) == (2, "Strategy 2026")
@@ -86,22 +87,22 @@ def test_items_are_numbered_in_order_and_take_the_editions_title(send, submissio
 
 def test_an_edition_is_on_one_agenda_of_the_body_it_waits_for(send, wellbeing, submission):
     with pytest.raises(Refused, match="It waits for the SEND Board"):
-        schedule.list_item(meeting=meeting_of(wellbeing, days=1), submission=submission, by=wellbeing.clerk)
+        agenda_actions.list_item(meeting=meeting_of(wellbeing, days=1), submission=submission, by=wellbeing.clerk)
 
-    schedule.list_item(meeting=meeting_of(send, days=1), submission=submission, by=send.clerk)
+    agenda_actions.list_item(meeting=meeting_of(send, days=1), submission=submission, by=send.clerk)
 
     with pytest.raises(Refused, match="It is scheduled already"):
-        schedule.list_item(meeting=meeting_of(send, days=2), submission=submission, by=send.clerk)
+        agenda_actions.list_item(meeting=meeting_of(send, days=2), submission=submission, by=send.clerk)
 
 
 def test_what_was_put_off_is_listed_once_that_is_confirmed(send, submission):
     put_off, next_one = record(send, item(send, submission), Outcome.DEFERRED), meeting_of(send, days=1)
     with pytest.raises(Refused, match="is not confirmed yet"):
-        schedule.list_item(meeting=next_one, submission=submission, by=send.clerk)
+        agenda_actions.list_item(meeting=next_one, submission=submission, by=send.clerk)
 
     making.settle(send, put_off)
 
-    assert schedule.list_item(meeting=next_one, submission=submission, by=send.clerk)
+    assert agenda_actions.list_item(meeting=next_one, submission=submission, by=send.clerk)
 
 
 def test_nothing_is_added_to_the_agenda_of_a_meeting_that_was_held(send):
@@ -109,13 +110,13 @@ def test_nothing_is_added_to_the_agenda_of_a_meeting_that_was_held(send):
     held = papers.publish_papers(meeting=held, by=send.clerk)
 
     with pytest.raises(Refused, match="Say why the chair took the item without notice"):
-        schedule.list_item(meeting=held, title="One more thing", by=send.clerk)
+        agenda_actions.list_item(meeting=held, title="One more thing", by=send.clerk)
 
 
 def test_the_agenda_of_a_meeting_entered_afterwards_is_written_down_as_it_was(send):
     held = item(send, days_ago=30).meeting
 
-    forgotten = schedule.list_item(meeting=held, title="The budget", by=send.clerk)
+    forgotten = agenda_actions.list_item(meeting=held, title="The budget", by=send.clerk)
 
     assert (forgotten.number, forgotten.urgent_reason) == (2, "")
 
@@ -199,12 +200,12 @@ def test_a_body_meets_once_at_a_time_unless_the_other_was_called_off(send):
 
 def test_an_agenda_number_is_given_once(send):
     meeting = meeting_of(send, days=1)
-    schedule.list_item(meeting=meeting, title="Apologies", number=3, by=send.clerk)
+    agenda_actions.list_item(meeting=meeting, title="Apologies", number=3, by=send.clerk)
 
     with pytest.raises(Refused, match="Item 3 is “Apologies” already"):
-        schedule.list_item(meeting=meeting, title="Minutes", number=3, by=send.clerk)
+        agenda_actions.list_item(meeting=meeting, title="Minutes", number=3, by=send.clerk)
 
-    assert schedule.list_item(meeting=meeting, title="Minutes", by=send.clerk).number == 4
+    assert agenda_actions.list_item(meeting=meeting, title="Minutes", by=send.clerk).number == 4
 
 
 def test_a_meeting_known_from_a_paper_is_past_and_decides_nothing(send, submission):
@@ -215,7 +216,7 @@ def test_a_meeting_known_from_a_paper_is_past_and_decides_nothing(send, submissi
         schedule.report_meeting(**known, starts_at=timezone.now() + timedelta(days=1))
 
     reported = schedule.report_meeting(**known, starts_at=timezone.now() - timedelta(days=99))
-    spoken_of = schedule.list_item(
+    spoken_of = agenda_actions.list_item(
         meeting=reported,
         title="Priorities",
         recommendation="To note.",
@@ -224,7 +225,7 @@ def test_a_meeting_known_from_a_paper_is_past_and_decides_nothing(send, submissi
     )
 
     with pytest.raises(Refused, match="known only from a paper decides nothing here"):
-        schedule.list_item(meeting=reported, submission=submission, by=send.clerk)
+        agenda_actions.list_item(meeting=reported, submission=submission, by=send.clerk)
     with pytest.raises(Refused):
         record(send, spoken_of)
     with pytest.raises(Refused):
@@ -235,14 +236,14 @@ def test_a_meeting_known_from_a_paper_is_past_and_decides_nothing(send, submissi
 def called_off(send, submission, by_what=schedule.cancel_meeting):
     """A meeting with an ordinary item and the submission on its agenda, which did not take place."""
     meeting = item(send, submission, held=False).meeting
-    schedule.list_item(meeting=meeting, title="Apologies", by=send.clerk)
+    agenda_actions.list_item(meeting=meeting, title="Apologies", by=send.clerk)
     return by_what(meeting=meeting, reason="Snow.", by=send.clerk)
 
 
 @pytest.mark.parametrize("act", [schedule.cancel_meeting, schedule.find_inquorate])
 def test_what_a_called_off_meeting_left_undone_goes_onto_another_agenda_in_one_call(send, submission, act):
     meeting, onto = called_off(send, submission, act), meeting_of(send, days=7)
-    schedule.list_item(meeting=onto, title="Apologies", by=send.clerk)
+    agenda_actions.list_item(meeting=onto, title="Apologies", by=send.clerk)
 
     moved = schedule.relist(meeting=meeting, onto=onto, by=send.clerk)
 
@@ -313,7 +314,7 @@ def test_the_day_of_a_meeting_is_put_right_until_its_papers_are_out_and_its_plac
     sooner = meeting.starts_at - timedelta(days=2)
 
     meeting = schedule.amend_meeting(meeting=meeting, starts_at=sooner, place="Room 2", by=send.clerk)
-    schedule.list_item(meeting=meeting, title="The plan", by=send.clerk)
+    agenda_actions.list_item(meeting=meeting, title="The plan", by=send.clerk)
     papers.publish_papers(meeting=meeting, by=send.clerk)
 
     with pytest.raises(Refused, match="The papers are out and name its day and hour"):
@@ -325,7 +326,7 @@ def test_the_day_of_a_meeting_is_put_right_until_its_papers_are_out_and_its_plac
 
 
 def test_a_time_beside_an_item_keeps_it_on_no_agenda_of_a_meeting_that_did_not_take_place(send, submission):
-    to_come = schedule.list_item(meeting=meeting_of(send, days=7), title="The plan", by=send.clerk)
+    to_come = agenda_actions.list_item(meeting=meeting_of(send, days=7), title="The plan", by=send.clerk)
     with pytest.raises(Refused, match="The meeting has not begun yet: write down when the item was taken"):
         attendance.take_item(agenda_item=to_come, taken_at=time(18, 10), by=send.clerk)
     began = item(send, submission, held=False)
@@ -355,7 +356,7 @@ def test_what_an_adjourned_meeting_had_decided_comes_off_the_agenda_on_which_it_
     with pytest.raises(Refused, match="Item 1 was decided on before the meeting broke off"):
         papers.publish_papers(meeting=onto, by=send.clerk)
 
-    schedule.take_off_item(agenda_item=onto.agenda.get(), reason="It was decided.", by=send.clerk)
+    agenda_actions.take_off_item(agenda_item=onto.agenda.get(), reason="It was decided.", by=send.clerk)
 
     submission.refresh_from_db()
     assert submission.state == SubmissionState.DECIDED
@@ -384,7 +385,7 @@ def test_what_it_had_put_off_is_recorded_where_it_went_on_also_if_that_was_confi
 
 def test_an_adjourned_meeting_goes_on_with_what_it_has_not_taken(send, submission):
     meeting = item(send, held=False, days_ago=1).meeting
-    schedule.list_item(meeting=meeting, submission=submission, title="The plan", by=send.clerk)
+    agenda_actions.list_item(meeting=meeting, submission=submission, title="The plan", by=send.clerk)
     with pytest.raises(Refused, match="only a meeting that has begun is adjourned"):
         schedule.adjourn_meeting(
             meeting=meeting, starts_at=timezone.now() + timedelta(days=1), reason="It is late.", by=send.clerk
@@ -434,48 +435,48 @@ def test_an_hour_that_the_clock_leaves_out_is_refused_and_one_that_comes_twice_i
 def test_a_body_that_has_no_exempt_items_lists_and_holds_none(send):
     meeting = meeting_of(send, days=20)
     with pytest.raises(Refused, match="Mark it “not for publication”"):
-        schedule.list_item(meeting=meeting, title="A child", access=Access.EXEMPT, by=send.clerk)
+        agenda_actions.list_item(meeting=meeting, title="A child", access=Access.EXEMPT, by=send.clerk)
     offered = dict(AgendaItemForm(waiting=Submission.objects.none(), meeting=meeting).fields["access"].choices)
     assert list(offered) == [Access.OPEN, Access.NOT_FOR_PUBLICATION]
 
-    schedule.list_item(meeting=meeting, title="A child", access=Access.NOT_FOR_PUBLICATION, by=send.clerk)
+    agenda_actions.list_item(meeting=meeting, title="A child", access=Access.NOT_FOR_PUBLICATION, by=send.clerk)
     with pytest.raises(Refused, match="give it a title that anyone may read"):
         schedule.hold_meeting(meeting=meeting, by=send.clerk)
 
 
 def test_an_item_is_put_right_until_the_agenda_is_out(send):
     meeting = meeting_of(send, days=20)
-    listed = schedule.list_item(meeting=meeting, title="Short brakes", by=send.clerk)
+    listed = agenda_actions.list_item(meeting=meeting, title="Short brakes", by=send.clerk)
 
-    right = schedule.amend_item(
+    right = agenda_actions.amend_item(
         agenda_item=listed, title="Short breaks", recommendation="To agree the budget.", by=send.clerk
     )
 
     assert (right.title, right.recommendation) == ("Short breaks", "To agree the budget.")
     assert listed.history.filter(title="Short brakes").exists()
     with pytest.raises(Refused, match="Give the item a title"):
-        schedule.amend_item(agenda_item=right, title=" ", by=send.clerk)
+        agenda_actions.amend_item(agenda_item=right, title=" ", by=send.clerk)
     with pytest.raises(Refused, match="Only the clerk"):
-        schedule.amend_item(agenda_item=right, title="Mine", by=send.chair)
+        agenda_actions.amend_item(agenda_item=right, title="Mine", by=send.chair)
     papers.publish_papers(meeting=meeting, by=send.clerk)
     with pytest.raises(Refused, match="The agenda is out"):
-        schedule.amend_item(agenda_item=right, title="Another", by=send.clerk)
+        agenda_actions.amend_item(agenda_item=right, title="Another", by=send.clerk)
 
 
 def test_the_agenda_of_a_meeting_entered_afterwards_is_put_right_until_it_is_decided(send):
     """It never came out here, so nobody went by it."""
     slip = item(send)
-    mistake = schedule.list_item(meeting=slip.meeting, title="Of another board", by=send.clerk)
+    mistake = agenda_actions.list_item(meeting=slip.meeting, title="Of another board", by=send.clerk)
 
-    right = schedule.amend_item(agenda_item=slip, title="Short breaks", by=send.clerk)
-    schedule.take_off_item(agenda_item=mistake, reason="Another board took it.", by=send.clerk)
+    right = agenda_actions.amend_item(agenda_item=slip, title="Short breaks", by=send.clerk)
+    agenda_actions.take_off_item(agenda_item=mistake, reason="Another board took it.", by=send.clerk)
 
     assert [each.title for each in slip.meeting.agenda.all()] == ["Short breaks"]
     record(send, right)
     with pytest.raises(Refused, match="What was decided on item 1 is recorded, so the item stands"):
-        schedule.amend_item(agenda_item=right, title="Breaks", by=send.clerk)
+        agenda_actions.amend_item(agenda_item=right, title="Breaks", by=send.clerk)
     with pytest.raises(Refused, match="What was decided on item 1 is recorded, so the item stands"):
-        schedule.take_off_item(agenda_item=right, reason="A slip.", by=send.clerk)
+        agenda_actions.take_off_item(agenda_item=right, reason="A slip.", by=send.clerk)
 
 
 def test_a_meeting_that_was_said_to_be_held_by_mistake_is_called_off(send, submission):
@@ -498,12 +499,12 @@ def test_a_meeting_of_which_something_is_recorded_was_held(send):
 
 def test_what_was_decided_on_keeps_the_number_under_which_it_is_known(send):
     meeting = item(send).meeting
-    mistake, decided, last = (schedule.list_item(meeting=meeting, title=title, by=send.clerk) for title in "abc")
+    mistake, decided, last = (agenda_actions.list_item(meeting=meeting, title=title, by=send.clerk) for title in "abc")
     record(send, decided)
 
     with pytest.raises(Refused, match="decided on item 3 is recorded under that number, so nothing moves past it"):
-        schedule.amend_item(agenda_item=last, title="c", number=1, by=send.clerk)
-    schedule.take_off_item(agenda_item=mistake, reason="Another board took it.", by=send.clerk)
+        agenda_actions.amend_item(agenda_item=last, title="c", number=1, by=send.clerk)
+    agenda_actions.take_off_item(agenda_item=mistake, reason="Another board took it.", by=send.clerk)
 
     assert [(each.number, each.title) for each in meeting.agenda.order_by("number")][1:] == [(3, "b"), (4, "c")]
 
@@ -511,11 +512,11 @@ def test_what_was_decided_on_keeps_the_number_under_which_it_is_known(send):
 @pytest.mark.parametrize(("place", "order"), [(1, "cabd"), (4, "abdc"), (3, "abcd")])
 def test_an_item_is_moved_on_the_agenda_and_the_others_make_room(send, place, order):
     meeting = meeting_of(send, days=20)
-    moved = [schedule.list_item(meeting=meeting, title=title, by=send.clerk) for title in "abcd"][2]
+    moved = [agenda_actions.list_item(meeting=meeting, title=title, by=send.clerk) for title in "abcd"][2]
     with pytest.raises(Refused, match="The agenda has 4 items"):
-        schedule.amend_item(agenda_item=moved, title="c", number=5, by=send.clerk)
+        agenda_actions.amend_item(agenda_item=moved, title="c", number=5, by=send.clerk)
 
-    schedule.amend_item(agenda_item=moved, title="c", number=place, by=send.clerk)
+    agenda_actions.amend_item(agenda_item=moved, title="c", number=place, by=send.clerk)
 
     assert [(each.number, each.title) for each in meeting.agenda.order_by("number")] == list(enumerate(order, 1))
 
@@ -524,11 +525,11 @@ def test_an_item_is_moved_on_the_agenda_and_the_others_make_room(send, place, or
 def test_an_item_moves_over_a_gap_in_the_numbers(send, moved, place, order):
     meeting = meeting_of(send, days=20)
     listed = {
-        title: schedule.list_item(meeting=meeting, title=title, number=number, by=send.clerk)
+        title: agenda_actions.list_item(meeting=meeting, title=title, number=number, by=send.clerk)
         for title, number in (("a", 1), ("b", 4), ("c", 9))
     }
 
-    schedule.amend_item(agenda_item=listed[moved], title=moved, number=place, by=send.clerk)
+    agenda_actions.amend_item(agenda_item=listed[moved], title=moved, number=place, by=send.clerk)
 
     assert "".join(each.title for each in meeting.agenda.order_by("number")) == order
 
@@ -536,14 +537,14 @@ def test_an_item_moves_over_a_gap_in_the_numbers(send, moved, place, order):
 def test_an_item_put_on_by_mistake_is_taken_off_with_a_reason_and_those_after_it_move_up(send):
     meeting = meeting_of(send, days=20)
     titles = ("Apologies", "A mistake", "The plan", "The budget")
-    mistake = [schedule.list_item(meeting=meeting, title=each, by=send.clerk) for each in titles][1]
+    mistake = [agenda_actions.list_item(meeting=meeting, title=each, by=send.clerk) for each in titles][1]
     papers.attach_paper(agenda_item=mistake, title="To follow", by=send.clerk)
     with pytest.raises(Refused, match="Say why"):
-        schedule.take_off_item(agenda_item=mistake, reason=" ", by=send.clerk)
+        agenda_actions.take_off_item(agenda_item=mistake, reason=" ", by=send.clerk)
     with pytest.raises(Refused, match="Only the clerk"):
-        schedule.take_off_item(agenda_item=mistake, reason="Mine.", by=send.chair)
+        agenda_actions.take_off_item(agenda_item=mistake, reason="Mine.", by=send.chair)
 
-    off = schedule.take_off_item(agenda_item=mistake, reason="It is for the school forum.", by=send.clerk)
+    off = agenda_actions.take_off_item(agenda_item=mistake, reason="It is for the school forum.", by=send.clerk)
 
     agenda = meeting.agenda.order_by("number")
     assert [(each.number, each.title) for each in agenda] == [(1, "Apologies"), (2, "The plan"), (3, "The budget")]
@@ -551,19 +552,19 @@ def test_an_item_put_on_by_mistake_is_taken_off_with_a_reason_and_those_after_it
     entry = LedgerEntry.objects.get(action="item.taken_off")
     assert (entry.subject, "school forum" in entry.payload.canonical) == (f"agendaitem:{mistake.pk}", True)
     assert off in meeting.items.all()
-    again = schedule.list_item(meeting=meeting, title="Any other business", by=send.clerk)
+    again = agenda_actions.list_item(meeting=meeting, title="Any other business", by=send.clerk)
     assert again.number == 4
 
 
 def test_nothing_more_is_done_to_an_item_that_was_taken_off(send):
     meeting = meeting_of(send, days=20)
-    off = schedule.list_item(meeting=meeting, title="A mistake", by=send.clerk)
-    schedule.list_item(meeting=meeting, title="The plan", by=send.clerk)
-    off = schedule.take_off_item(agenda_item=off, reason="Wrong board.", by=send.clerk)
+    off = agenda_actions.list_item(meeting=meeting, title="A mistake", by=send.clerk)
+    agenda_actions.list_item(meeting=meeting, title="The plan", by=send.clerk)
+    off = agenda_actions.take_off_item(agenda_item=off, reason="Wrong board.", by=send.clerk)
 
     for refusals in (
-        schedule.refusals_to_take_off,
-        schedule.refusals_to_amend,
+        agenda_actions.refusals_to_take_off,
+        agenda_actions.refusals_to_amend,
         papers.refusals,
         attendance.refusals_to_write_up,
         private_session.refusals,
@@ -582,21 +583,21 @@ def test_nothing_more_is_done_to_an_item_that_was_taken_off(send):
 
 def test_an_edition_taken_off_waits_for_another_agenda_or_goes_back_to_its_draft(send, edition, submission):
     meeting = meeting_of(send, days=20)
-    listed = schedule.list_item(meeting=meeting, submission=submission, by=send.clerk)
+    listed = agenda_actions.list_item(meeting=meeting, submission=submission, by=send.clerk)
     edition.refresh_from_db()
     with pytest.raises(Refused, match="ask its clerk to take it off before the papers are out"):
         submit.take_back_edition(edition=edition, reason="The wrong text.", by=send.lead)
 
-    schedule.take_off_item(agenda_item=listed, reason="It comes in May.", by=send.clerk)
+    agenda_actions.take_off_item(agenda_item=listed, reason="It comes in May.", by=send.clerk)
 
     submission.refresh_from_db()
     assert submission.state == SubmissionState.PROPOSED
-    later = schedule.list_item(meeting=meeting_of(send, days=50), submission=submission, by=send.clerk)
-    schedule.list_item(meeting=meeting, title="The plan", by=send.clerk)
+    later = agenda_actions.list_item(meeting=meeting_of(send, days=50), submission=submission, by=send.clerk)
+    agenda_actions.list_item(meeting=meeting, title="The plan", by=send.clerk)
     papers.publish_papers(meeting=meeting, by=send.clerk)
     submission.refresh_from_db()
     assert submission.state == SubmissionState.SCHEDULED  # the papers of another meeting are out, not its own
-    schedule.take_off_item(agenda_item=later, reason="The wrong text.", by=send.clerk)
+    agenda_actions.take_off_item(agenda_item=later, reason="The wrong text.", by=send.clerk)
     with pytest.raises(Refused, match="Say why"):
         submit.take_back_edition(edition=edition, reason="", by=send.lead)
     back = submit.take_back_edition(edition=edition, reason="The wrong text.", by=send.lead)
@@ -608,11 +609,11 @@ def test_an_edition_taken_off_waits_for_another_agenda_or_goes_back_to_its_draft
 
 def test_once_the_agenda_is_out_an_item_is_withdrawn_as_an_outcome(send, submission):
     meeting = meeting_of(send, days=20)
-    listed = schedule.list_item(meeting=meeting, submission=submission, by=send.clerk)
+    listed = agenda_actions.list_item(meeting=meeting, submission=submission, by=send.clerk)
     papers.publish_papers(meeting=meeting, by=send.clerk)
 
     with pytest.raises(Refused, match="record at the meeting that it is withdrawn, and why"):
-        schedule.take_off_item(
+        agenda_actions.take_off_item(
             agenda_item=AgendaItem.objects.get(pk=listed.pk), reason="It comes in May.", by=send.clerk
         )
 
@@ -621,6 +622,6 @@ def test_what_came_from_the_work_programme_stands_there_again(send):
     planned = work_programme.plan_item(body=send.body, title="Short breaks", by=send.clerk)
     listed = work_programme.list_planned(work_item=planned, meeting=meeting_of(send, days=20), by=send.clerk)
 
-    schedule.take_off_item(agenda_item=listed, reason="Not ready.", by=send.clerk)
+    agenda_actions.take_off_item(agenda_item=listed, reason="Not ready.", by=send.clerk)
 
     assert work_programme.list_planned(work_item=planned, meeting=meeting_of(send, days=50), by=send.clerk).number == 1

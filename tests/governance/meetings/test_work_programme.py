@@ -8,7 +8,7 @@ from django.utils import timezone
 from governance.exceptions import Refused
 from governance.files import actions as file_actions
 from governance.meetings import work_programme
-from governance.meetings.actions import action_items, papers, schedule
+from governance.meetings.actions import action_items, agenda, papers, schedule
 from governance.meetings.actions import work_programme as work_programme_actions
 from governance.models import Decision, MeetingAction, WorkItem
 from governance.states import Outcome
@@ -50,7 +50,7 @@ def test_usual_is_what_a_body_took_twice_or_all_where_it_met_once(send, next_one
     def taken(*titles, days_ago):
         meeting = item(send, days_ago=days_ago).meeting
         for title in titles:
-            schedule.list_item(meeting=meeting, title=title, by=send.clerk)
+            agenda.list_item(meeting=meeting, title=title, by=send.clerk)
         return [each.title for each in work_programme.taken_before(next_one).usual]
 
     assert taken("Apologies", "A burst pipe", days_ago=60) == ["The strategy", "Apologies", "A burst pipe"]
@@ -59,7 +59,7 @@ def test_usual_is_what_a_body_took_twice_or_all_where_it_met_once(send, next_one
 
 def test_what_is_deferred_waits_in_the_work_programme_for_the_next_agenda(send, next_one):
     meeting = item(send).meeting
-    put_off = schedule.list_item(meeting=meeting, title="Fees", recommendation="That they stay.", by=send.clerk)
+    put_off = agenda.list_item(meeting=meeting, title="Fees", recommendation="That they stay.", by=send.clerk)
     costs = file_actions.keep_file(name="costs.txt", data=b"They are covered.", by=send.clerk)
     papers.attach_paper(agenda_item=put_off, file=costs, by=send.clerk)
     settle(send, record(send, put_off, Outcome.DEFERRED, wording="To the next meeting."))
@@ -75,7 +75,7 @@ def test_what_is_deferred_waits_in_the_work_programme_for_the_next_agenda(send, 
 def test_what_is_deferred_and_on_the_next_agenda_already_is_not_planned_again(send, next_one):
     """The clerk does not wait with the agenda until the chair has confirmed."""
     put_off = record(send, item(send), Outcome.DEFERRED, wording="To the next meeting.")
-    schedule.list_item(meeting=next_one, title=put_off.agenda_item.title, by=send.clerk)
+    agenda.list_item(meeting=next_one, title=put_off.agenda_item.title, by=send.clerk)
 
     settle(send, put_off)
 

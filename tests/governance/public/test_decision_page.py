@@ -10,7 +10,7 @@ from governance.bodies.actions import registers
 from governance.decisions.actions import confirm
 from governance.files import actions as file_actions
 from governance.ledger import checkpoints
-from governance.meetings.actions import attendance, papers, schedule
+from governance.meetings.actions import agenda, attendance, papers, schedule
 from governance.models import Membership, Post, Seat, Withholding
 from governance.redaction import actions as redaction_actions
 from governance.rules.types import NewCondition, Votes
@@ -85,7 +85,7 @@ def test_a_paper_corrected_after_the_meeting_is_not_what_the_body_had(client, se
     meeting = schedule.schedule_meeting(
         body=send.body, starts_at=timezone.now() + timedelta(days=30), place="Room 2", by=send.clerk
     )
-    listed = schedule.list_item(meeting=meeting, title="Costs", by=send.clerk)
+    listed = agenda.list_item(meeting=meeting, title="Costs", by=send.clerk)
     first, second = (file_actions.keep_file(name="costs.txt", data=data, by=send.clerk) for data in (b"10", b"20"))
     paper = papers.attach_paper(agenda_item=listed, file=first, by=send.clerk)
     if published_first:

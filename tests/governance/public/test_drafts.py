@@ -11,7 +11,7 @@ from governance.documents import selectors as document_selectors
 from governance.documents.actions import editions
 from governance.imports.actions import historic
 from governance.ledger import chain
-from governance.meetings.actions import private_session, schedule
+from governance.meetings.actions import agenda, private_session, schedule
 from governance.models import Access, Decision, Edition, Pin
 from governance.states import EditionState, Outcome
 from tests.factories.governance import begun, record_decision
@@ -133,7 +133,7 @@ def test_an_exempt_decision_and_its_text_are_nowhere(client, cast):
     edition = draft(cast, WORDS)
     submission = submit(cast, edition)
     meeting = schedule.schedule_meeting(body=cast.board, starts_at=begun(), in_the_past=True, by=cast.clerk)
-    item = schedule.list_item(meeting=meeting, submission=submission, by=cast.clerk)
+    item = agenda.list_item(meeting=meeting, submission=submission, by=cast.clerk)
     ground = {"access": Access.NOT_FOR_PUBLICATION, "public_title": "A text", "closed_reason": "It names a child."}
     private_session.close_item(agenda_item=item, by=cast.clerk, **ground)
     schedule.hold_meeting(meeting=meeting, by=cast.clerk)

@@ -8,7 +8,7 @@ from django.utils import timezone
 from governance.approvals.actions import advance
 from governance.files import actions as file_actions
 from governance.ledger import chain
-from governance.meetings.actions import papers, schedule
+from governance.meetings.actions import agenda, papers, schedule
 from governance.models import Access, AgendaItem, Meeting, Paper, PlannedDecision, Seat
 from governance.public.presenters import meeting_list
 from governance.states import MeetingState
@@ -33,7 +33,7 @@ def ahead(send, submission):
     meeting = schedule.schedule_meeting(
         body=send.body, starts_at=timezone.now() + timedelta(days=21), place="Council House", by=send.clerk
     )
-    schedule.list_item(meeting=meeting, title="The strategy", submission=submission, by=send.clerk)
+    agenda.list_item(meeting=meeting, title="The strategy", submission=submission, by=send.clerk)
     return meeting
 
 
@@ -113,7 +113,7 @@ def test_what_is_off_its_route_is_said_to_be_withdrawn_on_the_agenda_that_is_out
 
 
 def test_a_paper_says_what_it_is_for_and_later_what_became_of_that(client, ahead, send):
-    to_note = schedule.list_item(meeting=ahead, title="Progress", purpose=AgendaItem.Purpose.NOTE, by=send.clerk)
+    to_note = agenda.list_item(meeting=ahead, title="Progress", purpose=AgendaItem.Purpose.NOTE, by=send.clerk)
     kept = file_actions.keep_file(name="progress.txt", data=b"Half of it is done.", by=send.clerk)
     papers.attach_paper(agenda_item=to_note, file=kept, title="Progress", by=send.clerk)
     published(ahead, send.clerk)

@@ -7,7 +7,7 @@ from django.utils import timezone
 
 from cms.integrations import decision_search
 from governance.decisions.actions import confirm
-from governance.meetings.actions import attendance, private_session, schedule
+from governance.meetings.actions import agenda, attendance, private_session, schedule
 from governance.models import Access, Decision, LedgerEntry
 from governance.public import selectors as public_selectors
 from governance.states import Outcome
@@ -143,7 +143,7 @@ def test_a_text_of_the_same_day_is_named_when_it_came_after_its_item_was_taken(s
 def test_an_exempt_item_is_in_no_register(send):
     listed = item(send)
     exempt = schedule.schedule_meeting(body=send.body, starts_at=timezone.now(), by=send.clerk)
-    private = schedule.list_item(meeting=exempt, title="A child", by=send.clerk)
+    private = agenda.list_item(meeting=exempt, title="A child", by=send.clerk)
     ground = {"access": Access.NOT_FOR_PUBLICATION, "public_title": "A person", "closed_reason": "One child."}
     private_session.close_item(agenda_item=private, by=send.clerk, **ground)
     schedule.hold_meeting(meeting=exempt, by=send.clerk)
@@ -155,7 +155,7 @@ def test_an_exempt_item_is_in_no_register(send):
 
 def test_a_text_taken_in_private_is_not_shown(send, wellbeing, edition, submission):
     meeting = schedule.schedule_meeting(body=send.body, starts_at=timezone.now(), by=send.clerk)
-    schedule.list_item(meeting=meeting, submission=submission, access=Access.NOT_FOR_PUBLICATION, by=send.clerk)
+    agenda.list_item(meeting=meeting, submission=submission, access=Access.NOT_FOR_PUBLICATION, by=send.clerk)
 
     submission.refresh_from_db()
     assert submission.access == Access.NOT_FOR_PUBLICATION

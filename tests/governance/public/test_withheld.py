@@ -25,7 +25,9 @@ from governance.models import (
     Withholding,
 )
 from governance.models.base import Ledgered, UngovernedWrite
-from governance.models.redaction.reader import NEVER_PUBLIC, WORDS, as_the_public, copies_of, texts
+from governance.models.redaction.columns import NEVER_PUBLIC, WORDS, texts
+from governance.models.redaction.matching import copies_of
+from governance.models.redaction.reader import as_the_public
 from governance.redaction import actions as redaction_actions
 from tests import answers
 from tests.factories import governance as making

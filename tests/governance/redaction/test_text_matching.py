@@ -8,7 +8,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from governance.models.redaction.reader import ERASED, Copy, copies_of, plainly
+from governance.models.redaction.columns import ERASED
+from governance.models.redaction.matching import Copy, copies_of, plainly
 
 SPACES = re.compile(r"(?:\s|&nbsp;|\\[nrt])+")
 MARK = re.compile("</?(p|br|b|a)( [^<>]*)?>")

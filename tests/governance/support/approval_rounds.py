@@ -15,7 +15,7 @@ from governance.bodies.actions import appointments, registers
 from governance.decisions.actions import confirm
 from governance.documents.actions import editions
 from governance.ledger.actors import Command
-from governance.meetings.actions import schedule
+from governance.meetings.actions import agenda, schedule
 from governance.models import Body, Decision, Edition, LegalKind, Person, Post, Route, RouteStage, Submission
 from governance.states import Outcome, SubmissionState
 from tests.factories.governance import begun, needed, record_decision
@@ -111,7 +111,7 @@ def decide(cast: Boards, edition: Edition, outcome: Outcome = Outcome.APPROVED, 
     """The board before which the edition is decides on it in a meeting an hour ago."""
     submission = Submission.objects.get(passage__edition=edition, state=SubmissionState.PROPOSED)
     meeting = schedule.schedule_meeting(body=submission.body, starts_at=begun(), in_the_past=True, by=cast.clerk)
-    item = schedule.list_item(meeting=meeting, submission=submission, by=cast.clerk)
+    item = agenda.list_item(meeting=meeting, submission=submission, by=cast.clerk)
     schedule.hold_meeting(meeting=meeting, by=cast.clerk)
     decision = record_decision(
         agenda_item=item,

@@ -18,7 +18,7 @@ from governance.models import (
     PlannedDecision,
     Seat,
 )
-from governance.models.redaction.reader import ADDRESS, WORDS
+from governance.models.redaction.columns import ADDRESS, WORDS
 from tests.factories import governance as making
 from tests.factories.governance import BY
 

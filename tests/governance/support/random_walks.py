@@ -26,7 +26,7 @@ from governance.decisions.actions import confirm as confirm_actions
 from governance.decisions.actions import publish as publish_actions
 from governance.documents import approval_status
 from governance.exceptions import Refused
-from governance.meetings.actions import attendance, papers
+from governance.meetings.actions import agenda, attendance, papers
 from governance.meetings.actions import schedule as schedule_actions
 from governance.models import (
     OPEN_STATES,
@@ -149,7 +149,7 @@ class RandomWalk(RuleBasedStateMachine):
         submission = self._pick(Submission, which, lately)
         meeting = self._pick(Meeting, which, lately)
         self._try(
-            lambda: schedule_actions.list_item(
+            lambda: agenda.list_item(
                 meeting=meeting, submission=submission, by=self._who(who, "clerk", self._board(meeting))
             )
         )
@@ -159,7 +159,7 @@ class RandomWalk(RuleBasedStateMachine):
     def take_off(self, which: int, lately: bool, who: str, reason: str) -> None:
         item = self._pick(AgendaItem, which, lately)
         by = self._who(who, "clerk", self._board(item.meeting))
-        self._try(lambda: schedule_actions.take_off_item(agenda_item=item, reason=reason, by=by))
+        self._try(lambda: agenda.take_off_item(agenda_item=item, reason=reason, by=by))
 
     @precondition(lambda self: Meeting.objects.exists())
     @rule(which=which, lately=lately, who=who)

@@ -9,7 +9,8 @@ from governance.admin.forms.withholding import DraftAgendaForm, TakeAgainForm
 from governance.admin.views.actions.base import Act, with_files
 from governance.imports.actions import meetings
 from governance.lib import dates
-from governance.meetings.actions import action_items, papers, private_session, schedule, work_programme
+from governance.meetings.actions import action_items, base, papers, private_session, schedule, work_programme
+from governance.meetings.actions import agenda as agenda_actions
 from governance.meetings.actions import minutes as minutes_actions
 from governance.models import AgendaItem, Person, WorkItem
 from governance.rules import agenda, exempt_information
@@ -31,7 +32,7 @@ def _may_assign(*, agenda_item: AgendaItem, by: Person) -> list[str]:
 
 
 def _may_close(*, agenda_item: AgendaItem, by: Person) -> list[str]:
-    clerk = schedule.refusals(body=agenda_item.meeting.body, by=by)
+    clerk = base.refusals(body=agenda_item.meeting.body, by=by)
     return [
         *agenda.refusals(agenda_item),
         *clerk,
@@ -45,7 +46,7 @@ def _may_summarise(*, agenda_item: AgendaItem, by: Person) -> list[str]:
         if exempt_information.is_private(agenda_item)
         else ["The item is open: everyone reads it as it is."]
     )
-    return [*is_open, *schedule.refusals(body=agenda_item.meeting.body, by=by)]
+    return [*is_open, *base.refusals(body=agenda_item.meeting.body, by=by)]
 
 
 def _may_call_off(state: MeetingState) -> partial[list[str]]:
@@ -221,16 +222,16 @@ ITEM = {
         "Put it right, or move it on the agenda",
         "Put right on the agenda.",
         "agenda_item",
-        schedule.amend_item,
-        schedule.refusals_to_amend,
+        agenda_actions.amend_item,
+        agenda_actions.refusals_to_amend,
         forms.AmendItemForm,
     ),
     "take-off": Act(
         "Take it off the agenda",
         "Taken off the agenda: {about}.",
         "agenda_item",
-        schedule.take_off_item,
-        schedule.refusals_to_take_off,
+        agenda_actions.take_off_item,
+        agenda_actions.refusals_to_take_off,
         WhyForm,
     ),
     "close": Act(

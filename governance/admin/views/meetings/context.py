@@ -23,9 +23,10 @@ from governance.audit import timeline
 from governance.exports import registry as export_registry
 from governance.exports.outline import Outline, Part
 from governance.meetings import papers, work_programme
+from governance.meetings.actions import agenda as agenda_actions
 from governance.meetings.actions import attendance as attendance_actions
+from governance.meetings.actions import base, schedule
 from governance.meetings.actions import minutes as minutes_actions
-from governance.meetings.actions import schedule
 from governance.models import (
     AgendaItem,
     Attendance,
@@ -111,8 +112,8 @@ def page(request: HttpRequest, pk: int, typed: Typed = NOTHING) -> HttpResponse:
         taken_off=[(each, action_registry.record_address(each)) for each in _taken_off(meeting)],
         take_again=action_registry.possible("meeting", meeting, by, names=("take-again",), in_place=True),
         draft_agenda=action_registry.possible("meeting", meeting, by, names=("draft-agenda",), in_place=True),
-        to_list=why_not(schedule.refusals_to_list, meeting=meeting, by=by),
-        to_list_without_reason=why_not(schedule.refusals_to_list, meeting=meeting, by=by, urgent_reason=""),
+        to_list=why_not(agenda_actions.refusals_to_list, meeting=meeting, by=by),
+        to_list_without_reason=why_not(agenda_actions.refusals_to_list, meeting=meeting, by=by, urgent_reason=""),
         new_item=typed.new_item or AgendaItemForm(waiting=waiting(meeting), meeting=meeting),
         minutes=minutes,
         minutes_behind=minutes_actions.behind(minutes) if minutes else "",
@@ -208,8 +209,8 @@ def _to_take_off(item: AgendaItem, by: Person | None, decision: Decision | None)
     if decision or by is None or item.meeting.state not in {MeetingState.PUBLISHED, *HAS_MET}:
         return []
     return (
-        schedule.refusals_to_take_off(agenda_item=item, by=by)
-        if not schedule.refusals(body=item.meeting.body, by=by)
+        agenda_actions.refusals_to_take_off(agenda_item=item, by=by)
+        if not base.refusals(body=item.meeting.body, by=by)
         else []
     )
 

@@ -23,7 +23,7 @@ from governance.exports import letterhead, signed_minutes_diff
 from governance.exports import registry as export_registry
 from governance.files import actions as file_actions
 from governance.lib import dates
-from governance.meetings.actions import attendance
+from governance.meetings.actions import agenda, attendance
 from governance.meetings.actions import schedule as schedule_actions
 from governance.models import AgendaItem, Appointment, Attendance, Body, Decision, Meeting, Minutes, Person, Post, Terms
 from governance.public.views.exports import as_file
@@ -75,7 +75,7 @@ def list_item(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
     found = meeting_of(pk)
     typed = AgendaItemForm(request.POST, waiting=waiting(found), meeting=found)
     if typed.is_valid():
-        writes = partial(schedule_actions.list_item, meeting=found, by=by, **typed.cleaned_data)
+        writes = partial(agenda.list_item, meeting=found, by=by, **typed.cleaned_data)
         if item := change(request, "On the agenda.", writes):
             return _to_item(item)
     return page(request, pk, Typed(new_item=typed))

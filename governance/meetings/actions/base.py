@@ -1,0 +1,28 @@
+"""The permission check and the submission update shared by the scheduling and agenda actions."""
+
+from django.utils import timezone
+
+from governance import permissions
+from governance.documents import workflow
+from governance.ledger import chain
+from governance.models import (
+    Body,
+    Person,
+    Post,
+    Submission,
+)
+from governance.states import (
+    SubmissionState,
+)
+
+
+def refusals(*, body: Body, by: Person) -> list[str]:
+    """Why `by` may not convene the body: only its clerk does."""
+    return permissions.lacks(by, post=Post.CLERK, body=body, on=timezone.localdate())
+
+
+def release_submission(submission: Submission, *, reason: str, by: Person) -> None:
+    """It waits for another meeting."""
+    submission.state = SubmissionState.PROPOSED
+    chain.keep(submission, action="submission.relisted", by=by, why=reason)
+    workflow.follow(submission.passage.edition)

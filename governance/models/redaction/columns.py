@@ -1,0 +1,108 @@
+"""The text columns of each governance model, classified by whether the public can read them."""
+
+from django.db.models import CharField, Model, TextField
+
+# By model, the columns with people's words that anyone may read; withholding all of a row withholds these. Every other
+# text of the record is in NEVER_PUBLIC or NO_WORDS: a test walks the models.
+WORDS: dict[str, tuple[str, ...]] = {
+    "decision": (
+        "title",
+        "wording",
+        "reasons",
+        "alternatives",
+        "shortfall_reason",
+        "conflicts",
+        "dispensations",
+        "closed_reason",
+        "public_title",
+        "public_wording",
+        "authority",
+        "urgency_agreed_by",
+        "source",
+    ),
+    "pin": ("title", "html"),
+    "document": ("title", "summary", "slug"),
+    "edition": ("title", "source", "excerpt", "slug"),
+    "passage": ("assumption", "change_reason"),
+    "meeting": ("place", "source", "short_notice_reason"),
+    "agendaitem": (
+        "title",
+        "presented_by",
+        "recommendation",
+        "urgent_reason",
+        "closed_reason",
+        "exclusion_resolution",
+        "public_title",
+        "public_summary",
+    ),
+    "interest": ("nature", "dispensation"),
+    "paper": ("title",),
+    "minutes": ("text", "correction"),
+    "meetingaction": ("text", "answer", "progress", "owner_title"),
+    "condition": ("text", "evidence", "owner_title"),
+    "callin": ("grounds", "answer"),
+    "planneddecision": (
+        "title",
+        "about",
+        "urgency_reason",
+        "urgency_agreed_by",
+        "private_reason",
+        "consulted",
+        "contact",
+    ),
+    "implication": ("text", "none_needed_because", "signed_off_by_post"),
+    "rectification": ("note",),
+    "terms": ("clause",),
+    "body": ("about", "how_to_attend"),
+    "keptfile": ("name",),
+    "pinnedfile": ("name",),
+}
+# A membership is withheld by its name: the public then reads the seat alone.
+NAMES = "membership"
+
+# Texts that no public page, file or feed is made of, and why.
+NEVER_PUBLIC: dict[str, dict[str, str]] = {
+    "person": {"name": "read as a seat’s public form alone", "organisation": "shown to officers"},
+    "membership": {"post_title": "read as a seat’s public form alone"},
+    "pin": {"content": "the readable text is what is shown", "manifest": "names of files, compared and not shown"},
+    "submission": {"closed_reason": "read as its item’s", "public_title": "read as its item’s"},
+    "workitem": {"title": "public once it is an item of an agenda", "note": "for the clerk"},
+    "override": {"reason": "the public reads that there was one"},
+    "overrideproposal": {"reason": "the public reads that there was one, once it is agreed"},
+    "withholding": {"note": "for the monitoring officer"},
+    "erasurerequest": {"reason": "for the two officers", "answer": "for the two officers"},
+    "legalhold": {"reason": "for the officers"},
+    "route": {"name": "for officers", "assumption": "read from the passage, which has a copy"},
+    "retentionrule": {"name": "a class of record", "authority": "a law or a schedule"},
+    "implicationtype": {"name": "a word of the council’s list"},
+    "body": {
+        "name": "what the body is called: its clerk changes it",
+        "slug": "made of what the body is called",
+    },
+}
+# The column of an address, which is made of a title: it goes where the title goes.
+ADDRESS = "slug"
+# Short codes, days as a source states them, and digests: nobody’s words.
+NO_WORDS = frozenset(
+    {
+        *("code", "record_class", "subject", "part", "media_type", "sha256", "secret_sha256"),
+        *("sheet_sha256", "fingerprint"),
+        *("date_stated", "period", "minute_number", "official_record_url"),
+        *("at", "actor", "action", "payload_digest", "previous", "hash", "salt", "canonical"),
+    }
+)
+
+# Figures and sentences that the record itself computes; a withheld name may stand in them.
+COMPUTED = {"decision": ("quorum",)}
+
+# What stands in the database where words were.
+ERASED = "[erased]"
+
+
+def texts(model: type[Model]) -> tuple[str, ...]:
+    """The columns of a model of the record in which somebody's words may stand."""
+    return tuple(
+        field.name
+        for field in model._meta.concrete_fields
+        if isinstance(field, CharField | TextField) and not field.choices and field.name not in NO_WORDS
+    )
