@@ -2,11 +2,11 @@
 connection and no other, so that nobody elsewhere keeps a chair from confirming by typing wrong codes."""
 
 from datetime import datetime, timedelta
-from ipaddress import IPv4Address, ip_address, ip_network
 
 from django.core.cache import cache
 from django.utils import timezone
-from django.utils.crypto import salted_hmac
+
+from signpost.throttling import cache_key, increment, network_of
 
 MOST = 5
 REST = timedelta(minutes=15)
@@ -26,8 +26,7 @@ def refusals(address: str) -> list[str]:
 def count_wrong(address: str) -> None:
     """One more wrong code; after the last that is let through, the connection rests."""
     counted = _key("wrong", address)
-    cache.add(counted, 0, timeout=REST.total_seconds())
-    if cache.incr(counted) >= MOST:
+    if increment(counted, seconds=REST.total_seconds()) >= MOST:
         cache.set(_key("rests", address), timezone.now() + REST, timeout=REST.total_seconds())
         cache.delete(counted)
 
@@ -38,10 +37,4 @@ def forget(address: str) -> None:
 
 
 def _key(what: str, address: str) -> str:
-    """Not even memory holds the address itself. One household has 56 bits of the newer kind of address."""
-    try:
-        ip = ip_address(address)
-        connection = str(ip) if isinstance(ip, IPv4Address) else str(ip_network(f"{ip}/56", strict=False))
-    except ValueError:
-        connection = "unknown"
-    return f"governance.attempts.{what}.{salted_hmac('governance.attempts', connection).hexdigest()}"
+    return cache_key(f"governance.attempts.{what}", network_of(address, ipv4_prefix=32))

@@ -15,6 +15,7 @@ from localoffer.models import Comment, Theme
 from localoffer.privacy.masking import masked_comment
 from search.crisis.detection import urgent_letter
 from search.lib import dates
+from signpost import throttling
 
 
 @require_safe
@@ -40,7 +41,7 @@ def new(request: HttpRequest) -> HttpResponse:
 @never_cache
 @from_our_own_page
 def send(request: HttpRequest) -> HttpResponse:
-    network = antispam.network_of(request.META.get("REMOTE_ADDR", ""))
+    network = throttling.network_of(request.META.get("REMOTE_ADDR", ""))
     form = CommentForm(request.POST, network=network)
     about = subject(**{name: request.POST.get(name, "") for name in ("service", "guide", "named")})
     if not form.is_valid():

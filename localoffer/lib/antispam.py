@@ -5,7 +5,6 @@ network."""
 
 import secrets
 import time
-from ipaddress import IPv4Address, ip_address, ip_network
 from typing import Any
 
 from django import forms
@@ -14,6 +13,7 @@ from django.core.cache import cache
 from django.utils.crypto import salted_hmac
 
 from search.crisis import detection as crisis_detection
+from signpost import throttling
 
 SALT = "localoffer.comment-form"
 SECONDS_TO_WRITE = 3  # nobody writes faster
@@ -49,8 +49,7 @@ def refusals(seal: str, *, network: str) -> list[str]:
 
 def count(network: str) -> None:
     """One more from `network` in this hour."""
-    cache.add(_key(network), 0, timeout=HOUR)
-    cache.incr(_key(network))
+    throttling.increment(_key(network), seconds=HOUR)
 
 
 def token(seal: str, words: str) -> str:
@@ -58,18 +57,8 @@ def token(seal: str, words: str) -> str:
     return "c" + salted_hmac(SALT, f"{seal}\n{words}", algorithm="sha256").hexdigest()[:48]
 
 
-def network_of(address: str) -> str:
-    """The network that `address` belongs to: the first 24 bits, or 56 of the newer kind; all else is one network."""
-    try:
-        ip = ip_address(address)
-    except ValueError:
-        return "unknown"
-    return str(ip_network(f"{ip}/{24 if isinstance(ip, IPv4Address) else 56}", strict=False))
-
-
 def _key(network: str) -> str:
-    """Not even memory holds the address itself."""
-    return f"localoffer.comments.{salted_hmac(SALT, network, algorithm='sha256').hexdigest()}"
+    return throttling.cache_key("localoffer.comments", network)
 
 
 class SealedForm(forms.Form):

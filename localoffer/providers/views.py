@@ -32,6 +32,7 @@ from localoffer.reviews.forms import ROLES
 from localoffer.schedules.school_calendar import school_calendar
 from search.crisis import detection as crisis_detection
 from search.lib import dates
+from signpost import throttling
 
 PAGES = dict(editable_fields.PAGES)
 # In the address of the page after a claim in which a danger was named: its words are nowhere else on the way there.
@@ -204,7 +205,7 @@ def claim_sent(request: HttpRequest) -> HttpResponse:
 
 
 def _network(request: HttpRequest) -> str:
-    return antispam.network_of(request.META.get("REMOTE_ADDR", ""))
+    return throttling.network_of(request.META.get("REMOTE_ADDR", ""))
 
 
 # One listing: the buttons

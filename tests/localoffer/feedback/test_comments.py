@@ -25,6 +25,7 @@ from localoffer.lib import antispam
 from localoffer.lib.personal_data import identifying
 from localoffer.models import Comment, CommentState, Ground, OfferSettings, Service, Status
 from search.lib.dates import AcademicYear
+from signpost import throttling
 from tests.localoffer.support.council import TODAY, text
 from tests.localoffer.support.editors import form_of
 
@@ -266,13 +267,13 @@ def test_a_listing_that_is_not_public_is_not_named(client: Client) -> None:
 
 @given(st.text(max_size=60))
 def test_every_address_has_one_network(address: str) -> None:
-    assert antispam.network_of(address)
+    assert throttling.network_of(address)
 
 
 def test_neighbours_are_one_network() -> None:
-    assert antispam.network_of("192.0.2.7") == antispam.network_of("192.0.2.200")
-    assert antispam.network_of("2001:db8:0:1::1") == antispam.network_of("2001:db8:0:2::9")
-    assert antispam.network_of("192.0.2.7") != antispam.network_of("192.0.3.7")
+    assert throttling.network_of("192.0.2.7") == throttling.network_of("192.0.2.200")
+    assert throttling.network_of("2001:db8:0:1::1") == throttling.network_of("2001:db8:0:2::9")
+    assert throttling.network_of("192.0.2.7") != throttling.network_of("192.0.3.7")
 
 
 # Nobody sees it before it is answered
