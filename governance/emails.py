@@ -2,35 +2,16 @@
 it has that word. Sent once the change is committed. A message says that something is there and where; what was decided,
 and about whom, is read here, behind the sign-in."""
 
-import logging
-from collections.abc import Iterable, Iterator
-from contextlib import contextmanager
-from contextvars import ContextVar
-from functools import partial
-from smtplib import SMTPException
+from collections.abc import Iterable
 
 from django.conf import settings
-from django.core.mail import send_mail
-from django.db import transaction
 from django.urls import reverse
 from django.utils import timezone
 
 from governance import permissions
 from governance.models import Decision, Edition, Meeting, Person, Post, Submission, Terms
 from governance.rules import effective_dates, separation_of_duties, terms_of_reference
-
-_silent: ContextVar[bool] = ContextVar("governance_notifying_silent", default=False)
-_log = logging.getLogger(__name__)
-
-
-@contextmanager
-def silently() -> Iterator[None]:
-    """What is entered inside is told to nobody: it happened before, or is a demonstration."""
-    before = _silent.set(True)
-    try:
-        yield
-    finally:
-        _silent.reset(before)
+from signpost.mail import send_notification
 
 
 def papers_are_out(meeting: Meeting) -> None:
@@ -94,19 +75,9 @@ def _tell_leads(edition: Edition, subject: str, said: str) -> None:
 
 def tell(people: Iterable[Person], subject: str, message: str) -> None:
     """One message each, once the change is committed, to those whose address is that of an account here."""
-    if _silent.get():
-        return
     for person in people:
         if person.user and person.user.is_active and person.user.email:
-            transaction.on_commit(partial(_send, person.user.email, subject, message))
-
-
-def _send(address: str, subject: str, message: str) -> None:
-    """The change stands, whatever becomes of the mail."""
-    try:
-        send_mail(" ".join(subject.split()), f"{message}\n", None, [address])
-    except (OSError, SMTPException):
-        _log.warning("A notice about the record could not be sent.")
+            send_notification(person.user.email, subject, f"{message}\n")
 
 
 def _members(meeting: Meeting) -> Iterable[Person]:

@@ -28,14 +28,13 @@ from cms.demo.localoffer import (
     webhooks,
 )
 from cms.models import SiteSettings
-from governance import emails
 from governance.ledger import checkpoints
-from localoffer import emails as localoffer_emails
 from localoffer.guides.importer import import_guides
 from localoffer.imports.actions.run import import_services
 from localoffer.models import SchoolTerm, Source
 from search.indexing import outbox
 from search.lib.dates import today
+from signpost.mail import mute_notifications
 from signpost.resources import package_path
 
 FILES = package_path("cms.demo", "data")
@@ -75,7 +74,7 @@ def _load_records(report: Callable[[str], None]) -> None:
     report("comments")
     feedback.load(today())
     report("what providers changed")
-    with localoffer_emails.silently():
+    with mute_notifications():
         providers.load(today())
     report("a neighbour’s directory")
     imports.load()
@@ -87,7 +86,7 @@ def _load_records(report: Callable[[str], None]) -> None:
     unmet_needs.load(today())
     report("boards, meetings and decisions")
     on_the_clock = timezone.localdate()  # the record knows no other day, whatever TODAY says
-    with emails.silently():
+    with mute_notifications():
         boards.load(on_the_clock)
         executive.load(on_the_clock)
         oversight.load(on_the_clock)

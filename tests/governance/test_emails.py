@@ -18,6 +18,7 @@ from governance.meetings.actions import action_items, agenda, papers, schedule
 from governance.models import Basis, Condition, LegalKind, MeetingAction, Post, Seat
 from governance.scrutiny.actions import recommendations
 from governance.states import ConditionState, Outcome
+from signpost.mail import mute_notifications
 from tests.factories import governance as making
 
 pytestmark = pytest.mark.django_db
@@ -109,7 +110,7 @@ def test_who_decided_between_meetings_is_asked_to_confirm_it(send, sent):
 
 def test_what_happened_before_is_told_to_nobody(send, item, sent):
     def entered():
-        with emails.silently():
+        with mute_notifications():
             making.record(send, item)
 
     assert sent(entered) == []
@@ -119,7 +120,7 @@ def test_the_decision_stands_when_no_mail_can_be_sent(send, item, sent, monkeypa
     def fails(*args, **kwargs):
         raise ConnectionRefusedError
 
-    monkeypatch.setattr(emails, "send_mail", fails)
+    monkeypatch.setattr("signpost.mail.send_mail", fails)
 
     assert sent(making.record, before=send, agenda_item=item) == []
     assert item.decisions.exists()

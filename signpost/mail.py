@@ -1,0 +1,36 @@
+"""Send notification emails after the transaction commits, unless notifications are muted."""
+
+import logging
+from collections.abc import Iterator
+from contextlib import contextmanager
+from contextvars import ContextVar
+from functools import partial
+
+from django.core.mail import send_mail
+from django.db import transaction
+
+logger = logging.getLogger(__name__)
+_muted: ContextVar[bool] = ContextVar("notifications_muted", default=False)
+
+
+@contextmanager
+def mute_notifications() -> Iterator[None]:
+    """Send no notifications for changes made in this block, such as demo data or past events."""
+    token = _muted.set(True)
+    try:
+        yield
+    finally:
+        _muted.reset(token)
+
+
+def send_notification(address: str, subject: str, body: str) -> None:
+    """Send one email on commit. A delivery failure is logged, not raised, because the change is already saved."""
+    if not _muted.get():
+        transaction.on_commit(partial(_send, address, " ".join(subject.split()), body))
+
+
+def _send(address: str, subject: str, body: str) -> None:
+    try:
+        send_mail(subject, body, None, [address])
+    except OSError:  # includes SMTPException
+        logger.warning("A notification email could not be sent.")
