@@ -9,7 +9,6 @@ from types import MappingProxyType
 from django.db.models import Prefetch, Q
 
 from localoffer.lib.formatting import ages
-from localoffer.lib.geo import miles_between
 from localoffer.listings.cards import DOUBT, SCHOOL_DATES, cost, is_around
 from localoffer.listings.facets import GRANTED, costs
 from localoffer.models import Flag, Kind, Location, Reach, Schedule, Service, Status
@@ -17,6 +16,7 @@ from localoffer.models.services import ServiceQuerySet
 from localoffer.privacy.masking import said_of
 from localoffer.schedules.occurrences import HORIZON, SchoolCalendar, planned
 from search.query import Near
+from signpost.geo import miles_between
 
 THINGS_TO_DO = (Kind.ACTIVITY, Kind.EVENT)
 DAYS_OF_A_WEEK = 7

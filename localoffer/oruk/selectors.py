@@ -4,7 +4,7 @@ not in a list, not by its id, not inside another record."""
 import re
 from collections.abc import Callable, Collection, Iterable
 from datetime import time
-from math import asin, cos, radians, sin, sqrt
+from math import cos, radians
 from typing import Any
 from uuid import UUID
 
@@ -18,8 +18,8 @@ from localoffer.schedules.occurrences import DAYS
 from search.documents import Point
 from search.lib.area import area
 from search.models import Postcode
+from signpost.geo import METRES_PER_MILE, miles_between
 
-EARTH = 6_371_000.0  # metres
 METRES_A_DEGREE = 111_000.0
 OUTCODE = re.compile(r"[0-9][A-Z]{2}$")
 
@@ -144,7 +144,8 @@ def places_within(centre: Point, metres: float) -> list[int]:
         .exclude(location__location_type=LocationType.VIRTUAL)
         .values_list("pk", "location__latitude", "location__longitude")
     )
-    return [pk for pk, latitude, longitude in rows if _metres(centre, Point(latitude, longitude)) <= metres]
+    miles = metres / METRES_PER_MILE
+    return [pk for pk, latitude, longitude in rows if miles_between(centre, Point(latitude, longitude)) <= miles]
 
 
 def serving(postcode: Postcode) -> Q:
@@ -156,10 +157,3 @@ def serving(postcode: Postcode) -> Q:
         named |= Q(service_areas__name__icontains=area().name)
     listings = Service.objects.filter(Q(service_areas__isnull=True) | Q(reach=Reach.NATIONAL) | named)
     return Q(pk__in=listings.values("pk"))
-
-
-def _metres(here: Point, there: Point) -> float:
-    """The great-circle distance (haversine)."""
-    up, along = radians(there.latitude - here.latitude), radians(there.longitude - here.longitude)
-    half = sin(up / 2) ** 2 + cos(radians(here.latitude)) * cos(radians(there.latitude)) * sin(along / 2) ** 2
-    return 2 * EARTH * asin(sqrt(min(half, 1.0)))

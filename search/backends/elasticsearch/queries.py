@@ -24,7 +24,6 @@ from search.backends.embedded.boosts import (
     WEAK,
     contrary,
 )
-from search.backends.embedded.columns import EARTH_RADIUS_MILES
 from search.backends.embedded.matching import HINT
 from search.backends.next_occurrence import windows
 from search.documents import FACETS, FACETS_THAT_ADD_UP, half_hours, slots
@@ -32,6 +31,7 @@ from search.lib import analysis, dates
 from search.query import FILL_BELOW, Concept, Near, Preference, SearchRequest, Way, bare
 from search.ranking import FRESH_DAYS, OVERDUE_DAYS, SOON_DAYS, weights
 from search.semantic import embeddings
+from signpost.geo import EARTH_RADIUS_MILES
 
 TEXT, NAMED = "text", "named"
 

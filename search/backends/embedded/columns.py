@@ -20,9 +20,9 @@ from search.lib import dates
 from search.query import FacetCount
 from search.ranking import FRESH_DAYS, OVERDUE_DAYS, SOON_DAYS, weights
 from search.semantic import embeddings
+from signpost.geo import EARTH_RADIUS_MILES
 
 Bits = NDArray[np.uint64]
-EARTH_RADIUS_MILES = 3958.7613
 
 _CHANGED = """
 SELECT row, kind, reach, minimum_age, maximum_age, closed, codes, told, places, occurrences, minutes, confirmed_on,

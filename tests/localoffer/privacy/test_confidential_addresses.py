@@ -18,7 +18,6 @@ import search.indexing.actions
 from cms.models import User
 from localoffer import urls
 from localoffer.imports.actions.run import import_services
-from localoffer.lib.geo import miles_between
 from localoffer.listings.actions.restore import RefusedError, restore
 from localoffer.listings.freshness import rules
 from localoffer.models import Comment, CommentState, Contact, Location, Phone, Service
@@ -30,6 +29,7 @@ from localoffer.reviews.tokens import new_link, token_of
 from search.documents import Point
 from search.lib import dates
 from search.models import Note
+from signpost.geo import miles_between
 from tests import answers
 from tests.localoffer.support.council import at, key, page, text, topics
 from tests.localoffer.support.editors import form_of, work
