@@ -8,8 +8,6 @@ from io import StringIO
 
 from signpost.csv_safety import escape_formula
 
-harmless = escape_formula  # the name in the release 1 Python API
-
 # Signs that nobody sees, which come along with what is pasted from elsewhere. XML has none of them (1.0, section 2.2).
 _UNSEEN = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff]")
 
