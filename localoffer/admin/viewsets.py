@@ -11,14 +11,7 @@ from django.utils.functional import cached_property
 from django.utils.http import urlencode
 from wagtail.admin import menu, messages
 from wagtail.admin.filters import WagtailFilterSet
-from wagtail.admin.panels import (
-    FieldPanel,
-    FieldRowPanel,
-    InlinePanel,
-    MultiFieldPanel,
-    ObjectList,
-    TabbedInterface,
-)
+from wagtail.admin.panels import FieldPanel, FieldRowPanel, InlinePanel, MultiFieldPanel, ObjectList, TabbedInterface
 from wagtail.admin.ui.menus import MenuItem
 from wagtail.admin.ui.tables import BaseColumn, BooleanColumn, BulkActionsCheckboxColumn, Column
 from wagtail.admin.ui.tables.pages import PageStatusColumn, PageTitleColumn
@@ -46,7 +39,9 @@ from localoffer.feedback.admin.comments import CommentViewSet
 from localoffer.imports.admin import ImportViewSet, SourceViewSet, TermMappingViewSet
 from localoffer.models import BankHoliday, GuidePage, Location, Organization, Service, ServiceAtLocation
 from localoffer.print_packs.admin import PaperRequestViewSet
-from localoffer.providers.admin import ChangeRuleViewSet, ChangeViewSet, ClaimViewSet, ProviderViewSet
+from localoffer.providers.admin.changes import ChangeRuleViewSet, ChangeViewSet
+from localoffer.providers.admin.claims import ClaimViewSet
+from localoffer.providers.admin.providers import ProviderViewSet
 from localoffer.reports.admin.annual_reports import AnnualReportViewSet, ConsultedGroupViewSet, OfferReviewViewSet
 from localoffer.reports.admin.short_breaks import ShortBreaksViewSet
 from localoffer.reviews.admin.confirm import CONFIRM, ConfirmView, ListingScreen

@@ -6,7 +6,7 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.http import require_safe
 
 from localoffer.listings.ical import CONTENT_TYPE, calendar_file
-from localoffer.listings.presenters import public_listing, similar
+from localoffer.listings.presenters.listing import public_listing, similar
 from localoffer.listings.related import listings_like
 from localoffer.listings.sessions import sessions_of
 from localoffer.models import Service, ServiceSlug

@@ -3,7 +3,7 @@
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 
-from localoffer.listings.presenters import public_listing
+from localoffer.listings.presenters.listing import public_listing
 from localoffer.models import Service
 from localoffer.schedules.school_calendar import school_calendar
 from search.lib import dates

@@ -17,7 +17,7 @@ from localoffer.feedback.safeguarding import HELP_NOW, screen_submission
 from localoffer.lib import antispam
 from localoffer.lib.csrf import from_our_own_page
 from localoffer.listings.link_checker import broken_links_of
-from localoffer.listings.presenters import public_listing
+from localoffer.listings.presenters.listing import public_listing
 from localoffer.models import Flag, Patch, PatchRow, Provider, RowState, Service
 from localoffer.privacy.masking import said_of
 from localoffer.providers import auth, editable_fields, quick_updates

@@ -14,7 +14,7 @@ from django.views.decorators.http import require_POST, require_safe
 
 from localoffer.feedback.safeguarding import HELP_NOW, screen_submission
 from localoffer.lib.csrf import from_our_own_page
-from localoffer.listings.presenters import public_listing
+from localoffer.listings.presenters.listing import public_listing
 from localoffer.models import ReviewLink, Service
 from localoffer.reviews.actions.answer import REASONS, SpentError, answer
 from localoffer.reviews.actions.confirm import has_own_access, provider_role, to_read_again

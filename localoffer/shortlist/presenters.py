@@ -7,7 +7,9 @@ from uuid import UUID
 
 from localoffer.listings.cards import card, summary
 from localoffer.listings.freshness import Freshness, Rules, rules
-from localoffer.listings.presenters import Confirmed, Way, confirmed, every_way, is_about_danger
+from localoffer.listings.presenters.confirmations import Confirmed, confirmed
+from localoffer.listings.presenters.contacts import Way, every_way
+from localoffer.listings.presenters.listing import is_about_danger
 from localoffer.models import Kind, Location, Service, ServiceSlug
 from localoffer.privacy.masking import masked
 from localoffer.schedules.timetable import NotOn, cancelled

@@ -12,8 +12,9 @@ from localoffer.imports.formats.row import Refused, on_one_line
 from localoffer.imports.reader import listing
 from localoffer.imports.term_mapping import Terms
 from localoffer.imports.types import Listing
-from localoffer.imports.writer.batch import LISTINGS_PER_TRANSACTION, UNCHANGED, Batch, Reviewed
+from localoffer.imports.writer.batch import LISTINGS_PER_TRANSACTION, Batch
 from localoffer.imports.writer.privacy import HIDDEN, keep_secret
+from localoffer.imports.writer.results import UNCHANGED, Reviewed
 from localoffer.imports.writer.undo_log import Changed, Made
 from localoffer.listings.change_log import note
 from localoffer.listings.provenance import IMPORTED, reason

@@ -20,7 +20,8 @@ from localoffer.imports.formats.row import Refused, on_one_line
 from localoffer.imports.reader import BATCH, Reading
 from localoffer.imports.sources import rows, table_at
 from localoffer.imports.term_mapping import Terms
-from localoffer.imports.writer.batch import Batch, Found
+from localoffer.imports.writer.batch import Batch
+from localoffer.imports.writer.results import Found
 from localoffer.models import Choice, ImportPlan, Outcome, PlanRow, PlanState, Rhythm, RowKind, Source, SourceRecord
 from search.lib import dates
 from signpost.transactions import batch_transaction, batched, delete_in_batches, update_in_batches

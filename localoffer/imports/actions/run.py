@@ -16,7 +16,8 @@ from localoffer.imports.formats.row import Refused, on_one_line
 from localoffer.imports.reader import BATCH, Reading
 from localoffer.imports.term_mapping import Terms
 from localoffer.imports.types import Listing
-from localoffer.imports.writer.batch import ADDED, CHANGED, LISTINGS_PER_TRANSACTION, UNCHANGED, Batch
+from localoffer.imports.writer.batch import LISTINGS_PER_TRANSACTION, Batch
+from localoffer.imports.writer.results import ADDED, CHANGED, UNCHANGED
 from localoffer.imports.writer.undo_log import Changed
 from localoffer.listings.change_log import note
 from localoffer.listings.provenance import IMPORTED, reason

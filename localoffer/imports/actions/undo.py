@@ -13,8 +13,8 @@ from django.db.models import Max, ProtectedError, Q
 from django.utils import timezone
 
 from localoffer.imports.actions.apply import NotNow
-from localoffer.imports.writer.batch import ORDER, PARTS, PLACE_PARTS
 from localoffer.imports.writer.bulk_history import create_with_history, update_with_history
+from localoffer.imports.writer.tables import ORDER, PARTS, PLACE_PARTS
 from localoffer.listings.change_log import note
 from localoffer.listings.provenance import IMPORTED, UNDONE, reason
 from localoffer.models import (

@@ -23,7 +23,8 @@ from wagtail.admin.widgets.button import HeaderButton
 from localoffer.admin_base.tables import DayColumn
 from localoffer.admin_base.views import AdminScreen, WorkListViewSet
 from localoffer.listings.freshness import rules
-from localoffer.listings.presenters import every_way, public_listing
+from localoffer.listings.presenters.contacts import every_way
+from localoffer.listings.presenters.listing import public_listing
 from localoffer.models import ReviewRequest, ReviewSettings, Service
 from localoffer.reviews.actions import call
 from localoffer.reviews.actions.confirm import provider_role

@@ -19,7 +19,7 @@ from localoffer.imports.actions.run import import_services
 from localoffer.imports.diff import values_of
 from localoffer.imports.sources import rows
 from localoffer.imports.term_mapping import BadMapping, Terms
-from localoffer.imports.writer.batch import ORDER
+from localoffer.imports.writer.tables import ORDER
 from localoffer.models import (
     CheckedBy,
     Contact,

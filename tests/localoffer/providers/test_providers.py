@@ -22,7 +22,7 @@ from localoffer.bootstrap import set_up_rules_for_changes
 from localoffer.imports.actions.run import import_services
 from localoffer.listings.actions.restore import moments, preview, restore, version_at
 from localoffer.listings.actions.suspend import suspend
-from localoffer.listings.presenters import public_listing
+from localoffer.listings.presenters.listing import public_listing
 from localoffer.listings.questionnaire import SEVEN
 from localoffer.models import (
     AccessFact,

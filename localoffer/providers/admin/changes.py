@@ -1,23 +1,20 @@
-"""The moderators' screens of providers: what they changed, decided field by field; what they claim; who they are; and
-which fields take effect at once."""
+"""Admin views for moderating providers' changes field by field, and for choosing which fields take effect at once."""
 
 import json
-from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any
 
 from django import forms
 from django.core.exceptions import PermissionDenied
 from django.db.models import QuerySet
-from django.http import Http404, HttpRequest, HttpResponse
+from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import URLPattern, path, reverse
 from django.utils.functional import cached_property
-from django.views.generic import DetailView, FormView, TemplateView, View
+from django.views.generic import TemplateView, View
 from django.views.generic.detail import SingleObjectMixin
 from wagtail.admin import messages
 from wagtail.admin.filters import WagtailFilterSet
-from wagtail.admin.forms import WagtailAdminModelForm
 from wagtail.admin.panels import FieldPanel, ObjectList
 from wagtail.admin.ui.tables import BooleanColumn, Column, TitleColumn
 from wagtail.admin.views import generic
@@ -26,10 +23,10 @@ from wagtail.admin.widgets import AdminAutoHeightTextInput
 
 from localoffer.admin_base.tables import DayColumn
 from localoffer.admin_base.views import AdminScreen, ToDoFilter, WorkListViewSet
-from localoffer.models import ChangeRule, Claim, ClaimState, Patch, PatchRow, ProviderAccess, RowState, Service, Trust
+from localoffer.models import ChangeRule, Patch, PatchRow, RowState
 from localoffer.providers import editable_fields
-from localoffer.providers.actions import changes, claims
-from localoffer.providers.actions.trust import accepted_in_a_row, is_trusted, set_trust
+from localoffer.providers.actions import changes
+from localoffer.providers.admin.links import url_for_listing
 from localoffer.providers.diff import Piece, marked
 from localoffer.providers.editable_fields import Change
 from localoffer.providers.forms.change import FieldForm
@@ -37,9 +34,6 @@ from localoffer.providers.preview import preview_page
 
 TAKE, AMEND, REFUSE, LATER = RowState.TAKEN.value, RowState.AMENDED.value, RowState.REFUSED.value, ""
 ACTS = [(TAKE, "Take it"), (AMEND, "Take it with other words"), (REFUSE, "Refuse it"), (LATER, "Decide later")]
-
-
-# What providers changed
 
 
 class ChangeFilter(ToDoFilter):
@@ -125,13 +119,6 @@ class OnChanges(AdminScreen, SingleObjectMixin):
         return [(reverse(self.index_url_name), "Changes from providers")]
 
 
-def _listing_url(listing: Service, user: Any) -> str:
-    """Its form for who may write listings, else its public page; empty where it has none."""
-    if user.has_perm("localoffer.change_service"):
-        return reverse("service:edit", args=(listing.pk,))
-    return listing.get_absolute_url() if listing.is_public else ""
-
-
 class ChangeView(OnChanges, TemplateView):
     """Each field: what it was, what the provider would have, what stands there now if that is something else; to be
     taken, taken with other words, refused or left for later."""
@@ -195,7 +182,7 @@ class ChangeView(OnChanges, TemplateView):
             rows=rows,
             problem=self.problem,
             is_theirs=is_theirs,
-            listing_url=_listing_url(self.object.service, self.request.user),
+            listing_url=url_for_listing(self.object.service, self.request.user),
             waits=not harmless,
             preview_url=reverse(self.preview_url_name, args=(self.object.pk,)),
             seen_url=reverse(self.seen_url_name, args=(self.object.pk,)),
@@ -333,270 +320,6 @@ def _state(patch: Patch) -> str:
         return f"{waits} to decide"
     at_once = any(row.state == RowState.AT_ONCE for row in patch.rows.all())
     return "Took effect at once: to look at" if at_once and not patch.seen_at else "Decided"
-
-
-# Who says that a listing is theirs
-
-
-class AcceptForm(forms.Form):
-    """What whoever claimed looks after from now on."""
-
-    only_this = forms.TypedChoiceField(
-        label="What they look after",
-        choices=[("", "All listings of the organisation"), ("yes", "This listing only")],
-        coerce=bool,
-        required=False,
-        widget=forms.RadioSelect,
-    )
-    reason = forms.CharField(
-        label="Anything to tell them", required=False, max_length=2_000, widget=AdminAutoHeightTextInput
-    )
-
-
-class AcceptNewForm(WagtailAdminModelForm):
-    """Whose the new listing is. Naming an organisation we know hands over none of its other listings by itself."""
-
-    only_this = forms.TypedChoiceField(
-        label="What they look after",
-        choices=[("yes", "This listing only"), ("", "All listings of the organisation")],
-        coerce=bool,
-        required=False,
-        initial="yes",
-        widget=forms.RadioSelect,
-    )
-    reason = AcceptForm.base_fields["reason"]
-
-    class Meta:
-        model = Claim
-        fields = ["organization"]
-
-
-class RefuseForm(forms.Form):
-    reason = forms.CharField(label="Why", max_length=2_000, widget=AdminAutoHeightTextInput, help_text="They read it.")
-
-
-class ClaimFilterSet(WagtailFilterSet):
-    class Meta:
-        model = Claim
-        fields = ["state", "is_new"]
-
-
-class ClaimIndexView(generic.IndexView):
-    page_title = "Claims"
-
-    def get_base_queryset(self) -> QuerySet:
-        return Claim.objects.work_first()
-
-
-class OneClaim(AdminScreen, SingleObjectMixin):
-    """A claim."""
-
-    model = Claim
-    header_icon = "key"
-    permission_required = "change"
-    index_url_name = ""
-    detail_url_name = ""
-    act_url_name = ""
-
-    def get_queryset(self) -> QuerySet:
-        return Claim.objects.select_related("service__organization", "organization")
-
-    def get_page_title(self) -> str:
-        return self.object.name
-
-    def get_page_subtitle(self) -> str:
-        return "A new listing" if self.object.is_new else "Claimed by somebody"
-
-    def way_here(self) -> list[tuple[str, str]]:
-        return [(reverse(self.index_url_name), "Claims")]
-
-    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        owner = self.object.service.organization if self.object.service else self.object.organization
-        others = owner.services.order_by("name") if owner else ()
-        claimed = self.object.service
-        listing_url = _listing_url(claimed, self.request.user) if claimed else ""
-        return super().get_context_data(owner=owner, others=others, listing_url=listing_url, **kwargs)
-
-
-class ClaimView(OneClaim, DetailView):
-    """What they say, how we can tell, and which listings they would look after."""
-
-    template_name = "localoffer/admin/providers/claim.html"
-
-    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        waits = self.object.state == ClaimState.WAITING
-        acts = [
-            (label, reverse(self.act_url_name, args=(self.object.pk, act)))
-            for act, label in (("accept", "Accept"), ("refuse", "Refuse"))
-        ]
-        return super().get_context_data(acts=acts if waits else [], **kwargs)
-
-
-class ClaimActView(OneClaim, FormView):
-    """Accepts or refuses."""
-
-    template_name = "localoffer/admin/providers/claim_act.html"
-
-    def setup(self, request: HttpRequest, *args: Any, **kwargs: Any) -> None:
-        super().setup(request, *args, **kwargs)
-        if kwargs["act"] not in ("accept", "refuse"):
-            raise Http404
-        self.object = self.get_object()
-
-    def get_form_class(self) -> type[Any]:
-        if self.kwargs["act"] == "refuse":
-            return RefuseForm
-        return AcceptNewForm if self.object.is_new else AcceptForm
-
-    def get_form_kwargs(self) -> dict[str, Any]:
-        given = super().get_form_kwargs()
-        return given | {"instance": self.object} if self.get_form_class() is AcceptNewForm else given
-
-    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        label = "Accept" if self.kwargs["act"] == "accept" else "Refuse"
-        back = reverse(self.detail_url_name, args=(self.object.pk,))
-        return super().get_context_data(label=label, back_url=back, **kwargs)
-
-    def form_valid(self, form: Any) -> HttpResponse:
-        if not self.request.user.is_authenticated:
-            raise PermissionDenied
-        does: Callable[..., Any] = claims.accept if self.kwargs["act"] == "accept" else claims.refuse
-        try:
-            does(claim=Claim.objects.get(pk=self.object.pk), by=self.request.user, **form.cleaned_data)
-        except claims.RefusedError as refused:
-            form.add_error(None, str(refused))
-            return self.form_invalid(form)
-        messages.success(self.request, "Done. They have an e-mail.")
-        return redirect(reverse(self.index_url_name))
-
-
-class ClaimViewSet(WorkListViewSet):
-    """Claims come from providers."""
-
-    model = Claim
-    name = "claims"
-    icon = "key"
-    menu_label = "Claims of providers"
-    index_view_class = ClaimIndexView
-    form_fields = ["role"]
-    filterset_class = ClaimFilterSet
-
-    @cached_property
-    def list_display(self) -> list[Column]:
-        return [
-            TitleColumn("name", label="Listing", url_name=self.get_url_name("detail")),
-            BooleanColumn("is_new", label="New"),
-            Column("get_state_display", label="Status"),
-            Column("email", label="From", classname="on-wide-screens"),
-            DayColumn("received_on", label="Received", sort_key="received_on"),
-        ]
-
-    def get_urlpatterns(self) -> list[URLPattern]:
-        return [
-            path("", self.index_view, name="index"),
-            path("results/", self.index_results_view, name="index_results"),
-            path("<int:pk>/", self.screen(ClaimView), name="detail"),
-            path("<int:pk>/<slug:act>/", self.screen(ClaimActView), name="act"),
-        ]
-
-
-# Who looks after what
-
-
-class ProviderIndexView(generic.IndexView):
-    page_title = "Providers"
-
-    def get_base_queryset(self) -> QuerySet:
-        return ProviderAccess.objects.select_related("provider", "organization", "service")
-
-
-class TrustForm(forms.Form):
-    trust = forms.ChoiceField(
-        label="What is of little harm takes effect at once", choices=Trust.choices, widget=forms.RadioSelect
-    )
-
-
-class EndAccessView(AdminScreen, SingleObjectMixin, FormView):
-    """Ends what somebody looks after; and says whether we trust them."""
-
-    model = ProviderAccess
-    template_name = "localoffer/admin/providers/end_access.html"
-    header_icon = "user"
-    permission_required = "change"
-    page_title = "Provider"
-    form_class = forms.Form
-    index_url_name = ""
-    trust_url_name = ""
-
-    def setup(self, request: HttpRequest, *args: Any, **kwargs: Any) -> None:
-        super().setup(request, *args, **kwargs)
-        self.object = self.get_object()
-
-    def way_here(self) -> list[tuple[str, str]]:
-        return [(reverse(self.index_url_name), "Providers")]
-
-    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        provider, given = self.object.provider, kwargs.get("form")
-        return super().get_context_data(
-            trust_form=given if isinstance(given, TrustForm) else TrustForm(initial={"trust": provider.trust}),
-            trust_url=reverse(self.trust_url_name, args=(self.object.pk,)),
-            trusted=is_trusted(provider),
-            in_a_row=accepted_in_a_row(provider, most=100),
-            **kwargs,
-        )
-
-    def form_valid(self, form: forms.Form) -> HttpResponse:
-        if not self.request.user.is_authenticated:
-            raise PermissionDenied
-        if self.object.ended_on is None:
-            claims.end_access(access=self.object, by=self.request.user)
-        messages.success(self.request, f"{self.object.provider} no longer looks after {self.object.of}.")
-        return redirect(reverse(self.index_url_name))
-
-
-class TrustView(EndAccessView):
-    """Says whether we trust a provider, in all they look after."""
-
-    form_class = TrustForm
-
-    def form_valid(self, form: forms.Form) -> HttpResponse:
-        if not self.request.user.is_authenticated:
-            raise PermissionDenied
-        set_trust(provider=self.object.provider, trust=form.cleaned_data["trust"], by=self.request.user)
-        messages.success(self.request, f"Noted for {self.object.provider}.")
-        return redirect(reverse(self.index_url_name))
-
-
-class ProviderViewSet(WorkListViewSet):
-    """Who looks after what comes from claims, and ends here."""
-
-    model = ProviderAccess
-    name = "providers"
-    icon = "user"
-    menu_label = "Providers"
-    index_view_class = ProviderIndexView
-    form_fields = ["role"]
-    leads_to = ("index", "trust")
-    search_fields = ["provider__email", "organization__name", "service__name"]
-    search_backend_name = None
-
-    @cached_property
-    def list_display(self) -> list[Column]:
-        return [
-            TitleColumn("provider", label="Provider", url_name=self.get_url_name("end")),
-            Column("of", label="Looks after"),
-            Column("role", label="Role", classname="on-wide-screens"),
-            DayColumn("given_on", label="Since", sort_key="given_on"),
-            DayColumn("ended_on", label="Ended", sort_key="ended_on"),
-        ]
-
-    def get_urlpatterns(self) -> list[URLPattern]:
-        return [
-            path("", self.index_view, name="index"),
-            path("results/", self.index_results_view, name="index_results"),
-            path("<int:pk>/", self.screen(EndAccessView), name="end"),
-            path("<int:pk>/trust/", self.screen(TrustView), name="trust"),
-        ]
 
 
 class ChangeRuleViewSet(ModelViewSet):

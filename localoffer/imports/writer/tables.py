@@ -1,0 +1,46 @@
+"""The models and fields that an import writes."""
+
+from django.db import models
+
+from localoffer.models import (
+    AccessFact,
+    Contact,
+    CostOption,
+    Language,
+    Location,
+    Organization,
+    OrganizationIdentifier,
+    Phone,
+    Schedule,
+    Service,
+    ServiceAnswer,
+    ServiceArea,
+    ServiceAtLocation,
+    ServiceTerm,
+)
+
+PARTS: dict[str, type[models.Model]] = {
+    "schedules": Schedule,
+    "cost_options": CostOption,
+    "contacts": Contact,
+    "phones": Phone,
+    "languages": Language,
+    "service_areas": ServiceArea,
+    "answers": ServiceAnswer,
+}
+PLACE_PARTS = ("schedules", "cost_options", "contacts", "phones")
+LOCATION_FIELDS = (
+    "name", "description", "location_type", "latitude", "longitude", "external_identifier", "external_identifier_type",
+    "address_id", "attention", "address_1", "city", "region", "state_province", "postal_code", "country", "extra",
+)  # fmt: skip
+# Written in this order, since the later ones point to the earlier ones.
+ORDER: tuple[type[models.Model], ...] = (
+    Organization,
+    OrganizationIdentifier,
+    Location,
+    AccessFact,
+    Service,
+    ServiceTerm,
+    ServiceAtLocation,
+    *PARTS.values(),
+)

@@ -1,0 +1,1 @@
+"""Admin views for moderating providers, their claims and their changes."""

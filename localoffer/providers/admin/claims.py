@@ -1,0 +1,188 @@
+"""Admin views for accepting or refusing a provider's claim to a listing."""
+
+from collections.abc import Callable
+from typing import Any
+
+from django import forms
+from django.core.exceptions import PermissionDenied
+from django.db.models import QuerySet
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import redirect
+from django.urls import URLPattern, path, reverse
+from django.utils.functional import cached_property
+from django.views.generic import DetailView, FormView
+from django.views.generic.detail import SingleObjectMixin
+from wagtail.admin import messages
+from wagtail.admin.filters import WagtailFilterSet
+from wagtail.admin.forms import WagtailAdminModelForm
+from wagtail.admin.ui.tables import BooleanColumn, Column, TitleColumn
+from wagtail.admin.views import generic
+from wagtail.admin.widgets import AdminAutoHeightTextInput
+
+from localoffer.admin_base.tables import DayColumn
+from localoffer.admin_base.views import AdminScreen, WorkListViewSet
+from localoffer.models import Claim, ClaimState
+from localoffer.providers.actions import claims
+from localoffer.providers.admin.links import url_for_listing
+
+
+class AcceptForm(forms.Form):
+    """What whoever claimed looks after from now on."""
+
+    only_this = forms.TypedChoiceField(
+        label="What they look after",
+        choices=[("", "All listings of the organisation"), ("yes", "This listing only")],
+        coerce=bool,
+        required=False,
+        widget=forms.RadioSelect,
+    )
+    reason = forms.CharField(
+        label="Anything to tell them", required=False, max_length=2_000, widget=AdminAutoHeightTextInput
+    )
+
+
+class AcceptNewForm(WagtailAdminModelForm):
+    """Whose the new listing is. Naming an organisation we know hands over none of its other listings by itself."""
+
+    only_this = forms.TypedChoiceField(
+        label="What they look after",
+        choices=[("yes", "This listing only"), ("", "All listings of the organisation")],
+        coerce=bool,
+        required=False,
+        initial="yes",
+        widget=forms.RadioSelect,
+    )
+    reason = AcceptForm.base_fields["reason"]
+
+    class Meta:
+        model = Claim
+        fields = ["organization"]
+
+
+class RefuseForm(forms.Form):
+    reason = forms.CharField(label="Why", max_length=2_000, widget=AdminAutoHeightTextInput, help_text="They read it.")
+
+
+class ClaimFilterSet(WagtailFilterSet):
+    class Meta:
+        model = Claim
+        fields = ["state", "is_new"]
+
+
+class ClaimIndexView(generic.IndexView):
+    page_title = "Claims"
+
+    def get_base_queryset(self) -> QuerySet:
+        return Claim.objects.work_first()
+
+
+class OneClaim(AdminScreen, SingleObjectMixin):
+    """A claim."""
+
+    model = Claim
+    header_icon = "key"
+    permission_required = "change"
+    index_url_name = ""
+    detail_url_name = ""
+    act_url_name = ""
+
+    def get_queryset(self) -> QuerySet:
+        return Claim.objects.select_related("service__organization", "organization")
+
+    def get_page_title(self) -> str:
+        return self.object.name
+
+    def get_page_subtitle(self) -> str:
+        return "A new listing" if self.object.is_new else "Claimed by somebody"
+
+    def way_here(self) -> list[tuple[str, str]]:
+        return [(reverse(self.index_url_name), "Claims")]
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        owner = self.object.service.organization if self.object.service else self.object.organization
+        others = owner.services.order_by("name") if owner else ()
+        claimed = self.object.service
+        listing_url = url_for_listing(claimed, self.request.user) if claimed else ""
+        return super().get_context_data(owner=owner, others=others, listing_url=listing_url, **kwargs)
+
+
+class ClaimView(OneClaim, DetailView):
+    """What they say, how we can tell, and which listings they would look after."""
+
+    template_name = "localoffer/admin/providers/claim.html"
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        waits = self.object.state == ClaimState.WAITING
+        acts = [
+            (label, reverse(self.act_url_name, args=(self.object.pk, act)))
+            for act, label in (("accept", "Accept"), ("refuse", "Refuse"))
+        ]
+        return super().get_context_data(acts=acts if waits else [], **kwargs)
+
+
+class ClaimActView(OneClaim, FormView):
+    """Accepts or refuses."""
+
+    template_name = "localoffer/admin/providers/claim_act.html"
+
+    def setup(self, request: HttpRequest, *args: Any, **kwargs: Any) -> None:
+        super().setup(request, *args, **kwargs)
+        if kwargs["act"] not in ("accept", "refuse"):
+            raise Http404
+        self.object = self.get_object()
+
+    def get_form_class(self) -> type[Any]:
+        if self.kwargs["act"] == "refuse":
+            return RefuseForm
+        return AcceptNewForm if self.object.is_new else AcceptForm
+
+    def get_form_kwargs(self) -> dict[str, Any]:
+        given = super().get_form_kwargs()
+        return given | {"instance": self.object} if self.get_form_class() is AcceptNewForm else given
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        label = "Accept" if self.kwargs["act"] == "accept" else "Refuse"
+        back = reverse(self.detail_url_name, args=(self.object.pk,))
+        return super().get_context_data(label=label, back_url=back, **kwargs)
+
+    def form_valid(self, form: Any) -> HttpResponse:
+        if not self.request.user.is_authenticated:
+            raise PermissionDenied
+        does: Callable[..., Any] = claims.accept if self.kwargs["act"] == "accept" else claims.refuse
+        try:
+            does(claim=Claim.objects.get(pk=self.object.pk), by=self.request.user, **form.cleaned_data)
+        except claims.RefusedError as refused:
+            form.add_error(None, str(refused))
+            return self.form_invalid(form)
+        messages.success(self.request, "Done. They have an e-mail.")
+        return redirect(reverse(self.index_url_name))
+
+
+class ClaimViewSet(WorkListViewSet):
+    """Claims come from providers."""
+
+    model = Claim
+    name = "claims"
+    icon = "key"
+    menu_label = "Claims of providers"
+    index_view_class = ClaimIndexView
+    form_fields = ["role"]
+    filterset_class = ClaimFilterSet
+
+    @cached_property
+    def list_display(self) -> list[Column]:
+        return [
+            TitleColumn("name", label="Listing", url_name=self.get_url_name("detail")),
+            BooleanColumn("is_new", label="New"),
+            Column("get_state_display", label="Status"),
+            Column("email", label="From", classname="on-wide-screens"),
+            DayColumn("received_on", label="Received", sort_key="received_on"),
+        ]
+
+    def get_urlpatterns(self) -> list[URLPattern]:
+        return [
+            path("", self.index_view, name="index"),
+            path("results/", self.index_results_view, name="index_results"),
+            path("<int:pk>/", self.screen(ClaimView), name="detail"),
+            path("<int:pk>/<slug:act>/", self.screen(ClaimActView), name="act"),
+        ]

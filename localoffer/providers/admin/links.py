@@ -1,0 +1,14 @@
+"""Links shared by the admin views for changes and claims."""
+
+from typing import Any
+
+from django.urls import reverse
+
+from localoffer.models import Service
+
+
+def url_for_listing(listing: Service, user: Any) -> str:
+    """Its form for who may write listings, else its public page; empty where it has none."""
+    if user.has_perm("localoffer.change_service"):
+        return reverse("service:edit", args=(listing.pk,))
+    return listing.get_absolute_url() if listing.is_public else ""

@@ -1,0 +1,41 @@
+"""The fields of a listing that a provider can change, and how each is asked for, read and saved.
+
+Values are stored as JSON, because a change request may wait for weeks. A related row, such as a schedule or a price, is
+one field, and None deletes it. A key names one field of one listing: `name`, `schedule-12`, `schedule-new`,
+`access-<place>-hoist`. Other packages use the names in `__all__`; the field classes are internal.
+"""
+
+from localoffer.providers.editable_fields.base import NEW, Change, GoneError, Value, same
+from localoffer.providers.editable_fields.registry import BY_CODE, FIELDS, PAGES, field_of
+from localoffer.providers.editable_fields.schedules import TIMES
+from localoffer.providers.editable_fields.values import (
+    keep,
+    label_of,
+    locations,
+    preview,
+    read,
+    shown,
+    with_parts,
+    wrong_in,
+)
+
+__all__ = [
+    "BY_CODE",
+    "FIELDS",
+    "NEW",
+    "PAGES",
+    "TIMES",
+    "Change",
+    "GoneError",
+    "Value",
+    "field_of",
+    "keep",
+    "label_of",
+    "locations",
+    "preview",
+    "read",
+    "same",
+    "shown",
+    "with_parts",
+    "wrong_in",
+]

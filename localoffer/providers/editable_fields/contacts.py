@@ -1,0 +1,150 @@
+"""Fields for phone numbers, named contacts and languages."""
+
+from collections.abc import Mapping
+from copy import copy
+from datetime import date
+from typing import Any
+
+from django import forms
+from django.core.exceptions import ValidationError
+
+from localoffer.lib.contacts import is_a_person
+from localoffer.models import Contact, Language, Phone, Service, Term
+from localoffer.privacy.actions import take_back_agreement
+from localoffer.providers.editable_fields.base import Input, Value, clean_text
+from localoffer.providers.editable_fields.parts import Part
+from search.lib import dates
+
+
+class Numbers(Part):
+    model, relation, noun = Phone, "phones", "number"
+
+    def of(self, part: Phone) -> dict[str, Any]:
+        return {"number": part.number, "for": part.description}
+
+    def set(self, part: Phone, value: dict[str, Any]) -> None:
+        part.number, part.description = value["number"], value["for"]
+
+    def asked(self, value: Value) -> Input:
+        return {
+            "number": forms.CharField(label="Phone number", max_length=100, required=False),
+            "for": forms.CharField(
+                label="What is it for?",
+                help_text="For example, bookings. A person’s own number goes under “Whom to ask for”, once they agree.",
+                max_length=255,
+                required=False,
+            ),
+        }
+
+    def given(self, cleaned: Mapping[str, Any], old: Value) -> dict[str, Any]:
+        return {"number": clean_text(cleaned.get("number") or ""), "for": clean_text(cleaned.get("for") or "")}
+
+    def check(self, given: dict[str, Any]) -> None:
+        if sum(each.isdigit() for each in given["number"]) < 3:
+            raise ValidationError({"number": "Write the number with its figures, or tick that it is to be taken away."})
+
+    def shown(self, value: Value) -> str:
+        return "" if value is None else ": ".join(filter(None, (value["for"], value["number"])))
+
+    def label_of(self, key: str, value: Value) -> str:
+        return f"Phone: {self.shown(value)}" if value else "A new phone number"
+
+
+class People(Part):
+    """Whom to ask for. Only who is public already is shown; whoever is written down, or written over, has to agree anew."""
+
+    model, relation, noun = Contact, "contacts", "person or team"
+    words = ("name", "role", "phone", "email")
+
+    def parts(self, service: Service) -> list[Any]:
+        return [each for each in super().parts(service) if each.is_public]
+
+    def is_withdrawn(self, proposed: Value) -> bool:
+        return proposed is None
+
+    def take_away(self, part: Contact) -> None:
+        """Words that repeat what is theirs alone lose it, as they do of who never agreed."""
+        take_back_agreement(part)
+        super().take_away(part)
+
+    def keep(self, service: Service, key: str, value: Value, *, by: Any, reason: str) -> None:
+        """Who is written over with somebody else is gone like who is taken away."""
+        before = self._found(service, key)
+        if before and value and value["name"] != before.name:
+            take_back_agreement(copy(before))  # or nobody would stand here to write over
+        super().keep(service, key, value, by=by, reason=reason)
+
+    def of(self, part: Contact) -> dict[str, Any]:
+        said = {"name": part.name, "role": part.title, "phone": part.phone, "email": part.email}
+        return said | {"agreed": part.agreed_on.isoformat() if part.agreed_on else None}
+
+    def set(self, part: Contact, value: dict[str, Any]) -> None:
+        part.name, part.title, part.phone, part.email = (value[name] for name in self.words)
+        part.is_personal = part.is_personal or is_a_person(part.name)
+        part.agreed_on = date.fromisoformat(value["agreed"])
+        part.agreed_with = f"{part}, as the provider says"[:255]
+
+    def asked(self, value: Value) -> Input:
+        return {
+            "name": forms.CharField(label="Name", max_length=255, required=False),
+            "role": forms.CharField(
+                label="Job or team", help_text="For example, the office.", max_length=255, required=False
+            ),
+            "phone": forms.CharField(label="Their phone number", max_length=100, required=False),
+            "email": forms.EmailField(label="Their e-mail address", required=False),
+            "agreed": forms.BooleanField(label="They agree that everybody can read this", required=False),
+        }
+
+    def initial(self, value: Value) -> dict[str, Any]:
+        return super().initial(value) | {"agreed": False}
+
+    def given(self, cleaned: Mapping[str, Any], old: Value) -> dict[str, Any]:
+        said: dict[str, Any] = {name: clean_text(cleaned.get(name) or "") for name in self.words}
+        if old and all(said[name] == old[name] for name in self.words):
+            return dict(old)
+        if any(said.values()) and not cleaned.get("agreed"):
+            raise ValidationError({"agreed": "Ask them first. Tick this when they agree."})
+        return said | {"agreed": dates.today().isoformat() if any(said.values()) else None}
+
+    def check(self, given: dict[str, Any]) -> None:
+        if not any(given[name] for name in self.words):
+            raise ValidationError({"name": "Say whom to ask for, or tick that they are to be taken away."})
+
+    def shown(self, value: Value) -> str:
+        return "" if value is None else ", ".join(filter(None, (value[name] for name in self.words)))
+
+    def label_of(self, key: str, value: Value) -> str:
+        return f"Whom to ask for: {value['name'] or value['role'] or self.shown(value)}" if value else "Somebody new"
+
+
+class Languages(Part):
+    """Languages that the listing is given in. A name that we know brings its code with it."""
+
+    model, relation, noun, at_places = Language, "languages", "language", False
+
+    def of(self, part: Language) -> dict[str, Any]:
+        return {"name": str(part)}
+
+    def set(self, part: Language, value: dict[str, Any]) -> None:
+        if str(part) != value["name"]:
+            known = Term.objects.of("language").filter(name__iexact=value["name"]).first()
+            part.name, part.code = value["name"], known.code if known else ""
+
+    def asked(self, value: Value) -> Input:
+        return {"name": forms.CharField(label="Language", max_length=100, required=False)}
+
+    def given(self, cleaned: Mapping[str, Any], old: Value) -> dict[str, Any]:
+        return {"name": clean_text(cleaned.get("name") or "")}
+
+    def check(self, given: dict[str, Any]) -> None:
+        if not given["name"]:
+            raise ValidationError({"name": "Write the language, or tick that it is to be taken away."})
+
+    def shown(self, value: Value) -> str:
+        return "" if value is None else str(value["name"])
+
+    def label_of(self, key: str, value: Value) -> str:
+        return f"Language: {self.shown(value)}" if value else "A new language"
+
+
+PHONES = Numbers("phone", "contact", "Phone numbers")

@@ -1,0 +1,74 @@
+"""The field for prices."""
+
+from collections.abc import Mapping
+from decimal import Decimal
+from typing import Any
+
+from django import forms
+from django.core.exceptions import ValidationError
+
+from localoffer.lib.formatting import whose
+from localoffer.models import CostOption, Payer
+from localoffer.providers.editable_fields.base import COST, Input, Value, clean_text
+from localoffer.providers.editable_fields.parts import Part
+from localoffer.providers.form_fields import PoundsField
+
+
+class Prices(Part):
+    model, relation, noun = CostOption, "cost_options", "price"
+    says_nothing = ("payer",)
+
+    def of(self, part: CostOption) -> dict[str, Any]:
+        amount = None if part.amount is None else f"{part.amount:.2f}"
+        return {"option": part.option, "amount": amount, "per": part.amount_description, "payer": part.payer}
+
+    def set(self, part: CostOption, value: dict[str, Any]) -> None:
+        part.option, part.amount_description, part.payer = value["option"], value["per"], value["payer"]
+        part.amount = None if value["amount"] is None else Decimal(value["amount"])
+
+    def asked(self, value: Value) -> Input:
+        payers = [("", "Nobody in particular"), *Payer.choices]
+        return {
+            "option": forms.CharField(label="What is it for?", max_length=255, required=False),
+            "amount": PoundsField(
+                label="How many pounds?",
+                help_text="Write 0 if it is free.",
+                min_value=0,
+                max_digits=10,
+                decimal_places=2,
+                required=False,
+            ),
+            "per": forms.CharField(
+                label="For how long or how much?",
+                help_text="For example, a session.",
+                max_length=255,
+                required=False,
+            ),
+            "payer": forms.ChoiceField(label="Who pays it?", choices=payers, widget=forms.RadioSelect, required=False),
+        }
+
+    def given(self, cleaned: Mapping[str, Any], old: Value) -> dict[str, Any]:
+        amount = cleaned.get("amount")
+        return {
+            "option": clean_text(cleaned.get("option") or ""),
+            "amount": None if amount is None else f"{amount:.2f}",
+            "per": clean_text(cleaned.get("per") or ""),
+            "payer": cleaned.get("payer") or "",
+        }
+
+    def check(self, given: dict[str, Any]) -> None:
+        if given["amount"] is None and not given["per"]:
+            raise ValidationError({"amount": "Say how many pounds, or tick that this price is to be taken away."})
+
+    def shown(self, value: Value) -> str:
+        if value is None:
+            return ""
+        amount = "" if value["amount"] is None else f"£{value['amount']}"
+        payer = str(dict(Payer.choices).get(value["payer"], ""))
+        return ", ".join(filter(None, (whose(payer, value["option"]), " ".join(filter(None, (amount, value["per"]))))))
+
+    def label_of(self, key: str, value: Value) -> str:
+        return f"Price: {self.shown(value)}" if value else "A new price"
+
+
+PRICES = Prices("price", "cost", "Prices", harm=COST)

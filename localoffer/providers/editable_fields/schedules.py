@@ -1,0 +1,182 @@
+"""Fields for days and times, and for cancelled dates."""
+
+from collections.abc import Iterator, Mapping
+from datetime import date, time
+from typing import Any
+
+from django import forms
+from django.core.exceptions import ValidationError
+
+from localoffer.models import Frequency, Schedule, Season, Service
+from localoffer.providers.editable_fields.base import Change, Field, GoneError, Input, Value, day_in_words
+from localoffer.providers.editable_fields.parts import Part
+from localoffer.providers.form_fields import ClockField, DayField
+from localoffer.schedules.descriptions import DAY_NAMES, in_words, pattern
+from localoffer.schedules.occurrences import DAYS
+from search.lib import dates
+
+# Of a month, as Open Referral UK counts them in `byday`.
+WEEKS = {"1": "first", "2": "second", "3": "third", "4": "fourth", "-1": "last"}
+
+
+class Times(Part):
+    """Days of every week, or of one week of each month; or one day. Any other pattern keeps its days."""
+
+    model, relation, noun = Schedule, "schedules", "time"
+    says_nothing = ("season", "week")
+
+    def of(self, part: Schedule) -> dict[str, Any]:
+        value: dict[str, Any] = {}
+        if part.is_one_off:
+            value["day"] = part.valid_from.isoformat() if part.valid_from else None
+        elif ticks := _ticks(part):
+            value |= ticks
+        else:
+            value["words"] = pattern(part) or part.description  # to tell it by; it is not asked
+        return value | {"opens": _clock(part.opens_at), "closes": _clock(part.closes_at), "season": part.season}
+
+    def set(self, part: Schedule, value: dict[str, Any]) -> None:
+        if "byday" in value:
+            week = value.get("week", "")
+            part.byday = ",".join(week + day for day in value["byday"])
+            part.freq = Frequency.MONTHLY if week else Frequency.WEEKLY
+        if value.get("day"):
+            part.valid_from = part.valid_to = date.fromisoformat(value["day"])
+        part.opens_at, part.closes_at = _time(value["opens"]), _time(value["closes"])
+        part.season = value["season"]
+
+    def asked(self, value: Value) -> Input:
+        days: Input = {}
+        if value is None or "byday" in value:
+            days["byday"] = forms.MultipleChoiceField(
+                label="Which days?",
+                choices=list(zip(DAYS, DAY_NAMES, strict=True)),
+                widget=forms.CheckboxSelectMultiple,
+                required=False,
+            )
+            days["week"] = forms.ChoiceField(
+                label="Is it every week?",
+                choices=[("", "Every week"), *((code, f"The {nth} of the month only") for code, nth in WEEKS.items())],
+                widget=forms.RadioSelect,
+                required=False,
+            )
+        if value is None or "day" in value:
+            label = "Or is it on one day only?" if value is None else "Which day?"
+            days["day"] = DayField(label=label, help_text="For example, 28/11/2026", required=False)
+        return days | {
+            "opens": ClockField(label="Starts at", help_text="For example, 10:00 or 10am", required=False),
+            "closes": ClockField(label="Ends at", help_text="For example, 16:30 or 4:30pm", required=False),
+            "overnight": forms.BooleanField(label="It ends the next morning", required=False),
+            "season": forms.ChoiceField(
+                label="When in the year?", choices=Season.choices, widget=forms.RadioSelect, initial=Season.ALL_YEAR
+            ),
+        }
+
+    def initial(self, value: Value) -> dict[str, Any]:
+        return super().initial(value) | {"overnight": value is not None and _is_overnight(value)}
+
+    def given(self, cleaned: Mapping[str, Any], old: Value) -> dict[str, Any]:
+        value: dict[str, Any] = {}
+        days = [day for day in DAYS if day in cleaned.get("byday", [])]
+        day = cleaned["day"].isoformat() if cleaned.get("day") else None
+        if (old is None and day) or (old and "day" in old):
+            value["day"] = day
+            if day and day < dates.today().isoformat() and day != (old or {}).get("day"):
+                raise ValidationError({"day": "This day is over. Write one that is still to come."})
+        if (old is None and (days or not day)) or (old and "byday" in old):
+            value["byday"] = days
+            value |= {"week": cleaned["week"]} if cleaned.get("week") else {}
+        if not value:
+            value["words"] = old.get("words", "")
+        value |= {"opens": _clock(cleaned.get("opens")), "closes": _clock(cleaned.get("closes"))}
+        if _is_overnight(value) and not cleaned.get("overnight"):
+            said = "It must end later than it starts. If children stay the night, tick that it ends the next morning."
+            raise ValidationError({"closes": said})
+        return value | {"season": cleaned.get("season") or Season.ALL_YEAR.value}
+
+    def check(self, given: dict[str, Any]) -> None:
+        if "byday" in given and not given["byday"]:
+            raise ValidationError({"byday": "Choose the days it is on, or tick that this time is to be taken away."})
+        if "day" in given and not given["day"]:
+            raise ValidationError({"day": "Say on which day it is."})
+        if "day" in given and "byday" in given:
+            raise ValidationError(
+                {"day": "Tick days of the week or write one day, not both. You can add the other after."}
+            )
+        if given["closes"] and not given["opens"]:
+            raise ValidationError({"opens": "Say when it starts."})
+
+    def shown(self, value: Value) -> str:
+        if value is None:
+            return ""
+        day = day_in_words(date.fromisoformat(value["day"])) if value.get("day") else ""
+        days = in_words([name for code, name in zip(DAYS, DAY_NAMES, strict=True) if code in value.get("byday", [])])
+        if value.get("week"):
+            days = f"the {WEEKS[value['week']]} {days} of the month"
+        hours = " to ".join(filter(None, (value["opens"], value["closes"])))
+        season = dict(Season.choices).get(value["season"], "") if value["season"] != Season.ALL_YEAR else ""
+        return ", ".join(filter(None, (day or days or value.get("words", ""), hours, str(season).lower())))
+
+    def label_of(self, key: str, value: Value) -> str:
+        return f"Time: {self.shown(value)}" if value else "A new time"
+
+
+TIMES = Times("schedule", "times", "Days and times", at_once=True)
+
+
+class Cancelled(Field):
+    """The cancelled dates of one time. No form asks for them: they are pressed one by one."""
+
+    def _schedule(self, service: Service, key: str) -> Schedule | None:
+        return TIMES._found(service, key.replace(self.code, TIMES.code, 1))
+
+    def changes(self, service: Service) -> Iterator[Change]:
+        return iter(())
+
+    def read(self, service: Service, key: str) -> Value:
+        found = self._schedule(service, key)
+        return [] if found is None else list(found.except_dates or [])
+
+    def write(self, service: Service, key: str, value: Value) -> None:
+        found = self._schedule(service, key)
+        if found is None:
+            raise GoneError("This time is not there any more.")
+        found.except_dates = value
+
+    def keep(self, service: Service, key: str, value: Value, *, by: Any, reason: str) -> None:
+        self.write(service, key, value)
+        found = self._schedule(service, key)
+        assert found is not None
+        found._history_user, found._change_reason = by, reason
+        found.save()
+
+    def inputs(self, value: Value, key: str, service: Service) -> Input:
+        return {}
+
+    def shown(self, value: Value) -> str:
+        return ", ".join(day_in_words(date.fromisoformat(day)) for day in value or [])
+
+
+def _clock(at: time | None) -> str | None:
+    return None if at is None else f"{at:%H:%M}"
+
+
+def _time(said: str | None) -> time | None:
+    return None if said is None else time.fromisoformat(said)
+
+
+def _is_overnight(value: Mapping[str, Any]) -> bool:
+    """Whether a time ends on the day after it starts, as a stay for the night does."""
+    return bool(value["opens"] and value["closes"] and value["closes"] <= value["opens"])
+
+
+def _ticks(schedule: Schedule) -> dict[str, Any]:
+    """The days, and the week of the month, that are ticked for it; nothing where these do not say all of its pattern."""
+    parts = [part.strip() for part in schedule.byday.split(",") if part.strip()]
+    days, weeks = {part[-2:] for part in parts}, {part[:-2] for part in parts}
+    if len(weeks) != 1 or not days <= set(DAYS) or schedule.interval > 1:
+        return {}
+    ticked, week = {"byday": [day for day in DAYS if day in days]}, weeks.pop()
+    if week:
+        return ticked | {"week": week} if week in WEEKS and schedule.freq == Frequency.MONTHLY else {}
+    return ticked if schedule.freq in ("", Frequency.WEEKLY) else {}
