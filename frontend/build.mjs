@@ -32,4 +32,4 @@ writeFileSync(
   "/*! govuk-frontend, (c) Crown copyright, MIT licence: see LICENCE-govuk-frontend.txt */\n" +
     script.replace(/\n?\/\/# sourceMappingURL=.*\s*$/, "\n"),
 );
-copyFileSync(join(here, "LICENCE-govuk-frontend.txt"), join(out, "LICENCE-govuk-frontend.txt"));
+copyFileSync(join(here, "..", "licenses", "govuk-frontend.txt"), join(out, "LICENCE-govuk-frontend.txt"));

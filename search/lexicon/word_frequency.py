@@ -4,7 +4,7 @@ climbing and not for claiming. Pure. The counts are `data/word_usage.npz`, which
     python -m search.lexicon.word_frequency /usr/share/dict/british-english
 
 makes of the invented texts of `data/asked_and_offered.csv` and of a dictionary, a word a line (SCOWL, Debian's `wbritish`:
-`data/word_usage.LICENCE`). Nothing is learned from what families type."""
+`licenses/scowl.txt`). Nothing is learned from what families type."""
 
 import sys
 from collections import Counter
