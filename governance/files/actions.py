@@ -14,8 +14,8 @@ from governance.files import storage, validators
 from governance.ledger import chain
 from governance.ledger.actors import Actor, person_of
 from governance.models import KeptFile
-from signpost import limits
-from signpost.limits import LimitError, format_size
+from signpost.inputs import limits
+from signpost.inputs.limits import LimitError, format_size
 
 # What a file of that kind begins with; an Office file is a ZIP archive with a certain member.
 _BEGINS = {".pdf": b"%PDF-", ".png": b"\x89PNG\r\n\x1a\n", ".jpg": b"\xff\xd8\xff", ".jpeg": b"\xff\xd8\xff"}

@@ -14,8 +14,8 @@ from django.utils import timezone
 
 from governance.models import Attendance
 from governance.states import Outcome
-from signpost import bounded_readers, limits
-from signpost.limits import LimitError
+from signpost.inputs import bounded_readers, limits
+from signpost.inputs.limits import LimitError
 
 # The service sets people's HTML inside its XML as it is, well-formed or not.
 # An unclosed element matches to the end of the text, so that the search does not start again at every later one.

@@ -18,8 +18,8 @@ from localoffer.imports.term_mapping import Terms, vocabularies_for
 from localoffer.lib.safe_markdown import refusals
 from localoffer.lib.text import legible
 from localoffer.models import GuideIndexPage, GuideKind, GuidePage, GuideTerm
-from signpost import bounded_readers, limits
-from signpost.limits import LimitError
+from signpost.inputs import bounded_readers, limits
+from signpost.inputs.limits import LimitError
 from signpost.transactions import batch_transaction
 
 FRONT = re.compile(

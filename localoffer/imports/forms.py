@@ -6,8 +6,8 @@ from django import forms
 
 from localoffer.imports.formats import csv_table
 from localoffer.models import Source
-from signpost import limits
-from signpost.uploads import FileSizeValidator
+from signpost.inputs import limits
+from signpost.inputs.uploads import FileSizeValidator
 
 KINDS = (".json", ".ndjson", ".jsonl", *csv_table.ENDINGS)
 

@@ -15,8 +15,8 @@ from typing import IO, Any
 from localoffer.imports.exceptions import Broken, Unreadable
 from localoffer.imports.formats import csv_table
 from localoffer.lib import safe_http
-from signpost import bounded_json, limits
-from signpost.limits import LimitError, format_size
+from signpost.inputs import bounded_json, limits
+from signpost.inputs.limits import LimitError, format_size
 
 AGENT = "Signpost importer (Open Referral UK)"
 MOST_PAGES = 10_000

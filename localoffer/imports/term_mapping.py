@@ -8,8 +8,8 @@ from pathlib import Path
 from django.db.models import F, Q
 
 from localoffer.models import Term, TermMapping
-from signpost import bounded_readers, limits
-from signpost.limits import LimitError
+from signpost.inputs import bounded_readers, limits
+from signpost.inputs.limits import LimitError
 
 SPACES = re.compile(r"[\s_\-/&,.]+|\band\b")
 

@@ -27,8 +27,8 @@ from localoffer.imports.forms import ReadForm
 from localoffer.imports.term_mapping import BadMapping, mapping_from
 from localoffer.lib import safe_http, safe_markdown
 from localoffer.models import Service
-from signpost import limits
-from signpost.limits import MB
+from signpost.inputs import limits
+from signpost.inputs.limits import MB
 from tests.localoffer.support.feeds import a_service, run
 
 DEEP_JSON = b"[" * 100_000 + b"]" * 100_000

@@ -12,8 +12,8 @@ from governance.models import Decision, Meeting, Person
 from governance.models.redaction.columns import ERASED
 from governance.rules import exempt_information
 from governance.states import RESOLVABLE
-from signpost import limits
-from signpost.uploads import FileSizeValidator
+from signpost.inputs import limits
+from signpost.inputs.uploads import FileSizeValidator
 
 # What can be chosen as what was resolved.
 OUTCOMES = [(each.value, each.label) for each in RESOLVABLE]

@@ -8,8 +8,8 @@ from django.db.models import QuerySet
 
 from governance.admin.forms.fields import offer
 from governance.models import Body
-from signpost import limits
-from signpost.uploads import FileSizeValidator
+from signpost.inputs import limits
+from signpost.inputs.uploads import FileSizeValidator
 
 
 class ImportForm(forms.Form):

@@ -23,8 +23,8 @@ from governance.ledger import chain as ledger_chain
 from governance.ledger.actors import Actor
 from governance.models import Basis, Body, Decision, Edition, Meeting
 from governance.states import RESOLVABLE, Outcome
-from signpost import bounded_readers, limits
-from signpost.limits import LimitError
+from signpost.inputs import bounded_readers, limits
+from signpost.inputs.limits import LimitError
 from signpost.transactions import batch_transaction
 
 # The headings, as the first line names them. Those of `NEEDED` must be there.

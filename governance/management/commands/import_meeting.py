@@ -11,8 +11,8 @@ from governance.exceptions import Refused
 from governance.imports import moderngov
 from governance.imports.actions.meetings import import_meeting
 from governance.ledger.actors import Command as ByCommand
-from signpost import bounded_readers, limits
-from signpost.limits import LimitError
+from signpost.inputs import bounded_readers, limits
+from signpost.inputs.limits import LimitError
 
 PATIENCE = 30  # seconds
 

@@ -14,8 +14,8 @@ from tqdm import tqdm
 from governance import verify
 from governance.audit import integrity, last_check
 from governance.ledger import chain, checkpoints, signing_keys, triggers
-from signpost import bounded_readers, limits
-from signpost.limits import LimitError
+from signpost.inputs import bounded_readers, limits
+from signpost.inputs.limits import LimitError
 
 # Shown on a terminal, when it takes longer than a second.
 BAR = partial(tqdm, unit=" entries", disable=None, delay=1, leave=False)

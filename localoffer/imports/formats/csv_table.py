@@ -18,8 +18,8 @@ from localoffer.lib.formatting import pounds
 from localoffer.lib.parsers import time_of_day
 from localoffer.listings.questionnaire import SEVEN
 from localoffer.models.locations import written_postcode
-from signpost import bounded_readers, limits
-from signpost.limits import LimitError
+from signpost.inputs import bounded_readers, limits
+from signpost.inputs.limits import LimitError
 
 ENDINGS = (".csv", ".tsv", ".txt")
 SAMPLES = 3

@@ -6,7 +6,7 @@ from email.message import Message
 
 from localoffer.models import ReviewRequest
 from localoffer.reviews.actions.call import came_back
-from signpost import bounded_readers
+from signpost.inputs import bounded_readers
 
 _OURS = re.compile(r"<still-right\.([0-9a-f]{32})@")
 

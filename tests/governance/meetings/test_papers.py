@@ -21,7 +21,7 @@ from governance.meetings import papers as meeting_papers
 from governance.meetings.actions import agenda, papers, schedule
 from governance.models import Access, AgendaItem, KeptFile, Paper
 from governance.states import MeetingState, SubmissionState
-from signpost import limits
+from signpost.inputs import limits
 from tests.factories.files import pdf
 from tests.factories.governance import BY, clock, draft, item, record, settle, submit
 

@@ -191,7 +191,7 @@ def test_every_wrapping_is_read(tmp_path: Path, shape: str) -> None:
 
 
 def test_an_endless_line_is_one_broken_row(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("signpost.limits.MAX_JSON_RECORD_BYTES", 1000)
+    monkeypatch.setattr("signpost.inputs.limits.MAX_JSON_RECORD_BYTES", 1000)
     file = in_file(
         tmp_path / "feed.ndjson", [a_service("One"), a_service("Long", description="x" * 5000), a_service("Two")]
     )

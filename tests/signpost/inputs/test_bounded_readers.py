@@ -5,8 +5,8 @@ import json
 
 import pytest
 
-from signpost import bounded_json, bounded_readers, limits
-from signpost.limits import MB, LimitError
+from signpost.inputs import bounded_json, bounded_readers, limits
+from signpost.inputs.limits import MB, LimitError
 
 
 @pytest.fixture

@@ -1,0 +1,1 @@
+"""Limits on uploads and imports, and the readers that enforce them."""
