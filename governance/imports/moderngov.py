@@ -15,6 +15,7 @@ from django.utils import timezone
 from governance.models import Attendance
 from governance.states import Outcome
 from signpost.inputs import bounded_readers, limits
+from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.limits import LimitError
 
 # The service sets people's HTML inside its XML as it is, well-formed or not.
@@ -45,10 +46,6 @@ _DOUBTFUL = re.compile(
     r"\b(subject to|in principle|conditional|not|never|nor|neither|declin\w+|unable|fail\w*|fell|lost|defeated)\b",
     re.IGNORECASE,
 )
-
-
-class Unreadable(ValueError):
-    """The text is no meeting of Modern.gov; says what is wrong with it."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -83,22 +80,24 @@ class PublishedMeeting:
 
 
 def read(text: bytes) -> PublishedMeeting:
-    """The meeting in the answer of `GetMeeting`. Raises Unreadable."""
+    """The meeting in the answer of `GetMeeting`. Raises UnreadableInputError."""
     try:
         escaped = _MARKED_UP.sub(_kept_apart, text.decode("utf-8-sig"))
         root = bounded_readers.parse_xml(re.sub(r"^\s*<\?xml[^>]*\?>", "", escaped))
         _check_html_size(root)
     except LimitError as error:
-        raise Unreadable(f"The file {error}. Check that it is Modern.gov’s XML for a single meeting.") from error
+        raise UnreadableInputError(
+            f"The file {error}. Check that it is Modern.gov’s XML for a single meeting."
+        ) from error
     except (UnicodeDecodeError, ParseError, DefusedXmlException) as error:
-        raise Unreadable(
+        raise UnreadableInputError(
             f"This is not Modern.gov’s XML: {_wrong_in_words(error)}. Save the answer of GetMeeting as it is, without "
             "opening it, and choose that file."
         ) from error
     meeting = next(_named(root, "meeting"), root)
     number, day = _text(meeting, "meetingid"), _text(meeting, "meetingdate")
     if _number(number) is None or not day:
-        raise Unreadable("There is no meeting in it: it needs a meetingid and a meetingdate.")
+        raise UnreadableInputError("There is no meeting in it: it needs a meetingid and a meetingdate.")
     return PublishedMeeting(
         id=int(number),
         committee=_number(_text(meeting, "committeeid")),
@@ -199,9 +198,9 @@ def _day(said: str) -> date:
             except ValueError:
                 break
             if not _YEARS[0] <= day.year <= _YEARS[1]:
-                raise Unreadable(f"“{said}” is in the year {day.year:04}: put the year right in the file.")
+                raise UnreadableInputError(f"“{said}” is in the year {day.year:04}: put the year right in the file.")
             return day
-    raise Unreadable(f"“{said}” is no day: it needs to be like 18/06/2024.")
+    raise UnreadableInputError(f"“{said}” is no day: it needs to be like 18/06/2024.")
 
 
 def _clock(said: str) -> time:
@@ -215,4 +214,4 @@ def _clock(said: str) -> time:
     try:
         return time(hour, minute)
     except ValueError:
-        raise Unreadable(f"“{said}” is no time of day: it needs to be like 2.00 pm.") from None
+        raise UnreadableInputError(f"“{said}” is no time of day: it needs to be like 2.00 pm.") from None

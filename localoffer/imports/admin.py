@@ -30,7 +30,6 @@ from localoffer.admin_base.views import AdminScreen, WorkListViewSet
 from localoffer.imports.actions.apply import NotNow, apply, choose
 from localoffer.imports.actions.plan import begin, discard, is_empty, keep_table, misses_much, read_into
 from localoffer.imports.actions.undo import ask_again, undo
-from localoffer.imports.exceptions import Unreadable
 from localoffer.imports.formats import csv_table
 from localoffer.imports.forms import ColumnsForm, ReadForm
 from localoffer.imports.reader import listing
@@ -39,6 +38,7 @@ from localoffer.imports.term_mapping import Terms
 from localoffer.models import Choice, ImportPlan, Outcome, PlanRow, PlanState, RowKind, Service, Source, TermMapping
 from localoffer.models.imports import PlanRowQuerySet
 from search.lib import dates
+from signpost.inputs.exceptions import UnreadableInputError
 from signpost.transactions import batch_transaction, batched, update_in_batches
 
 A_PAGE = 25
@@ -429,7 +429,7 @@ def _asks_for_columns(plan: ImportPlan, *, anew: bool) -> bool:
     try:
         with plan.file.open("rb") as file:
             headings = csv_table.headings_of(file)
-    except Unreadable:
+    except UnreadableInputError:
         return False
     return not csv_table.is_known(headings) and (anew or not headings.keys() <= plan.source.columns.keys())
 

@@ -12,10 +12,11 @@ from io import BytesIO
 from pathlib import Path
 from typing import IO, Any
 
-from localoffer.imports.exceptions import Broken, Unreadable
+from localoffer.imports.exceptions import Broken
 from localoffer.imports.formats import csv_table
 from localoffer.lib import safe_http
 from signpost.inputs import bounded_json, limits
+from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.limits import LimitError, format_size
 
 AGENT = "Signpost importer (Open Referral UK)"
@@ -29,7 +30,7 @@ LINES = (".ndjson", ".jsonl")
 
 def rows(place: str, *, source: str = "", columns: Mapping[str, str] | None = None) -> Iterator[Any]:
     """The rows of the file at a path, or of the feed at an address. `columns` says what the columns of a table of
-    `source` hold. Raises Unreadable, also of a table whose columns nobody named (`tables.ColumnsUnknown`)."""
+    `source` hold. Raises UnreadableInputError, also of a table whose columns nobody named (`tables.ColumnsUnknown`)."""
     if place.lower().startswith(("http://", "https://")):
         with tempfile.TemporaryFile() as kept:
             if _is_table(urllib.parse.urlsplit(place).path):
@@ -50,17 +51,17 @@ def rows(place: str, *, source: str = "", columns: Mapping[str, str] | None = No
             else:
                 yield from _lines(_without_mark(file)) if path.suffix.lower() in LINES else _document(file)
     except OSError as error:
-        raise Unreadable(f"{place}: {error.strerror or error}") from None
+        raise UnreadableInputError(f"{place}: {error.strerror or error}") from None
 
 
 def table_at(address: str) -> bytes:
-    """The table at an address of the web; nothing where no table stands there. Raises Unreadable."""
+    """The table at an address of the web; nothing where no table stands there. Raises UnreadableInputError."""
     return _body(address) if _is_table(urllib.parse.urlsplit(address).path) else b""
 
 
 def _check_total_size(size: int) -> None:
     if size > limits.MAX_SERVICES_BYTES:
-        raise Unreadable(f"it is larger than {format_size(limits.MAX_SERVICES_BYTES)}")
+        raise UnreadableInputError(f"it is larger than {format_size(limits.MAX_SERVICES_BYTES)}")
 
 
 def _is_table(path: str) -> bool:
@@ -71,7 +72,7 @@ def _without_mark(file: IO[bytes]) -> IO[bytes]:
     """`file` past the byte order mark, if it has one."""
     start = file.read(4)
     if start.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
-        raise Unreadable("it is UTF-16; save it as UTF-8")
+        raise UnreadableInputError("it is UTF-16; save it as UTF-8")
     file.seek(len(codecs.BOM_UTF8) if start.startswith(codecs.BOM_UTF8) else 0)
     return file
 
@@ -110,18 +111,18 @@ def _prefix(file: IO[bytes]) -> str:
     """Where the rows are. Reads to the end, so that a broken file gives no row at all."""
     start = file.tell()
     if not file.read(1000).strip():
-        raise Unreadable("it is empty")
+        raise UnreadableInputError("it is empty")
     file.seek(start)
     try:
         prefix = bounded_json.find_records(file, ENVELOPES)
     except LimitError as error:
-        raise Unreadable(f"it {error}") from None
+        raise UnreadableInputError(f"it {error}") from None
     except bounded_json.PARSE_ERRORS as error:
         if "trailing garbage" in str(error) and _is_lines(file, start):
-            raise Unreadable("it holds one JSON object a line; name it .ndjson") from None
-        raise Unreadable(f"it is not JSON: {_why(error)}") from None
+            raise UnreadableInputError("it holds one JSON object a line; name it .ndjson") from None
+        raise UnreadableInputError(f"it is not JSON: {_why(error)}") from None
     if prefix is None:
-        raise Unreadable("it holds a single value, not services")
+        raise UnreadableInputError("it holds a single value, not services")
     return prefix
 
 
@@ -149,7 +150,7 @@ def _walk(base: str, kept: IO[bytes]) -> None:
         found, has_pages = _rows_of(*page)
         if found is None and number == 1:
             # Perhaps an apology. It must not make everything seem gone.
-            raise Unreadable("its first page holds no list of services")
+            raise UnreadableInputError("its first page holds no list of services")
         lines = bytearray()
         for row in found or ():
             lines += _line(row) + b"\n"
@@ -163,7 +164,7 @@ def _walk(base: str, kept: IO[bytes]) -> None:
             kept.write(lines)
         if not has_pages:
             return
-    raise Unreadable(f"it goes on for more than {MOST_PAGES} pages")
+    raise UnreadableInputError(f"it goes on for more than {MOST_PAGES} pages")
 
 
 def _line(row: Any) -> bytes:
@@ -199,15 +200,15 @@ def _page(base: str, number: int) -> tuple[bytes, str] | None:
     try:
         prefix = bounded_json.find_records(BytesIO(body), ENVELOPES)
     except LimitError as error:
-        raise Unreadable(f"{address} {error}") from None
+        raise UnreadableInputError(f"{address} {error}") from None
     except bounded_json.PARSE_ERRORS as error:
-        raise Unreadable(f"{address} is not JSON: {_why(error)}") from None
+        raise UnreadableInputError(f"{address} is not JSON: {_why(error)}") from None
     if prefix is None:
-        raise Unreadable("a page holds a single value, not services")
+        raise UnreadableInputError("a page holds a single value, not services")
     return body, prefix
 
 
-class _Answered(Unreadable):
+class _Answered(UnreadableInputError):
     """A server that answers with an error."""
 
     def __init__(self, address: str, code: int) -> None:
@@ -221,11 +222,11 @@ def _body(address: str) -> bytes:
     try:
         said = safe_http.get(address, headers=headers, most=limits.MAX_FEED_PAGE_BYTES + 1, patience=SECONDS_A_PAGE)
     except safe_http.NotReachedError as error:
-        raise Unreadable(f"{address} cannot be read: {_why(error)}") from None
+        raise UnreadableInputError(f"{address} cannot be read: {_why(error)}") from None
     if said.status >= 300:
         raise _Answered(address, said.status)
     if len(said.body) > limits.MAX_FEED_PAGE_BYTES:
-        raise Unreadable(f"{address} is larger than {format_size(limits.MAX_FEED_PAGE_BYTES)}")
+        raise UnreadableInputError(f"{address} is larger than {format_size(limits.MAX_FEED_PAGE_BYTES)}")
     return said.body
 
 

@@ -21,13 +21,13 @@ from governance.imports import moderngov
 from governance.imports.actions import decisions_csv
 from localoffer.guides import importer
 from localoffer.imports import sources
-from localoffer.imports.exceptions import Unreadable
 from localoffer.imports.formats.row import Refused
 from localoffer.imports.forms import ReadForm
 from localoffer.imports.term_mapping import BadMapping, mapping_from
 from localoffer.lib import safe_http, safe_markdown
 from localoffer.models import Service
 from signpost.inputs import limits
+from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.limits import MB
 from tests.localoffer.support.feeds import a_service, run
 
@@ -81,7 +81,7 @@ def test_an_ndjson_line_over_a_limit_is_one_rejected_row(tmp_path, line, message
 def test_a_feed_page_that_is_too_deep_rejects_the_feed(monkeypatch):
     monkeypatch.setattr(safe_http, "get", lambda *args, **kwargs: safe_http.Answered(200, body=DEEP_JSON))
 
-    with pytest.raises(Unreadable, match="page=1 is nested more than"):
+    with pytest.raises(UnreadableInputError, match="page=1 is nested more than"):
         next(sources.rows("https://feed.example/services"))
 
 
@@ -91,7 +91,7 @@ def test_the_total_size_of_a_feed_or_file_is_limited(monkeypatch, tmp_path):
     monkeypatch.setattr(limits, "MAX_SERVICES_BYTES", 50)
 
     for place in ("https://feed.example/services", str(write(tmp_path / "feed.json", body))):
-        with pytest.raises(Unreadable, match="larger than 50 bytes"):
+        with pytest.raises(UnreadableInputError, match="larger than 50 bytes"):
             next(sources.rows(place))
 
 
@@ -104,7 +104,7 @@ def test_an_oversized_mapping_file_is_rejected(tmp_path):
 def test_an_oversized_decisions_file_is_rejected(tmp_path, size, message):
     file = write(tmp_path / "decisions.csv", b"body,outcome,source\nBoard,approved," + b"x" * size * MB)
 
-    with pytest.raises(decisions_csv.Unreadable, match=message):
+    with pytest.raises(UnreadableInputError, match=message):
         list(decisions_csv.rows(file))
 
 
@@ -118,12 +118,12 @@ def test_an_oversized_decisions_file_is_rejected(tmp_path, size, message):
     ],
 )
 def test_moderngov_xml_with_too_much_structure_is_rejected(start, filler, end, message):
-    with pytest.raises(moderngov.Unreadable, match=message):
+    with pytest.raises(UnreadableInputError, match=message):
         moderngov.read(b"<meeting>" + start + filler * 60_000 + end + b"</meeting>")
 
 
 def test_one_moderngov_field_has_its_own_tag_limit():
-    with pytest.raises(moderngov.Unreadable, match="10,000 HTML tags in one field"):
+    with pytest.raises(UnreadableInputError, match="10,000 HTML tags in one field"):
         moderngov.read(b"<htmlbody>" + b"<div>" * 10_001 + b"</htmlbody>")
 
 

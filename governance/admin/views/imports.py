@@ -20,6 +20,7 @@ from governance.exceptions import Refused
 from governance.imports import moderngov
 from governance.imports.actions import decisions_csv, meetings
 from governance.models import Body, Person
+from signpost.inputs.exceptions import UnreadableInputError
 
 
 class Taken(NamedTuple):
@@ -108,6 +109,6 @@ def _done(typed: ImportForm, takes: Takes) -> Taken | None:
     """What was done; None, with the reason beside the file, when nothing was."""
     try:
         return takes(**typed.cleaned_data)
-    except (Refused, moderngov.Unreadable, decisions_csv.Unreadable) as error:
+    except (Refused, UnreadableInputError) as error:
         typed.add_error(None, str(error))
         return None

@@ -24,6 +24,7 @@ from governance.ledger.actors import Actor
 from governance.models import Basis, Body, Decision, Edition, Meeting
 from governance.states import RESOLVABLE, Outcome
 from signpost.inputs import bounded_readers, limits
+from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.limits import LimitError
 from signpost.transactions import batch_transaction
 
@@ -58,10 +59,6 @@ LONGEST_CELL = 100_000
 _BROKEN = (
     "holds a character that no text has, such as a zero byte. Take it out and save the table as “CSV UTF-8” again."
 )
-
-
-class Unreadable(ValueError):
-    """The file is no table of decisions; says what is wrong with it."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -103,18 +100,18 @@ class Imported:
 
 
 def rows(file: Path) -> Iterator[dict[str, str]]:
-    """The lines of a CSV file by heading. Raises Unreadable."""
+    """The lines of a CSV file by heading. Raises UnreadableInputError."""
     try:
         text = bounded_readers.read_file(file, limits.MAX_GOVERNANCE_IMPORT_BYTES).decode("utf-8-sig")
         yield from read(io.StringIO(text, newline=""))
     except LimitError as error:
-        raise Unreadable(f"The file {error}. Split it and import each part.") from error
+        raise UnreadableInputError(f"The file {error}. Split it and import each part.") from error
     except UnicodeDecodeError as error:
-        raise Unreadable("The file is not in UTF-8. Save it as “CSV UTF-8” and try again.") from error
+        raise UnreadableInputError("The file is not in UTF-8. Save it as “CSV UTF-8” and try again.") from error
 
 
 def read(lines: Iterable[str]) -> Iterator[dict[str, str]]:
-    """The same from its text, line by line. Raises Unreadable."""
+    """The same from its text, line by line. Raises UnreadableInputError."""
     number = 0
     try:
         lines = iter(lines)
@@ -125,17 +122,19 @@ def read(lines: Iterable[str]) -> Iterator[dict[str, str]]:
         headings = ["_".join(name.lower().replace("_", " ").split()) for name in next(reader, [])]
         number = 1
         if missing := [name for name in NEEDED if name not in headings]:
-            raise Unreadable(
+            raise UnreadableInputError(
                 f"The first line must name the columns; missing: {', '.join(missing)}. "
                 f"The columns are: {', '.join(HEADINGS)}."
             )
         if not _is_text("".join(headings)):
-            raise Unreadable(f"The first line {_BROKEN}")
+            raise UnreadableInputError(f"The first line {_BROKEN}")
         for number, cells in enumerate(reader, start=2):
             if not _is_text("".join(cells)):
-                raise Unreadable(f"Line {number} {_BROKEN}")
+                raise UnreadableInputError(f"Line {number} {_BROKEN}")
             if any(len(cell) > LONGEST_CELL for cell in cells):
-                raise Unreadable(f"In line {number} a cell holds far too much: more than {LONGEST_CELL:,} letters.")
+                raise UnreadableInputError(
+                    f"In line {number} a cell holds far too much: more than {LONGEST_CELL:,} letters."
+                )
             if any(map(str.strip, cells)):
                 named = dict(zip(headings, map(str.strip, cells), strict=False))
                 told = {name: named.get(name, "") for name in headings if name in HEADINGS}
@@ -144,9 +143,9 @@ def read(lines: Iterable[str]) -> Iterator[dict[str, str]]:
                     BEYOND: ", ".join(filter(None, map(str.strip, cells[len(headings) :]))),
                 }
     except LimitError as error:
-        raise Unreadable(f"The file {error}.") from error
+        raise UnreadableInputError(f"The file {error}.") from error
     except csv.Error as error:
-        raise Unreadable(
+        raise UnreadableInputError(
             f"The file is not a CSV table: in line {number + 1} a quotation mark is missing or stands alone. "
             "Save it from your spreadsheet as “CSV UTF-8” and try again."
         ) from error
@@ -168,7 +167,7 @@ def import_decisions(
     """Takes in the rows of a table, a few at a time, so that others can write in between; each refusal is given to
     `say` as one line. What is in stays in when an import is broken off: run again, it takes in the rest. The table is
     read to its end before anything is taken in. A `dry_run` finds out the same and leaves nothing behind. `progress` may
-    watch the rows go by. Raises Unreadable as `read` does."""
+    watch the rows go by. Raises UnreadableInputError as `read` does."""
     done, earlier = Imported(), dict[tuple[Any, ...], tuple[int, Row]]()
     numbered = (
         (int(values.get(LINE) or number), values) for number, values in enumerate(progress(list(table)), start=2)

@@ -7,8 +7,9 @@ from typing import Any
 from django.core.management.base import BaseCommand, CommandParser
 from tqdm import tqdm
 
-from governance.imports.actions.decisions_csv import HEADINGS, Imported, Unreadable, import_decisions, rows
+from governance.imports.actions.decisions_csv import HEADINGS, Imported, import_decisions, rows
 from governance.ledger.actors import Command as ByCommand
+from signpost.inputs.exceptions import UnreadableInputError
 
 
 class Command(BaseCommand):
@@ -27,7 +28,7 @@ class Command(BaseCommand):
                 say=self.stdout.write,
                 progress=partial(tqdm, unit=" decisions", delay=1, disable=None, leave=False),
             )
-        except (OSError, Unreadable) as error:
+        except (OSError, UnreadableInputError) as error:
             self.stderr.write(f"{file}: {error}")
             self.stdout.write(str(Imported()))
             raise SystemExit(2) from None

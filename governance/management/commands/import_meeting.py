@@ -12,6 +12,7 @@ from governance.imports import moderngov
 from governance.imports.actions.meetings import import_meeting
 from governance.ledger.actors import Command as ByCommand
 from signpost.inputs import bounded_readers, limits
+from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.limits import LimitError
 
 PATIENCE = 30  # seconds
@@ -38,7 +39,7 @@ class Command(BaseCommand):
                 dry_run=dry_run,
                 say=self.stdout.write,
             )
-        except (OSError, requests.RequestException, moderngov.Unreadable) as error:
+        except (OSError, requests.RequestException, UnreadableInputError) as error:
             raise CommandError(f"{place}: {error}", returncode=2) from error
         except LimitError as error:
             raise CommandError(f"{place} {error}.", returncode=2) from error

@@ -14,7 +14,6 @@ from django.utils import timezone
 
 from localoffer.imports.diff import shown
 from localoffer.imports.duplicates import Standing
-from localoffer.imports.exceptions import Unreadable
 from localoffer.imports.formats.csv_table import ColumnsUnknown
 from localoffer.imports.formats.row import Refused, on_one_line
 from localoffer.imports.reader import BATCH, Reading
@@ -24,6 +23,7 @@ from localoffer.imports.writer.batch import Batch
 from localoffer.imports.writer.results import Found
 from localoffer.models import Choice, ImportPlan, Outcome, PlanRow, PlanState, Rhythm, RowKind, Source, SourceRecord
 from search.lib import dates
+from signpost.inputs.exceptions import UnreadableInputError
 from signpost.transactions import batch_transaction, batched, delete_in_batches, update_in_batches
 
 # Of what a source listed, how much may be missing before it is asked whether the feed is whole.
@@ -57,7 +57,7 @@ def forget_file(plan: ImportPlan) -> None:
 
 def keep_table(plan: ImportPlan) -> None:
     """Keeps the table at the address of `plan` as if somebody had uploaded it, so that its columns can be named."""
-    with suppress(Unreadable):
+    with suppress(UnreadableInputError):
         if not plan.file and (content := table_at(plan.place)):
             plan.file.save("table.csv", ContentFile(content), save=False)
 
@@ -74,7 +74,7 @@ def read_into(plan: ImportPlan, found: Iterable[Any] | None = None, *, terms: Te
     except ColumnsUnknown:
         plan.state = PlanState.COLUMNS
         keep_table(plan)
-    except Unreadable as error:
+    except UnreadableInputError as error:
         plan.state, plan.trouble = PlanState.UNREADABLE, str(error)
         delete_in_batches(plan.rows.all())
     else:
@@ -208,10 +208,10 @@ class _Planning:
             self._flush_refused()
 
     def _keep(self, rows: list[PlanRow]) -> None:
-        """Raises Unreadable where another reading took the place of this one, and its rows with it."""
+        """Raises UnreadableInputError where another reading took the place of this one, and its rows with it."""
         with batch_transaction():
             if not ImportPlan.objects.select_for_update().filter(pk=self.plan.pk).exists():
-                raise Unreadable(READ_AGAIN)
+                raise UnreadableInputError(READ_AGAIN)
             PlanRow.objects.bulk_create(rows, batch_size=BATCH)
 
     def _flush_refused(self) -> None:

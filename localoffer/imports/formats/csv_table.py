@@ -11,7 +11,7 @@ from statistics import median
 from typing import IO, Any
 from uuid import NAMESPACE_URL, uuid5
 
-from localoffer.imports.exceptions import Broken, Unreadable
+from localoffer.imports.exceptions import Broken
 from localoffer.imports.term_mapping import key
 from localoffer.lib import parsers
 from localoffer.lib.formatting import pounds
@@ -19,6 +19,7 @@ from localoffer.lib.parsers import time_of_day
 from localoffer.listings.questionnaire import SEVEN
 from localoffer.models.locations import written_postcode
 from signpost.inputs import bounded_readers, limits
+from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.limits import LimitError
 
 ENDINGS = (".csv", ".tsv", ".txt")
@@ -41,7 +42,7 @@ WITHOUT_ITS_0 = re.compile(r"[1-35789]\d{9}")
 NO = ("", "no", "n", "false", "f", "0", "none")
 
 
-class ColumnsUnknown(Unreadable):
+class ColumnsUnknown(UnreadableInputError):
     """A table of which nobody has said what its columns hold."""
 
 
@@ -136,7 +137,7 @@ def rows(file: IO[bytes], *, source: str, columns: Mapping[str, str]) -> Iterato
 
 
 def headings_of(file: IO[bytes]) -> dict[str, list[str]]:
-    """The columns of a table, with what stands in the first rows. Raises Unreadable."""
+    """The columns of a table, with what stands in the first rows. Raises UnreadableInputError."""
     with _opened(file) as text:
         headings, lines = _table(text)
         samples: dict[str, list[str]] = {heading: [] for heading in headings}
@@ -173,13 +174,15 @@ class _Opened(io.TextIOWrapper):
 
 def _opened(file: IO[bytes]) -> _Opened:
     """Excel saves UTF-8 only when asked, and “Unicode text” as UTF-16; what is neither is taken for what it saves else.
-    Raises Unreadable where it is no text."""
+    Raises UnreadableInputError where it is no text."""
     start = file.tell()
     encoding = "utf-16" if file.read(2) in (codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE) else "utf-8-sig"
     file.seek(start)
     if encoding != "utf-16":
         if b"\0" in file.readline(limits.MAX_CSV_ROW_CHARACTERS):
-            raise Unreadable("it is no table saved as text. In a spreadsheet, choose “Save as”, then “CSV UTF-8”")
+            raise UnreadableInputError(
+                "it is no table saved as text. In a spreadsheet, choose “Save as”, then “CSV UTF-8”"
+            )
         file.seek(start)
         encoding = "utf-8-sig" if _is_utf_8(file) else "cp1252"
     file.seek(start)
@@ -199,7 +202,7 @@ def _is_utf_8(file: IO[bytes]) -> bool:
 
 def _table(text: io.TextIOWrapper) -> tuple[list[str], Iterator[Cells]]:
     """The headings, and the lines under them. A title that stands over the headings is passed over. Raises
-    Unreadable."""
+    UnreadableInputError."""
     # What is quoted may run over many lines and hold more commas than there are cells.
     beginning = QUOTED.sub("", "".join(islice(bounded_readers.read_csv_lines(text), FIRST_LINES))).splitlines()
     delimiter = max(",;\t", key=lambda mark: median(_widths(beginning, mark)))
@@ -214,12 +217,12 @@ def _table(text: io.TextIOWrapper) -> tuple[list[str], Iterator[Cells]]:
 
 
 def _read_rows(text: io.TextIOWrapper, delimiter: str) -> Iterator[list[str]]:
-    """Yield every row from the start of the file. Raises Unreadable."""
+    """Yield every row from the start of the file. Raises UnreadableInputError."""
     text.seek(0)
     try:
         yield from bounded_readers.read_csv(bounded_readers.read_csv_lines(text), delimiter=delimiter)
     except LimitError as error:
-        raise Unreadable(f"it {error}") from None
+        raise UnreadableInputError(f"it {error}") from None
 
 
 def _widths(lines: list[str], mark: str) -> list[int]:
@@ -228,7 +231,7 @@ def _widths(lines: list[str], mark: str) -> list[int]:
 
 def _headings(first: Cells | None) -> list[str]:
     if first is None:
-        raise Unreadable("it is empty")
+        raise UnreadableInputError("it is empty")
     headings: list[str] = []
     for number, cell in enumerate(first, start=1):
         named = " ".join(cell.split())[:100] or f"Column {number}"

@@ -7,10 +7,10 @@ from django.core.management.base import BaseCommand, CommandParser
 from tqdm import tqdm
 
 from localoffer.imports.actions.run import Imported, import_services
-from localoffer.imports.exceptions import Unreadable
 from localoffer.imports.sources import rows
 from localoffer.imports.term_mapping import BadMapping, Terms, mapping_from
 from localoffer.models import Source
+from signpost.inputs.exceptions import UnreadableInputError
 
 
 class Command(BaseCommand):
@@ -40,8 +40,8 @@ class Command(BaseCommand):
                 say=self.stdout.write,
                 place=place,
             )
-        except (Unreadable, BadMapping) as error:
-            self.stderr.write(f"{place}: {error}" if isinstance(error, Unreadable) else str(error))
+        except (UnreadableInputError, BadMapping) as error:
+            self.stderr.write(f"{place}: {error}" if isinstance(error, UnreadableInputError) else str(error))
             self.stdout.write(str(Imported()))
             raise SystemExit(2) from None
         self.stdout.write(str(outcome))

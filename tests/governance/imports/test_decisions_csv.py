@@ -11,10 +11,11 @@ from governance.audit import integrity
 from governance.bodies.actions import registers
 from governance.exceptions import Refused
 from governance.imports.actions import decisions_csv
-from governance.imports.actions.decisions_csv import Imported, Unreadable, import_decisions, read, rows, understood
+from governance.imports.actions.decisions_csv import Imported, import_decisions, read, rows, understood
 from governance.ledger import chain
 from governance.models import Decision, LedgerEntry
 from governance.states import Outcome
+from signpost.inputs.exceptions import UnreadableInputError
 from tests.factories.governance import BY, item
 
 MINUTES = "https://moderngov.example.org/ieListDocuments.aspx?CId=12&MId=345"
@@ -154,7 +155,7 @@ def test_a_file_that_is_no_table_is_refused_in_words(tmp_path, text, because):
     file = tmp_path / "decisions.csv"
     file.write_bytes(text)
 
-    with pytest.raises(Unreadable, match=because):
+    with pytest.raises(UnreadableInputError, match=because):
         list(rows(file))
 
 
@@ -217,7 +218,7 @@ def test_a_row_with_more_cells_than_headings_and_one_with_a_day_and_none_are_ref
 def test_a_character_that_no_text_has_is_refused_by_its_row_and_nothing_comes_in(send, broken, column):
     lines = f"Body,Outcome,Source,Title,{column}\nSEND Board,noted,paper,One,\nSEND Board,noted,paper,Two,a{broken}b\n"
 
-    with pytest.raises(Unreadable, match="Line 3 holds a character that no text has"):
+    with pytest.raises(UnreadableInputError, match="Line 3 holds a character that no text has"):
         import_decisions(table=read(io.StringIO(lines)), by=BY, dry_run=True)
 
     assert not Decision.objects.exists()

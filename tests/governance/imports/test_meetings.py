@@ -15,6 +15,7 @@ from governance.imports import moderngov
 from governance.imports.actions.meetings import import_meeting
 from governance.models import Attendance, Body, Decision, Meeting, Person, Seat
 from governance.states import MeetingState, Outcome
+from signpost.inputs.exceptions import UnreadableInputError
 from tests.factories.governance import BY, member
 
 GET_MEETING = b"""<?xml version="1.0" encoding="utf-8"?>
@@ -170,14 +171,14 @@ def test_an_outcome_is_read_only_where_the_words_leave_no_doubt(resolution, outc
     ],
 )
 def test_what_is_no_meeting_is_refused_in_words(text, because):
-    with pytest.raises(moderngov.Unreadable, match=because):
+    with pytest.raises(UnreadableInputError, match=because):
         moderngov.read(text)
 
 
 @given(st.binary(max_size=200))
 def test_no_bytes_bring_it_down(noise):
     for text in (noise, GET_MEETING[:700] + noise, GET_MEETING.replace(b"2.00 pm", noise)):
-        with contextlib.suppress(moderngov.Unreadable):
+        with contextlib.suppress(UnreadableInputError):
             moderngov.read(text)
 
 
@@ -202,14 +203,14 @@ def test_the_command_ends_with_a_status_when_there_is_nothing_to_read(elsewhere,
 
 @pytest.mark.parametrize("year", ["0001", "9999"])
 def test_a_year_in_which_no_meeting_was_is_refused_in_words(year):
-    with pytest.raises(moderngov.Unreadable, match="put the year right in the file"):
+    with pytest.raises(UnreadableInputError, match="put the year right in the file"):
         moderngov.read(GET_MEETING.replace(b"18/06/2024", f"18/06/{year}".encode()))
 
 
 def test_a_number_that_no_meeting_has_is_refused_in_words():
     number = str(moderngov.read(GET_MEETING).id).encode()
 
-    with pytest.raises(moderngov.Unreadable, match="There is no meeting in it"):
+    with pytest.raises(UnreadableInputError, match="There is no meeting in it"):
         moderngov.read(GET_MEETING.replace(number, b"9" * 30))
 
 

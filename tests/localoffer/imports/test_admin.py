@@ -13,9 +13,9 @@ from localoffer.imports import sources
 from localoffer.imports.actions import plan as plan_actions
 from localoffer.imports.actions.plan import begin, forget_old, read_into, read_what_is_due
 from localoffer.imports.actions.run import import_services
-from localoffer.imports.exceptions import Unreadable
 from localoffer.models import ImportPlan, PlanState, Rhythm, Service, Source, SourceRecord, Term, TermMapping
 from search.models import KnownPlace
+from signpost.inputs.exceptions import UnreadableInputError
 from tests.localoffer.admin.test_listings import signed_in
 from tests.localoffer.support.editors import form_of
 from tests.localoffer.support.feeds import a_service
@@ -239,7 +239,7 @@ def fed(monkeypatch: pytest.MonkeyPatch, source: Source) -> list[Any]:
 
     def rows(place: str, **how: Any) -> list[Any]:
         if not feed:
-            raise Unreadable(f"{place} answers 503")
+            raise UnreadableInputError(f"{place} answers 503")
         return list(feed)
 
     monkeypatch.setattr(plan_actions, "rows", rows)

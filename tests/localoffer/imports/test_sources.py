@@ -11,6 +11,7 @@ import pytest
 
 from localoffer.imports import sources
 from localoffer.lib import safe_http
+from signpost.inputs.exceptions import UnreadableInputError
 from tests.localoffer.support.feeds import a_service, run
 from tests.localoffer.support.local_server import serving
 
@@ -79,7 +80,7 @@ def test_a_page_that_is_missing_is_the_end(serve: Any) -> None:
 def test_a_feed_that_never_ends_is_given_up(serve: Any, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(sources, "MOST_PAGES", 5)
 
-    with pytest.raises(sources.Unreadable, match="more than 5 pages"):
+    with pytest.raises(UnreadableInputError, match="more than 5 pages"):
         list(sources.rows(serve(lambda number: (200, page(f"Club {number}")))))
 
 
@@ -148,7 +149,7 @@ def test_an_apology_in_place_of_services_marks_nothing_as_gone(serve: Any) -> No
     "address", ["http://127.0.0.1:9/api", "http://169.254.169.254/latest", "http://[::1]/feed.csv"]
 )
 def test_a_feed_never_leads_into_our_own_network(address: str) -> None:
-    with pytest.raises(sources.Unreadable, match="private network"):
+    with pytest.raises(UnreadableInputError, match="private network"):
         list(sources.rows(address))
 
 
@@ -159,11 +160,11 @@ def test_a_feed_that_leads_on_is_followed_but_never_inside(monkeypatch: pytest.M
         server.bodies["/new/services?page=1"] = json.dumps([a_service("One")]).encode()
         assert names(sources.rows(f"{server.address}/api")) == ["One"]
         server.answers["/api/services?page=1"] = (302, {"Location": "http://10.0.0.1/admin"})
-        with pytest.raises(sources.Unreadable, match="private network"):
+        with pytest.raises(UnreadableInputError, match="private network"):
             list(sources.rows(f"{server.address}/api"))
 
 
 def test_a_feed_that_drips_is_given_up(serve: Any, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(sources, "SECONDS_A_PAGE", -1)
-    with pytest.raises(sources.Unreadable, match="too long"):
+    with pytest.raises(UnreadableInputError, match="too long"):
         list(sources.rows(serve(lambda number: (200, page("One")))))

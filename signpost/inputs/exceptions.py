@@ -1,0 +1,5 @@
+"""Exceptions shared by the importers."""
+
+
+class UnreadableInputError(ValueError):
+    """A file or feed cannot be imported at all, as opposed to having some bad rows. The message says why."""
