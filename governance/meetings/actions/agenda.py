@@ -206,7 +206,7 @@ def take_off_item(*, agenda_item: AgendaItem, reason: str, by: Person) -> Agenda
             chain.keep(work_item, action="work.freed", by=by, why=reason)
         # It may have been decided on at a meeting that broke off, and was written up since.
         if item.submission and item.submission.state in ON_AN_AGENDA:
-            release_submission(item.submission, reason=reason, by=by)
+            release_submission(submission=item.submission, reason=reason, by=by)
             emails.is_taken_off(item.submission)
         return item
 

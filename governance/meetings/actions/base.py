@@ -21,7 +21,7 @@ def refusals(*, body: Body, by: Person) -> list[str]:
     return permissions.lacks(by, post=Post.CLERK, body=body, on=timezone.localdate())
 
 
-def release_submission(submission: Submission, *, reason: str, by: Person) -> None:
+def release_submission(*, submission: Submission, reason: str, by: Person) -> None:
     """It waits for another meeting."""
     submission.state = SubmissionState.PROPOSED
     chain.keep(submission, action="submission.relisted", by=by, why=reason)

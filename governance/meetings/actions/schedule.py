@@ -314,7 +314,7 @@ def _call_off(meeting: Meeting, state: MeetingState, *, reason: str, by: Person)
 def _set_free(meeting: Meeting, *, reason: str, by: Person) -> None:
     """What was on the agenda and is not decided waits for another meeting."""
     for submission in Submission.objects.filter(agenda_items__in=_not_taken(meeting), state__in=ON_AN_AGENDA):
-        release_submission(submission, reason=reason, by=by)
+        release_submission(submission=submission, reason=reason, by=by)
 
 
 def _not_taken(meeting: Meeting) -> QuerySet[AgendaItem]:
