@@ -16,7 +16,8 @@ from wagtail.admin.widgets.button import ListingButton
 from wagtail.permissions import policy_registry
 
 from localoffer.admin.suspensions import SUSPEND, PrivateReasonForm
-from localoffer.listings.actions.suspend import RefusedError, suspend
+from localoffer.exceptions import ActionError
+from localoffer.listings.actions.suspend import suspend
 from localoffer.models import Flag, Service, Status
 from localoffer.reviews.actions.flag import flag
 from localoffer.reviews.admin.flag import MAY_BE_WRONG, FlagForm
@@ -134,7 +135,7 @@ class SuspendNow(BulkActionOnListings):
 
     @staticmethod
     def act(service: Service, *, by: AbstractBaseUser, said: dict[str, str]) -> None:
-        with suppress(RefusedError):
+        with suppress(ActionError):
             suspend(service=service, reason=said["reason"], by=by)
 
 

@@ -12,7 +12,8 @@ from wagtail.admin import messages
 from wagtail.admin.utils import get_valid_next_url_from_request
 from wagtail.admin.widgets import AdminAutoHeightTextInput
 
-from localoffer.listings.actions.suspend import RefusedError, lift, suspend
+from localoffer.exceptions import ActionError
+from localoffer.listings.actions.suspend import lift, suspend
 from localoffer.models import Suspension
 from localoffer.reviews.admin.confirm import ListingScreen
 
@@ -66,7 +67,7 @@ class SuspendView(ListingScreen):
         }[form.cleaned_data["act"]]
         try:
             act(service=self.object, reason=form.cleaned_data["reason"], by=self.request.user)
-        except RefusedError as refused:
+        except ActionError as refused:
             form.add_error(None, str(refused))
             return self.form_invalid(form)
         messages.success(self.request, says)

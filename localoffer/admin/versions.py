@@ -12,6 +12,7 @@ from django.urls import reverse
 from django.utils.dateparse import parse_datetime
 from wagtail.admin import messages
 
+from localoffer.exceptions import ActionError
 from localoffer.listings.actions import restore
 from localoffer.providers.editable_fields import with_parts
 from localoffer.providers.preview import preview_page
@@ -42,7 +43,7 @@ class VersionsView(ListingScreen):
             return super().get(request, *args, **kwargs)
         try:
             version = restore.version_at(self.object, moment(request.GET["at"]))
-        except restore.RefusedError as refused:
+        except ActionError as refused:
             raise Http404 from refused
         return preview_page(request, restore.preview(with_parts(self.object.pk), version), base="version")
 
@@ -57,7 +58,7 @@ class VersionsView(ListingScreen):
             raise PermissionDenied
         try:
             restore.restore(service=self.object, at=form.cleaned_data["at"], by=self.request.user)
-        except restore.RefusedError as refused:
+        except ActionError as refused:
             messages.error(self.request, str(refused))
         else:
             messages.success(self.request, f"“{self.object}” is as it was. Look whether it is right.")

@@ -13,6 +13,7 @@ from django.utils import timezone
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
+from localoffer.exceptions import ActionError
 from localoffer.feedback.safeguarding import HELP_NOW, screen_submission
 from localoffer.lib import antispam
 from localoffer.lib.csrf import from_our_own_page
@@ -57,7 +58,7 @@ def for_providers(
             return redirect("localoffer:provider-terms")
         try:
             return view(request, provider, *args, **kwargs)
-        except changes.RefusedError:
+        except ActionError:
             return redirect("localoffer:provider-listing", slug=kwargs["slug"])
 
     return guarded
@@ -329,9 +330,9 @@ def _when_seen(service: Service, provider: Provider, codes: tuple[str, ...]) -> 
 
 
 def _refuse_what_is_not_shown(service: Service) -> None:
-    """Nothing is said at once of what families cannot see and would not see then. Raises RefusedError."""
+    """Nothing is said at once of what families cannot see and would not see then. Raises ActionError."""
     if service.suspended_on or service.status not in changes.OPEN_OR_CLOSED:
-        raise changes.RefusedError("Families do not see this listing now.")
+        raise ActionError("Families do not see this listing now.")
 
 
 def _pressed(service: Service, done: str, sent: Patch) -> HttpResponseRedirect:
@@ -402,7 +403,7 @@ def check(request: HttpRequest, provider: Provider, slug: str) -> HttpResponse:
         if not problem:
             try:
                 sent = changes.send(patch=draft, role=provider.role_for(service), says_right=says_right)
-            except changes.RefusedError as refused:
+            except ActionError as refused:
                 problem = str(refused)
             else:
                 return _back(service, "sent" if sent.closed_at is None else "changed")
@@ -443,10 +444,10 @@ def preview(request: HttpRequest, provider: Provider, slug: str) -> HttpResponse
 
 
 def _editable(provider: Provider, slug: str) -> Service:
-    """A listing of theirs. Raises Http404, and RefusedError while it is suspended."""
+    """A listing of theirs. Raises Http404, and ActionError while it is suspended."""
     service = _listing(provider, slug)
     if service.suspended_on:
-        raise changes.RefusedError("This listing cannot be changed now.")
+        raise ActionError("This listing cannot be changed now.")
     return service
 
 

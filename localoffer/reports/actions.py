@@ -6,6 +6,7 @@ from django.contrib.auth.base_user import AbstractBaseUser
 from django.db import transaction
 from wagtail.log_actions import log
 
+from localoffer.exceptions import ActionError
 from localoffer.lib.outline import as_values
 from localoffer.lib.personal_data import identifying
 from localoffer.models import AnnualReport, OfferReview
@@ -18,10 +19,6 @@ from search.lib.dates import AcademicYear
 # As the boards' side knows them.
 REPORT = "local_offer_report"
 STATEMENT = "short_breaks"
-
-
-class RefusedError(ValueError):
-    """What was asked is not possible; its text says why."""
 
 
 def refusals_to_freeze(year: AcademicYear) -> list[str]:
@@ -39,9 +36,9 @@ def refusals_to_freeze(year: AcademicYear) -> list[str]:
 
 @transaction.atomic
 def freeze(year: AcademicYear, *, by: AbstractBaseUser) -> AnnualReport:
-    """Keeps the report as the records make it now; the public can read it from then on. Raises RefusedError."""
+    """Keeps the report as the records make it now; the public can read it from then on. Raises ActionError."""
     if reasons := refusals_to_freeze(year):
-        raise RefusedError(" ".join(reasons))
+        raise ActionError(" ".join(reasons))
     return _freeze(year, by=by)
 
 
@@ -70,10 +67,10 @@ def refusals_to_correct(report: AnnualReport, *, wrong: str | None = None) -> li
 @transaction.atomic
 def correct(report: AnnualReport, *, wrong: str, by: AbstractBaseUser, withholds: bool = False) -> AnnualReport:
     """Freezes the report of that year anew, as the records make it now; the old version stays at its address and says so,
-    and says nothing else where this `withholds` it. Raises RefusedError."""
+    and says nothing else where this `withholds` it. Raises ActionError."""
     held = AnnualReport.objects.select_for_update(of=("self",)).get(pk=report.pk)
     if reasons := refusals_to_correct(held, wrong=wrong):
-        raise RefusedError(" ".join(reasons))
+        raise ActionError(" ".join(reasons))
     return _freeze(held.year, by=by, version=held.version + 1, corrects=wrong.strip(), withholds=withholds)
 
 
@@ -84,16 +81,16 @@ def refusals_to_place(report: AnnualReport) -> list[str]:
 
 @transaction.atomic
 def place(report: AnnualReport, *, by: AbstractBaseUser) -> None:
-    """Makes a draft of its text on which boards can decide. Raises RefusedError."""
+    """Makes a draft of its text on which boards can decide. Raises ActionError."""
     held = AnnualReport.objects.select_for_update(of=("self",)).get(pk=report.pk)
     if reasons := refusals_to_place(held):
-        raise RefusedError(" ".join(reasons))
+        raise ActionError(" ".join(reasons))
     try:
         period = str(held.year) if held.version == 1 else f"{held.year}, version {held.version}"
         follows = held.before.page if held.before else None
         held.page = boards().place(REPORT, period, held.paper, by, follows=follows)
     except NotPlacedError as error:
-        raise RefusedError(str(error)) from error
+        raise ActionError(str(error)) from error
     held.save(update_fields=["page"])
     log(instance=held, action="localoffer.report.place", user=by)
 
@@ -108,14 +105,14 @@ def refusals_to_place_statement(held: ShortBreaks) -> list[str]:
 @transaction.atomic
 def place_statement(*, by: AbstractBaseUser) -> None:
     """Makes a draft of the short breaks statement as it stands, on which boards can decide: one for each month in
-    which it was looked at. Raises RefusedError."""
+    which it was looked at. Raises ActionError."""
     held = short_breaks()
     if reasons := refusals_to_place_statement(held):
-        raise RefusedError(" ".join(reasons))
+        raise ActionError(" ".join(reasons))
     try:
         period = f"{held.statement.reviewed_on:%B %Y}"
         held.statement.page = boards().place(STATEMENT, period, statement_paper(held), by)
     except NotPlacedError as error:
-        raise RefusedError(str(error)) from error
+        raise ActionError(str(error)) from error
     held.statement.save()
     log(instance=held.statement, action="localoffer.report.place", user=by)

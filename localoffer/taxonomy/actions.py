@@ -11,13 +11,10 @@ from django.db import transaction
 from django.utils import timezone
 from wagtail.signal_handlers import disable_reference_index_auto_update
 
+from localoffer.exceptions import ActionError
 from localoffer.models import AccessFact, GuideTerm, Location, PaperRequest, ServiceTerm, Term, TermMapping, TermMerge
 
 MERGED = "Terms merged"
-
-
-class RefusedError(ValueError):
-    """What was asked is not possible; its text says why."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -70,11 +67,11 @@ def preview(*, term: Term, into: Term) -> Preview:
 
 @transaction.atomic
 def merge(*, term: Term, into: Term, by: AbstractBaseUser) -> TermMerge:
-    """Everything about `term` is about `into` from now on. Raises RefusedError."""
+    """Everything about `term` is about `into` from now on. Raises ActionError."""
     held = {each.pk: each for each in _locked([term.pk, into.pk])}
     term, into = held[term.pk], held[into.pk]
     if refused := refusals(term=term, into=into):
-        raise RefusedError(" ".join(refused))
+        raise ActionError(" ".join(refused))
     services, guides = _links(ServiceTerm, term, into), _links(GuideTerm, term, into)
     facts = AccessFact.objects.filter(point=term)
     parts = list(term.children.all())
@@ -127,14 +124,14 @@ def _above(term: Term) -> Iterator[Term]:
 
 @transaction.atomic
 def undo(*, merged: TermMerge, by: AbstractBaseUser) -> None:
-    """The term stands again, with what it had. What somebody took from the other since stays taken. Raises RefusedError."""
+    """The term stands again, with what it had. What somebody took from the other since stays taken. Raises ActionError."""
     held = TermMerge.objects.select_for_update().get(pk=merged.pk)
     if held.undone_at:
-        raise RefusedError("This was undone already.")
+        raise ActionError("This was undone already.")
     terms = {each.pk: each for each in _locked([held.term_id, held.into_id])}
     term, into, moved = terms[held.term_id], terms[held.into_id], held.moved
     if into.merged_into_id:
-        raise RefusedError(f"“{into}” was merged into “{into.current}” since. Undo that first.")
+        raise ActionError(f"“{into}” was merged into “{into.current}” since. Undo that first.")
     term.merged_into = None
     _told(term, by).save()
     for link in ServiceTerm.objects.filter(term=into, service_id__in=moved["listings"]):

@@ -23,8 +23,9 @@ from wagtail.admin.widgets.button import HeaderButton
 from localoffer.admin_base.forms import TermForm
 from localoffer.admin_base.usage import DeleteView, UsageView, UsedEditView
 from localoffer.admin_base.views import AdminScreen
+from localoffer.exceptions import ActionError
 from localoffer.models import GuideTerm, Language, ServiceAtLocation, ServiceTerm, Term, TermMerge, Vocabulary
-from localoffer.taxonomy.actions import SAID_BY_CODE, RefusedError, merge, preview, refusals, undo
+from localoffer.taxonomy.actions import SAID_BY_CODE, merge, preview, refusals, undo
 from localoffer.taxonomy.identifiers import EXPORTED, taxonomy_id
 
 MERGE = "Merge into another"
@@ -161,7 +162,7 @@ class MergeView(TermScreen, SingleObjectMixin, TemplateView):
         into = form.cleaned_data["into"]
         try:
             merge(term=self.object, into=into, by=self.user)
-        except RefusedError as refused:
+        except ActionError as refused:
             messages.error(request, str(refused))
             return redirect("term:merge", self.object.pk)
         messages.success(request, f"“{self.object}” is merged into “{into}”. Saved addresses with its code still work.")
@@ -201,7 +202,7 @@ class UndoView(TermScreen, TemplateView):
         try:
             undo(merged=self.merged, by=self.user)
             messages.success(request, f"“{self.merged.term}” stands again.")
-        except RefusedError as refused:
+        except ActionError as refused:
             messages.error(request, str(refused))
         return redirect("term:merges")
 

@@ -9,6 +9,7 @@ from django.utils import timezone
 from wagtail.log_actions import log
 
 from localoffer.emails import tell
+from localoffer.exceptions import ActionError
 from localoffer.feedback.actions.submit import erase, tell_owner
 from localoffer.feedback.safeguarding import tell_of_danger
 from localoffer.lib.personal_data import identifying
@@ -25,10 +26,6 @@ POSSIBLE: dict[str, tuple[str, ...]] = {
     CommentState.REFERRED: ("acknowledge", "release"),
     CommentState.WITHDRAWN: (),
 }
-
-
-class RefusedError(ValueError):
-    """What was asked is not possible; its text says why."""
 
 
 def possible(comment: Comment) -> list[str]:
@@ -62,7 +59,7 @@ def answer(
     by: AbstractBaseUser,
     act_by: date | None = None,
 ) -> None:
-    """Publishes the comment with the answer and the action intended. Raises RefusedError."""
+    """Publishes the comment with the answer and the action intended. Raises ActionError."""
     held = _held(comment, "answer", refusals_to_publish(public_words=public_words, response=response, action=action))
     held.public_words, held.response, held.action, held.act_by = public_words, response, action, act_by
     held.ground = ""
@@ -72,7 +69,7 @@ def answer(
 @transaction.atomic
 def decline(*, comment: Comment, ground: Ground, response: str, by: AbstractBaseUser) -> None:
     """Answers without publishing, on one of the two grounds; what was published goes from the public. Raises
-    RefusedError."""
+    ActionError."""
     held = _held(comment, "decline", [] if response.strip() else ["Write an answer to the person who sent it."])
     _take_from_the_public(held)
     held.ground, held.response = ground, response
@@ -82,20 +79,20 @@ def decline(*, comment: Comment, ground: Ground, response: str, by: AbstractBase
 @transaction.atomic
 def change(*, comment: Comment, changed: str, changed_address: str, by: AbstractBaseUser) -> None:
     """Says what changed because of it, and on which of our pages one sees it; nothing takes back what was said. Raises
-    RefusedError."""
+    ActionError."""
     held = _held(comment, "change", [f"Take {sign} out of it." for sign in identifying(changed)])
     if changed.strip():
         held.changed, held.changed_address, held.changed_on = changed, changed_address, dates.today()
     elif held.changed:
         held.changed, held.changed_address, held.changed_on = "", "", None
     else:
-        raise RefusedError("Say what changed.")
+        raise ActionError("Say what changed.")
     _keep(held, "change", by)
 
 
 @transaction.atomic
 def ring(*, comment: Comment, by: AbstractBaseUser) -> None:
-    """Somebody has rung whoever left a phone number, and told them of the answer. Raises RefusedError."""
+    """Somebody has rung whoever left a phone number, and told them of the answer. Raises ActionError."""
     held = _held(comment, "ring")
     held.rung_on = dates.today()
     _keep(held, "ring", by)
@@ -103,7 +100,7 @@ def ring(*, comment: Comment, by: AbstractBaseUser) -> None:
 
 @transaction.atomic
 def assign(*, comment: Comment, owner: AbstractBaseUser, by: AbstractBaseUser) -> None:
-    """Gives it to `owner`, who is told by mail. Raises RefusedError."""
+    """Gives it to `owner`, who is told by mail. Raises ActionError."""
     held = _held(comment, "assign")
     held.owner_id = owner.pk
     _keep(held, "assign", by)
@@ -112,7 +109,7 @@ def assign(*, comment: Comment, owner: AbstractBaseUser, by: AbstractBaseUser) -
 
 @transaction.atomic
 def refer(*, comment: Comment, by: AbstractBaseUser) -> None:
-    """Passes it to the safeguarding team; from then on nobody else reads it. Raises RefusedError."""
+    """Passes it to the safeguarding team; from then on nobody else reads it. Raises ActionError."""
     held, rules = _held(comment, "refer"), OfferSettings.load()
     _take_from_the_public(held)
     if held.state != CommentState.WAITING:
@@ -124,7 +121,7 @@ def refer(*, comment: Comment, by: AbstractBaseUser) -> None:
 
 @transaction.atomic
 def acknowledge(*, comment: Comment, by: AbstractBaseUser) -> None:
-    """Mark a referred or flagged comment as read, which stops the reminders. Raises RefusedError."""
+    """Mark a referred or flagged comment as read, which stops the reminders. Raises ActionError."""
     held = _held(comment, "acknowledge")
     held.acknowledged_on = timezone.now()
     _keep(held, "acknowledge", by)
@@ -133,7 +130,7 @@ def acknowledge(*, comment: Comment, by: AbstractBaseUser) -> None:
 @transaction.atomic
 def release(*, comment: Comment, by: AbstractBaseUser) -> None:
     """The safeguarding team gives it back to be answered like any other; what its writer took back meanwhile is erased.
-    Raises RefusedError."""
+    Raises ActionError."""
     held = _held(comment, "release")
     held.state = CommentState.WAITING
     held.acknowledged_on = held.acknowledged_on or timezone.now()
@@ -151,10 +148,10 @@ def forget_contacts(*, today: date) -> int:
 
 
 def _held(comment: Comment, act: str, unclear: list[str] | None = None) -> Comment:
-    """The row as it is now, locked. Raises RefusedError."""
+    """The row as it is now, locked. Raises ActionError."""
     held = Comment.objects.select_for_update(of=("self",)).get(pk=comment.pk)
     if refused := [*refusals(comment=held, act=act), *(unclear or [])]:
-        raise RefusedError(" ".join(refused))
+        raise ActionError(" ".join(refused))
     return held
 
 

@@ -22,6 +22,7 @@ from wagtail.admin.views import generic
 
 from localoffer.admin_base.tables import DayColumn
 from localoffer.admin_base.views import AdminScreen, ToDoFilter, WorkListViewSet
+from localoffer.exceptions import ActionError
 from localoffer.feedback.actions import respond
 from localoffer.feedback.forms import AnswerForm, AssignForm, BareForm, ChangeForm, DeclineForm
 from localoffer.models import Comment, CommentState
@@ -218,7 +219,7 @@ class CommentActView(OneComment, FormView):
             raise PermissionDenied
         try:
             self.act.does(comment=self.object, by=self.request.user, **form.cleaned_data)
-        except respond.RefusedError as refused:
+        except ActionError as refused:
             form.add_error(None, str(refused))
             return self.form_invalid(form)
         messages.success(self.request, self.act.done)

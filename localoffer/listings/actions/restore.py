@@ -12,6 +12,7 @@ from django.contrib.auth.base_user import AbstractBaseUser
 from django.db import models, transaction
 from django.utils import timezone
 
+from localoffer.exceptions import ActionError
 from localoffer.lib import clusters
 from localoffer.lib.contacts import is_a_person
 from localoffer.models import (
@@ -54,10 +55,6 @@ MOST_MOMENTS = 100
 RESTORED = "Restored as it was on "
 
 
-class RefusedError(ValueError):
-    """What was asked is not possible; its text says why."""
-
-
 @dataclass(frozen=True, slots=True)
 class Moment:
     """When something of a listing changed; who did it (the number of an account, if it was one) and why."""
@@ -92,11 +89,11 @@ def moments(service: Service) -> list[Moment]:
 
 
 def version_at(service: Service, at: datetime) -> Version:
-    """`service` as it stood at the end of that second. Raises RefusedError where there was no such listing yet."""
+    """`service` as it stood at the end of that second. Raises ActionError where there was no such listing yet."""
     end = at.replace(microsecond=999_999)
     own = _as_of(Service, {"id": [service.pk]}, end)
     if not own:
-        raise RefusedError("There was no such listing then.")
+        raise ActionError("There was no such listing then.")
     places = _as_of(ServiceAtLocation, {"service_id": [service.pk]}, end)
     parts = {relation: _as_of(model, {"service_id": [service.pk]}, end) for relation, model in OF_THE_LISTING.items()}
     parts["terms"] = of_now(parts["terms"])
@@ -129,7 +126,7 @@ def preview(service: Service, version: Version) -> Service:
 
 @transaction.atomic
 def restore(*, service: Service, at: datetime, by: AbstractBaseUser) -> None:
-    """Puts that version back, as a change like any other, with its history. Raises RefusedError where a place, an
+    """Puts that version back, as a change like any other, with its history. Raises ActionError where a place, an
     organisation or a term that it had is gone, and where it would tell an address that is kept secret since."""
     held = Service.objects.select_for_update(of=("self",)).get(pk=service.pk)
     version = version_at(held, at)
@@ -138,7 +135,7 @@ def restore(*, service: Service, at: datetime, by: AbstractBaseUser) -> None:
     why = f"{RESTORED}{timezone.localtime(at):%-d %B %Y, %H:%M}"
     now_places = ServiceAtLocation.objects.filter(service=held)
     if gives_away(now=[at.location_id for at in now_places], then=[at.location_id for at in version.places]):
-        raise RefusedError("Its address was open then, and is kept secret now. Correct by hand what was better then.")
+        raise ActionError("Its address was open then, and is kept secret now. Correct by hand what was better then.")
     _put_back(now_places, version.places, by, why)
     for relation, model in OF_THE_LISTING.items():
         _put_back(model._default_manager.filter(service=held), version.parts[relation], by, why)
@@ -224,7 +221,7 @@ def _refuse_what_is_gone(version: Version) -> None:
     ]
     for model, keys, name in wanted:
         if keys - set(model._default_manager.filter(pk__in=keys).values_list("pk", flat=True)):
-            raise RefusedError(f"That version had {name} that is no longer here, so it cannot be put back whole.")
+            raise ActionError(f"That version had {name} that is no longer here, so it cannot be put back whole.")
 
 
 def _keep_cancelled(version: Version) -> None:

@@ -4,23 +4,20 @@ from django.contrib.auth.base_user import AbstractBaseUser
 from django.db import transaction
 from django.utils import timezone
 
+from localoffer.exceptions import ActionError
 from localoffer.models import Service, Suspension
 from search.lib import dates
-
-
-class RefusedError(ValueError):
-    """What was asked is not possible; its text says why."""
 
 
 @transaction.atomic
 def suspend(*, service: Service, reason: str, by: AbstractBaseUser) -> Suspension:
     """Takes `service` away from the public in one transaction with the note to search. `reason` stays private: it is
-    kept beside the listing and never in its history. Raises RefusedError."""
+    kept beside the listing and never in its history. Raises ActionError."""
     held = _locked(service)
     if held.suspended_on:
-        raise RefusedError("This listing is suspended already. What you wrote is still here, and was not kept.")
+        raise ActionError("This listing is suspended already. What you wrote is still here, and was not kept.")
     if not reason.strip():
-        raise RefusedError("Write why. Only those who may suspend listings can read it.")
+        raise ActionError("Write why. Only those who may suspend listings can read it.")
     suspension = Suspension.objects.create(service=held, reason=reason.strip(), suspended_by=by.pk)
     held.suspended_on = dates.today()
     _keep(held, "Suspended", by)
@@ -29,13 +26,13 @@ def suspend(*, service: Service, reason: str, by: AbstractBaseUser) -> Suspensio
 
 @transaction.atomic
 def lift(*, service: Service, reason: str, by: AbstractBaseUser) -> None:
-    """Lets the public see `service` again, if nothing else keeps it from them. Raises RefusedError."""
+    """Lets the public see `service` again, if nothing else keeps it from them. Raises ActionError."""
     held = _locked(service)
     open_one = held.suspensions.open().first()
     if open_one is None:
-        raise RefusedError("This listing is not suspended any more. What you wrote is still here, and was not kept.")
+        raise ActionError("This listing is not suspended any more. What you wrote is still here, and was not kept.")
     if not reason.strip():
-        raise RefusedError("Write why it may be seen again. Only those who may suspend listings can read it.")
+        raise ActionError("Write why it may be seen again. Only those who may suspend listings can read it.")
     open_one.lifted_at, open_one.lifted_by, open_one.lifted_because = timezone.now(), by.pk, reason.strip()
     open_one.save()
     held.suspended_on = None

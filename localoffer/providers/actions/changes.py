@@ -13,6 +13,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from localoffer.emails import tell, tell_staff
+from localoffer.exceptions import ActionError
 from localoffer.listings.provenance import BY_PROVIDER
 from localoffer.models import (
     ChangeRule,
@@ -36,10 +37,6 @@ from search.lib import dates
 DECIDED = (RowState.TAKEN, RowState.AMENDED, RowState.REFUSED)
 # Between these a provider moves a listing by themselves; to be shown for the first time waits for a person.
 OPEN_OR_CLOSED = (Status.ACTIVE, Status.TEMPORARILY_CLOSED)
-
-
-class RefusedError(ValueError):
-    """What was asked is not possible; its text says what to do."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -113,18 +110,18 @@ def lines(patch: Patch, service: Service) -> list[Line]:
 def send(*, patch: Patch, role: str, says_right: bool = False) -> Patch:
     """Sends the draft. What a rule lets through takes effect now, with its history, and so does an address that is to be
     kept secret; the rest waits, and so does what somebody changed since the provider saw it. `says_right` confirms the listing, if nothing waits. Raises
-    RefusedError."""
+    ActionError."""
     held = Patch.objects.select_for_update(of=("self",)).get(pk=patch.pk)
     service = locked(held.service_id)
     if held.sent_at is not None:
-        raise RefusedError("These changes were sent already.")
+        raise ActionError("These changes were sent already.")
     if service.suspended_on:
-        raise RefusedError("This listing cannot be changed now. Call the council.")
+        raise ActionError("This listing cannot be changed now. Call the council.")
     if service.status == Status.INACTIVE and not held.rows.filter(key="status").exists():
         _ask_to_be_shown(held)
     rows = list(held.rows.all())
     if not rows:
-        raise RefusedError("You have not changed anything yet.")
+        raise ActionError("You have not changed anything yet.")
     held.role = role
     rules = _Rules(service, held.provider)
     found = [_line(row, service, rules) for row in rows]
@@ -150,10 +147,10 @@ def send(*, patch: Patch, role: str, says_right: bool = False) -> Patch:
 @transaction.atomic
 def change_at_once(*, service: Service, provider: Provider, values: Mapping[str, Value], role: str) -> Patch:
     """What a provider presses: cancelled, full, space, closed, open again. It takes effect now and the editors read of
-    it; where the council's rule says otherwise it waits. Raises RefusedError."""
+    it; where the council's rule says otherwise it waits. Raises ActionError."""
     held = locked(service.pk)
     if held.suspended_on or held.status not in OPEN_OR_CLOSED:
-        raise RefusedError("Families do not see this listing now, so there is nothing to change at once.")
+        raise ActionError("Families do not see this listing now, so there is nothing to change at once.")
     patch = Patch(service=held, provider=provider, role=role, sent_at=timezone.now())
     patch.harm = min(editable_fields.field_of(key).harm for key in values)
     patch.save()
@@ -190,23 +187,23 @@ def is_at_once(*, service: Service, provider: Provider, codes: Iterable[str]) ->
 @transaction.atomic
 def decide(*, patch: Patch, choices: Mapping[int, Choice], by: AbstractBaseUser) -> Patch:
     """Takes, amends or refuses the rows that `choices` name by their key; the others go on waiting. The provider gets
-    a mail once nothing waits. Raises RefusedError, and then nothing of it is done: where a row was decided meanwhile,
+    a mail once nothing waits. Raises ActionError, and then nothing of it is done: where a row was decided meanwhile,
     where the listing is no longer what the moderator read, where no reason is given that is needed."""
     held = Patch.objects.select_for_update(of=("self",)).get(pk=patch.pk)
     service = locked(held.service_id)
     rows = {row.pk: row for row in held.rows.filter(state=RowState.WAITING)}
     if not choices:
-        raise RefusedError("Choose what to do with at least one field.")
+        raise ActionError("Choose what to do with at least one field.")
     if set(choices) - set(rows):
-        raise RefusedError("Somebody has decided some of this meanwhile. Look at what is left.")
+        raise ActionError("Somebody has decided some of this meanwhile. Look at what is left.")
     values: dict[str, Value] = {}
     for pk, choice in choices.items():
         row = rows[pk]
         if choice.act != RowState.TAKEN and not choice.reason.strip():
-            raise RefusedError(f"{row.label}: write why. The provider reads it.")
+            raise ActionError(f"{row.label}: write why. The provider reads it.")
         if choice.act != RowState.REFUSED:
             if not editable_fields.same(editable_fields.read(service, row.key), choice.live):
-                raise RefusedError(f"{row.label}: the listing was changed since you opened this page. Look again.")
+                raise ActionError(f"{row.label}: the listing was changed since you opened this page. Look again.")
             values[row.key] = row.proposed if choice.act == RowState.TAKEN else choice.value
     waiting = [row for pk, row in rows.items() if pk not in choices]
     _write(service, values, by=by, reason="A provider’s change, decided field by field", waiting=waiting)
@@ -339,10 +336,10 @@ def _write(service: Service, values: Mapping[str, Value], *, by: Any, reason: st
     try:
         editable_fields.keep(service, values, by=by, reason=reason)
     except GoneError as gone:
-        raise RefusedError(f"{gone} Refuse this change, and say so.") from gone
+        raise ActionError(f"{gone} Refuse this change, and say so.") from gone
     except ValidationError as wrong:
         said = [f"{editable_fields.field_of(key).label} {' '.join(why)}" for key, why in wrong.message_dict.items()]
-        raise RefusedError(" ".join(said)) from wrong
+        raise ActionError(" ".join(said)) from wrong
     now = editable_fields.locations(service)
     moved = {old: now[at] for at, old in before.items() if now.get(at, old) != old}
     for row in waiting:

@@ -8,6 +8,7 @@ from django.db import transaction
 from django.urls import reverse
 
 from localoffer.emails import tell, tell_staff
+from localoffer.exceptions import ActionError
 from localoffer.models import Claim, ClaimState, OfferSettings, Organization, Provider, ProviderAccess, Service, Status
 from localoffer.privacy.masking import said_of
 from localoffer.providers.actions import changes
@@ -15,10 +16,6 @@ from search.lib import dates
 
 KEPT_FOR = timedelta(days=365)
 ERASED = "erased"
-
-
-class RefusedError(ValueError):
-    """What was asked is not possible; its text says what to do."""
 
 
 @transaction.atomic
@@ -84,7 +81,7 @@ def accept(
 ) -> ProviderAccess:
     """Lets whoever claimed look after the listing: with all others of its organisation, or (`only_this`) alone. A new
     listing is made, not public, with what was proposed as a draft of its provider. `organization` is whose a new one
-    is; without it one is made, which is theirs. Raises RefusedError."""
+    is; without it one is made, which is theirs. Raises ActionError."""
     held = _waiting(claim)
     provider, _ = Provider.objects.get_or_create(email=held.email, defaults={"joined_on": dates.today()})
     if held.is_new:
@@ -94,7 +91,7 @@ def accept(
         held.service = _made_listing(held, by)
     service = held.service
     if service is None:
-        raise RefusedError("This listing is no longer here. Refuse the claim, and say so.")
+        raise ActionError("This listing is no longer here. Refuse the claim, and say so.")
     whole = service.organization if not only_this else None
     access, _ = ProviderAccess.objects.get_or_create(
         provider=provider,
@@ -127,10 +124,10 @@ def accept(
 
 @transaction.atomic
 def refuse(*, claim: Claim, by: AbstractBaseUser, reason: str) -> None:
-    """Says no, and why. Raises RefusedError."""
+    """Says no, and why. Raises ActionError."""
     held = _waiting(claim)
     if not reason.strip():
-        raise RefusedError("Write why. They read it in an e-mail.")
+        raise ActionError("Write why. They read it in an e-mail.")
     _decide(held, ClaimState.REFUSED, reason, by)
     name = _public_name(held)
     tell(
@@ -184,7 +181,7 @@ def forget_providers(*, today: date) -> int:
 def _waiting(claim: Claim) -> Claim:
     held = Claim.objects.select_for_update(of=("self",)).get(pk=claim.pk)
     if held.state != ClaimState.WAITING:
-        raise RefusedError("Somebody has answered this meanwhile.")
+        raise ActionError("Somebody has answered this meanwhile.")
     return held
 
 

@@ -23,6 +23,7 @@ from wagtail.admin.widgets import AdminAutoHeightTextInput
 
 from localoffer.admin_base.tables import DayColumn
 from localoffer.admin_base.views import AdminScreen, ToDoFilter, WorkListViewSet
+from localoffer.exceptions import ActionError
 from localoffer.models import ChangeRule, Patch, PatchRow, RowState
 from localoffer.providers import editable_fields
 from localoffer.providers.actions import changes
@@ -205,7 +206,7 @@ class ChangeView(OnChanges, TemplateView):
         if choices is not None:
             try:
                 changes.decide(patch=self.object, choices=choices, by=request.user)
-            except changes.RefusedError as refused:
+            except ActionError as refused:
                 self.problem = str(refused)
             else:
                 messages.success(request, "That is decided. The provider gets an e-mail once nothing of it waits.")

@@ -21,6 +21,7 @@ from wagtail.admin.widgets import AdminAutoHeightTextInput
 
 from localoffer.admin_base.tables import DayColumn
 from localoffer.admin_base.views import AdminScreen, WorkListViewSet
+from localoffer.exceptions import ActionError
 from localoffer.models import Claim, ClaimState
 from localoffer.providers.actions import claims
 from localoffer.providers.admin.links import url_for_listing
@@ -151,7 +152,7 @@ class ClaimActView(OneClaim, FormView):
         does: Callable[..., Any] = claims.accept if self.kwargs["act"] == "accept" else claims.refuse
         try:
             does(claim=Claim.objects.get(pk=self.object.pk), by=self.request.user, **form.cleaned_data)
-        except claims.RefusedError as refused:
+        except ActionError as refused:
             form.add_error(None, str(refused))
             return self.form_invalid(form)
         messages.success(self.request, "Done. They have an e-mail.")

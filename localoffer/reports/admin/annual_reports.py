@@ -20,10 +20,10 @@ from wagtail.admin.viewsets.model import ModelViewSet
 
 from localoffer.admin_base.tables import DayColumn
 from localoffer.admin_base.views import AdminScreen, WorkListViewSet
+from localoffer.exceptions import ActionError
 from localoffer.lib.outline import Paper
 from localoffer.models import AnnualReport, Comment, ConsultedGroup, OfferReview
 from localoffer.reports.actions import (
-    RefusedError,
     correct,
     freeze,
     place,
@@ -192,7 +192,7 @@ class Act:
 
 def _report(screen: OneYear) -> AnnualReport:
     if screen.report is None:
-        raise RefusedError("Freeze the report first.")
+        raise ActionError("Freeze the report first.")
     return screen.report
 
 
@@ -201,7 +201,7 @@ def _read(screen: OneYear) -> AnnualReport:
     version = screen.request.POST.get("version", "")
     found = AnnualReport.objects.filter(begins=screen.year.begins, version=int(version) if version.isdecimal() else 0)
     if (report := found.first()) is None:
-        raise RefusedError("Read the report first.")
+        raise ActionError("Read the report first.")
     return report
 
 
@@ -255,7 +255,7 @@ class ReportActView(ReportView):
         try:
             act.does(self, request.user)
             messages.success(request, act.done)
-        except RefusedError as refused:
+        except ActionError as refused:
             messages.error(request, str(refused))
             if act.asks:
                 return self.render_to_response(

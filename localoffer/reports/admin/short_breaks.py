@@ -11,8 +11,9 @@ from django.views.generic import TemplateView
 from wagtail.admin import messages
 
 from localoffer.admin_base.views import AdminScreen, WorkListViewSet
+from localoffer.exceptions import ActionError
 from localoffer.models import ShortBreaksStatement
-from localoffer.reports.actions import RefusedError, place_statement, refusals_to_place_statement
+from localoffer.reports.actions import place_statement, refusals_to_place_statement
 from localoffer.reports.governance_port import boards
 from localoffer.reports.short_breaks import short_breaks
 from search.lib import dates
@@ -63,7 +64,7 @@ class PlaceView(OnStatement, TemplateView):
         try:
             place_statement(by=request.user)
             messages.success(request, "The text stands under Strategies. The lead officer can submit it to the boards.")
-        except RefusedError as refused:
+        except ActionError as refused:
             messages.error(request, str(refused))
         return redirect(self.index_url_name)
 

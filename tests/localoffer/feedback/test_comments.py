@@ -17,6 +17,7 @@ from hypothesis import strategies as st
 
 from cms.bootstrap.site import make_home
 from cms.models import User
+from localoffer.exceptions import ActionError
 from localoffer.feedback.actions import respond, submit
 from localoffer.feedback.safeguarding import chase
 from localoffer.feedback.selectors import counts
@@ -362,7 +363,7 @@ def test_a_comment_about_a_listing_that_went_away_keeps_its_name_and_loses_its_l
 def test_what_points_to_one_person_is_not_published(editor: User, words: str, sign: str) -> None:
     held = a_comment()
 
-    with pytest.raises(respond.RefusedError, match=sign):
+    with pytest.raises(ActionError, match=sign):
         answered(held, editor, public_words=words)
 
     held.refresh_from_db()
@@ -378,7 +379,7 @@ def test_ordinary_words_are_not_taken_for_a_person(words: str) -> None:
 
 @pytest.mark.parametrize("missing", ["public_words", "response", "action"])
 def test_an_answer_has_all_its_parts(editor: User, missing: str) -> None:
-    with pytest.raises(respond.RefusedError):
+    with pytest.raises(ActionError):
         answered(a_comment(), editor, **{missing: " "})
 
 

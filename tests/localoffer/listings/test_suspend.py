@@ -11,8 +11,9 @@ from django.utils import timezone
 
 from cms.models import User
 from localoffer.admin.bulk_actions import SuspendNow
+from localoffer.exceptions import ActionError
 from localoffer.imports.actions.run import import_services
-from localoffer.listings.actions.suspend import RefusedError, lift, suspend
+from localoffer.listings.actions.suspend import lift, suspend
 from localoffer.models import Service, Status, Suspension
 from tests.localoffer.support.council import LISTINGS, page, text
 from tests.localoffer.support.editors import form_of, signed_in, work
@@ -141,7 +142,7 @@ def test_lifting_it_with_a_reason_brings_it_back(
 ) -> None:
     with django_capture_on_commit_callbacks(execute=True):
         suspend(service=swimming, reason=WHY, by=keeper)
-        with pytest.raises(RefusedError, match="Write why"):
+        with pytest.raises(ActionError, match="Write why"):
             lift(service=swimming, reason=" ", by=keeper)
         lift(service=swimming, reason="It was another club", by=keeper)
 
@@ -157,10 +158,10 @@ def test_lifting_it_with_a_reason_brings_it_back(
 
 
 def test_it_is_suspended_once_at_a_time_and_for_a_reason(swimming: Service, keeper: User) -> None:
-    with pytest.raises(RefusedError, match="Write why"):
+    with pytest.raises(ActionError, match="Write why"):
         suspend(service=swimming, reason="\n", by=keeper)
     suspend(service=swimming, reason=WHY, by=keeper)
-    with pytest.raises(RefusedError, match="already"):
+    with pytest.raises(ActionError, match="already"):
         suspend(service=swimming, reason="Again", by=keeper)
     with pytest.raises(IntegrityError), transaction.atomic():
         Suspension.objects.create(service=swimming, reason="Again", suspended_by=keeper.pk)

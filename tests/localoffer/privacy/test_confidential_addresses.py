@@ -17,8 +17,9 @@ from django.urls import NoReverseMatch, reverse
 import search.indexing.actions
 from cms.models import User
 from localoffer import urls
+from localoffer.exceptions import ActionError
 from localoffer.imports.actions.run import import_services
-from localoffer.listings.actions.restore import RefusedError, restore
+from localoffer.listings.actions.restore import restore
 from localoffer.listings.freshness import rules
 from localoffer.models import Comment, CommentState, Contact, Location, Phone, Service
 from localoffer.oruk import urls as feed_urls
@@ -337,7 +338,7 @@ def test_a_version_from_before_an_address_was_secret_does_not_tell_it(harbour: S
     here.save()
     here.history.filter(location=secret.pk, history_date__gt=open_on).update(history_date=open_on + timedelta(hours=1))
 
-    with pytest.raises(RefusedError, match="kept secret now"):
+    with pytest.raises(ActionError, match="kept secret now"):
         restore(service=harbour, at=open_on, by=User.objects.create_user(email="editor@example.org"))
 
     assert harbour.places.get().location == secret

@@ -19,6 +19,7 @@ from cms.bootstrap.site import make_home, make_strategies
 from cms.models import User
 from localoffer import urls
 from localoffer.bootstrap import set_up_rules_for_changes
+from localoffer.exceptions import ActionError
 from localoffer.imports.actions.run import import_services
 from localoffer.listings.actions.restore import moments, preview, restore, version_at
 from localoffer.listings.actions.suspend import suspend
@@ -762,7 +763,7 @@ def test_the_oldest_age_is_never_below_the_youngest(
     # Each fits, but a moderator may take one without the other.
     patch = proposed(swimming, provider, minimum_age=14.0, maximum_age=18.0)
     youngest = patch.rows.get(key="minimum_age")
-    with pytest.raises(changes.RefusedError, match="Up to which age"):
+    with pytest.raises(ActionError, match="Up to which age"):
         changes.decide(patch=patch, choices={youngest.pk: Choice(RowState.TAKEN, 5.0)}, by=moderator)
     take(patch, moderator)
     swimming.refresh_from_db()
@@ -1021,12 +1022,12 @@ def test_a_reason_is_needed_and_nothing_is_decided_twice(
     row = patch.rows.get()
     live = swimming.description
     for choice in (Choice(RowState.REFUSED, live), Choice(RowState.AMENDED, live, "Other")):
-        with pytest.raises(changes.RefusedError, match="write why"):
+        with pytest.raises(ActionError, match="write why"):
             changes.decide(patch=patch, choices={row.pk: choice}, by=moderator)
-    with pytest.raises(changes.RefusedError, match="at least one"):
+    with pytest.raises(ActionError, match="at least one"):
         changes.decide(patch=patch, choices={}, by=moderator)
     take(patch, moderator)
-    with pytest.raises(changes.RefusedError, match="meanwhile"):
+    with pytest.raises(ActionError, match="meanwhile"):
         changes.decide(patch=patch, choices={row.pk: Choice(RowState.TAKEN, "Swimming daily.")}, by=moderator)
 
 
@@ -1056,7 +1057,7 @@ def test_what_a_moderator_did_not_read_is_not_overwritten(
     swimming.description = "Somebody else's words."
     swimming.save()
 
-    with pytest.raises(changes.RefusedError, match="changed since you opened"):
+    with pytest.raises(ActionError, match="changed since you opened"):
         changes.decide(patch=patch, choices={patch.rows.get().pk: Choice(RowState.TAKEN, read)}, by=moderator)
 
     swimming.refresh_from_db()
@@ -1268,7 +1269,7 @@ def test_a_suspended_listing_is_not_changed_and_its_provider_never_reads_why(
     draft = changes.draft_of(service=swimming, provider=provider)
     assert draft is not None
     assert draft.rows.get().proposed == "Typed while it was suspended."
-    with pytest.raises(changes.RefusedError, match="Call the council"):
+    with pytest.raises(ActionError, match="Call the council"):
         changes.send(patch=draft, role="")
 
 
@@ -1371,7 +1372,7 @@ def test_a_claim_is_answered_with_a_mail_and_lets_in_only_when_accepted(
     claim = Claim.objects.get()  # asked twice, it is one
     assert not Provider.objects.exists()
 
-    with django_capture_on_commit_callbacks(execute=True), pytest.raises(claims.RefusedError, match="Write why"):
+    with django_capture_on_commit_callbacks(execute=True), pytest.raises(ActionError, match="Write why"):
         claims.refuse(claim=claim, by=moderator, reason=" ")
     with django_capture_on_commit_callbacks(execute=True):
         claims.accept(claim=claim, by=moderator)
@@ -1379,7 +1380,7 @@ def test_a_claim_is_answered_with_a_mail_and_lets_in_only_when_accepted(
     assert mail.outbox[-1].to == ["ann@quill.example"]
     assert address("providers") in str(mail.outbox[-1].body)
     assert list(Provider.objects.get().listings()) == [swimming]
-    with pytest.raises(claims.RefusedError, match="meanwhile"):
+    with pytest.raises(ActionError, match="meanwhile"):
         claims.refuse(claim=claim, by=moderator, reason="No")
 
 

@@ -22,6 +22,7 @@ from governance.ledger.actors import Command
 from governance.models import Body, Document, Edition
 from governance.states import EditionState
 from localoffer.coverage.selectors import checklist
+from localoffer.exceptions import ActionError
 from localoffer.feedback.actions.respond import answer, change
 from localoffer.feedback.actions.submit import withdraw
 from localoffer.lib.outline import as_values, from_values
@@ -40,7 +41,7 @@ from localoffer.models import (
     ServiceTerm,
     Term,
 )
-from localoffer.reports.actions import RefusedError, correct, freeze, place
+from localoffer.reports.actions import correct, freeze, place
 from localoffer.reports.annual_report import annual_report
 from localoffer.reports.exports import as_csv
 from search.lib.dates import AcademicYear
@@ -222,14 +223,14 @@ def test_a_report_comes_back_from_what_is_kept_of_it_as_it_was() -> None:
 
 
 def test_a_report_is_frozen_once_its_year_is_over_and_its_review_is_written() -> None:
-    with pytest.raises(RefusedError, match="Write the review"):
+    with pytest.raises(ActionError, match="Write the review"):
         freeze(LAST, by=somebody())
     reviewed(THIS)
-    with pytest.raises(RefusedError, match="runs until 31 August 2027"):
+    with pytest.raises(ActionError, match="runs until 31 August 2027"):
         freeze(THIS, by=somebody())
     reviewed(LAST)
     freeze(LAST, by=somebody())
-    with pytest.raises(RefusedError, match="frozen already"):
+    with pytest.raises(ActionError, match="frozen already"):
         freeze(LAST, by=somebody())
 
 
@@ -269,7 +270,7 @@ def test_its_text_is_the_draft_of_an_edition_that_can_go_on_its_route() -> None:
     told = text(BeautifulSoup(drafted.readable_html(), "html.parser"))
     for *_, value in map(tuple, csv.reader(io.StringIO(as_csv(report.paper)))):
         assert " ".join(value.split()) in told or value == "value"
-    with pytest.raises(RefusedError, match="already"):
+    with pytest.raises(ActionError, match="already"):
         place(report, by=somebody())
 
 
@@ -278,7 +279,7 @@ def test_without_a_document_of_its_kind_the_report_says_whom_to_ask() -> None:
     reviewed()
     report = freeze(LAST, by=somebody())
 
-    with pytest.raises(RefusedError, match="Ask a lead officer"):
+    with pytest.raises(ActionError, match="Ask a lead officer"):
         place(report, by=somebody())
 
     assert not LocalOfferReportPage.objects.exists()
@@ -400,7 +401,7 @@ def test_a_corrected_version_takes_the_place_of_the_first_which_stays_and_says_w
     assert [each["href"] for each in listed.select("ul a")] == [new]
     for slug in ("2025-26-version-1", "2025-26-version-02", "2025-26-version-3", "2025-26-version-x"):
         page(client, f"/local-offer/annual-report/{slug}/", status=404)
-    with pytest.raises(RefusedError, match="meanwhile"):
+    with pytest.raises(ActionError, match="meanwhile"):
         correct(first, wrong="Twice", by=somebody())
     assert [second] == list(AnnualReport.objects.latest_versions())
 

@@ -14,10 +14,11 @@ from governance.documents.actions import editions
 from governance.ledger.actors import Command
 from governance.models import Body, Document, Edition
 from localoffer.coverage.selectors import Standing, checklist
+from localoffer.exceptions import ActionError
 from localoffer.imports.actions.run import import_services
 from localoffer.models import Kind, Schedule, Season, Service, ShortBreaksStatement, Status, Tier
 from localoffer.oruk.send_schema import send_schema
-from localoffer.reports.actions import RefusedError, place_statement
+from localoffer.reports.actions import place_statement
 from localoffer.reports.short_breaks import kinds_of_schedule, short_breaks
 from tests.localoffer.support.council import TODAY, page, text
 from tests.localoffer.support.editors import form_of, signed_in
@@ -126,7 +127,7 @@ def test_it_counts_on_the_checklist_while_its_review_is_not_overdue(offer: None,
 def test_before_the_boards_it_stays_as_it_was(offer: None) -> None:
     editor = User.objects.create_user(email="somebody@example.org")
     document = a_document()
-    with pytest.raises(RefusedError, match="Write who can come"):
+    with pytest.raises(ActionError, match="Write who can come"):
         place_statement(by=editor)
     written()
     club = a_break("Loft Nights", "evening")
@@ -139,7 +140,7 @@ def test_before_the_boards_it_stays_as_it_was(offer: None) -> None:
     assert edition.slug == "october-2026"
     assert drafted.faults() == []
     assert "Loft Nights" in drafted.readable_html()
-    with pytest.raises(RefusedError):  # the same month again
+    with pytest.raises(ActionError):  # the same month again
         place_statement(by=editor)
     assert ShortBreaksStatementPage.objects.count() == 1
 

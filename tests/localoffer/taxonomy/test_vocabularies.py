@@ -15,6 +15,7 @@ from jsonschema import Draft202012Validator
 import search.indexing.actions
 from cms.models import User
 from localoffer.bootstrap import set_up
+from localoffer.exceptions import ActionError
 from localoffer.imports.actions.run import import_services
 from localoffer.imports.actions.undo import undo as undo_import
 from localoffer.listings.actions.restore import restore
@@ -36,7 +37,7 @@ from localoffer.models import (
 )
 from localoffer.providers.editable_fields import read, with_parts
 from localoffer.providers.forms.change import changes_on
-from localoffer.taxonomy.actions import RefusedError, merge, preview, undo
+from localoffer.taxonomy.actions import merge, preview, undo
 from localoffer.taxonomy.admin import trees
 from localoffer.taxonomy.identifiers import term_id
 from tests.localoffer.support.council import at, key, needs, page, text
@@ -115,7 +116,7 @@ def test_the_preview_says_what_then_happens_and_undoing_brings_all_of_it_back(
         each.refresh_from_db()
     assert (about(adhd), about(autism), list(autism.aliases)) == before
     assert (part.parent, word.term) == (adhd, adhd)
-    with pytest.raises(RefusedError, match="already"):
+    with pytest.raises(ActionError, match="already"):
         undo(merged=merged, by=keeper)
 
 
@@ -193,11 +194,11 @@ def test_merges_are_undone_from_the_last_one_back(adhd: Term, autism: Term, keep
     merge(term=autism, into=dyslexia, by=keeper)
     adhd.refresh_from_db()
     assert adhd.current == dyslexia
-    with pytest.raises(RefusedError, match="Undo that first"):
+    with pytest.raises(ActionError, match="Undo that first"):
         undo(merged=first, by=keeper)
-    with pytest.raises(RefusedError, match="merged already"):
+    with pytest.raises(ActionError, match="merged already"):
         merge(term=adhd, into=dyslexia, by=keeper)
-    with pytest.raises(RefusedError, match="Choose a term of"):
+    with pytest.raises(ActionError, match="Choose a term of"):
         merge(term=dyslexia, into=Term.objects.of("topic").tops()[0], by=keeper)
 
 
@@ -252,7 +253,7 @@ def test_a_vocabulary_can_be_had_as_skos(client: Client, adhd: Term, autism: Ter
 
 def test_a_language_is_never_taken_for_another(editor: Client, council: None, keeper: User) -> None:
     term = Term.objects.get(code="fa")
-    with pytest.raises(RefusedError, match="by its code"):
+    with pytest.raises(ActionError, match="by its code"):
         merge(term=term, into=Term.objects.get(code="ar"), by=keeper)
     for screen in (reverse("term:tree"), reverse("term:edit", args=[term.pk])):
         assert reverse("term:merge", args=[term.pk]) not in editor.get(screen).content.decode()
