@@ -1,7 +1,6 @@
 """The editors' screens of comments: what is due, one comment, and each thing that can be done with it."""
 
 from collections.abc import Callable
-from dataclasses import dataclass
 from typing import Any
 
 from django import forms
@@ -28,63 +27,57 @@ from localoffer.feedback.forms import AnswerForm, AssignForm, BareForm, ChangeFo
 from localoffer.models import Comment, CommentState
 from localoffer.models.feedback import CommentQuerySet
 from search.lib import dates
+from signpost.admin_actions import AdminAction
 
 MAY_READ_DISCLOSURES = "localoffer.read_disclosure"
 
 
-@dataclass(frozen=True, slots=True)
-class Act:
-    """One thing to do with a comment: its button, its form, what it does, and what is said then."""
-
-    label: str
-    form: type[forms.BaseForm]
-    does: Callable[..., None]
-    done: str
-    explains: str = ""
-
-
 ACTS = {
-    "answer": Act(
+    "answer": AdminAction(
         "Answer and publish",
-        AnswerForm,
-        respond.answer,
         "The comment and its answer are published.",
-        "Families read the comment as you write it here, your answer and what will be done. They do not see who sent it.",
+        respond.answer,
+        form=AnswerForm,
+        help_text="Families read the comment as you write it here, your answer and what will be done. They do not see who sent it.",
     ),
-    "decline": Act(
+    "decline": AdminAction(
         "Answer, do not publish",
-        DeclineForm,
-        respond.decline,
         "The answer can be read by the person who sent the comment, and by nobody else.",
-        "A comment stays unpublished on two grounds only. Your account is kept beside the decision, and the number of "
+        respond.decline,
+        form=DeclineForm,
+        help_text="A comment stays unpublished on two grounds only. Your account is kept beside the decision, and the number of "
         "such comments is published each year. One that is published already goes from the public at once.",
     ),
-    "ring": Act(
+    "ring": AdminAction(
         "We have told them",
-        BareForm,
-        respond.ring,
         "It is noted that they know of the answer.",
-        "They left a phone number, so no e-mail tells them. Ring them first and read the answer to them.",
+        respond.ring,
+        form=BareForm,
+        help_text="They left a phone number, so no e-mail tells them. Ring them first and read the answer to them.",
     ),
-    "assign": Act("Give it to somebody", AssignForm, respond.assign, "They have been told by e-mail."),
-    "refer": Act(
+    "assign": AdminAction("Give it to somebody", "They have been told by e-mail.", respond.assign, form=AssignForm),
+    "refer": AdminAction(
         "Pass to safeguarding",
-        BareForm,
-        respond.refer,
         "The safeguarding team has been told. You no longer see the comment.",
-        "If it may speak of danger to a child or young person. Only the safeguarding team can read it then; if it is "
+        respond.refer,
+        form=BareForm,
+        help_text="If it may speak of danger to a child or young person. Only the safeguarding team can read it then; if it is "
         "published, it goes from the public at once.",
     ),
-    "acknowledge": Act("We have read it", BareForm, respond.acknowledge, "It is noted that the team has read it."),
-    "release": Act(
+    "acknowledge": AdminAction(
+        "We have read it", "It is noted that the team has read it.", respond.acknowledge, form=BareForm
+    ),
+    "release": AdminAction(
         "Give it back to be answered",
-        BareForm,
-        respond.release,
         "It stands among the comments to answer again. If whoever sent it took it back, it is deleted.",
-        "Editors can read it then; if whoever sent it took it back, it is deleted. Do this when there is no danger, or what "
+        respond.release,
+        form=BareForm,
+        help_text="Editors can read it then; if whoever sent it took it back, it is deleted. Do this when there is no danger, or what "
         "had to be done is done.",
     ),
-    "change": Act("Say what changed", ChangeForm, respond.change, "Families read it as it stands here now."),
+    "change": AdminAction(
+        "Say what changed", "Families read it as it stands here now.", respond.change, form=ChangeForm
+    ),
 }
 
 
@@ -218,11 +211,11 @@ class CommentActView(OneComment, FormView):
         if not isinstance(self.request.user, AbstractBaseUser):
             raise PermissionDenied
         try:
-            self.act.does(comment=self.object, by=self.request.user, **form.cleaned_data)
+            self.act.run(comment=self.object, by=self.request.user, **form.cleaned_data)
         except ActionError as refused:
             form.add_error(None, str(refused))
             return self.form_invalid(form)
-        messages.success(self.request, self.act.done)
+        messages.success(self.request, self.act.success_message)
         now = readable_by(self.request.user).filter(pk=self.object.pk).first()
         if now and now.is_to_ring_about:
             messages.warning(self.request, f"They left a phone number: {now.contact}. Ring them and tell them.")

@@ -37,6 +37,7 @@ from localoffer.reports.governance_port import boards
 from localoffer.reports.selectors import public_report
 from search.lib import dates
 from search.lib.dates import AcademicYear
+from signpost.admin_actions import AdminAction
 
 IN_THE_MAKING = "In the making: it changes with the records until it is frozen."
 
@@ -176,16 +177,12 @@ class ReportFileView(OneYear, TemplateView):
         raise Http404
 
 
-@dataclass(frozen=True, slots=True)
-class Act:
-    """Something to do with a report: its button, what it means, when it is offered and refused, and what it does."""
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ReportAction(AdminAction):
+    """An action on an annual report. `run` takes the view and the user."""
 
-    label: str
-    explains: str
-    done: str
     is_offered: Callable[[OneYear], bool]
     refusals: Callable[[OneYear], list[str]]
-    does: Callable[[OneYear, AbstractBaseUser], Any]
     # What has to be written for it.
     asks: str = ""
 
@@ -206,35 +203,35 @@ def _read(screen: OneYear) -> AnnualReport:
 
 
 ACTS = {
-    "freeze": Act(
+    "freeze": ReportAction(
         "Freeze and publish",
-        "Read it through first. From then on it says what it says below, and nobody can change that. Families can read it at once.",
         "The report is frozen. Families can read it now.",
-        lambda screen: screen.report is None,
-        lambda screen: refusals_to_freeze(screen.year),
         lambda screen, by: freeze(screen.year, by=by),
+        help_text="Read it through first. From then on it says what it says below, and nobody can change that. Families can read it at once.",
+        is_offered=lambda screen: screen.report is None,
+        refusals=lambda screen: refusals_to_freeze(screen.year),
     ),
-    "place": Act(
+    "place": ReportAction(
         "Put it before the boards",
-        "Makes a draft of the same text under Strategies. The lead officer submits it to the boards.",
         "The text stands under Strategies. The lead officer can submit it to the boards.",
-        lambda screen: screen.report is not None and screen.report.page is None,
-        lambda screen: refusals_to_place(_report(screen)),
         lambda screen, by: place(_report(screen), by=by),
+        help_text="Makes a draft of the same text under Strategies. The lead officer submits it to the boards.",
+        is_offered=lambda screen: screen.report is not None and screen.report.page is None,
+        refusals=lambda screen: refusals_to_place(_report(screen)),
     ),
-    "correct": Act(
+    "correct": ReportAction(
         "Publish a corrected version",
-        "First put right what was wrong, such as the review of the Offer or an answer to a comment. The corrected version "
-        "says what the records say now. This one stays at its address, says that it was corrected, and leads to it.",
         "The corrected version is published. The old one leads to it.",
-        lambda screen: screen.report is not None,
-        lambda screen: refusals_to_correct(_report(screen)),
         lambda screen, by: correct(
             _read(screen),
             wrong=screen.request.POST.get("said", ""),
             withholds="withholds" in screen.request.POST,
             by=by,
         ),
+        help_text="First put right what was wrong, such as the review of the Offer or an answer to a comment. The corrected version "
+        "says what the records say now. This one stays at its address, says that it was corrected, and leads to it.",
+        is_offered=lambda screen: screen.report is not None,
+        refusals=lambda screen: refusals_to_correct(_report(screen)),
         asks="What was wrong? Families read this.",
     ),
 }
@@ -253,8 +250,8 @@ class ReportActView(ReportView):
             raise PermissionDenied
         act = ACTS[kwargs["act"]]
         try:
-            act.does(self, request.user)
-            messages.success(request, act.done)
+            act.run(self, request.user)
+            messages.success(request, act.success_message)
         except ActionError as refused:
             messages.error(request, str(refused))
             if act.asks:

@@ -1,7 +1,5 @@
 """The editors' screens of reviews: how true the listings are, the call list, and one call."""
 
-from collections.abc import Callable
-from dataclasses import dataclass
 from typing import Any
 
 from django import forms
@@ -34,6 +32,7 @@ from localoffer.schedules.occurrences import SchoolCalendar
 from localoffer.schedules.school_calendar import school_calendar
 from search.lib import dates
 from search.lib.request_cache import while_answering
+from signpost.admin_actions import AdminAction
 
 
 class RoleForm(forms.Form):
@@ -73,20 +72,11 @@ def _mend(request: ReviewRequest, by: Any, address: str) -> str:
     )
 
 
-@dataclass(frozen=True, slots=True)
-class Act:
-    """One thing to do after a call: its button, its form, and what it does, which says what is done."""
-
-    label: str
-    form: type[forms.Form]
-    does: Callable[..., str]
-
-
 ACTS = {
-    "by-phone": Act("Confirmed by phone", RoleForm, _by_phone),
-    "nobody": Act("Nobody answered", forms.Form, _nobody),
-    "came-back": Act("Our e-mail came back", forms.Form, _came_back),
-    "mend": Act("Write to another address", AddressForm, _mend),
+    "by-phone": AdminAction("Confirmed by phone", "", _by_phone, form=RoleForm),
+    "nobody": AdminAction("Nobody answered", "", _nobody),
+    "came-back": AdminAction("Our e-mail came back", "", _came_back),
+    "mend": AdminAction("Write to another address", "", _mend, form=AddressForm),
 }
 
 
@@ -203,7 +193,7 @@ class CallActView(OneCall, FormView):
         self.act = ACTS[kwargs["act"]]
         self.object = get_object_or_404(self.get_queryset(), pk=kwargs["pk"])
 
-    def get_form_class(self) -> type[forms.Form]:
+    def get_form_class(self) -> type[forms.BaseForm]:
         return self.act.form
 
     def get_success_url(self) -> str:
@@ -214,10 +204,10 @@ class CallActView(OneCall, FormView):
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         return super().get_context_data(act=self.act, back_url=self.get_success_url(), **kwargs)
 
-    def form_valid(self, form: forms.Form) -> HttpResponse:
+    def form_valid(self, form: forms.BaseForm) -> HttpResponse:
         if not self.request.user.is_authenticated:
             raise PermissionDenied
-        messages.success(self.request, self.act.does(self.object, self.request.user, **form.cleaned_data))
+        messages.success(self.request, self.act.run(self.object, self.request.user, **form.cleaned_data))
         return redirect(self.get_success_url())
 
 

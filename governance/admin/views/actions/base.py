@@ -1,24 +1,25 @@
 """What an act is: its form, what stands in its way, and the function that does it."""
 
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import KW_ONLY, dataclass
 from typing import Any
 
 from governance.admin.forms import decisions as act_forms
 from governance.files import actions as file_actions
 from governance.models import KeptFile, Person
+from signpost.admin_actions import AdminAction
 
 
 @dataclass(frozen=True, slots=True)
-class Act:
-    """Something that can be done: `subject` is the name under which its function takes what it is done to."""
+class GovernanceAction(AdminAction):
+    """An action on a governance record, which `run` and the validator `asks` take as the argument named `subject`.
 
-    label: str
-    # What is said once it is done; nothing of what it was done to where that is to be read no more.
-    done: str
+    `{about}` in the success message is replaced with the record's name. Leave it out if the action hides that name.
+    """
+
     subject: str
-    writes: Callable[..., Any]
     asks: Callable[..., list[str]]
+    _: KW_ONLY
     form: type[act_forms.ActForm] = act_forms.ActForm
     # From what was typed to what the function takes.
     reads: Callable[[dict[str, Any], Person], dict[str, Any]] = lambda typed, by: typed

@@ -6,7 +6,7 @@ from typing import Any
 from governance.admin.forms import meeting_actions as forms
 from governance.admin.forms.decisions import OpenForm, WhyForm
 from governance.admin.forms.withholding import DraftAgendaForm, TakeAgainForm
-from governance.admin.views.actions.base import Act, with_files
+from governance.admin.views.actions.base import GovernanceAction, with_files
 from governance.imports.actions import meetings
 from governance.lib import dates
 from governance.meetings.actions import action_items, base, papers, private_session, schedule, work_programme
@@ -58,287 +58,287 @@ def _on_the_clock(typed: dict[str, Any]) -> str:
 
 
 MEETING = {
-    "publish": Act(
+    "publish": GovernanceAction(
         "Publish the papers",
         "Papers published: {about}.",
-        "meeting",
         papers.publish_papers,
+        "meeting",
         papers.refusals_to_publish,
-        forms.PublishForm,
+        form=forms.PublishForm,
     ),
-    "put-right": Act(
+    "put-right": GovernanceAction(
         "Put right when and where it is",
         "Put right when and where it is.",
-        "meeting",
         schedule.amend_meeting,
+        "meeting",
         schedule.refusals_to_amend_meeting,
-        forms.AmendMeetingForm,
+        form=forms.AmendMeetingForm,
         cautions=_on_the_clock,
     ),
-    "postpone": Act(
+    "postpone": GovernanceAction(
         "Put it off to another day",
         "Put off to another day: {about}.",
-        "meeting",
         schedule.postpone_meeting,
+        "meeting",
         schedule.refusals_to_postpone,
-        forms.OtherDayForm,
+        form=forms.OtherDayForm,
         cautions=_on_the_clock,
     ),
-    "cancel": Act(
+    "cancel": GovernanceAction(
         "Cancel it",
         "Cancelled: {about}.",
-        "meeting",
         schedule.cancel_meeting,
+        "meeting",
         _may_call_off(MeetingState.CANCELLED),
-        WhyForm,
+        form=WhyForm,
     ),
-    "inquorate": Act(
+    "inquorate": GovernanceAction(
         "Too few came",
         "Noted that too few came: {about}.",
-        "meeting",
         schedule.find_inquorate,
+        "meeting",
         _may_call_off(MeetingState.INQUORATE),
-        WhyForm,
+        form=WhyForm,
     ),
-    "not-held": Act(
+    "not-held": GovernanceAction(
         "It was not held after all",
         "Not held after all: {about}.",
-        "meeting",
         schedule.take_back_held,
+        "meeting",
         schedule.refusals_to_take_back_held,
-        WhyForm,
+        form=WhyForm,
     ),
-    "adjourn": Act(
+    "adjourn": GovernanceAction(
         "Adjourn it to another day",
         "Adjourned to another day: {about}.",
-        "meeting",
         schedule.adjourn_meeting,
+        "meeting",
         schedule.refusals_to_adjourn,
-        forms.OtherDayForm,
+        form=forms.OtherDayForm,
         cautions=_on_the_clock,
     ),
-    "relist": Act(
+    "relist": GovernanceAction(
         "Put its items on another agenda",
         "Items put on another agenda: {about}.",
-        "meeting",
         schedule.relist,
+        "meeting",
         schedule.refusals_to_relist,
-        forms.RelistForm,
+        form=forms.RelistForm,
     ),
-    "relist-anew": Act(
+    "relist-anew": GovernanceAction(
         "Schedule another meeting with its items",
         "Another meeting scheduled, with its items: {about}.",
-        "meeting",
         schedule.relist_anew,
+        "meeting",
         schedule.refusals_to_relist_anew,
-        forms.MeetAnewForm,
+        form=forms.MeetAnewForm,
         cautions=_on_the_clock,
     ),
-    "draft-agenda": Act(
+    "draft-agenda": GovernanceAction(
         "Put it on this agenda",
         "On the agenda: what was planned for {about}.",
-        "meeting",
         work_programme.draft_agenda,
+        "meeting",
         work_programme.refusals_to_draft,
-        DraftAgendaForm,
+        form=DraftAgendaForm,
     ),
-    "take-again": Act(
+    "take-again": GovernanceAction(
         "Put these on this agenda",
         "On the agenda: what is taken again at {about}.",
-        "meeting",
         work_programme.take_again,
+        "meeting",
         work_programme.refusals_to_take_again,
-        TakeAgainForm,
+        form=TakeAgainForm,
     ),
-    "minutes": Act(
+    "minutes": GovernanceAction(
         "Write the minutes",
         "Minutes saved: {about}.",
-        "meeting",
         minutes_actions.write_minutes,
+        "meeting",
         minutes_actions.refusals,
-        forms.MinutesForm,
+        form=forms.MinutesForm,
     ),
-    "record": Act(
+    "record": GovernanceAction(
         "Say where its official record is",
         "Saved where the official record is: {about}.",
-        "meeting",
         minutes_actions.file_official_record,
+        "meeting",
         minutes_actions.refusals_to_file_record,
-        forms.OfficialRecordForm,
-        with_files,
+        form=forms.OfficialRecordForm,
+        reads=with_files,
     ),
 }
 ITEM = {
-    "paper": Act(
+    "paper": GovernanceAction(
         "Attach a paper",
         "Paper attached: {about}.",
-        "agenda_item",
         papers.attach_paper,
+        "agenda_item",
         papers.refusals,
-        forms.PaperForm,
-        with_files,
+        form=forms.PaperForm,
+        reads=with_files,
     ),
-    "action": Act(
+    "action": GovernanceAction(
         "Note an action",
         "Action noted: {about}.",
-        "agenda_item",
         action_items.assign_action,
+        "agenda_item",
         _may_assign,
-        forms.ActionForm,
+        form=forms.ActionForm,
     ),
-    "outcome": Act(
+    "outcome": GovernanceAction(
         "Enter what was decided",
         "Entered what was decided: {about}.",
-        "agenda_item",
         meetings.enter_outcome,
+        "agenda_item",
         meetings.refusals_to_enter,
-        forms.EnterOutcomeForm,
+        form=forms.EnterOutcomeForm,
     ),
-    "recommend": Act(
+    "recommend": GovernanceAction(
         "Recommend it to an executive",
         "Recommended to an executive: {about}.",
-        "agenda_item",
         recommendations.recommend,
+        "agenda_item",
         recommendations.refusals,
-        forms.RecommendForm,
+        form=forms.RecommendForm,
     ),
-    "refer": Act(
+    "refer": GovernanceAction(
         "Refer it to another body",
         "Referred to another body: {about}.",
-        "agenda_item",
         work_programme.refer_item,
+        "agenda_item",
         work_programme.refusals_to_refer,
-        forms.ReferForm,
+        form=forms.ReferForm,
     ),
-    "programme": Act(
+    "programme": GovernanceAction(
         "Add to the work programme",
         "Added to the work programme: {about}.",
-        "agenda_item",
         _plan,
+        "agenda_item",
         _may_plan,
-        forms.ProgrammeForm,
+        form=forms.ProgrammeForm,
     ),
-    "put-right": Act(
+    "put-right": GovernanceAction(
         "Put it right, or move it on the agenda",
         "Put right on the agenda.",
-        "agenda_item",
         agenda_actions.amend_item,
+        "agenda_item",
         agenda_actions.refusals_to_amend,
-        forms.AmendItemForm,
+        form=forms.AmendItemForm,
     ),
-    "take-off": Act(
+    "take-off": GovernanceAction(
         "Take it off the agenda",
         "Taken off the agenda: {about}.",
-        "agenda_item",
         agenda_actions.take_off_item,
+        "agenda_item",
         agenda_actions.refusals_to_take_off,
-        WhyForm,
+        form=WhyForm,
     ),
-    "close": Act(
+    "close": GovernanceAction(
         "Take it in private",
         "Taken in private: {about}.",
-        "agenda_item",
         private_session.close_item,
+        "agenda_item",
         _may_close,
-        forms.CloseItemForm,
+        form=forms.CloseItemForm,
     ),
-    "open": Act(
+    "open": GovernanceAction(
         "Open it to the public",
         "Open to the public: {about}.",
-        "agenda_item",
         private_session.open_item,
+        "agenda_item",
         private_session.refusals_to_open_item,
-        OpenForm,
+        form=OpenForm,
     ),
-    "summarise": Act(
+    "summarise": GovernanceAction(
         "Write what everyone may read of it",
         "Saved what everyone may read: {about}.",
-        "agenda_item",
         private_session.summarise_item,
+        "agenda_item",
         _may_summarise,
-        forms.SummaryForm,
+        form=forms.SummaryForm,
     ),
 }
 PAPER = {
-    "supply": Act(
+    "supply": GovernanceAction(
         "Hand it in",
         "Handed in: {about}.",
-        "paper",
         papers.supply_paper,
+        "paper",
         papers.refusals_to_supply,
-        forms.SupplyForm,
-        with_files,
+        form=forms.SupplyForm,
+        reads=with_files,
     ),
-    "correct": Act(
+    "correct": GovernanceAction(
         "Replace it",
         "Replaced: {about}.",
-        "paper",
         papers.correct_paper,
+        "paper",
         papers.refusals_to_correct,
-        forms.CorrectPaperForm,
-        with_files,
+        form=forms.CorrectPaperForm,
+        reads=with_files,
     ),
 }
 MINUTES = {
-    "publish": Act(
+    "publish": GovernanceAction(
         "Publish the draft",
         "Draft published: {about}.",
-        "minutes",
         minutes_actions.publish_minutes,
+        "minutes",
         minutes_actions.refusals_to_publish,
-        forms.PublishMinutesForm,
+        form=forms.PublishMinutesForm,
     ),
-    "confirm": Act(
+    "confirm": GovernanceAction(
         "Say that they were confirmed",
         "Noted as confirmed: {about}.",
-        "minutes",
         minutes_actions.confirm_minutes,
+        "minutes",
         minutes_actions.refusals_to_confirm,
-        forms.ConfirmMinutesForm,
-        with_files,
+        form=forms.ConfirmMinutesForm,
+        reads=with_files,
     ),
-    "correct": Act(
+    "correct": GovernanceAction(
         "Enter the corrected minutes",
         "Corrected minutes entered: {about}.",
-        "minutes",
         minutes_actions.correct_minutes,
+        "minutes",
         minutes_actions.refusals_to_correct,
-        forms.CorrectMinutesForm,
-        with_files,
+        form=forms.CorrectMinutesForm,
+        reads=with_files,
     ),
-    "sign": Act(
+    "sign": GovernanceAction(
         "Attach the signed minutes",
         "Signed minutes attached: {about}.",
-        "minutes",
         minutes_actions.sign_minutes,
+        "minutes",
         minutes_actions.refusals_to_sign,
-        forms.SignedForm,
-        with_files,
+        form=forms.SignedForm,
+        reads=with_files,
     ),
 }
 ACTION = {
-    "progress": Act(
+    "progress": GovernanceAction(
         "Say how far it is",
         "Progress noted: {about}.",
-        "action",
         action_items.report_progress,
+        "action",
         action_items.refusals_to_report,
-        forms.ProgressForm,
+        form=forms.ProgressForm,
     ),
-    "answer": Act(
+    "answer": GovernanceAction(
         "Enter the answer",
         "Answer entered: {about}.",
-        "action",
         recommendations.answer,
+        "action",
         recommendations.refusals_to_answer,
-        forms.AnswerRecommendationForm,
+        form=forms.AnswerRecommendationForm,
     ),
-    "close": Act(
+    "close": GovernanceAction(
         "Close it",
         "Closed: {about}.",
-        "action",
         action_items.close_action,
+        "action",
         action_items.refusals_to_close,
-        forms.CloseActionForm,
+        form=forms.CloseActionForm,
     ),
 }

@@ -9,7 +9,7 @@ from governance.admin.forms.bodies import AmendMemberForm, AmendTermsForm, Amend
 from governance.admin.forms.decisions import OpenForm, WhyForm, WithdrawForm
 from governance.admin.forms.editions import AmendDocumentForm, AmendEditionForm, AskForImplicationForm, ImplicationForm
 from governance.admin.forms.meeting_actions import SubmitPrivatelyForm
-from governance.admin.views.actions.base import Act
+from governance.admin.views.actions.base import GovernanceAction
 from governance.approvals.actions import submit
 from governance.bodies.actions import appointments, registers
 from governance.data_protection.actions import dispose, erase, rectify
@@ -31,289 +31,291 @@ def _privately(typed: dict[str, Any], by: Person) -> dict[str, Any]:
 
 
 BODY = {
-    "work": Act(
+    "work": GovernanceAction(
         "Add to the work programme",
         "Added to the work programme: {about}.",
-        "body",
         work_programme.plan_item,
+        "body",
         work_programme.refusals,
-        forms.PlanItemForm,
+        form=forms.PlanItemForm,
     ),
-    "assign": Act(
+    "assign": GovernanceAction(
         "Note something to be done",
         "Noted as something to be done for the {about}.",
-        "body",
         action_items.assign_action,
+        "body",
         action_items.refusals,
-        forms.AssignForm,
+        form=forms.AssignForm,
     ),
-    "hand-over": Act(
+    "hand-over": GovernanceAction(
         "Hand over what somebody has to do",
         "Handed over for the {about}.",
-        "body",
         action_items.hand_over,
+        "body",
         action_items.refusals_to_hand_over,
-        forms.HandOverForm,
+        form=forms.HandOverForm,
     ),
-    "implication": Act(
+    "implication": GovernanceAction(
         "Say what its papers must set out",
         "Saved what the papers of the {about} must set out.",
-        "body",
         implications.ask_for,
+        "body",
         implications.refusals_to_ask,
-        AskForImplicationForm,
+        form=AskForImplicationForm,
     ),
 }
 
 DOCUMENT = {
-    "put-right": Act(
+    "put-right": GovernanceAction(
         "Put right what is said of it",
         "Put right: {about}.",
-        "document",
         editions.amend_document,
+        "document",
         editions.refusals_to_amend_document,
-        AmendDocumentForm,
+        form=AmendDocumentForm,
     ),
 }
 
 EDITION = {
-    "put-right": Act(
+    "put-right": GovernanceAction(
         "Put right its title or period",
         "Put right: {about}.",
-        "edition",
         editions.amend_edition,
+        "edition",
         editions.refusals_to_amend_edition,
-        AmendEditionForm,
+        form=AmendEditionForm,
     ),
-    "submit-privately": Act(
+    "submit-privately": GovernanceAction(
         "Submit it in private",
         "Submitted in private: {about}. Its text is pinned as it stands.",
-        "edition",
         submit.submit_edition,
+        "edition",
         submit.refusals,
-        SubmitPrivatelyForm,
-        _privately,
+        form=SubmitPrivatelyForm,
+        reads=_privately,
     ),
-    "open": Act(
+    "open": GovernanceAction(
         "Open it to the public",
         "Open to the public: {about}.",
-        "edition",
         private_session.open_text,
+        "edition",
         private_session.refusals_to_open_text,
-        OpenForm,
+        form=OpenForm,
     ),
-    "take-back": Act(
+    "take-back": GovernanceAction(
         "Take it back to its draft",
         "Taken back to its draft: {about}.",
-        "edition",
         submit.take_back_edition,
+        "edition",
         submit.refusals_to_take_back,
-        WhyForm,
+        form=WhyForm,
     ),
-    "withdraw": Act(
+    "withdraw": GovernanceAction(
         "Withdraw it",
         "Withdrawn: {about}.",
-        "edition",
         submit.withdraw_edition,
+        "edition",
         submit.refusals_to_withdraw,
-        WithdrawForm,
+        form=WithdrawForm,
     ),
-    "implication": Act(
+    "implication": GovernanceAction(
         "Set out what it means",
         "Saved what it means: {about}.",
-        "edition",
         implications.set_out,
+        "edition",
         implications.refusals,
-        ImplicationForm,
+        form=ImplicationForm,
     ),
 }
 
 WORK = {
-    "list": Act(
+    "list": GovernanceAction(
         "Put it on an agenda",
         "Put on an agenda: {about}.",
-        "work_item",
         work_programme.list_planned,
+        "work_item",
         work_programme.refusals_to_list,
-        forms.ListPlannedForm,
+        form=forms.ListPlannedForm,
     ),
-    "drop": Act(
+    "drop": GovernanceAction(
         "Drop it",
         "Dropped: {about}.",
-        "work_item",
         work_programme.drop_planned,
+        "work_item",
         work_programme.refusals_to_drop,
-        WhyForm,
+        form=WhyForm,
     ),
 }
 
 PLAN = {
-    "move": Act(
+    "move": GovernanceAction(
         "Move it to other days",
         "Moved to other days: {about}.",
-        "planned",
         forward_plan_actions.move_decision,
+        "planned",
         forward_plan_actions.refusals_to_move,
-        forms.MoveForm,
+        form=forms.MoveForm,
     ),
 }
 
 # To every part of the record that the public reads.
 PUBLIC_PART = {
-    "withhold": Act(
+    "withhold": GovernanceAction(
         "Withhold it from the public",
         "Withheld from the public.",
-        "subject",
         redaction_actions.withhold,
+        "subject",
         redaction_actions.refusals,
-        forms.WithholdForm,
+        form=forms.WithholdForm,
     ),
 }
 
 WITHHOLDING = {
-    "lift": Act(
+    "lift": GovernanceAction(
         "Give it back to the public",
         "Given back to the public.",
-        "withholding",
         redaction_actions.lift,
+        "withholding",
         redaction_actions.refusals_to_lift,
-        forms.LiftForm,
-        _why,
+        form=forms.LiftForm,
+        reads=_why,
     ),
 }
 
 # To every part of the record that holds words.
 WORDS = {
-    "erase": Act(
+    "erase": GovernanceAction(
         "Ask that it be erased for good",
         "Asked that it be erased for good.",
-        "subject",
         erase.ask_erasure,
+        "subject",
         erase.refusals,
-        erasing_forms.EraseForm,
+        form=erasing_forms.EraseForm,
     ),
-    "hold": Act(
+    "hold": GovernanceAction(
         "Keep it longer than its time",
         "Kept longer than its time.",
-        "subject",
         dispose.hold,
+        "subject",
         dispose.refusals_to_hold,
-        erasing_forms.HoldForm,
+        form=erasing_forms.HoldForm,
     ),
 }
 
 INTEREST = {
-    "take-back": Act(
+    "take-back": GovernanceAction(
         "Take it back: it was not declared",
         "Taken back: {about}.",
-        "interest",
         attendance.take_back_interest,
+        "interest",
         attendance.refusals_to_take_back,
-        WhyForm,
+        form=WhyForm,
     ),
 }
 GIVEN_TO_ANOTHER = {
-    "give": Act(
+    "give": GovernanceAction(
         "Give it to another: the wrong person was entered",
         "Given to another, and no longer so: {about}.",
-        "held",
         appointments.give_to_another,
+        "held",
         appointments.refusals_to_give,
-        GiveToAnotherForm,
+        form=GiveToAnotherForm,
     ),
 }
 MEMBERSHIP = {
     **GIVEN_TO_ANOTHER,
-    "put-right": Act(
+    "put-right": GovernanceAction(
         "Put right how the public reads them",
         "Put right: {about}.",
-        "membership",
         appointments.amend_member,
+        "membership",
         appointments.refusals_to_amend_member,
-        AmendMemberForm,
+        form=AmendMemberForm,
     ),
-    "vote": Act(
+    "vote": GovernanceAction(
         "Put right whether they vote",
         "Put right: {about}.",
-        "membership",
         appointments.amend_vote,
+        "membership",
         appointments.refusals_to_amend_vote,
-        AmendVoteForm,
+        form=AmendVoteForm,
     ),
 }
 TERMS = {
-    "put-right": Act(
+    "put-right": GovernanceAction(
         "Put right how they were typed",
         "Put right: {about}.",
-        "mistaken",
         appointments.amend_terms,
+        "mistaken",
         appointments.refusals_to_amend_terms,
-        AmendTermsForm,
+        form=AmendTermsForm,
     ),
 }
 ROUTE_STAGE = {
-    "take-off": Act(
+    "take-off": GovernanceAction(
         "Take it off the route",
         "Taken off the route: {about}.",
-        "stage",
         registers.take_off,
+        "stage",
         registers.refusals_to_take_off,
-        WhyForm,
+        form=WhyForm,
     ),
 }
 
 # To a decision and to what is recorded of a meeting.
 NOTE = {
-    "note": Act(
+    "note": GovernanceAction(
         "Add a note of what is not right",
         "Note added to: {about}.",
-        "about",
         rectify.add_note,
+        "about",
         rectify.refusals,
-        erasing_forms.NoteForm,
+        form=erasing_forms.NoteForm,
     ),
 }
 
 ERASURE = {
-    "agree": Act(
+    "agree": GovernanceAction(
         "Agree, and erase it now",
         "Agreed, and erased for good.",
-        "request",
         erase.agree_erasure,
+        "request",
         erase.refusals_to_agree,
-        erasing_forms.AgreeForm,
-        lambda typed, by: {},
+        form=erasing_forms.AgreeForm,
+        reads=lambda typed, by: {},
     ),
-    "refuse": Act(
+    "refuse": GovernanceAction(
         "Refuse, so that it stays",
         "Refused: it stays.",
-        "request",
         erase.refuse_erasure,
+        "request",
         erase.refusals_to_refuse,
-        WhyForm,
-        _why,
+        form=WhyForm,
+        reads=_why,
     ),
 }
 
 RETENTION_RULE = {
-    "change": Act(
+    "change": GovernanceAction(
         "Change how long it is kept",
         "Changed how long it is kept: {about}.",
-        "retention_rule",
         dispose.change_rule,
+        "retention_rule",
         dispose.refusals_to_change_rule,
-        erasing_forms.RuleForm,
+        form=erasing_forms.RuleForm,
     ),
 }
 HOLD = {
-    "keep": Act(
+    "keep": GovernanceAction(
         "Keep the hold",
         "Hold kept.",
-        "placed",
         dispose.keep_hold,
+        "placed",
         dispose.refusals_to_lift,
-        erasing_forms.KeepHoldForm,
-        lambda typed, by: {"why": typed["reason"], "until": typed["until"]},
+        form=erasing_forms.KeepHoldForm,
+        reads=lambda typed, by: {"why": typed["reason"], "until": typed["until"]},
     ),
-    "lift": Act("Lift the hold", "Hold lifted.", "placed", dispose.lift_hold, dispose.refusals_to_lift, WhyForm, _why),
+    "lift": GovernanceAction(
+        "Lift the hold", "Hold lifted.", dispose.lift_hold, "placed", dispose.refusals_to_lift, form=WhyForm, reads=_why
+    ),
 }

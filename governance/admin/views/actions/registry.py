@@ -18,7 +18,7 @@ from governance.admin.forms import decisions as act_forms
 from governance.admin.forms.agenda_items import FormalitiesForm
 from governance.admin.views import agenda_item_panel
 from governance.admin.views.actions import meetings, registers
-from governance.admin.views.actions.base import Act, with_files
+from governance.admin.views.actions.base import GovernanceAction, with_files
 from governance.approvals.actions import adopt
 from governance.decisions.actions import amend, conditions, confirm, delegated, duty_overrides, publish
 from governance.documents.actions import reviews
@@ -121,227 +121,229 @@ def _plan(typed: dict[str, Any], by: Person) -> dict[str, Any]:
     return {"about": typed.pop("about_it"), **typed}
 
 
-ACTS: dict[str, dict[str, Act]] = {
+ACTS: dict[str, dict[str, GovernanceAction]] = {
     "decision": {
-        "confirm": Act(
+        "confirm": GovernanceAction(
             "Confirm that this is right",
             "Confirmed: {about}.",
-            "decision",
             confirm.confirm_decision,
+            "decision",
             confirm.refusals_to_confirm,
-            act_forms.ConfirmForm,
+            form=act_forms.ConfirmForm,
         ),
-        "anew": Act(
+        "anew": GovernanceAction(
             "Record it anew",
             "Recorded anew: {about}.",
-            "replaces",
             delegated.record_anew,
+            "replaces",
             delegated.refusals_to_record_anew,
-            act_forms.RecordAnewForm,
-            _between_meetings,
+            form=act_forms.RecordAnewForm,
+            reads=_between_meetings,
         ),
-        "strike-out": Act(
+        "strike-out": GovernanceAction(
             "It was entered by mistake",
             "Noted as entered by mistake: {about}.",
-            "replaces",
             delegated.strike_out,
+            "replaces",
             delegated.refusals_to_strike_out,
-            act_forms.StrikeOutForm,
+            form=act_forms.StrikeOutForm,
         ),
-        "put-right": Act(
+        "put-right": GovernanceAction(
             "Put right how it was taken in",
             "Put right: {about}.",
-            "decision",
             historic.put_right,
+            "decision",
             historic.refusals_to_put_right,
-            act_forms.PutRightForm,
+            form=act_forms.PutRightForm,
         ),
-        "publish": Act("Publish it", "Published: {about}.", "decision", publish.publish_notice, publish.refusals),
-        "link": Act(
+        "publish": GovernanceAction(
+            "Publish it", "Published: {about}.", publish.publish_notice, "decision", publish.refusals
+        ),
+        "link": GovernanceAction(
             "Send the chair a link",
             "Link sent to the chair: {about}.",
-            "decision",
             confirm.send_link,
+            "decision",
             confirm.refusals_to_send_link,
-            act_forms.LinkForm,
+            form=act_forms.LinkForm,
         ),
-        "sheet": Act(
+        "sheet": GovernanceAction(
             "Confirm from the signed sheet",
             "Confirmed from the signed sheet: {about}.",
-            "decision",
             confirm.confirm_against_sheet,
+            "decision",
             confirm.refusals_to_confirm_against_sheet,
-            act_forms.SheetForm,
-            with_files,
+            form=act_forms.SheetForm,
+            reads=with_files,
         ),
-        "call-in": Act(
+        "call-in": GovernanceAction(
             "Enter a call-in",
             "Call-in entered: {about}.",
-            "decision",
             call_in.receive_call_in,
+            "decision",
             call_in.refusals,
-            act_forms.CallInForm,
+            form=act_forms.CallInForm,
         ),
-        "amend": Act(
+        "amend": GovernanceAction(
             "Pin the draft as a text changed by its leave",
             "Text pinned: {about}.",
-            "decision",
             amend.amend_under,
+            "decision",
             amend.refusals_to_amend_under,
         ),
-        "correct": Act(
+        "correct": GovernanceAction(
             "Record the correction of a slip",
             "Correction recorded: {about}.",
-            "decision",
             amend.correct_text,
+            "decision",
             amend.refusals_to_correct,
-            act_forms.CorrectionForm,
+            form=act_forms.CorrectionForm,
         ),
-        "correct-anew": Act(
+        "correct-anew": GovernanceAction(
             "Record the correction anew",
             "Recorded anew: {about}.",
-            "replaces",
             amend.record_correction_anew,
+            "replaces",
             amend.refusals_to_record_correction_anew,
-            act_forms.CorrectionAnewForm,
+            form=act_forms.CorrectionAnewForm,
         ),
-        "open": Act(
+        "open": GovernanceAction(
             "Open it to the public",
             "Open to the public: {about}.",
-            "decision",
             private_session.open_decision,
+            "decision",
             private_session.refusals_to_open_decision,
-            act_forms.OpenForm,
+            form=act_forms.OpenForm,
         ),
         **registers.NOTE,
     },
     "condition": {
-        "discharge": Act(
+        "discharge": GovernanceAction(
             "Record that it is met",
             "Recorded: {about}.",
-            "condition",
             conditions.discharge_condition,
+            "condition",
             conditions.refusals,
-            act_forms.DischargeForm,
-            _discharge,
+            form=act_forms.DischargeForm,
+            reads=_discharge,
         ),
-        "anew": Act(
+        "anew": GovernanceAction(
             "Record anew whether it is met",
             "Recorded anew: {about}.",
-            "condition",
             conditions.record_anew,
+            "condition",
             conditions.refusals_to_record_anew,
-            act_forms.DischargeAnewForm,
-            _discharge,
+            form=act_forms.DischargeAnewForm,
+            reads=_discharge,
         ),
     },
     "call-in": {
-        "accept": Act(
-            "It is valid", "Found valid: {about}.", "call_in", call_in.accept_call_in, call_in.refusals_to_accept
+        "accept": GovernanceAction(
+            "It is valid", "Found valid: {about}.", call_in.accept_call_in, "call_in", call_in.refusals_to_accept
         ),
-        "refuse": Act(
+        "refuse": GovernanceAction(
             "It is not valid",
             "Found not valid: {about}.",
-            "call_in",
             call_in.refuse_call_in,
+            "call_in",
             call_in.refusals_to_refuse,
-            act_forms.WhyForm,
+            form=act_forms.WhyForm,
         ),
-        "answer": Act(
+        "answer": GovernanceAction(
             "Enter the answer",
             "Answer entered: {about}.",
-            "call_in",
             call_in.answer_call_in,
+            "call_in",
             call_in.refusals_to_answer,
-            act_forms.AnswerForm,
+            form=act_forms.AnswerForm,
         ),
-        "end": Act(
+        "end": GovernanceAction(
             "It ends without a hearing",
             "Ended without a hearing: {about}.",
-            "call_in",
             call_in.end_call_in,
+            "call_in",
             call_in.refusals_to_end,
-            act_forms.WhyForm,
+            form=act_forms.WhyForm,
         ),
     },
     "passage": {
-        "minor": Act(
+        "minor": GovernanceAction(
             "Agree that the change is minor",
             "Agreed that the change is minor: {about}.",
-            "passage",
             amend.agree_minor,
+            "passage",
             amend.refusals_to_judge,
-            act_forms.AgreeMinorForm,
+            form=act_forms.AgreeMinorForm,
         ),
-        "material": Act(
+        "material": GovernanceAction(
             "Find the change material",
             "Change found material: {about}.",
-            "passage",
             amend.find_material,
+            "passage",
             amend.refusals_to_judge,
-            act_forms.FindMaterialForm,
+            form=act_forms.FindMaterialForm,
         ),
     },
     "edition": {
-        "resubmit": Act(
+        "resubmit": GovernanceAction(
             "Go on where it was referred back: the change is minor",
             "Gone on where it was referred back: {about}.",
-            "edition",
             amend.resubmit_as_minor,
+            "edition",
             amend.refusals_to_resubmit,
-            act_forms.ResubmitForm,
+            form=act_forms.ResubmitForm,
         ),
-        "into-force": Act(
+        "into-force": GovernanceAction(
             "Bring it into force",
             "Brought into force: {about}.",
-            "edition",
             adopt.bring_into_force,
+            "edition",
             _may_bring_into_force,
         ),
-        "review": Act(
+        "review": GovernanceAction(
             "Set the day of its review",
             "Day of the review set: {about}.",
-            "edition",
             reviews.set_review,
+            "edition",
             reviews.refusals,
-            act_forms.ReviewForm,
+            form=act_forms.ReviewForm,
         ),
-        "begin-review": Act(
-            "Begin its review", "Review begun: {about}.", "edition", reviews.begin_review, reviews.refusals_to_begin
+        "begin-review": GovernanceAction(
+            "Begin its review", "Review begun: {about}.", reviews.begin_review, "edition", reviews.refusals_to_begin
         ),
-        "end-review": Act(
+        "end-review": GovernanceAction(
             "End its review: it stays as it is",
             "Review ended, and it stays as it is: {about}.",
-            "edition",
             reviews.end_review,
+            "edition",
             reviews.refusals_to_end,
-            act_forms.EndReviewForm,
+            form=act_forms.EndReviewForm,
         ),
         **registers.EDITION,
     },
     "item": {
-        "amend": Act(
+        "amend": GovernanceAction(
             "Pin the draft as the text that the body changed",
             "Text pinned: {about}.",
-            "agenda_item",
             amend.amend_in_meeting,
+            "agenda_item",
             amend.refusals_to_amend_in_meeting,
         ),
-        "override": Act(
+        "override": GovernanceAction(
             "Ask that one person does two duties",
             "Asked that one person does two duties: {about}.",
-            "agenda_item",
             duty_overrides.propose_override,
+            "agenda_item",
             duty_overrides.refusals_to_propose,
-            act_forms.OverrideForm,
+            form=act_forms.OverrideForm,
         ),
-        "agree-override": Act(
+        "agree-override": GovernanceAction(
             "Agree that one person does two duties",
             "Agreed that one person does two duties: {about}.",
-            "agenda_item",
             duty_overrides.agree_override,
+            "agenda_item",
             duty_overrides.refusals_to_agree,
-            act_forms.AgreeForm,
+            form=act_forms.AgreeForm,
         ),
         **meetings.ITEM,
     },
@@ -350,23 +352,23 @@ ACTS: dict[str, dict[str, Act]] = {
     "minutes": meetings.MINUTES,
     "action": meetings.ACTION,
     "body": {
-        "decide": Act(
+        "decide": GovernanceAction(
             "Record a decision between meetings",
             "Decision recorded for the {about}.",
-            "body",
             delegated.decide_outside_a_meeting,
+            "body",
             delegated.refusals,
-            act_forms.BetweenMeetingsForm,
-            _between_meetings,
+            form=act_forms.BetweenMeetingsForm,
+            reads=_between_meetings,
         ),
-        "plan": Act(
+        "plan": GovernanceAction(
             "Enter a decision in the forward plan",
             "Entered in the forward plan of the {about}.",
-            "body",
             forward_plan_actions.plan_decision,
+            "body",
             forward_plan_actions.refusals,
-            act_forms.PlanForm,
-            _plan,
+            form=act_forms.PlanForm,
+            reads=_plan,
         ),
         **registers.BODY,
     },
@@ -382,21 +384,21 @@ ACTS: dict[str, dict[str, Act]] = {
     "hold": registers.HOLD,
     "retention-rule": registers.RETENTION_RULE,
     "plan": {
-        "notice": Act(
+        "notice": GovernanceAction(
             "Give notice of it",
             "Notice given: {about}.",
-            "planned",
             forward_plan_actions.give_notice,
+            "planned",
             forward_plan_actions.refusals_of_notice,
-            act_forms.NoticeForm,
+            form=act_forms.NoticeForm,
         ),
-        "withdraw": Act(
+        "withdraw": GovernanceAction(
             "Withdraw it",
             "Withdrawn: {about}.",
-            "planned",
             forward_plan_actions.withdraw_plan,
+            "planned",
             forward_plan_actions.refusals_to_withdraw,
-            act_forms.WhyForm,
+            form=act_forms.WhyForm,
         ),
         **registers.PLAN,
     },
@@ -427,14 +429,14 @@ def act(request: HttpRequest, by: Person | None, kind: str, pk: int, name: str) 
     return show(request, "form", chosen.label, way_back, status=status, **context)
 
 
-def _do(request: HttpRequest, chosen: Act, about: Model, typed: Form, by: Person) -> Any:
+def _do(request: HttpRequest, chosen: GovernanceAction, about: Model, typed: Form, by: Person) -> Any:
     def writes() -> Any:
         # What takes the form away must stop it too when it is sent all the same.
         refuse_for(chosen.asks(by=by, **{chosen.subject: about}))
         read = chosen.reads(dict(typed.cleaned_data), by)
-        return chosen.writes(by=by, **{chosen.subject: about}, **read)
+        return chosen.run(by=by, **{chosen.subject: about}, **read)
 
-    done = chosen.done.format(about=str(about).rstrip("."))
+    done = chosen.success_message.format(about=str(about).rstrip("."))
     return change(request, done + chosen.cautions(typed.cleaned_data), writes)
 
 
