@@ -460,7 +460,7 @@ TRANSITIONS = (
     ),
     Transition(
         "T16",
-        "it comes into force; the one before is superseded (T20)",
+        "it comes into force; the one before is superseded",
         "its day",
         "approvals.actions.adopt.bring_into_force",
         "approvals.actions.adopt.refusals_to_bring_into_force",

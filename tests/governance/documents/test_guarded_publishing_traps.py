@@ -1,4 +1,4 @@
-"""Ways in which Wagtail's workflow and revisions would lose a board's decision, each by its number in
+"""Ways in which Wagtail's workflow and revisions would lose a board's decision, as listed in
 docs/governance.md. The others stand beside the road to publishing that they open."""
 
 import subprocess
