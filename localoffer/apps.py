@@ -7,7 +7,10 @@ class LocalOfferConfig(AppConfig):
 
     def ready(self) -> None:
         from localoffer import signal_handlers
+        from localoffer.admin_base.forms import GuideForm
+        from localoffer.models import GuidePage
         from localoffer.search import documents
 
+        GuidePage.base_form_class = GuideForm
         documents.register()
         signal_handlers.connect()

@@ -17,6 +17,8 @@ from cms.models import SiteSettings
 from cms.templating import filters
 from cms.templating.anchors import with_anchors
 from cms.templating.linkify import with_ways_to_reach
+from localoffer.listings.related import services_that_help
+from localoffer.search import browse
 from localoffer.shortlist.cookie import MyList, my_list
 
 LAST_KNOWN = "cms.site-settings"
@@ -65,6 +67,9 @@ def environment(**options: Any) -> Environment:
         "site_settings": _site_settings_of_page,
         "json_script": json_script,
         "my_list": _my_list_of_page,
+        "browse_links": browse.front,
+        "guides_by_topic": browse.shelves,
+        "services_that_help": services_that_help,
     }
     env.globals.update(globals_of_ours)
     env.filters.update(filters.FILTERS | {"with_anchors": with_anchors, "with_ways_to_reach": with_ways_to_reach})

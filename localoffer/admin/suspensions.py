@@ -12,10 +12,10 @@ from wagtail.admin import messages
 from wagtail.admin.utils import get_valid_next_url_from_request
 from wagtail.admin.widgets import AdminAutoHeightTextInput
 
+from localoffer.admin_base.views import ListingScreen
 from localoffer.exceptions import ActionError
 from localoffer.listings.actions.suspend import lift, suspend
 from localoffer.models import Suspension
-from localoffer.reviews.admin.confirm import ListingScreen
 
 SUSPEND = "Suspend now"
 SUSPENDED = "Suspended: why, and lift it"

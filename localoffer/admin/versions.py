@@ -12,11 +12,11 @@ from django.urls import reverse
 from django.utils.dateparse import parse_datetime
 from wagtail.admin import messages
 
+from localoffer.admin_base.views import ListingScreen
 from localoffer.exceptions import ActionError
 from localoffer.listings.actions import restore
 from localoffer.providers.editable_fields import with_parts
 from localoffer.providers.preview import preview_page
-from localoffer.reviews.admin.confirm import ListingScreen
 
 VERSIONS = "Versions"
 

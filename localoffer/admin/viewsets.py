@@ -33,7 +33,7 @@ from localoffer.admin_base.concurrent_edits import OpenForm
 from localoffer.admin_base.forms import ListingForm
 from localoffer.admin_base.tables import DayColumn
 from localoffer.admin_base.usage import DeleteView, UsageView, UsedEditView
-from localoffer.admin_base.views import ListViewSet, TableForOthers, ToDoFilter
+from localoffer.admin_base.views import ListingScreen, ListViewSet, TableForOthers, ToDoFilter
 from localoffer.coverage.admin import CoverageViewSet
 from localoffer.feedback.admin.comments import CommentViewSet
 from localoffer.imports.admin import ImportViewSet, SourceViewSet, TermMappingViewSet
@@ -44,7 +44,7 @@ from localoffer.providers.admin.claims import ClaimViewSet
 from localoffer.providers.admin.providers import ProviderViewSet
 from localoffer.reports.admin.annual_reports import AnnualReportViewSet, ConsultedGroupViewSet, OfferReviewViewSet
 from localoffer.reports.admin.short_breaks import ShortBreaksViewSet
-from localoffer.reviews.admin.confirm import CONFIRM, ConfirmView, ListingScreen
+from localoffer.reviews.admin.confirm import CONFIRM, ConfirmView
 from localoffer.reviews.admin.flag import MAY_BE_WRONG, WHY_WRONG, FlagView
 from localoffer.reviews.admin.overview import ReviewViewSet
 from localoffer.reviews.admin.rules import ReviewRuleViewSet

@@ -5,13 +5,20 @@ from collections.abc import Iterable, Iterator
 from typing import Any
 
 from django import forms
+from django.contrib.admin.utils import quote
 from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest
+from django.urls import reverse
+from django.views.generic import FormView
+from django.views.generic.detail import SingleObjectMixin
 from django_filters import ChoiceFilter
+from wagtail.admin.utils import get_valid_next_url_from_request
 from wagtail.admin.views.generic.base import WagtailAdminTemplateMixin
 from wagtail.admin.views.generic.permissions import PermissionCheckedMixin
 from wagtail.admin.views.mixins import SpreadsheetExportMixin
 from wagtail.admin.viewsets.model import ModelViewSet
+
+from localoffer.models import Service
 
 
 class ToDoFilter(ChoiceFilter):
@@ -76,3 +83,34 @@ class WorkListViewSet(ListViewSet):
         """Reports lead to a row's own screen where there is one; none of these has Wagtail's form."""
         if any(pattern.name == "edit" for pattern in self.get_urlpatterns()):
             super().register_admin_url_finder()
+
+
+class ListingScreen(AdminScreen, SingleObjectMixin, FormView):
+    """One question about one listing. Leads back to where it was asked from."""
+
+    model = Service
+    permission_required = "change"
+    index_url_name = ""
+    edit_url_name = ""
+
+    def setup(self, request: HttpRequest, *args: Any, **kwargs: Any) -> None:
+        super().setup(request, *args, **kwargs)
+        self.object = self.get_object()
+
+    def get_page_subtitle(self) -> str:
+        return str(self.object)
+
+    def way_here(self) -> list[tuple[str, str]]:
+        return [(reverse(self.index_url_name), "Listings"), (self.edit_url, str(self.object))]
+
+    def get_success_url(self) -> str:
+        return get_valid_next_url_from_request(self.request) or self.edit_url or reverse(self.index_url_name)
+
+    @property
+    def edit_url(self) -> str:
+        """Nothing for who may open the screen but not write listings."""
+        may_write = self.permission_policy.user_has_permission(self.request.user, "change")
+        return reverse(self.edit_url_name, args=(quote(self.object.pk),)) if may_write else ""
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        return super().get_context_data(edit_url=self.edit_url, back_url=self.get_success_url(), **kwargs)

@@ -10,7 +10,6 @@ from localoffer.imports.formats.csv_table import TableRow
 from localoffer.imports.formats.row import Refused, tidy
 from localoffer.imports.term_mapping import Terms
 from localoffer.imports.types import Listing
-from localoffer.lib.contacts import without_shared_emails
 
 BATCH = 250
 
@@ -95,3 +94,15 @@ def _name(value: Any, number: int) -> str:
     if isinstance(key, int) and not isinstance(key, bool) and abs(key) < 10**12:
         return str(key)
     return f"row {number}"
+
+
+def without_shared_emails(listing: Listing) -> Listing:
+    """`listing`, its people without an e-mail that is also its own or its organisation's: kept private for one of them,
+    it could be read by nobody."""
+    given = [listing.values.get("email"), listing.organisation.values.get("email") if listing.organisation else None]
+    own = {email.casefold() for email in given if email}
+    for parts in (listing.parts, *(place.parts for place in listing.places or ())):
+        for contact in parts.get("contacts", ()):
+            if contact.get("is_personal") and contact["email"].casefold() in own:
+                contact["email"] = ""
+    return listing

@@ -1,9 +1,6 @@
-"""Whether the name of a contact is a person's, or that of a team, a desk or a place; and what of a person is not theirs
-alone."""
+"""Whether the name of a contact is a person's, or that of a team, a desk or a place."""
 
 import re
-
-from localoffer.imports.types import Listing
 
 # A name that ends so is nobody's own. One that says nothing of the kind is taken for a person's: whom we mistake for one
 # is missed until an editor looks, whom we did not take for one would be read by everybody.
@@ -26,15 +23,3 @@ _APART = re.compile(r"\s*[,/;()]\s*|\s+[-–—]\s+|\s+(?:at|from)\s+", re.IGNOR
 def is_a_person(name: str) -> bool:
     """Whether `name` is to be taken for a person's, or names one beside a team; nobody's is empty."""
     return not all(map(_NOBODY.fullmatch, _APART.split(name)))
-
-
-def without_shared_emails(listing: Listing) -> Listing:
-    """`listing`, its people without an e-mail that is also its own or its organisation's: kept private for one of them,
-    it could be read by nobody."""
-    given = [listing.values.get("email"), listing.organisation.values.get("email") if listing.organisation else None]
-    own = {email.casefold() for email in given if email}
-    for parts in (listing.parts, *(place.parts for place in listing.places or ())):
-        for contact in parts.get("contacts", ()):
-            if contact.get("is_personal") and contact["email"].casefold() in own:
-                contact["email"] = ""
-    return listing

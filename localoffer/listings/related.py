@@ -1,14 +1,10 @@
 """Listings that help with what a guide is about, or that are like another one, found by the search engine
 at the moment of asking."""
 
-from typing import TYPE_CHECKING
-
+from localoffer.models import GuidePage, Service
 from search import registry
 from search.pipeline.more_like_this import like
 from search.query import Hit, Near
-
-if TYPE_CHECKING:
-    from localoffer.models import Service
 
 # Kinds that are pages to read, not something to go to or to ring.
 KINDS_THAT_EXPLAIN = frozenset({"guide", "apply", "contact", "decision"})
@@ -16,15 +12,17 @@ KINDS_THAT_EXPLAIN = frozenset({"guide", "apply", "contact", "decision"})
 EXPLAINING = ("guide", "apply", "contact")
 
 
-def services_that_help(title: str, *, topics: list[str], needs: list[str]) -> tuple[Hit, ...]:
-    """The best few open listings of `topics`: those for `needs` first, then those that share words with `title`.
-    None for a guide of no topic."""
+def services_that_help(guide: GuidePage) -> tuple[Hit, ...]:
+    """The best few open listings of the guide's topics: those for its needs first, then those that share words with its
+    title. None for a guide of no topic."""
+    topics = [term.code for term in guide.topics()]
+    needs = [term.code for term in guide.needs()]
     if not topics or not _kinds():
         return ()
-    return like(title, codes={"need": needs}, filters={"kind": _kinds(), "topic": tuple(topics)})
+    return like(guide.title, codes={"need": needs}, filters={"kind": _kinds(), "topic": tuple(topics)})
 
 
-def listings_like(service: "Service") -> tuple[Hit, ...]:
+def listings_like(service: Service) -> tuple[Hit, ...]:
     """The best few open listings about the same things as `service`, which need not be public itself."""
     codes: dict[str, list[str]] = {"topic": [], "need": []}
     for link in service.terms.all():
@@ -40,6 +38,6 @@ def _kinds() -> tuple[str, ...]:
     return tuple(term.code for term in registry.vocabulary("kind") if term.code not in KINDS_THAT_EXPLAIN)
 
 
-def _place(service: "Service") -> Near | None:
+def _place(service: Service) -> Near | None:
     points = (place.location.measured_to() for place in service.places.all())
     return next((Near(point, "here") for point in points if point), None)

@@ -1,6 +1,6 @@
 """The directory's records, in the shape of Open Referral UK 3.0, and the pages around them."""
 
-from localoffer.models.feedback import Comment, CommentState, Ground, PaperRequest, Theme
+from localoffer.models.feedback import Comment, CommentState, Ground, PaperRequest, SafeguardingAlert, Theme
 from localoffer.models.imports import (
     Choice,
     ImportPlan,
@@ -49,7 +49,6 @@ from localoffer.models.reviews import (
     Way,
     WebLink,
 )
-from localoffer.models.safeguarding import SafeguardingAlert
 from localoffer.models.schedules import (
     BankHoliday,
     Contact,

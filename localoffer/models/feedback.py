@@ -1,5 +1,5 @@
 """Comments and their responses (Children and Families Act 2014, section 30(6); SEND Regulations 2014, regulation 56),
-and requests for a printed copy (regulation 57)."""
+requests for a printed copy (regulation 57), and safeguarding alerts raised by forms other than the comment form."""
 
 from datetime import date
 
@@ -258,3 +258,20 @@ class PaperRequest(models.Model):
 
     def __str__(self) -> str:
         return self.words[:60]
+
+
+class SafeguardingAlert(models.Model):
+    """A copy of submitted text that the danger detector matched. It is deleted when a moderator marks it as read."""
+
+    source = models.CharField(max_length=100)
+    text = models.TextField()
+    contact = models.TextField("sent by", blank=True)
+    is_phrase_match = models.BooleanField(default=False)
+    raised_at = models.DateTimeField(default=timezone.now)
+
+    class Meta:
+        ordering = ["-is_phrase_match", "raised_at", "pk"]
+        default_permissions = ()
+
+    def __str__(self) -> str:
+        return f"Safeguarding alert {self.pk}: {self.source}"

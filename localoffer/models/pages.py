@@ -8,15 +8,11 @@ from modelcluster.fields import ParentalKey
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel
 from wagtail.models import Page
 
-from localoffer.admin_base.forms import GuideForm
 from localoffer.lib.safe_markdown import before_and_from, refusals, rendered
-from localoffer.listings.related import services_that_help
 from localoffer.models.fields import Lines
 from localoffer.models.services import AGE
 from localoffer.models.taxonomy import Term
-from localoffer.search.browse import front, shelves
 from search.crisis import detection as crisis_detection
-from search.lib.request_cache import while_answering
 from signpost.reserved_urls import OrdinaryPageMixin
 
 
@@ -34,10 +30,9 @@ class LocalOfferPage(OrdinaryPageMixin, Page):
     class Meta:
         verbose_name = "Local Offer"
 
-    @while_answering()
     def get_context(self, request: Any, *args: Any, **kwargs: Any) -> dict[str, Any]:
         guides = GuidePage.objects.descendant_of(self).live().public().prefetch_related("terms__term__vocabulary")
-        return super().get_context(request, *args, **kwargs) | {"front": front(), "shelves": shelves(guides)}
+        return super().get_context(request, *args, **kwargs) | {"guides": guides}
 
 
 class GuideIndexPage(Page):
@@ -60,8 +55,8 @@ class GuideIndexPage(Page):
         return GuidePage.objects.child_of(self).live().public().order_by("title")
 
     def get_context(self, request: Any, *args: Any, **kwargs: Any) -> dict[str, Any]:
-        shelved = shelves(self.guides().prefetch_related("terms__term__vocabulary"))
-        return super().get_context(request, *args, **kwargs) | {"shelves": shelved}
+        guides = self.guides().prefetch_related("terms__term__vocabulary")
+        return super().get_context(request, *args, **kwargs) | {"guides": guides}
 
 
 class GuideKind(models.TextChoices):
@@ -74,7 +69,7 @@ class GuidePage(Page):
     """A page that explains, such as “How to ask for an EHC needs assessment”; its body is Markdown."""
 
     template = "localoffer/guides/guide.html"
-    base_form_class = GuideForm
+    # `base_form_class` is set in LocalOfferConfig.ready(), because the form imports the models.
     parent_page_types = ["localoffer.GuideIndexPage"]
     subpage_types: list[str] = []
 
@@ -157,11 +152,8 @@ class GuidePage(Page):
     def get_context(self, request: Any, *args: Any, **kwargs: Any) -> dict[str, Any]:
         if self.pk:  # a preview of a new guide holds its terms in memory
             models.prefetch_related_objects([self], "terms__term__vocabulary")
-        helpers = services_that_help(
-            self.title, topics=[term.code for term in self.topics()], needs=[term.code for term in self.needs()]
-        )
         text, words = before_and_from(self.html, "words-used-here")
-        context = {"guide": self, "text": text, "words": words, "helpers": helpers}
+        context = {"guide": self, "text": text, "words": words}
         said = self.is_about_danger
         context["is_about_danger"] = (
             crisis_detection.is_about((self.title, *self.also_called)) if said is None else said

@@ -4,17 +4,15 @@ guides under their topics. The needs and ages of the site's first page are these
 from collections.abc import Hashable, Iterable
 from dataclasses import dataclass
 from functools import lru_cache
-from typing import TYPE_CHECKING
 
 from localoffer.listings.related import EXPLAINING
+from localoffer.models import GuidePage
 from localoffer.search.query_string import Question
 from search import registry
 from search.backends import engine
+from search.lib.request_cache import while_answering
 from search.pipeline.more_like_this import explaining
 from search.query import Hit, SearchRequest
-
-if TYPE_CHECKING:
-    from localoffer.models import GuidePage
 
 AGES = (("0 to 4", "0-4"), ("5 to 10", "5-10"), ("11 to 15", "11-15"), ("16 to 25", "16-25"))
 # The needs most families come with.
@@ -61,9 +59,10 @@ class Shelf:
     """The guides about one topic, by title."""
 
     topic: str
-    guides: tuple["GuidePage", ...]
+    guides: tuple[GuidePage, ...]
 
 
+@while_answering()
 def front() -> Front:
     """The front page's ways in. Topics and needs always stand; kinds only where there is something."""
     counts = {
@@ -107,7 +106,7 @@ def areas_of_need() -> tuple[Entry, ...]:
     return tuple(entry for entry in _entries("need", {}) if entry.parts)
 
 
-def shelves(guides: Iterable["GuidePage"]) -> tuple[Shelf, ...]:
+def shelves(guides: Iterable[GuidePage]) -> tuple[Shelf, ...]:
     """`guides` (their terms fetched) under each of their topics, both from A to Z; the rest come last."""
     by_topic: dict[str, list[GuidePage]] = {}
     for guide in guides:

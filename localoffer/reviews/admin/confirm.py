@@ -3,17 +3,12 @@
 from typing import Any
 
 from django import forms
-from django.contrib.admin.utils import quote
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
-from django.urls import reverse
 from django.utils import timezone
-from django.views.generic import FormView
-from django.views.generic.detail import SingleObjectMixin
 from wagtail.admin import messages
-from wagtail.admin.utils import get_valid_next_url_from_request
 
-from localoffer.admin_base.views import AdminScreen
+from localoffer.admin_base.views import ListingScreen
 from localoffer.models import CheckedBy, Service, Way
 from localoffer.reviews.actions.confirm import (
     Confirmer,
@@ -76,37 +71,6 @@ class ConfirmForm(forms.Form):
             confirm_access(location=self.places[key].location, confirmer=confirmer)
         else:
             confirm(service=service, confirmer=confirmer)
-
-
-class ListingScreen(AdminScreen, SingleObjectMixin, FormView):
-    """One question about one listing. Leads back to where it was asked from."""
-
-    model = Service
-    permission_required = "change"
-    index_url_name = ""
-    edit_url_name = ""
-
-    def setup(self, request: HttpRequest, *args: Any, **kwargs: Any) -> None:
-        super().setup(request, *args, **kwargs)
-        self.object = self.get_object()
-
-    def get_page_subtitle(self) -> str:
-        return str(self.object)
-
-    def way_here(self) -> list[tuple[str, str]]:
-        return [(reverse(self.index_url_name), "Listings"), (self.edit_url, str(self.object))]
-
-    def get_success_url(self) -> str:
-        return get_valid_next_url_from_request(self.request) or self.edit_url or reverse(self.index_url_name)
-
-    @property
-    def edit_url(self) -> str:
-        """Nothing for who may open the screen but not write listings."""
-        may_write = self.permission_policy.user_has_permission(self.request.user, "change")
-        return reverse(self.edit_url_name, args=(quote(self.object.pk),)) if may_write else ""
-
-    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        return super().get_context_data(edit_url=self.edit_url, back_url=self.get_success_url(), **kwargs)
 
 
 class ConfirmView(ListingScreen):

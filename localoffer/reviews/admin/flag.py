@@ -9,9 +9,9 @@ from django.shortcuts import redirect
 from wagtail.admin import messages
 from wagtail.admin.widgets import AdminAutoHeightTextInput
 
+from localoffer.admin_base.views import ListingScreen
 from localoffer.models import Flag
 from localoffer.reviews.actions.flag import flag, settle
-from localoffer.reviews.admin.confirm import ListingScreen
 
 MAY_BE_WRONG = "It may be wrong"
 WHY_WRONG = "Why it may be wrong"
