@@ -52,10 +52,6 @@ class WhatsOnPage:
     wider: tuple[Step, ...]
     selection: Selection
 
-    @property
-    def is_narrowed(self) -> bool:
-        return bool(self.chosen)
-
 
 def whats_on_page(
     read: SelectionAsked, *, now: datetime, calendar: SchoolCalendar, breaks: tuple[SchoolBreak, ...]

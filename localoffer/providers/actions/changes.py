@@ -32,7 +32,6 @@ from localoffer.providers.actions.trust import is_trusted
 from localoffer.providers.diff import Piece, marked
 from localoffer.providers.editable_fields import GoneError, Value
 from localoffer.reviews.actions.confirm import Confirmer, confirm, confirm_own_access
-from search.lib import dates
 
 DECIDED = (RowState.TAKEN, RowState.AMENDED, RowState.REFUSED)
 # Between these a provider moves a listing by themselves; to be shown for the first time waits for a person.
@@ -387,7 +386,3 @@ def _tell_provider(patch: Patch) -> None:
         ),
         reverse("localoffer:provider-listing", args=[patch.service.slug]),
     )
-
-
-def today_as_value() -> str:
-    return dates.today().isoformat()
