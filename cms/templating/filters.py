@@ -11,6 +11,7 @@ from django.utils import timezone
 from localoffer.lib import formatting as directory_wording
 from localoffer.lib.phone_numbers import dialled
 from search.lib.formatting import miles
+from signpost.dates import format_date, format_weekday_day_month
 
 Moment = TypeVar("Moment", date, datetime)
 
@@ -23,15 +24,12 @@ def _local(value: Moment) -> Moment:
 
 def long_date(value: date | datetime | None) -> str:
     """`14 October 2026`; nothing for no date."""
-    if value is None:
-        return ""
-    day = _local(value)
-    return f"{day.day} {day:%B %Y}"
+    return format_date(_local(value)) if value else ""
 
 
 def day_date(value: date | datetime | None) -> str:
     """`Saturday 28 November`: for dates soon enough to need no year."""
-    return directory_wording.day_date(_local(value)) if value else ""
+    return format_weekday_day_month(_local(value)) if value else ""
 
 
 def short_day(value: date) -> str:

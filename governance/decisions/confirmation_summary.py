@@ -6,7 +6,8 @@ from governance.decisions import shortfalls
 from governance.models import Basis, Condition, Decision
 from governance.models.decisions import OUTSIDE_A_MEETING
 from governance.rules import attendance, exempt_information, voting
-from governance.rules.resolutions import in_words, when
+from governance.rules.resolutions import when
+from signpost.dates import format_date
 
 NOT_WRITTEN = "Not written down"
 
@@ -16,7 +17,7 @@ def made_final(decision: Decision) -> list[tuple[str, str]]:
     found = shortfalls.describe(decision)
     warning = [("Procedural shortfall", " ".join(found))] if found else []
     always = [
-        ("Date", in_words(decision.decided_on) if decision.decided_on else NOT_WRITTEN),
+        ("Date", format_date(decision.decided_on) if decision.decided_on else NOT_WRITTEN),
         ("Outcome", decision.get_outcome_display()),
         (f"{decision.heading_of_words}, word for word", decision.wording),
         ("Reasons", decision.reasons or NOT_WRITTEN),
@@ -34,7 +35,7 @@ def _about(decision: Decision) -> Iterator[tuple[str, str]]:
     """What it is about, where that is an earlier decision."""
     earlier = decision.concerns
     if earlier and decision.kind != Decision.Kind.RESOLUTION:
-        day = f" on {in_words(earlier.decided_on)}" if earlier.decided_on else ""
+        day = f" on {format_date(earlier.decided_on)}" if earlier.decided_on else ""
         was = f"what was decided{day}: {earlier.title}, {earlier.get_outcome_display().lower()}"
         yield "What it is", f"{decision.get_kind_display()}. It is about {was}."
 
@@ -49,7 +50,7 @@ def _why_private(decision: Decision) -> str:
 def _condition(condition: Condition) -> str:
     """Its words, who must meet it and by when, who says that it is met, and whether the text waits."""
     owner = condition.owner_title or str(condition.owner or "nobody named")
-    due = f", by {in_words(condition.due_on)}" if condition.due_on else ", by no set day"
+    due = f", by {format_date(condition.due_on)}" if condition.due_on else ", by no set day"
     says = str(condition.discharger or condition.get_discharging_display())
     waits = "The text waits until it is met." if condition.suspensive else "The text does not wait for it."
     return f"{condition.text.rstrip('.')}. To be met by: {owner}{due}. {says} says whether it is met. {waits}"
@@ -68,9 +69,11 @@ def _formal(decision: Decision) -> Iterator[tuple[str, str]]:
         who = f", {decision.decided_by}" if decision.decided_by else ""
         yield "Decided between meetings", f"{decision.get_basis_display()}{who}" + (f", under {power}" if power else "")
     if decision.effective_on:
-        yield "Has effect from", in_words(decision.effective_on)
+        yield "Has effect from", format_date(decision.effective_on)
     if decision.delegates:
-        until = f", until {in_words(decision.delegates_until)}" if decision.delegates_until else ", until it is ended"
+        until = (
+            f", until {format_date(decision.delegates_until)}" if decision.delegates_until else ", until it is ended"
+        )
         yield "Lets others decide between meetings", f"{Basis(decision.delegates).label}{until}"
     if decision.is_key:
         agreed = (

@@ -11,6 +11,7 @@ from governance.models import Basis, CallIn, Condition, Decision, DecisionNotice
 from governance.rules import effective_dates, exempt_information
 from governance.rules.notice_periods import CallInWindow
 from governance.states import GRANTING, CallInState, Outcome
+from signpost.dates import format_date
 
 # A decision recorded later than this after its meeting is flagged as late.
 LATE_AFTER = timedelta(days=7)
@@ -100,11 +101,11 @@ def sentences(found: Aftermath) -> list[str]:
         until = found.decision.delegates_until
         said.append(
             f"It lets somebody decide for the {found.decision.body} between its meetings "
-            f"({Basis(found.decision.delegates).label.lower()}), {f'until {_day(until)}' if until else 'until it is taken back'}."
+            f"({Basis(found.decision.delegates).label.lower()}), {f'until {format_date(until)}' if until else 'until it is taken back'}."
         )
     for override in found.overrides:
         said.append(
-            f"Two officers agreed on {_day(timezone.localdate(override.at))} that one person may "
+            f"Two officers agreed on {format_date(timezone.localdate(override.at))} that one person may "
             f"{override.get_duty_display()} who had another duty in it."
         )
     if found.days_late:
@@ -117,7 +118,7 @@ def sentences(found: Aftermath) -> list[str]:
     said += _of_call_in(found)
     is_mistake = found.decision.outcome == Outcome.ENTERED_BY_MISTAKE
     if found.effective_on and found.effective_on != found.decision.decided_on and not is_mistake:
-        said.append(f"It has effect from {_day(found.effective_on)}.")
+        said.append(f"It has effect from {format_date(found.effective_on)}.")
     return said
 
 
@@ -128,7 +129,7 @@ def _of_call_in(found: Aftermath) -> list[str]:
     still_to_come = all(each.state == CallInState.REFUSED for each in found.call_ins)
     if found.window and still_to_come and found.window.is_open(timezone.now()):
         closes = timezone.localtime(found.window.closes)
-        said.append(f"It can be called in until {closes:%H:%M} on {_day(closes.date())}.")
+        said.append(f"It can be called in until {closes:%H:%M} on {format_date(closes.date())}.")
     for call_in in found.call_ins:
         match call_in.state:
             case CallInState.REFUSED:
@@ -182,8 +183,4 @@ def _first(
 
 
 def _on(decision: Decision) -> str:
-    return _day(decision.decided_on) if decision.decided_on else "a day that is not stated"
-
-
-def _day(day: date) -> str:
-    return f"{day:%-d %B %Y}"
+    return format_date(decision.decided_on) if decision.decided_on else "a day that is not stated"

@@ -4,6 +4,7 @@ from governance.exports import formatting
 from governance.exports.outline import Outline, Paragraph, Part, Table
 from governance.meetings import work_programme
 from governance.models import Meeting, MeetingAction
+from signpost.dates import format_date
 
 
 def action_sheet(meeting: Meeting) -> Outline:
@@ -12,7 +13,7 @@ def action_sheet(meeting: Meeting) -> Outline:
         (
             each.text,
             each.owner_title or "Nobody named",
-            formatting.short_day(each.due_on) if each.due_on else "No day set",
+            format_date(each.due_on) if each.due_on else "No day set",
             _stands(each),
         )
         for each in work_programme.left_to_do(meeting).order_by("due_on", "pk")
@@ -25,5 +26,5 @@ def _stands(action: MeetingAction) -> str:
     """How far it is; of a recommendation also what the executive answered."""
     said = [f"{action.get_state_display()}.", action.progress]
     if action.answered_on and action.answer:
-        said.append(f"Answered on {formatting.short_day(action.answered_on)}: {action.answer}")
+        said.append(f"Answered on {format_date(action.answered_on)}: {action.answer}")
     return " ".join(filter(None, said))

@@ -9,6 +9,7 @@ from governance.meetings import papers, work_programme
 from governance.models import AgendaItem, Meeting, MeetingAction, Paper
 from governance.rules import exempt_information
 from governance.states import CALLED_OFF
+from signpost.dates import format_date
 
 
 def agenda(meeting: Meeting) -> Outline:
@@ -54,7 +55,7 @@ def _agenda(meeting: Meeting) -> Iterator[Part]:
 
 
 def _by(action: MeetingAction) -> str:
-    return formatting.short_day(action.due_on) if action.due_on else "No day set"
+    return format_date(action.due_on) if action.due_on else "No day set"
 
 
 def _item(item: AgendaItem, its_papers: list[Paper]) -> Iterator[Part]:

@@ -8,6 +8,7 @@ from governance.exports.outline import Heading, Outline, Paragraph, Part, paragr
 from governance.models import Decision, Meeting
 from governance.rules import exempt_information, voting
 from governance.states import Outcome
+from signpost.dates import format_weekday_date
 
 
 def notice(meeting: Meeting) -> Outline:
@@ -49,6 +50,6 @@ def _decision(decision: Decision) -> Iterator[Part]:
     if decision.urgency:
         yield Paragraph(f"{decision.get_urgency_display()}, agreed by {decision.urgency_agreed_by}", "Urgency")
     if decision.effective_on:
-        yield Paragraph(formatting.day(decision.effective_on), "Has effect from")
+        yield Paragraph(format_weekday_date(decision.effective_on), "Has effect from")
     if not decision.is_settled:
         yield Paragraph("Draft, not yet confirmed.")

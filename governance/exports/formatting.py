@@ -1,20 +1,13 @@
 """Days, times and names as the printed documents say them."""
 
-from datetime import date, datetime, time
+from datetime import datetime, time
 
 from django.utils import timezone
-from django.utils.formats import date_format, time_format
+from django.utils.formats import time_format
 
 from governance.meetings.papers import is_to_follow
 from governance.models import Condition, Meeting, Paper
-
-
-def day(value: date) -> str:
-    return date_format(value, "l j F Y")
-
-
-def short_day(value: date) -> str:
-    return date_format(value, "j F Y")
+from signpost.dates import format_date, format_weekday_date
 
 
 def clock(value: time) -> str:
@@ -24,18 +17,18 @@ def clock(value: time) -> str:
 
 def when(at: datetime) -> str:
     local = timezone.localtime(at)
-    return f"{day(local.date())}, {clock(local.time())}"
+    return f"{format_weekday_date(local.date())}, {clock(local.time())}"
 
 
 def heading(meeting: Meeting) -> str:
     """“SEND Board, 11 June 2026”."""
-    said = meeting.date_stated or short_day(timezone.localdate(meeting.starts_at))
+    said = meeting.date_stated or format_date(timezone.localdate(meeting.starts_at))
     return f"{meeting.body_name}, {said}"
 
 
 def condition(each: Condition) -> str:
     """What is to be done, by whom and by when."""
-    due = f" By {short_day(each.due_on)}." if each.due_on else ""
+    due = f" By {format_date(each.due_on)}." if each.due_on else ""
     holds_up = " The edition waits until it is met." if each.suspensive else ""
     what = each.text.strip()
     what += "" if what.endswith((".", "!", "?")) else "."

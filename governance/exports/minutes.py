@@ -19,6 +19,7 @@ from governance.rules import attendance as attendance_rules
 from governance.rules import exempt_information, quorum, voting
 from governance.rules.attendance import Stretch
 from governance.states import Outcome
+from signpost.dates import format_date
 
 _DRAFT, _CONFIRMED = "Draft, not yet confirmed", "Confirmed at the meeting of "
 _RECORD, _CHECKPOINT = "The record", "Checkpoint of the ledger"
@@ -174,7 +175,7 @@ def _decision(decision: Decision, *, is_private: bool) -> Iterator[Part]:
 
 
 def _action(action: MeetingAction) -> str:
-    due = f", by {formatting.short_day(action.due_on)}" if action.due_on else ""
+    due = f", by {format_date(action.due_on)}" if action.due_on else ""
     who = f" ({action.owner_title})" if action.owner_title else ""
     return f"Action: {action.text}{who}{due}"
 

@@ -11,6 +11,7 @@ from governance.ledger import chain
 from governance.ledger.actors import Actor
 from governance.models import Body, Decision, Document, Person, PlannedDecision, Post
 from governance.rules import double_submit, notice_periods, resolutions
+from signpost.dates import format_date
 
 
 def plan_decision(
@@ -103,7 +104,7 @@ def refusals_of_notice(
     """Why no notice is given of the entry."""
     found = _stands(planned, by)
     if planned.noticed_at:
-        found.append(f"Notice was given on {resolutions.in_words(timezone.localdate(planned.noticed_at))}.")
+        found.append(f"Notice was given on {format_date(timezone.localdate(planned.noticed_at))}.")
     if urgency is not None:
         found += _too_late(planned, urgency)
     if urgency and urgency_reason is not None and not urgency_reason.strip():
@@ -140,7 +141,7 @@ def _too_late(planned: PlannedDecision, urgency: Decision.Urgency | str) -> list
     if planned.decide_from >= first:
         return []
     return [
-        f"It needs {needed} clear days’ notice. Given today, it can be decided from {resolutions.in_words(first)}: move it to "
+        f"It needs {needed} clear days’ notice. Given today, it can be decided from {format_date(first)}: move it to "
         "that day or later, or say on which ground it cannot wait."
     ]
 

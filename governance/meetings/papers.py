@@ -4,7 +4,6 @@ from dataclasses import dataclass
 from datetime import date, datetime
 
 from django.utils import timezone
-from django.utils.formats import date_format
 
 from governance.documents import text_diff
 from governance.documents.actions import snapshots
@@ -16,6 +15,7 @@ from governance.models.redaction import reader
 from governance.rules import approval_routes, attendance, exempt_information, terms_of_reference
 from governance.rules.notice_periods import ClearDays
 from governance.states import CALLED_OFF
+from signpost.dates import format_date
 
 # Sections 100A(6) and 100B(3) of the Local Government Act 1972, for a body whose terms are not entered.
 USUAL_DAYS = 5
@@ -42,10 +42,10 @@ class Notice:
             return f"Published {self.given} clear days before the meeting; {self.days} are needed."
         if self.is_late:
             return (
-                f"The papers were due on {_day(self.due_on)}, {self.days} clear days before the meeting. "
+                f"The papers were due on {format_date(self.due_on)}, {self.days} clear days before the meeting. "
                 f"Published now they give {self.given}, so the chair’s reason is needed."
             )
-        return f"The papers are due on {_day(self.due_on)}, {self.days} clear days before the meeting."
+        return f"The papers are due on {format_date(self.due_on)}, {self.days} clear days before the meeting."
 
 
 def notice(meeting: Meeting, *, at: datetime | None = None) -> Notice:
@@ -113,7 +113,7 @@ def how_it_stands(paper: Paper) -> str:
     if item.is_withdrawn:
         return "Withdrawn"
     if meeting.starts_at <= timezone.now():
-        return f"Was for the meeting of {meeting.date_stated or _day(attendance.day_of(meeting))}"
+        return f"Was for the meeting of {meeting.date_stated or format_date(attendance.day_of(meeting))}"
     if paper.is_background:
         return "Background paper"
     return "Draft for decision" if item.purpose == AgendaItem.Purpose.DECIDE else item.get_purpose_display()
@@ -150,7 +150,3 @@ def faults(paper: Paper) -> list[str]:
     if paper.file and not storage.is_intact(paper.file.sha256):
         return [f"The file of paper {paper.number}, {paper.file.name}, is missing from the store or was changed."]
     return []
-
-
-def _day(day: date) -> str:
-    return date_format(day, "j F Y")

@@ -9,7 +9,6 @@ from typing import Any
 from django.db.models import Prefetch, Q, QuerySet
 from django.urls import reverse
 from django.utils import timezone
-from django.utils.formats import date_format
 
 from governance.decisions import follow_up
 from governance.documents import approval_status
@@ -43,6 +42,7 @@ from governance.states import (
     Outcome,
     SubmissionState,
 )
+from signpost.dates import format_date
 
 
 @dataclass(frozen=True, slots=True)
@@ -335,7 +335,7 @@ def _is_open(decision: Decision) -> bool:
 
 def _confirmed(confirmation: Confirmation) -> str:
     """Who confirmed a decision, by post, and when."""
-    day = _day(timezone.localdate(confirmation.confirmed_at))
+    day = format_date(timezone.localdate(confirmation.confirmed_at))
     if confirmation.manner == Terms.Confirming.SHEET:
         return f"A second officer compared it with the signed sheet on {day}."
     decided_it = confirmation.decision.decided_by_id == confirmation.confirmed_by_id
@@ -364,7 +364,7 @@ def _since(decision: Decision, reading: Reading | None) -> list[str]:
     edition = reading.edition
     if edition.state in approval_status.BEGUN and edition.effective_on and _is_adopted(reading, decision):
         verb = "came" if edition.effective_on <= timezone.localdate() else "comes"
-        came.append(f"It {verb} into force on {_day(edition.effective_on)}.")
+        came.append(f"It {verb} into force on {format_date(edition.effective_on)}.")
     if edition.state == EditionState.SUPERSEDED:
         came.append("A later edition has taken its place.")
     return came
@@ -378,7 +378,7 @@ def _notices(decision: Decision, came_of_it: follow_up.Aftermath) -> list[str]:
     if decision.pin and attendance.is_after(decision.pin.pinned_at, decision):
         pinned = timezone.localtime(decision.pin.pinned_at)
         notices.append(
-            f"The text was entered here on {_day(pinned.date())} at {pinned:%H:%M}, after it was decided on."
+            f"The text was entered here on {format_date(pinned.date())} at {pinned:%H:%M}, after it was decided on."
         )
     if decision.body.official_record == decision.body.OfficialRecord.ELSEWHERE:
         notices.append("The signed minutes are the official record.")
@@ -386,12 +386,8 @@ def _notices(decision: Decision, came_of_it: follow_up.Aftermath) -> list[str]:
 
 
 def _on(decision: Decision | None) -> str:
-    return f" on {_day(decision.decided_on)}" if decision and decision.decided_on else ""
+    return f" on {format_date(decision.decided_on)}" if decision and decision.decided_on else ""
 
 
 def _in_words(decision: Decision) -> str:
-    return _day(decision.decided_on) if decision.decided_on else f"date {decision.date_stated or NOT_STATED}"
-
-
-def _day(day: date) -> str:
-    return date_format(day, "j F Y")
+    return format_date(decision.decided_on) if decision.decided_on else f"date {decision.date_stated or NOT_STATED}"

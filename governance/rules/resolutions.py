@@ -3,7 +3,6 @@
 from datetime import date, datetime, timedelta
 
 from django.utils import timezone
-from django.utils.formats import date_format
 
 from governance.models import Body, Condition, Decision, PlannedDecision
 from governance.models.decisions import OUTSIDE_A_MEETING
@@ -19,6 +18,7 @@ from governance.states import (
     EditionState,
     Outcome,
 )
+from signpost.dates import format_date
 
 # What has effect later than this has a slip in its year.
 FURTHEST = timedelta(days=10 * 365)
@@ -40,13 +40,13 @@ def refusals_of_days(resolution: Resolution, *, met_on: date | None = None) -> l
     """A body decides on the day it meets, nobody decides in the future, and nothing has effect before it is decided."""
     day, found = resolution.decided_on, []
     if met_on is not None and day != met_on:
-        found.append(f"The meeting was on {in_words(met_on)}, so it decided on that day.")
+        found.append(f"The meeting was on {format_date(met_on)}, so it decided on that day.")
     if day > timezone.localdate():
         found.append("That day has not come yet.")
     if resolution.effective_on is not None and resolution.effective_on < day:
-        found.append(f"It was decided on {in_words(day)}, so it cannot have effect earlier.")
+        found.append(f"It was decided on {format_date(day)}, so it cannot have effect earlier.")
     if resolution.effective_on is not None and resolution.effective_on > day + FURTHEST:
-        found.append(f"Look at the year: {in_words(resolution.effective_on)} is more than ten years ahead.")
+        found.append(f"Look at the year: {format_date(resolution.effective_on)} is more than ten years ahead.")
     return found
 
 
@@ -66,12 +66,12 @@ def refusals_of_power(resolution: Resolution) -> list[str]:
         )
     if resolution.delegates_until and resolution.delegates_until < resolution.decided_on:
         found.append(
-            f"It was decided on {in_words(resolution.decided_on)}, so the power it gives cannot end on "
-            f"{in_words(resolution.delegates_until)}. Give a later day, or none."
+            f"It was decided on {format_date(resolution.decided_on)}, so the power it gives cannot end on "
+            f"{format_date(resolution.delegates_until)}. Give a later day, or none."
         )
     if resolution.delegates_until and resolution.delegates_until > resolution.decided_on + FURTHEST:
         found.append(
-            f"Look at the year: the power would end on {in_words(resolution.delegates_until)}, more than ten years ahead."
+            f"Look at the year: the power would end on {format_date(resolution.delegates_until)}, more than ten years ahead."
         )
     return found
 
@@ -157,7 +157,7 @@ def _before_the_day_told(formalities: Formalities, decided_on: date) -> list[str
     if decided_on >= planned.decide_from:
         return []
     return [
-        f"The public was told that this is decided from {in_words(planned.decide_from)}. If it could not wait, say that it "
+        f"The public was told that this is decided from {format_date(planned.decide_from)}. If it could not wait, say that it "
         "was of special urgency, and who agreed to that. If it could, record it as deferred, and have it decided on that day "
         "or later."
     ]
@@ -255,7 +255,7 @@ def refusals_to_put_off(concerns: Decision, effective_on: date | None) -> list[s
     if edition.effective_on is None or edition.effective_on > today or effective_on is None or effective_on <= today:
         return []
     return [
-        f"{edition} is in force already, so it cannot begin on {in_words(effective_on)}. Leave that day empty, or have the "
+        f"{edition} is in force already, so it cannot begin on {format_date(effective_on)}. Leave that day empty, or have the "
         "body rescind the decision."
     ]
 
@@ -265,8 +265,8 @@ def _before(concerns: Decision | None, resolution: Resolution) -> list[str]:
     if concerns is None or concerns.decided_on is None or resolution.decided_on >= concerns.decided_on:
         return []
     return [
-        f"What it is about was decided on {in_words(concerns.decided_on)}, and this on "
-        f"{in_words(resolution.decided_on)}, which is earlier. Choose another decision, or record it at a later meeting."
+        f"What it is about was decided on {format_date(concerns.decided_on)}, and this on "
+        f"{format_date(resolution.decided_on)}, which is earlier. Choose another decision, or record it at a later meeting."
     ]
 
 
@@ -275,12 +275,8 @@ def cannot(body: Body, outcome: Outcome) -> str:
     return f"At this stage the {body} cannot resolve “{Outcome(outcome).label.lower()}”."
 
 
-def in_words(day: date) -> str:
-    return date_format(day, "j F Y")
-
-
 def when(at: datetime) -> str:
     """A moment as people say it: the hour for today, else the day too."""
     local = timezone.localtime(at)
     clock = f"at {local:%H:%M}"
-    return clock if local.date() == timezone.localdate() else f"on {in_words(local.date())} {clock}"
+    return clock if local.date() == timezone.localdate() else f"on {format_date(local.date())} {clock}"

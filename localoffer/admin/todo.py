@@ -26,6 +26,7 @@ from localoffer.models import (
 from localoffer.permissions import still_may
 from localoffer.privacy.masking import who_repeat
 from search.lib.dates import AcademicYear
+from signpost.dates import format_date, format_day_month
 
 Find = Callable[[date], QuerySet]
 NOTICE_OF_TERMS = timedelta(days=120)
@@ -168,7 +169,7 @@ def comments(*, today: date) -> Iterator[tuple[str, str, int]]:
     to_ring = Comment.objects.to_ring_about().aggregate(count=Count("pk"), first=Min("answered_on"))
     if to_ring["count"]:
         goes = to_ring["first"] + timedelta(days=DAYS_CONTACT_IS_KEPT)
-        says = f"answered, to tell by phone before {goes.day} {goes:%B}: then the first number is deleted"
+        says = f"answered, to tell by phone before {format_day_month(goes)}: then the first number is deleted"
         yield "ring", says, to_ring["count"]
 
 
@@ -218,7 +219,7 @@ def school_terms(*, today: date) -> Iterator[tuple[int, str, str, str]]:
         yield count, "school term", "to confirm: dates of clubs hang on them", "schoolterm:confirm"
     last = SchoolTerm.objects.aggregate(last=Max("ends_on"))["last"]
     if last is None or last <= today + NOTICE_OF_TERMS:
-        known = f"the last term we know ends on {last.day} {last:%B %Y}" if last else "we know no terms"
+        known = f"the last term we know ends on {format_date(last)}" if last else "we know no terms"
         yield 1, "school year", f"to add: {known}", "schoolterm:index"
 
 

@@ -3,10 +3,7 @@
 from datetime import date, time
 from decimal import Decimal
 
-
-def day_date(day: date) -> str:
-    """`Saturday 28 November`: for dates soon enough to need no year."""
-    return f"{day:%A} {day.day} {day:%B}"
+from signpost.dates import format_date
 
 
 def clock(at: time) -> str:
@@ -37,7 +34,7 @@ def ages(lowest: float | None, highest: float | None, with_plan: float | None = 
 
 def waiting(is_open: bool | None, weeks: int | None, as_of: date | None) -> str:
     """`Places now`, `Full: waiting about 12 weeks (as of 3 November 2026)`; nothing if not known."""
-    known = f" (as of {as_of.day} {as_of:%B %Y})" if as_of else ""
+    known = f" (as of {format_date(as_of)})" if as_of else ""
     about = f"waiting about {weeks} week{'' if weeks == 1 else 's'}" if weeks else ""
     if is_open is None:
         return f"{about.capitalize()}{known}" if about else ""

@@ -3,7 +3,7 @@
 from collections.abc import Collection, Iterable, Mapping
 from datetime import date
 
-from localoffer.lib.formatting import ages, clock, day_date, pounds, waiting
+from localoffer.lib.formatting import ages, clock, pounds, waiting
 from localoffer.listings.facets import costs, prices, schedules
 from localoffer.models import Carer, Contact, Diagnosis, Location, Phone, Plan, Schedule, Service, ServiceAtLocation
 from localoffer.schedules.descriptions import is_to_come, one_off_day, pattern, season
@@ -11,6 +11,7 @@ from localoffer.schedules.occurrences import last_day
 from localoffer.schedules.timetable import cancelled
 from search import geography
 from search.lib.area import area
+from signpost.dates import format_weekday_day_month
 
 LONGEST_SUMMARY = 220
 PATTERNS_SHOWN = 2
@@ -104,7 +105,7 @@ def not_on(service: Service, on: date, places: Collection[ServiceAtLocation] | N
 
 def _when(schedule: Schedule) -> str:
     once = one_off_day(schedule)
-    days = day_date(once) if once else pattern(schedule)
+    days = format_weekday_day_month(once) if once else pattern(schedule)
     hours = " to ".join(clock(at) for at in (schedule.opens_at, schedule.closes_at) if at) if schedule.opens_at else ""
     if not days and (not hours or schedule.valid_from or schedule.dtstart):
         return ""  # days on end stand among the next dates

@@ -17,6 +17,7 @@ from localoffer.reviews.selectors import standing
 from search.lib.dates import AcademicYear
 from search.unmet_needs.disclosure_control import SMALLEST_TOLD
 from search.unmet_needs.report import FACETS, HELD_BACK, unmet_needs
+from signpost.dates import format_date
 
 FACETS_TOLD = ("need", "topic")
 YOU_SAID = "You said"
@@ -28,12 +29,12 @@ def annual_report(year: AcademicYear, *, today: date) -> Paper:
     comments, held = _CommentsOf(year), checklist()
     return Paper(
         title=f"Local Offer annual report {year}",
-        subtitle=f"School year {year}: {_day(year.first)} to {_day(year.last)}",
+        subtitle=f"School year {year}: {format_date(year.first)} to {format_date(year.last)}",
         summary=f"What families told us about the Local Offer in the school year {year}, what we answered and what "
         "changed, what is covered and what is missing, and how we looked at it again.",
         parts=(
             Paragraph(
-                f"This report was made on {_day(today)}. Comments and searches are those of the school year. Listings and "
+                f"This report was made on {format_date(today)}. Comments and searches are those of the school year. Listings and "
                 "guides are counted as they stood on that day."
             ),
             *comments.parts(),
@@ -83,13 +84,13 @@ def _counted(found: QuerySet[Comment], field: str) -> Counter[str]:
 
 
 def _said(comment: Comment) -> Said:
-    by = f" By {_day(comment.act_by)}." if comment.act_by else ""
+    by = f" By {format_date(comment.act_by)}." if comment.act_by else ""
     return Said(
         comment.pk,
         comment.about_name,
         (
             (YOU_SAID, comment.public_words),
-            (f"We said on {_day(comment.answered_on)}", comment.response),
+            (f"We said on {format_date(comment.answered_on)}", comment.response),
             ("We will", f"{comment.action}{by}"),
         ),
     )
@@ -97,7 +98,9 @@ def _said(comment: Comment) -> Said:
 
 def _changed(comment: Comment) -> Said:
     where = (("See it at", comment.changed_address),) if comment.changed_address else ()
-    return Said(comment.pk, comment.about_name, ((f"We did on {_day(comment.changed_on)}", comment.changed), *where))
+    return Said(
+        comment.pk, comment.about_name, ((f"We did on {format_date(comment.changed_on)}", comment.changed), *where)
+    )
 
 
 def _coverage(held: Checklist) -> Iterator[Part]:
@@ -167,8 +170,8 @@ def _review(year: AcademicYear) -> Iterator[Part]:
         yield Paragraph("The review of this school year is not written yet.")
         return
     if review.reviewed_on:
-        again = f" It will be looked at again by {_day(review.next_on)}." if review.next_on else ""
-        yield Paragraph(f"It was looked at on {_day(review.reviewed_on)}.{again}")
+        again = f" It will be looked at again by {format_date(review.next_on)}." if review.next_on else ""
+        yield Paragraph(f"It was looked at on {format_date(review.reviewed_on)}.{again}")
     for title, words in (
         ("How families took part", review.how_families_took_part),
         ("What is different now", review.what_changed),
@@ -183,7 +186,8 @@ def _review(year: AcademicYear) -> Iterator[Part]:
 def _asked(review: OfferReview) -> Iterator[Part]:
     asked = list(review.consultations.all())
     rows = tuple(
-        (each.group.plain_words, _day(each.asked_on) if each.asked_on else "", each.how, each.said) for each in asked
+        (each.group.plain_words, format_date(each.asked_on) if each.asked_on else "", each.how, each.said)
+        for each in asked
     )
     yield Heading("Who was asked", 3)
     if rows:
@@ -192,7 +196,3 @@ def _asked(review: OfferReview) -> Iterator[Part]:
     if left := [group.plain_words for group in ConsultedGroup.objects.all() if group.pk not in named]:
         yield Paragraph("The law lists these too, and they were not asked this year:")
         yield Bullets(tuple(left))
-
-
-def _day(day: date | None) -> str:
-    return f"{day:%-d %B %Y}" if day else ""

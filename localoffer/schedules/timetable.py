@@ -4,9 +4,10 @@ from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import date, time
 
-from localoffer.lib.formatting import clock, day_date
+from localoffer.lib.formatting import clock
 from localoffer.models import Location, LocationType, Schedule, Service, ServiceAtLocation
 from localoffer.schedules.occurrences import weekdays
+from signpost.dates import format_weekday_day_month
 
 
 @dataclass(frozen=True, slots=True)
@@ -19,7 +20,9 @@ class NotOn:
 
     def __str__(self) -> str:
         """`Saturday 3 January, 10am, Moat House`."""
-        return ", ".join(filter(None, (day_date(self.day), clock(self.opens) if self.opens else "", self.place)))
+        return ", ".join(
+            filter(None, (format_weekday_day_month(self.day), clock(self.opens) if self.opens else "", self.place))
+        )
 
 
 def cancelled(

@@ -13,6 +13,7 @@ from localoffer.whats_on.filters import FILTERS, Selection, SelectionAsked, Span
 from search import registry
 from search.pipeline.relaxations import MOST_TRIED
 from search.registry import SchoolBreak, Term
+from signpost.dates import format_weekday_day_month
 
 PAGE_SIZE = 30
 LATER = 28
@@ -88,7 +89,7 @@ def whats_on_page(
 
 
 def _heading(span: Span) -> str:
-    first, last = (f"{day:%A} {day.day} {day:%B}" for day in (span.first, span.last))
+    first, last = (format_weekday_day_month(day) for day in (span.first, span.last))
     days = first if first == last else f"{first} to {last}"
     return f"{span.name}: {days}" if span.name else days
 

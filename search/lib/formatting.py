@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from datetime import date, timedelta
 
 from search.documents import DAYS
+from signpost.dates import format_day_month
 
 MOST_DATES_NAMED = 3
 # What stands before and after the name of a facet's code that is not wanted. Any other name is quoted.
@@ -53,7 +54,7 @@ def dated(name: str, code: str, dates: Sequence[tuple[date, date]]) -> str:
     such = [day for day in days if DAYS[day.weekday()] == code]
     if len(such) > MOST_DATES_NAMED:
         return f"{name}s ({_stretch(such[0], such[-1])})"
-    return f"{name} {' or '.join(map(_day, such))}"
+    return f"{name} {' or '.join(map(format_day_month, such))}"
 
 
 def several_days(typed: str, codes: Sequence[str], dates: Sequence[tuple[date, date]], *, refused: bool) -> str:
@@ -76,9 +77,6 @@ def several_days(typed: str, codes: Sequence[str], dates: Sequence[tuple[date, d
 def _stretch(first: date, last: date) -> str:
     """`15 to 19 February`, `26 March to 11 April`; one day as such."""
     if first == last:
-        return _day(first)
-    return f"{first.day if (first.year, first.month) == (last.year, last.month) else _day(first)} to {_day(last)}"
-
-
-def _day(day: date) -> str:
-    return f"{day.day} {day:%B}"
+        return format_day_month(first)
+    start = first.day if (first.year, first.month) == (last.year, last.month) else format_day_month(first)
+    return f"{start} to {format_day_month(last)}"

@@ -16,7 +16,7 @@ from governance.ledger.actors import Actor, System
 from governance.models import Body, Person, Route, RouteStage
 from governance.models.bodies import new_salt
 from governance.rules import approval_routes
-from governance.rules.resolutions import in_words
+from signpost.dates import format_date
 
 Row = TypeVar("Row", Person, Body, Route, RouteStage)
 
@@ -161,7 +161,7 @@ def _refusals_of_account(person: Person, by: Person) -> list[str]:
 def _taken_off(stage: RouteStage) -> list[str]:
     if stage.taken_off_on is None:
         return []
-    return [f"It was taken off the route on {in_words(stage.taken_off_on)}. Add a stage anew."]
+    return [f"It was taken off the route on {format_date(stage.taken_off_on)}. Add a stage anew."]
 
 
 def _circles_with(stage: RouteStage) -> list[str]:

@@ -39,10 +39,11 @@ from governance.rules import (
     terms_of_reference,
     voting,
 )
-from governance.rules.resolutions import cannot, in_words, when
+from governance.rules.resolutions import cannot, when
 from governance.rules.types import OPEN, Mandate, Privacy, Resolution, columns
 from governance.signals import announce
 from governance.states import DELEGATING, GRANTING, MeetingState, Outcome, SubmissionState
+from signpost.dates import format_date
 
 # What the law leaves to somebody between the meetings of a body, by its legal kind. A committee of the council acts
 # together or through an officer (section 101 of the Local Government Act 1972), an executive also through one of its
@@ -287,8 +288,8 @@ def refusals_of_mandate(
     found += _not_authorised(body, mandate, on, is_left_to_them=is_left_to_them)
     if text and timezone.localdate(text.pinned_at) > on:
         found.append(
-            f"The text was pinned on {in_words(timezone.localdate(text.pinned_at))}, so nobody decided on it on "
-            f"{in_words(on)}. Put the day right, or decide on it again."
+            f"The text was pinned on {format_date(timezone.localdate(text.pinned_at))}, so nobody decided on it on "
+            f"{format_date(on)}. Put the day right, or decide on it again."
         )
     if mandate.decided_by:
         found += _not_theirs_to_judge(mandate.decided_by, text)
@@ -363,7 +364,7 @@ def _not_in_terms(body: Body, day: date) -> list[str]:
     if first is None or day >= first.valid_from:
         return []
     return [
-        f"The {body} has had terms of reference since {in_words(first.valid_from)}. Nobody could decide for it before."
+        f"The {body} has had terms of reference since {format_date(first.valid_from)}. Nobody could decide for it before."
     ]
 
 
@@ -401,7 +402,7 @@ def _not_theirs_to_decide(body: Body, mandate: Mandate, day: date, *, is_left_to
     if basis == Basis.DELEGATED and not is_left_to_them and not is_officer(decided_by, body, day):
         return [
             f"Only an officer of the {body} decides under delegated powers, and {decided_by} held no such post on "
-            f"{in_words(day)}. Appoint them first, or name who decided."
+            f"{format_date(day)}. Appoint them first, or name who decided."
         ]
     return []
 
@@ -452,7 +453,7 @@ def _not_authorised(body: Body, mandate: Mandate, day: date, *, is_left_to_them:
         )
     since = max(filter(None, (rests_on.decided_on, rests_on.effective_on)), default=None)
     if since is not None and day < since:
-        found.append(f"That resolution gives the power from {in_words(since)}, and this was decided before.")
+        found.append(f"That resolution gives the power from {format_date(since)}, and this was decided before.")
     return found if is_left_to_them else found + _not_delegated(rests_on, mandate.basis, day)
 
 
@@ -476,7 +477,7 @@ def _not_delegated(resolution: Decision, basis: Basis, day: date) -> list[str]:
         return [f"That resolution gives power for “{given}”, not for “{Basis(basis).label.lower()}”."]
     if resolution.delegates_until and day > resolution.delegates_until:
         return [
-            f"That resolution gave the power until {in_words(resolution.delegates_until)}. Ask the body for another."
+            f"That resolution gave the power until {format_date(resolution.delegates_until)}. Ask the body for another."
         ]
     return []
 

@@ -34,7 +34,7 @@ from governance.rules import (
     separation_of_duties,
     voting,
 )
-from governance.rules.resolutions import cannot, in_words, refusals_without_quorum, when
+from governance.rules.resolutions import cannot, refusals_without_quorum, when
 from governance.rules.types import Resolution
 from governance.states import (
     GRANTING,
@@ -44,6 +44,7 @@ from governance.states import (
     MeetingState,
     SubmissionState,
 )
+from signpost.dates import format_date
 
 
 def record_decision(
@@ -131,7 +132,7 @@ def cautions(*, agenda_item: AgendaItem) -> list[str]:
     if attendance.comes_after(pin.pinned_at, agenda_item):
         pinned = timezone.localtime(pin.pinned_at)
         found.append(
-            f"The text was pinned on {in_words(pinned.date())} at {pinned:%H:%M}, after the body took this item. The "
+            f"The text was pinned on {format_date(pinned.date())} at {pinned:%H:%M}, after the body took this item. The "
             "public page will say so. If the body had another text before it, have that one pinned."
         )
     return found

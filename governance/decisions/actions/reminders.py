@@ -16,6 +16,7 @@ from governance.ledger.actors import Actor
 from governance.ledger.serializers import instant, subject_of
 from governance.models import Condition, LedgerEntry, MeetingAction, Person, Post
 from governance.states import ConditionState
+from signpost.dates import format_date
 
 # How long nobody is reminded of the same thing again.
 REST = timedelta(days=7)
@@ -94,7 +95,7 @@ def _of_condition(condition: Condition, by: Actor) -> bool | None:
 
 
 def _day(due_on: date | None) -> str:
-    return f"Its day is {due_on:%-d %B %Y}. " if due_on else ""
+    return f"Its day is {format_date(due_on)}. " if due_on else ""
 
 
 def _can_be_told(owner: Person | None) -> bool:

@@ -12,9 +12,9 @@ from governance.ledger.actors import Actor, person_of
 from governance.ledger.serializers import subject_of
 from governance.models import AgendaItem, Basis, Body, Decision, Document, Edition, Passage, Person, Post, Submission
 from governance.models.redaction.hidden import withheld
-from governance.rules.resolutions import in_words
 from governance.signals import announce
 from governance.states import GRANTING, RESOLVABLE, EditionState, Outcome, SubmissionState
+from signpost.dates import format_date
 
 NOT_STATED = "not stated"
 # No council of today decided anything before.
@@ -217,7 +217,7 @@ def refusals_of_decision(
         reasons.append("That day has not come yet.")
     if decided_on and meeting_on and decided_on < meeting_on:
         reasons.append(
-            f"It is dated {in_words(decided_on)}, before its meeting on {in_words(meeting_on)}. Put the day right that is "
+            f"It is dated {format_date(decided_on)}, before its meeting on {format_date(meeting_on)}. Put the day right that is "
             "wrong."
         )
     if decided_on and decided_on < EARLIEST:

@@ -5,7 +5,6 @@ from datetime import date, datetime, timedelta
 
 from django.db.models import Q, QuerySet
 from django.utils import timezone
-from django.utils.formats import date_format
 
 from governance import emails
 from governance.exceptions import refuse_for
@@ -36,6 +35,7 @@ from governance.states import (
     MeetingState,
     SubmissionState,
 )
+from signpost.dates import format_date
 
 # Outside of these a year is a slip of the pen, and what is entered stays for good.
 EARLIEST = date(1900, 1, 1)
@@ -57,9 +57,13 @@ def refusals_to_schedule(*, body: Body, starts_at: datetime, by: Person, in_the_
     reasons = refusals(body=body, by=by)
     day = timezone.localdate(starts_at)
     if day < timezone.localdate() and not in_the_past:
-        reasons.append(f"{_day(starts_at)} is past. Choose another day, or say that the meeting was held already.")
+        reasons.append(
+            f"{format_date(timezone.localdate(starts_at))} is past. Choose another day, or say that the meeting was held already."
+        )
     if in_the_past and starts_at > timezone.now():
-        reasons.append(f"{_day(starts_at)} is still to come, so the meeting cannot have been held already.")
+        reasons.append(
+            f"{format_date(timezone.localdate(starts_at))} is still to come, so the meeting cannot have been held already."
+        )
     return reasons + _meets_then(body, starts_at)
 
 
@@ -91,7 +95,7 @@ def refusals_to_amend_meeting(*, meeting: Meeting, by: Person, starts_at: dateti
     if meeting.attendance.exists() or meeting.agenda.filter(taken_at__isnull=False).exists():
         reasons.append("Who came then, or when an item was taken, is recorded, so it has begun.")
     if meeting.starts_at > timezone.now() and timezone.localdate(starts_at) < timezone.localdate():
-        reasons.append(f"{_day(starts_at)} is past. Choose another day.")
+        reasons.append(f"{format_date(timezone.localdate(starts_at))} is past. Choose another day.")
     return reasons + _meets_then(meeting.body, starts_at)
 
 
@@ -119,7 +123,7 @@ def refusals_to_report(*, body: Body, starts_at: datetime, source: str, by: Pers
     if not source.strip():
         reasons.append("Say which paper the meeting is known from.")
     if starts_at > timezone.now():
-        reasons.append(f"{_day(starts_at)} is still to come. Schedule the meeting instead.")
+        reasons.append(f"{format_date(timezone.localdate(starts_at))} is still to come. Schedule the meeting instead.")
     return reasons
 
 
@@ -361,10 +365,10 @@ def _may_become(meeting: Meeting, state: MeetingState) -> list[str]:
 def _meets_then(body: Body, starts_at: datetime) -> list[str]:
     day = timezone.localdate(starts_at)
     if not EARLIEST <= day <= timezone.localdate() + FURTHEST:
-        return [f"Look at the year: the {body} does not meet on {date_format(day, 'j F Y')}."]
+        return [f"Look at the year: the {body} does not meet on {format_date(day)}."]
     if dates.is_skipped(starts_at):
         return [
-            f"The clocks go forward in that night, so there is no {starts_at:%H:%M} on {date_format(day, 'j F Y')}. "
+            f"The clocks go forward in that night, so there is no {starts_at:%H:%M} on {format_date(day)}. "
             "Choose a time before 01:00 or from 02:00 on."
         ]
     if body.meetings.filter(starts_at=starts_at).exclude(state__in=CALLED_OFF).exists():
@@ -379,7 +383,3 @@ def _not_on(meeting: Meeting, starts_at: datetime | None) -> list[str]:
     if starts_at > max(meeting.starts_at, timezone.now()):
         return _meets_then(meeting.body, starts_at)
     return ["The other day must be still to come, and after the day of this meeting."]
-
-
-def _day(moment: datetime) -> str:
-    return date_format(timezone.localtime(moment), "j F Y")

@@ -12,9 +12,10 @@ from governance.approvals.actions import adopt, advance
 from governance.exceptions import refuse_for
 from governance.ledger import chain
 from governance.models import CallIn, Decision, LegalKind, Meeting, Membership, Person, Post, Seat
-from governance.rules import effective_dates, resolutions, terms_of_reference
+from governance.rules import effective_dates, terms_of_reference
 from governance.signals import announce
 from governance.states import CALL_IN_TRANSITIONS, HAS_MET, CallInState, EditionState
+from signpost.dates import format_date
 
 # Who hears a call-in that waits for its answer: scrutiny, and the Council only what scrutiny sent there.
 HEARS = {CallInState.ACCEPTED: LegalKind.SCRUTINY, CallInState.TO_COUNCIL: LegalKind.COUNCIL_COMMITTEE}
@@ -199,9 +200,7 @@ def _out_of_time(call_in: CallIn) -> list[str]:
         return ["The request came before the decision was published."]
     if not open_for.is_open(call_in.received_at):
         closed = timezone.localtime(open_for.closes)
-        return [
-            f"The request came too late: the time for it ended on {resolutions.in_words(closed.date())} at {closed:%H:%M}."
-        ]
+        return [f"The request came too late: the time for it ended on {format_date(closed.date())} at {closed:%H:%M}."]
     return []
 
 

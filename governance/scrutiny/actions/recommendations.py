@@ -13,7 +13,7 @@ from governance.ledger import chain
 from governance.meetings.actions import action_items
 from governance.models import AgendaItem, Body, LegalKind, MeetingAction, Person, Post
 from governance.rules import double_submit, notice_periods, terms_of_reference
-from governance.rules.resolutions import in_words
+from signpost.dates import format_date
 
 # Who has an executive's duty to answer.
 ANSWERING = frozenset({LegalKind.EXECUTIVE, LegalKind.INDIVIDUAL_MEMBER})
@@ -55,7 +55,7 @@ def refusals(
     if text is not None and not text.strip():
         found.append("Say what is recommended.")
     if received_on and received_on < met_on:
-        found.append(f"It was not received before it was made, on {in_words(met_on)}. Put the day right.")
+        found.append(f"It was not received before it was made, on {format_date(met_on)}. Put the day right.")
     if received_on and received_on > timezone.localdate():
         found.append("That day is still to come. Enter it once it was received.")
     return found
@@ -89,7 +89,7 @@ def refusals_to_answer(
         found.append("Give the answer, word for word.")
     if action.received_on and answered_on and not action.received_on <= answered_on <= today:
         found.append(
-            f"It was received on {in_words(action.received_on)}. Give the day of the answer, from then to today."
+            f"It was received on {format_date(action.received_on)}. Give the day of the answer, from then to today."
         )
     return found
 

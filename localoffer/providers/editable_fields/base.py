@@ -2,11 +2,9 @@
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
-from datetime import date
 from typing import Any
 
 from django import forms
-from django.utils.formats import date_format
 
 from localoffer.lib.text import legible
 from localoffer.models import Location, Service
@@ -121,10 +119,6 @@ CLOSED, COST, SAFETY = 1, 2, 3
 def same(one: Value, other: Value) -> bool:
     """Whether two values say the same; nothing is nothing, however it is kept."""
     return (None if one in NOTHING else one) == (None if other in NOTHING else other)
-
-
-def day_in_words(day: date) -> str:
-    return date_format(day, "l j F Y")
 
 
 def clean_text(text: str) -> str:

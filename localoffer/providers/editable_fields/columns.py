@@ -7,7 +7,8 @@ from typing import Any
 from django import forms
 
 from localoffer.models import Kind, Service
-from localoffer.providers.editable_fields.base import LONGEST, Change, Field, Input, Value, clean_text, day_in_words
+from localoffer.providers.editable_fields.base import LONGEST, Change, Field, Input, Value, clean_text
+from signpost.dates import format_weekday_date
 
 
 class Column(Field):
@@ -80,5 +81,5 @@ class Column(Field):
             case "yes":
                 return "There is space" if value else "Full"
             case "day":
-                return day_in_words(date.fromisoformat(value))
+                return format_weekday_date(date.fromisoformat(value))
         return f"{value:g}" if isinstance(value, float) else str(value)

@@ -8,12 +8,13 @@ from django import forms
 from django.core.exceptions import ValidationError
 
 from localoffer.models import Frequency, Schedule, Season, Service
-from localoffer.providers.editable_fields.base import Change, Field, GoneError, Input, Value, day_in_words
+from localoffer.providers.editable_fields.base import Change, Field, GoneError, Input, Value
 from localoffer.providers.editable_fields.parts import Part
 from localoffer.providers.form_fields import ClockField, DayField
 from localoffer.schedules.descriptions import DAY_NAMES, in_words, pattern
 from localoffer.schedules.occurrences import DAYS
 from search.lib import dates
+from signpost.dates import format_weekday_date
 
 # Of a month, as Open Referral UK counts them in `byday`.
 WEEKS = {"1": "first", "2": "second", "3": "third", "4": "fourth", "-1": "last"}
@@ -109,7 +110,7 @@ class Times(Part):
     def shown(self, value: Value) -> str:
         if value is None:
             return ""
-        day = day_in_words(date.fromisoformat(value["day"])) if value.get("day") else ""
+        day = format_weekday_date(date.fromisoformat(value["day"])) if value.get("day") else ""
         days = in_words([name for code, name in zip(DAYS, DAY_NAMES, strict=True) if code in value.get("byday", [])])
         if value.get("week"):
             days = f"the {WEEKS[value['week']]} {days} of the month"
@@ -154,7 +155,7 @@ class Cancelled(Field):
         return {}
 
     def shown(self, value: Value) -> str:
-        return ", ".join(day_in_words(date.fromisoformat(day)) for day in value or [])
+        return ", ".join(format_weekday_date(date.fromisoformat(day)) for day in value or [])
 
 
 def _clock(at: time | None) -> str | None:
