@@ -7,8 +7,17 @@ from typing import Any
 from django import forms
 from django.db.models import Q, QuerySet
 
-from governance.admin.forms.fields import ClockInput, DayInput, EarlierDecision, lines, offer, offer_choices, people
-from governance.admin.forms.shortfalls import build_reason_field, require_reason
+from governance.admin.forms.fields import (
+    ClockInput,
+    DayInput,
+    EarlierDecision,
+    build_reason_field,
+    lines,
+    offer,
+    offer_choices,
+    people,
+    require_reason,
+)
 from governance.decisions import shortfalls
 from governance.models import AgendaItem, Body, Condition, Decision, Interest, Membership, Pin, PlannedDecision
 from governance.models.decisions import OUTSIDE_A_MEETING

@@ -4,7 +4,7 @@ from typing import Any
 
 from django import forms
 
-from governance.admin.forms.decisions import ActForm, AsItStandsForm
+from governance.admin.forms.base import ActForm, AsItStandsForm
 from governance.admin.forms.fields import ClockInput, DayInput, people
 from governance.models import COUNCIL_WIDE, Document, Edition, LegalKind, Membership, Post, Seat, Terms
 

@@ -7,7 +7,7 @@ from django.db.models import Model
 from django.urls import reverse
 from django.utils.html import format_html
 
-from governance.admin.forms.decisions import ActForm, WhyForm
+from governance.admin.forms.base import ActForm, WhyForm
 from governance.admin.forms.fields import DayInput, lines, offer_choices
 from governance.data_protection import erasure_scope
 from governance.data_protection.actions import erase

@@ -1,6 +1,5 @@
 """What officers type for the acts that follow a decision, an item or a text. Each form is made for what it is about."""
 
-import hashlib
 from typing import Any
 
 from django import forms
@@ -8,6 +7,7 @@ from django.utils import timezone
 
 from governance import permissions
 from governance.admin.forms.agenda_items import Conditions, FormalitiesForm, conditions_of
+from governance.admin.forms.base import ActForm, WhyForm
 from governance.admin.forms.fields import (
     OUTCOMES,
     DayInput,
@@ -15,12 +15,13 @@ from governance.admin.forms.fields import (
     EarlierDecision,
     a_closed_reason,
     a_paragraph,
+    build_reason_field,
     lines,
     offer,
     offer_choices,
     people,
+    require_reason,
 )
-from governance.admin.forms.shortfalls import build_reason_field, require_reason
 from governance.decisions import confirmation_summary, shortfalls
 from governance.decisions.actions import delegated, duty_overrides
 from governance.documents import amendments, text_diff
@@ -60,56 +61,6 @@ class MomentInput(forms.DateTimeInput):
 
     def __init__(self) -> None:
         super().__init__(format="%Y-%m-%dT%H:%M")
-
-
-class ActForm(forms.Form):
-    """What an act needs to know; `about` is what it is done to. Nothing, unless a form says more."""
-
-    # What whoever presses the button should have read.
-    says = ""
-
-    def __init__(self, *args: Any, about: Any, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        self.about = about
-        self.choose(about)
-
-    def choose(self, about: Any) -> None:
-        """Fills what can be chosen from."""
-
-
-class ReplacingForm(ActForm):
-    """What is typed takes the place of what stands: only who has seen that saves it."""
-
-    def __init__(self, *args: Any, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        self.fields["seen"] = forms.CharField(required=False, widget=forms.HiddenInput())
-        self.initial["seen"] = hashlib.sha256(self.standing().encode()).hexdigest()
-
-    def standing(self) -> str:
-        """What stands now."""
-        return repr(sorted(self.initial.items()))
-
-    def clean(self) -> dict[str, Any]:
-        name, now = self.add_prefix("seen"), self.initial["seen"]
-        if self.cleaned_data.pop("seen", now) != now and name in self.data:
-            self.data = {each: now if each == name else self.data[each] for each in self.data}
-            self.add_error(
-                None,
-                "It was changed after you opened this page. Read first what stands now. Send yours again to put it in the "
-                "place of that.",
-            )
-        return self.cleaned_data
-
-
-class AsItStandsForm(ReplacingForm):
-    """What was typed of something, started from how it stands."""
-
-    def choose(self, about: Any) -> None:
-        self.initial.update({name: getattr(about, name) for name in self.fields})
-
-
-class WhyForm(ActForm):
-    reason = forms.CharField(widget=lines(3))
 
 
 class WithdrawForm(WhyForm):
@@ -495,26 +446,6 @@ class PutRightForm(ActForm):
 
     def choose(self, about: Decision) -> None:
         self.initial.update({name: getattr(about, name) for name in self.fields})
-
-
-class PlanForm(ActForm):
-    title = forms.CharField(max_length=255)
-    about_it = forms.CharField(required=False, widget=lines(3), label="What it is about")
-    is_key = forms.BooleanField(required=False, label="A key decision")
-    decide_from = forms.DateField(widget=DayInput(), label="To be decided from")
-    decide_to = forms.DateField(required=False, widget=DayInput(), label="To")
-    in_private = forms.BooleanField(required=False, label="In private")
-    private_reason = forms.CharField(required=False, widget=lines(2), label="Why in private")
-    consulted = forms.CharField(required=False, widget=lines(2), label="Who is consulted, and how")
-    contact = forms.CharField(max_length=200, required=False)
-
-
-class NoticeForm(ActForm):
-    urgency = forms.ChoiceField(choices=Decision.Urgency, required=False)
-    urgency_reason = forms.CharField(required=False, widget=lines(2), label="Why it cannot wait")
-    urgency_agreed_by = forms.CharField(
-        max_length=200, required=False, label="Who agreed, or was told", help_text="By post."
-    )
 
 
 class ReviewForm(ActForm):

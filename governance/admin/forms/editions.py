@@ -6,7 +6,7 @@ from django import forms
 from django.db.models import QuerySet
 from django.utils import timezone
 
-from governance.admin.forms.decisions import ActForm, AsItStandsForm
+from governance.admin.forms.base import ActForm, AsItStandsForm
 from governance.admin.forms.fields import DayInput, MeetingOfTheBody, lines, offer
 from governance.documents import implications
 from governance.models import Body, Document, Edition, ImplicationType, Meeting, Route

@@ -7,7 +7,7 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
-from governance.admin.forms.decisions import ActForm, AsItStandsForm, ReplacingForm, WhyForm
+from governance.admin.forms.base import ActForm, AsItStandsForm, ReplacingForm, WhyForm
 from governance.admin.forms.fields import (
     OUTCOMES,
     ClockInput,
@@ -26,7 +26,7 @@ from governance.files.actions import ACCEPTED
 from governance.meetings.actions import minutes as minutes_actions
 from governance.meetings.actions import private_session
 from governance.meetings.actions.action_items import CLOSED_AS
-from governance.models import Access, AgendaItem, Body, Edition, Meeting, MeetingAction, Minutes, Route, Terms
+from governance.models import Access, AgendaItem, Body, Edition, Meeting, MeetingAction, Minutes, Person, Route, Terms
 from governance.rules import exempt_information
 from governance.scrutiny.actions import recommendations
 from governance.states import HAS_MET, MeetingState, Outcome
@@ -321,3 +321,27 @@ class CloseActionForm(LaterMeetingForm):
 
     def clean_state(self) -> MeetingAction.State:
         return MeetingAction.State(self.cleaned_data["state"])
+
+
+class AssignForm(ActForm):
+    text = forms.CharField(widget=lines(2), label="What is to be done")
+    owner = forms.ModelChoiceField(people(), required=False, label="By whom")
+    owner_title = forms.CharField(
+        max_length=200, required=False, label="By which post", help_text="As the public reads it."
+    )
+    due_on = forms.DateField(required=False, widget=DayInput(), label="By when")
+
+
+class HandOverForm(ActForm):
+    owner = forms.ModelChoiceField(
+        Person.objects.none(),
+        label="Of whom",
+        empty_label=None,
+        help_text="All of it that is still open goes over. It is entered action by action, with your reason.",
+    )
+    to = forms.ModelChoiceField(people(), label="To whom")
+    reason = forms.CharField(widget=lines(2), label="Why", help_text="For example: they left on 3 May.")
+
+    def choose(self, about: Body) -> None:
+        still_open = MeetingAction.objects.filter(body=about, state=MeetingAction.State.OPEN)
+        offer(self, "owner", Person.objects.filter(pk__in=still_open.values("owner")))

@@ -18,7 +18,7 @@ from wagtail.admin.auth import any_permission_required
 from wagtail.admin.ui.components import Component
 
 from governance.admin.base import READS_ONLY, acting, change, show
-from governance.admin.forms.decisions import ActForm
+from governance.admin.forms.base import ActForm
 from governance.admin.forms.meeting_actions import AnswerRecommendationForm, ProgressForm
 from governance.meetings.actions import action_items
 from governance.models import CLOSED, Appointment, Body, Meeting, MeetingAction, Membership, Paper, Person, Post

@@ -4,7 +4,7 @@ from collections.abc import Callable
 from dataclasses import KW_ONLY, dataclass
 from typing import Any
 
-from governance.admin.forms import decisions as act_forms
+from governance.admin.forms.base import ActForm
 from governance.files import actions as file_actions
 from governance.models import KeptFile, Person
 from signpost.admin_actions import AdminAction
@@ -20,7 +20,7 @@ class GovernanceAction(AdminAction):
     subject: str
     asks: Callable[..., list[str]]
     _: KW_ONLY
-    form: type[act_forms.ActForm] = act_forms.ActForm
+    form: type[ActForm] = ActForm
     # From what was typed to what the function takes.
     reads: Callable[[dict[str, Any], Person], dict[str, Any]] = lambda typed, by: typed
     # What whoever did it should know besides, from what was typed; begins with a space.

@@ -4,8 +4,9 @@ from functools import partial
 from typing import Any
 
 from governance.admin.forms import meeting_actions as forms
-from governance.admin.forms.decisions import OpenForm, WhyForm
-from governance.admin.forms.withholding import DraftAgendaForm, TakeAgainForm
+from governance.admin.forms.base import WhyForm
+from governance.admin.forms.decisions import OpenForm
+from governance.admin.forms.work_programme import DraftAgendaForm, TakeAgainForm
 from governance.admin.views.actions.base import GovernanceAction, with_files
 from governance.imports.actions import meetings
 from governance.lib import dates

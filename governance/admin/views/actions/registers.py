@@ -5,10 +5,12 @@ from typing import Any
 
 from governance.admin.forms import data_protection as erasing_forms
 from governance.admin.forms import withholding as forms
+from governance.admin.forms.base import WhyForm
 from governance.admin.forms.bodies import AmendMemberForm, AmendTermsForm, AmendVoteForm, GiveToAnotherForm
-from governance.admin.forms.decisions import OpenForm, WhyForm, WithdrawForm
+from governance.admin.forms.decisions import OpenForm, WithdrawForm
 from governance.admin.forms.editions import AmendDocumentForm, AmendEditionForm, AskForImplicationForm, ImplicationForm
-from governance.admin.forms.meeting_actions import SubmitPrivatelyForm
+from governance.admin.forms.meeting_actions import AssignForm, HandOverForm, SubmitPrivatelyForm
+from governance.admin.forms.work_programme import ListPlannedForm, MoveForm, PlanItemForm
 from governance.admin.views.actions.base import GovernanceAction
 from governance.approvals.actions import submit
 from governance.bodies.actions import appointments, registers
@@ -37,7 +39,7 @@ BODY = {
         work_programme.plan_item,
         "body",
         work_programme.refusals,
-        form=forms.PlanItemForm,
+        form=PlanItemForm,
     ),
     "assign": GovernanceAction(
         "Note something to be done",
@@ -45,7 +47,7 @@ BODY = {
         action_items.assign_action,
         "body",
         action_items.refusals,
-        form=forms.AssignForm,
+        form=AssignForm,
     ),
     "hand-over": GovernanceAction(
         "Hand over what somebody has to do",
@@ -53,7 +55,7 @@ BODY = {
         action_items.hand_over,
         "body",
         action_items.refusals_to_hand_over,
-        form=forms.HandOverForm,
+        form=HandOverForm,
     ),
     "implication": GovernanceAction(
         "Say what its papers must set out",
@@ -135,7 +137,7 @@ WORK = {
         work_programme.list_planned,
         "work_item",
         work_programme.refusals_to_list,
-        form=forms.ListPlannedForm,
+        form=ListPlannedForm,
     ),
     "drop": GovernanceAction(
         "Drop it",
@@ -154,7 +156,7 @@ PLAN = {
         forward_plan_actions.move_decision,
         "planned",
         forward_plan_actions.refusals_to_move,
-        form=forms.MoveForm,
+        form=MoveForm,
     ),
 }
 

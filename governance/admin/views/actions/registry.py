@@ -16,6 +16,8 @@ from governance import permissions
 from governance.admin.base import Possibility, change, form, show, why_not
 from governance.admin.forms import decisions as act_forms
 from governance.admin.forms.agenda_items import FormalitiesForm
+from governance.admin.forms.base import WhyForm
+from governance.admin.forms.work_programme import NoticeForm, PlanForm
 from governance.admin.views import agenda_item_panel
 from governance.admin.views.actions import meetings, registers
 from governance.admin.views.actions.base import GovernanceAction, with_files
@@ -247,7 +249,7 @@ ACTS: dict[str, dict[str, GovernanceAction]] = {
             call_in.refuse_call_in,
             "call_in",
             call_in.refusals_to_refuse,
-            form=act_forms.WhyForm,
+            form=WhyForm,
         ),
         "answer": GovernanceAction(
             "Enter the answer",
@@ -263,7 +265,7 @@ ACTS: dict[str, dict[str, GovernanceAction]] = {
             call_in.end_call_in,
             "call_in",
             call_in.refusals_to_end,
-            form=act_forms.WhyForm,
+            form=WhyForm,
         ),
     },
     "passage": {
@@ -367,7 +369,7 @@ ACTS: dict[str, dict[str, GovernanceAction]] = {
             forward_plan_actions.plan_decision,
             "body",
             forward_plan_actions.refusals,
-            form=act_forms.PlanForm,
+            form=PlanForm,
             reads=_plan,
         ),
         **registers.BODY,
@@ -390,7 +392,7 @@ ACTS: dict[str, dict[str, GovernanceAction]] = {
             forward_plan_actions.give_notice,
             "planned",
             forward_plan_actions.refusals_of_notice,
-            form=act_forms.NoticeForm,
+            form=NoticeForm,
         ),
         "withdraw": GovernanceAction(
             "Withdraw it",
@@ -398,7 +400,7 @@ ACTS: dict[str, dict[str, GovernanceAction]] = {
             forward_plan_actions.withdraw_plan,
             "planned",
             forward_plan_actions.refusals_to_withdraw,
-            form=act_forms.WhyForm,
+            form=WhyForm,
         ),
         **registers.PLAN,
     },

@@ -1,0 +1,101 @@
+"""Forms for a body's work programme and for the forward plan."""
+
+from typing import Any
+
+from django import forms
+from django.utils import timezone
+
+from governance.admin.forms.base import ActForm
+from governance.admin.forms.fields import DayInput, MeetingOfTheBody, lines, offer
+from governance.meetings import work_programme
+from governance.models import (
+    AgendaItem,
+    Decision,
+    Meeting,
+    PlannedDecision,
+    WorkItem,
+)
+from governance.states import MeetingState
+
+
+class PlanItemForm(ActForm):
+    title = forms.CharField(max_length=255)
+    purpose = forms.ChoiceField(choices=AgendaItem.Purpose)
+    wanted_by = forms.DateField(required=False, widget=DayInput(), label="Wanted by")
+    meeting = MeetingOfTheBody(Meeting.objects.none(), required=False, label="For the meeting")
+    note = forms.CharField(required=False, widget=lines(2))
+
+    def choose(self, about: Any) -> None:
+        offer(self, "meeting", _to_come(about))
+
+
+class ListPlannedForm(ActForm):
+    meeting = MeetingOfTheBody(Meeting.objects.none(), empty_label=None)
+    recommendation = forms.CharField(required=False, widget=lines(2), label="What the body is asked to resolve")
+
+    def choose(self, about: WorkItem) -> None:
+        offer(self, "meeting", _to_come(about.body))
+
+
+class PlannedWork(forms.ModelMultipleChoiceField):
+    def label_from_instance(self, planned: Any) -> str:
+        wanted = f", wanted by {planned.wanted_by:%-d %B %Y}" if planned.wanted_by else ""
+        return f"{planned} ({planned.get_purpose_display().lower()}{wanted})"
+
+
+class DraftAgendaForm(ActForm):
+    work_items = PlannedWork(
+        WorkItem.objects.none(), label="From the work programme", widget=forms.CheckboxSelectMultiple
+    )
+
+    def choose(self, about: Meeting) -> None:
+        found = work_programme.planned_for(about)
+        offer(self, "work_items", found)
+        self.initial["work_items"] = [each.pk for each in found if each.meeting_id == about.pk]
+
+
+class TakeAgainForm(ActForm):
+    agenda_items = forms.ModelMultipleChoiceField(
+        AgendaItem.objects.none(), label="As at meetings before", widget=forms.CheckboxSelectMultiple
+    )
+
+    def choose(self, about: Meeting) -> None:
+        found = work_programme.taken_before(about)
+        chosen = AgendaItem.objects.filter(pk__in=[each.pk for each in found.items])
+        offer(self, "agenda_items", chosen.order_by("number", "pk"))
+        self.initial["agenda_items"] = [each.pk for each in found.usual]
+
+
+class MoveForm(ActForm):
+    decide_from = forms.DateField(widget=DayInput(), label="To be decided from")
+    decide_to = forms.DateField(required=False, widget=DayInput(), label="To")
+
+    def choose(self, about: PlannedDecision) -> None:
+        self.initial.update(decide_from=about.decide_from, decide_to=about.decide_to)
+
+
+def _to_come(body: Any) -> Any:
+    coming = Meeting.objects.filter(
+        body=body, state__in=(MeetingState.SCHEDULED, MeetingState.PUBLISHED), starts_at__gte=timezone.now()
+    )
+    return coming.select_related("body").order_by("starts_at")
+
+
+class PlanForm(ActForm):
+    title = forms.CharField(max_length=255)
+    about_it = forms.CharField(required=False, widget=lines(3), label="What it is about")
+    is_key = forms.BooleanField(required=False, label="A key decision")
+    decide_from = forms.DateField(widget=DayInput(), label="To be decided from")
+    decide_to = forms.DateField(required=False, widget=DayInput(), label="To")
+    in_private = forms.BooleanField(required=False, label="In private")
+    private_reason = forms.CharField(required=False, widget=lines(2), label="Why in private")
+    consulted = forms.CharField(required=False, widget=lines(2), label="Who is consulted, and how")
+    contact = forms.CharField(max_length=200, required=False)
+
+
+class NoticeForm(ActForm):
+    urgency = forms.ChoiceField(choices=Decision.Urgency, required=False)
+    urgency_reason = forms.CharField(required=False, widget=lines(2), label="Why it cannot wait")
+    urgency_agreed_by = forms.CharField(
+        max_length=200, required=False, label="Who agreed, or was told", help_text="By post."
+    )
