@@ -3,10 +3,10 @@
 from collections.abc import Iterator
 
 from governance.decisions import shortfalls
+from governance.lib.dates import when
 from governance.models import Basis, Condition, Decision
 from governance.models.decisions import OUTSIDE_A_MEETING
 from governance.rules import attendance, exempt_information, voting
-from governance.rules.resolutions import when
 from signpost.dates import format_date
 
 NOT_WRITTEN = "Not written down"

@@ -1,4 +1,4 @@
-"""Working days, and times that the clock changes make ambiguous.
+"""Working days, times that the clock changes make ambiguous, and how a time is shown in a message.
 
 A working day is Monday to Friday, except England's bank holidays (Banking and Financial Dealings Act 1971; Good Friday
 and Christmas Day by common law), including substitute and one-off days. An hour is skipped when the clocks go forward
@@ -8,7 +8,10 @@ from abc import ABC, abstractmethod
 from dataclasses import dataclass
 from datetime import UTC, date, datetime, timedelta
 
+from django.utils import timezone
 from holidays.countries.united_kingdom import UnitedKingdom
+
+from signpost.dates import format_date
 
 
 def is_skipped(moment: datetime) -> bool:
@@ -93,3 +96,10 @@ EVERY_DAY = EveryDay()
 def is_bank_holiday(day: date) -> bool:
     """Whether `day` is a bank holiday in England."""
     return day in _BANK_HOLIDAYS
+
+
+def when(at: datetime) -> str:
+    """A moment as people say it: the hour for today, else the day too."""
+    local = timezone.localtime(at)
+    clock = f"at {local:%H:%M}"
+    return clock if local.date() == timezone.localdate() else f"on {format_date(local.date())} {clock}"

@@ -1,6 +1,6 @@
 """What can be resolved, and what a record of it must say: rules over values, the same at a meeting and outside."""
 
-from datetime import date, datetime, timedelta
+from datetime import date, timedelta
 
 from django.utils import timezone
 
@@ -273,10 +273,3 @@ def _before(concerns: Decision | None, resolution: Resolution) -> list[str]:
 def cannot(body: Body, outcome: Outcome) -> str:
     """That the route does not let a body resolve so."""
     return f"At this stage the {body} cannot resolve “{Outcome(outcome).label.lower()}”."
-
-
-def when(at: datetime) -> str:
-    """A moment as people say it: the hour for today, else the day too."""
-    local = timezone.localtime(at)
-    clock = f"at {local:%H:%M}"
-    return clock if local.date() == timezone.localdate() else f"on {format_date(local.date())} {clock}"

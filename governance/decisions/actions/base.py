@@ -10,9 +10,9 @@ from governance.documents import approval_status, workflow
 from governance.documents.actions import snapshots
 from governance.forward_plan import actions as forward_plan_actions
 from governance.ledger import chain
+from governance.lib.dates import when
 from governance.models import Basis, Body, Condition, Decision, Passage, Person, Pin, PlannedDecision, Post, Submission
 from governance.rules import approval_routes, effective_dates, resolutions, terms_of_reference
-from governance.rules.resolutions import when
 from governance.rules.types import Resolution, columns
 from governance.signals import announce
 from governance.states import CallInState, ConditionState, Outcome, SubmissionState

@@ -12,9 +12,9 @@ from governance.decisions.actions import base as decision_base
 from governance.exceptions import refuse_for
 from governance.files import actions as file_actions
 from governance.ledger import chain
+from governance.lib.dates import when
 from governance.models import AgendaItem, Basis, Condition, Decision, KeptFile, Person, Pin, Post
 from governance.rules import separation_of_duties
-from governance.rules.resolutions import when
 from governance.rules.types import Mandate, Resolution
 from governance.states import ConditionState, Outcome
 

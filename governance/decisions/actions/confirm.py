@@ -22,6 +22,7 @@ from governance.documents.actions import snapshots
 from governance.exceptions import refuse_for
 from governance.files import validators
 from governance.ledger import chain
+from governance.lib.dates import when
 from governance.models import (
     Body,
     Confirmation,
@@ -42,7 +43,7 @@ from governance.rules import (
     separation_of_duties,
     terms_of_reference,
 )
-from governance.rules.resolutions import refusals_to_put_off, refusals_to_rescind, refusals_without_quorum, when
+from governance.rules.resolutions import refusals_to_put_off, refusals_to_rescind, refusals_without_quorum
 from governance.signals import announce
 
 LINK_HOLDS = timedelta(days=7)

@@ -11,6 +11,7 @@ from governance.decisions import shortfalls
 from governance.decisions.actions import base as decision_base
 from governance.exceptions import refuse_for
 from governance.ledger import chain
+from governance.lib.dates import when
 from governance.meetings.actions import private_session, work_programme
 from governance.models import (
     CLOSED,
@@ -39,7 +40,7 @@ from governance.rules import (
     terms_of_reference,
     voting,
 )
-from governance.rules.resolutions import cannot, when
+from governance.rules.resolutions import cannot
 from governance.rules.types import OPEN, Mandate, Privacy, Resolution, columns
 from governance.signals import announce
 from governance.states import DELEGATING, GRANTING, MeetingState, Outcome, SubmissionState

@@ -12,6 +12,7 @@ from governance.documents import approval_status
 from governance.documents.actions import snapshots
 from governance.exceptions import refuse_for
 from governance.ledger import chain
+from governance.lib.dates import when
 from governance.models import (
     CLOSED,
     OPEN_STATES,
@@ -34,7 +35,7 @@ from governance.rules import (
     separation_of_duties,
     voting,
 )
-from governance.rules.resolutions import cannot, refusals_without_quorum, when
+from governance.rules.resolutions import cannot, refusals_without_quorum
 from governance.rules.types import Resolution
 from governance.states import (
     GRANTING,

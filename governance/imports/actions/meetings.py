@@ -15,8 +15,8 @@ from governance.imports.actions.historic import record_imported_decision
 from governance.ledger import chain
 from governance.ledger.actors import Actor
 from governance.ledger.serializers import subject_of
+from governance.lib.dates import when
 from governance.models import AgendaItem, Attendance, Body, Decision, LedgerEntry, Meeting, Membership, Person, Post
-from governance.rules.resolutions import when
 from governance.states import MeetingState, Outcome
 from signpost.transactions import batch_transaction, batched, discard_writes
 

@@ -23,6 +23,7 @@ from governance.exports import letterhead, signed_minutes_diff
 from governance.exports import registry as export_registry
 from governance.files import actions as file_actions
 from governance.lib import dates
+from governance.lib.dates import when
 from governance.meetings.actions import agenda, attendance
 from governance.meetings.actions import schedule as schedule_actions
 from governance.models import AgendaItem, Appointment, Attendance, Body, Decision, Meeting, Minutes, Person, Post, Terms
@@ -30,7 +31,6 @@ from governance.public.views.exports import as_file
 from governance.redaction import permissions as redaction_permissions
 from governance.rules import attendance as attendance_rules
 from governance.rules import quorum, terms_of_reference
-from governance.rules.resolutions import when
 
 
 @screen
