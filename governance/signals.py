@@ -1,20 +1,7 @@
-"""Tells other apps of a change, inside the transaction that makes it: what they write is there
-exactly when the change is. They register in `AppConfig.ready()`; governance does not know them."""
+"""Signals that governance sends to other apps."""
 
-from collections.abc import Callable
+from django.dispatch import Signal
 
-Listener = Callable[[str, int], None]
-
-_listeners: list[Listener] = []
-
-
-def register(listener: Listener) -> None:
-    """From now on `listener(kind, pk)` is called for each change, `kind` being a model's name
-    (`decision`, `edition`). Registering twice is registering once."""
-    if listener not in _listeners:
-        _listeners.append(listener)
-
-
-def announce(kind: str, pk: int) -> None:
-    for listener in _listeners:
-        listener(kind, pk)
+# Sent when a decision or an edition changes. `sender` is the model class and `pk` is the row's primary key.
+# Receivers run inside the transaction that makes the change, so their writes commit or roll back with it.
+record_changed = Signal()

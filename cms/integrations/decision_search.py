@@ -2,16 +2,18 @@
 boards or decisions; families looking for help are not shown them among the results."""
 
 from collections.abc import Collection, Iterator
+from typing import Any
 
+from django.db.models import Model
 from django.utils.html import strip_tags
 
 from cms.templating.filters import long_date
-from governance import signals
-from governance.models import Decision
+from governance.models import Decision, Edition
 from governance.models.decisions import DecisionQuerySet
 from governance.models.redaction import reader
 from governance.public.presenters import decision as decision_presenters
 from governance.public.presenters import decision_list
+from governance.signals import record_changed
 from search import registry
 from search.documents import SearchDocument
 from search.indexing import outbox
@@ -30,14 +32,14 @@ def register() -> None:
             documents_of=documents_of,
         )
     )
-    signals.register(note)
+    record_changed.connect(on_record_changed)
 
 
-def note(kind: str, pk: int) -> None:
-    """Hears governance: what changed of a decision, or of the edition it is about, is to be searched anew."""
-    if kind == "decision":
+def on_record_changed(sender: type[Model], pk: int, **kwargs: Any) -> None:
+    """Queue a changed decision, or the decisions about a changed edition, for reindexing."""
+    if sender is Decision:
         changed = [pk]
-    elif kind == "edition":
+    elif sender is Edition:
         changed = list(Decision.objects.filter(submission__passage__edition=pk).values_list("pk", flat=True))
     else:
         return

@@ -13,7 +13,7 @@ from governance.models import AgendaItem, Appointment, Decision, Erasure, Member
 from governance.models.redaction.columns import NAMES, WORDS
 from governance.models.redaction.related_rows import belongings, by_kind, hanging_on
 from governance.redaction.references import row_of
-from governance.signals import announce
+from governance.signals import record_changed
 
 
 def withhold(
@@ -167,4 +167,4 @@ def tell(subject: models.Model) -> None:
     )
     decisions = Decision.objects.all() if isinstance(subject, Membership) else Decision.objects.filter(repeats)
     for pk in sorted(set(decisions.values_list("pk", flat=True))):
-        announce("decision", pk)
+        record_changed.send(sender=Decision, pk=pk)

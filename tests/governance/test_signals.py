@@ -3,24 +3,28 @@
 import pytest
 from django.db import connection
 
-from governance import signals
 from governance.exceptions import Refused
+from governance.models import Decision, Edition
+from governance.signals import record_changed
 from tests.factories.governance import decide, record
 
 
 @pytest.fixture
-def heard(monkeypatch):
-    monkeypatch.setattr(signals, "_listeners", [])
+def heard():
     heard = []
-    signals.register(listener := lambda kind, pk: heard.append((kind, pk, connection.in_atomic_block)))
-    signals.register(listener)
-    return heard
+
+    def receiver(sender, pk, **kwargs):
+        heard.append((sender, pk, connection.in_atomic_block))
+
+    record_changed.connect(receiver)
+    yield heard
+    record_changed.disconnect(receiver)
 
 
 def test_a_decision_and_what_follows_are_announced(send, edition, submission, heard):
     decision = decide(send, edition)
 
-    assert {(kind, pk) for kind, pk, _ in heard} == {("decision", decision.pk), ("edition", edition.pk)}
+    assert {(sender, pk) for sender, pk, _ in heard} == {(Decision, decision.pk), (Edition, edition.pk)}
     assert all(inside for *_, inside in heard)
 
 

@@ -12,7 +12,7 @@ from governance.ledger.actors import Actor
 from governance.ledger.serializers import subject_of
 from governance.models import Decision, Edition, LedgerEntry, Passage
 from governance.rules import approval_routes, effective_dates
-from governance.signals import announce
+from governance.signals import record_changed
 from governance.states import EditionState
 
 
@@ -30,7 +30,7 @@ def adopt_edition(*, passage: Passage, by: Actor) -> Edition:
             edition = bring_into_force(edition=edition, by=by)
         else:
             workflow.follow(edition)
-            announce("edition", edition.pk)
+            record_changed.send(sender=Edition, pk=edition.pk)
         return edition
 
 
@@ -76,7 +76,7 @@ def date_edition(*, edition: Edition, by: Actor) -> Edition:
         chain.keep(edition, action="edition.dated", by=by)
         if not refusals_to_bring_into_force(edition=edition):
             return bring_into_force(edition=edition, by=by)
-        announce("edition", edition.pk)
+        record_changed.send(sender=Edition, pk=edition.pk)
         return edition
 
 
@@ -184,7 +184,7 @@ def _give_way(edition: Edition, *, newer: Edition, by: Actor) -> Edition:
 def _tell(edition: Edition) -> None:
     """Wagtail's workflow, and whoever else has to know, hear how the edition stands now."""
     workflow.follow(edition)
-    announce("edition", edition.pk)
+    record_changed.send(sender=Edition, pk=edition.pk)
 
 
 def refusals_to_bring_into_force(*, edition: Edition) -> list[str]:

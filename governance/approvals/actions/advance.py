@@ -22,7 +22,7 @@ from governance.models import (
     WorkItem,
 )
 from governance.rules import approval_routes
-from governance.signals import announce
+from governance.signals import record_changed
 from governance.states import GRANTING, TO_COME, ConditionState, EditionState, MeetingState, Outcome, SubmissionState
 
 # What ends the passage, and how it leaves the edition.
@@ -115,7 +115,7 @@ def _resolve(decision: Decision, submission: Submission, *, by: Actor) -> None:
         chain.keep(submission, action="submission.relisted", by=by)
         _is_listed_already(submission, by=by)
         workflow.follow(passage.edition)
-    announce("edition", passage.edition_id)
+    record_changed.send(sender=Edition, pk=passage.edition_id)
 
 
 def _is_listed_already(submission: Submission, *, by: Actor) -> None:
@@ -197,13 +197,13 @@ def _become(edition: Edition, state: EditionState, *, by: Actor) -> None:
     if state in (EditionState.DRAFTING, EditionState.IN_GOVERNANCE):
         edition.effective_on = None
     chain.keep(edition, action=f"edition.{state.value}", by=by)
-    announce("edition", edition.pk)
+    record_changed.send(sender=Edition, pk=edition.pk)
 
 
 def _show(edition: Edition) -> None:
     """The page shows the text as it stands now."""
     publishing.publish_edition(edition)
-    announce("edition", edition.pk)
+    record_changed.send(sender=Edition, pk=edition.pk)
 
 
 # Conditions

@@ -16,7 +16,7 @@ from governance.ledger.actors import Actor, person_of
 from governance.models import CLOSED, Decision, Edition, Passage, Person, Pin, Post, Route, RouteStage, Submission
 from governance.rules import approval_routes, exempt_information
 from governance.rules.types import OPEN, Privacy, columns
-from governance.signals import announce
+from governance.signals import record_changed
 from governance.states import EDITION_TRANSITIONS, ON_AN_AGENDA, EditionState, SubmissionState
 
 
@@ -53,7 +53,7 @@ def submit_edition(
         private = {**columns(privacy), "public_title": public_title} if privacy.access in CLOSED else None
         submission = put_before(passage=passage, stage=first, pin=pin, by=by, private=private)
         workflow.follow(edition)
-        announce("edition", edition.pk)
+        record_changed.send(sender=Edition, pk=edition.pk)
         return submission
 
 
@@ -156,7 +156,7 @@ def _leave_the_route(edition: Edition, state: EditionState, action: str, *, reas
     edition.state = state
     chain.keep(edition, action=action, by=by, why=reason)
     workflow.follow(edition)
-    announce("edition", edition.pk)
+    record_changed.send(sender=Edition, pk=edition.pk)
     return edition
 
 

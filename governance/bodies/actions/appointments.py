@@ -33,7 +33,7 @@ from governance.models import (
 from governance.models.bodies import Dated
 from governance.models.decisions import DecisionQuerySet
 from governance.rules import effective_dates, quorum, terms_of_reference
-from governance.signals import announce
+from governance.signals import record_changed
 from governance.states import CallInState
 
 
@@ -262,7 +262,7 @@ def amend_member(
         membership.public_form, membership.post_title = public_form, post_title
         chain.keep(membership, action="membership.amended", by=by)
         for pk in membership.body.decisions.order_by("pk").values_list("pk", flat=True):
-            announce("decision", pk)
+            record_changed.send(sender=Decision, pk=pk)
         return membership
 
 

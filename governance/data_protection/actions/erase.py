@@ -47,7 +47,7 @@ from governance.models.redaction.columns import ERASED, NAMES, WORDS, texts
 from governance.models.redaction.hidden import withheld
 from governance.models.redaction.matching import Copy, copies_of, with_texts, without
 from governance.models.redaction.reader import neutral_address
-from governance.signals import announce
+from governance.signals import record_changed
 
 # Whose titles and names stand as labels in Wagtail's logs.
 _LOGGED = (Document, Edition, Person, Pin)
@@ -254,7 +254,7 @@ def _erase(request: ErasureRequest, row: Model, by: Person) -> list[Erasure]:
         _clear_logs(own.words, but_of=others)
     transaction.on_commit(lambda: _finish(hashes))
     for pk in _decisions_to_tell(taken):
-        announce("decision", pk)
+        record_changed.send(sender=Decision, pk=pk)
     return receipts
 
 

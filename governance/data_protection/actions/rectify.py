@@ -11,7 +11,7 @@ from governance.exceptions import refuse_for
 from governance.ledger import chain
 from governance.models import Decision, Meeting, Person, Rectification
 from governance.rules import double_submit
-from governance.signals import announce
+from governance.signals import record_changed
 
 
 def add_note(*, about: Decision | Meeting, note: str, asked_on: date, by: Person) -> Rectification:
@@ -25,7 +25,7 @@ def add_note(*, about: Decision | Meeting, note: str, asked_on: date, by: Person
         refuse_for(double_submit.refusals(rectification))
         chain.keep(rectification, action="rectification.noted", by=by)
         if isinstance(about, Decision):
-            announce("decision", about.pk)
+            record_changed.send(sender=Decision, pk=about.pk)
         return rectification
 
 

@@ -31,7 +31,7 @@ from governance.models import (
 )
 from governance.rules import approval_routes
 from governance.rules.types import Mandate, Resolution
-from governance.signals import announce
+from governance.signals import record_changed
 from governance.states import HAS_MET, EditionState, Outcome
 
 
@@ -205,7 +205,7 @@ def resubmit_as_minor(*, edition: Edition, reason: str, by: Person) -> Submissio
         edition.state = EditionState.IN_GOVERNANCE
         chain.keep(edition, action="edition.submitted", by=by)
         workflow.follow(edition)
-        announce("edition", edition.pk)
+        record_changed.send(sender=Edition, pk=edition.pk)
         return submission
 
 
@@ -255,7 +255,7 @@ def find_material(*, passage: Passage, reason: str, by: Person) -> Submission:
         following = submit.continue_passage(passage=passage, change=Passage.Change.MATERIAL, reason=reason, by=by)
         submission = submit.put_before(passage=following, stage=approval_routes.stages(following)[0], pin=pin, by=by)
         workflow.follow(following.edition)
-        announce("edition", passage.edition_id)
+        record_changed.send(sender=Edition, pk=passage.edition_id)
         return submission
 
 

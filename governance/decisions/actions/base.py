@@ -14,7 +14,7 @@ from governance.lib.dates import when
 from governance.models import Basis, Body, Condition, Decision, Passage, Person, Pin, PlannedDecision, Post, Submission
 from governance.rules import approval_routes, effective_dates, resolutions, terms_of_reference
 from governance.rules.types import Resolution, columns
-from governance.signals import announce
+from governance.signals import record_changed
 from governance.states import CallInState, ConditionState, Outcome, SubmissionState
 
 
@@ -40,7 +40,7 @@ def enter_decision(*, decision: Decision, resolution: Resolution, by: Person) ->
     if decision.submission:
         workflow.follow(decision.submission.passage.edition)
     for each in filter(None, (decision, decision.replaces, decision.concerns)):
-        announce("decision", each.pk)
+        record_changed.send(sender=Decision, pk=each.pk)
     emails.waits_for_its_confirmation(decision)
     return decision
 

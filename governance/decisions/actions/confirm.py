@@ -44,7 +44,7 @@ from governance.rules import (
     terms_of_reference,
 )
 from governance.rules.resolutions import refusals_to_put_off, refusals_to_rescind, refusals_without_quorum
-from governance.signals import announce
+from governance.signals import record_changed
 
 LINK_HOLDS = timedelta(days=7)
 # Without those that are taken for one another: 32 in all, five bits each.
@@ -172,7 +172,7 @@ def _confirm(
     chain.keep(confirmation, action="decision.confirmed", by=by)
     advance.proceed(decision=decision, by=by)
     for each in filter(None, (decision, decision.concerns)):
-        announce("decision", each.pk)
+        record_changed.send(sender=Decision, pk=each.pk)
     emails.is_confirmed(decision)
     return confirmation
 

@@ -21,6 +21,7 @@ from governance.models import (
     Basis,
     Body,
     Decision,
+    Edition,
     LegalKind,
     Meeting,
     Override,
@@ -42,7 +43,7 @@ from governance.rules import (
 )
 from governance.rules.resolutions import cannot
 from governance.rules.types import OPEN, Mandate, Privacy, Resolution, columns
-from governance.signals import announce
+from governance.signals import record_changed
 from governance.states import DELEGATING, GRANTING, MeetingState, Outcome, SubmissionState
 from signpost.dates import format_date
 
@@ -127,7 +128,7 @@ def decide_outside_a_meeting(
                 setattr(submission, name, value)
             submission.public_title = resolution.public_title
             chain.keep(submission, action="submission.closed", by=by)
-            announce("edition", submission.passage.edition_id)
+            record_changed.send(sender=Edition, pk=submission.passage.edition_id)
         if submission and submission.state in OPEN_STATES:
             decision_base.mark_decided(submission=submission, by=by, basis=mandate.basis)
         return decision

@@ -11,7 +11,7 @@ from governance.exceptions import refuse_for
 from governance.ledger import chain
 from governance.models import AgendaItem, Decision, Override, OverrideProposal, Person, Post
 from governance.rules import agenda
-from governance.signals import announce
+from governance.signals import record_changed
 
 OFFICERS = (Post.CLERK, Post.LEAD_OFFICER, Post.SCRUTINY_OFFICER, Post.MONITORING_OFFICER)
 # For how long another officer can agree.
@@ -77,7 +77,7 @@ def agree_override(*, agenda_item: AgendaItem, proposal: OverrideProposal, by: P
         )
         chain.keep(override, action="duty.overridden", by=by)
         for decision in agenda_item.decisions.all():
-            announce("decision", decision.pk)
+            record_changed.send(sender=Decision, pk=decision.pk)
         return override
 
 

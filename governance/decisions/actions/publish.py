@@ -8,7 +8,7 @@ from governance.exceptions import refuse_for
 from governance.ledger import chain
 from governance.models import Decision, DecisionNotice, Person, Post
 from governance.rules import exempt_information
-from governance.signals import announce
+from governance.signals import record_changed
 
 
 def publish_notice(*, decision: Decision, by: Person) -> DecisionNotice:
@@ -21,7 +21,7 @@ def publish_notice(*, decision: Decision, by: Person) -> DecisionNotice:
         chain.keep(notice, action="decision.published", by=by)
         if decision.submission:
             adopt.date_edition(edition=decision.submission.passage.edition, by=by)
-        announce("decision", decision.pk)
+        record_changed.send(sender=Decision, pk=decision.pk)
         return notice
 
 

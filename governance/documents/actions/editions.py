@@ -15,7 +15,7 @@ from governance.exceptions import refuse_for
 from governance.ledger import chain
 from governance.ledger.actors import Actor
 from governance.models import CLOSED, Appointment, Body, Document, Edition, Person, Post, Submission
-from governance.signals import announce
+from governance.signals import record_changed
 from governance.states import EditionState
 
 _BETWEEN_YEARS = re.compile(r"[/–—]")
@@ -68,7 +68,7 @@ def amend_document(
         document.overseen_by, document.review_months = overseen_by, review_months
         chain.keep(document, action="document.amended", by=by)
         for pk in document.editions.order_by("pk").values_list("pk", flat=True):
-            announce("edition", pk)
+            record_changed.send(sender=Edition, pk=pk)
         return document
 
 
@@ -115,7 +115,7 @@ def create_edition(
             source=source,
         )
         chain.keep(edition, action="edition.created", by=by)
-        announce("edition", edition.pk)
+        record_changed.send(sender=Edition, pk=edition.pk)
         return edition
 
 
@@ -177,7 +177,7 @@ def amend_edition(*, edition: Edition, title: str, period: str, by: Person, peri
         refuse_for(refusals_to_amend_edition(edition=edition, title=title, by=by))
         edition.title, edition.period, edition.period_ends = title, period, period_ends
         chain.keep(edition, action="edition.amended", by=by)
-        announce("edition", edition.pk)
+        record_changed.send(sender=Edition, pk=edition.pk)
         return edition
 
 
@@ -240,7 +240,7 @@ def place_on_page(*, edition: Edition, page: Page, by: Actor) -> Edition:
         refuse_for(refusals_to_place(edition=edition, page=page))
         edition.page_id = page.pk
         chain.keep(edition, action="edition.placed", by=by)
-        announce("edition", edition.pk)
+        record_changed.send(sender=Edition, pk=edition.pk)
         return edition
 
 

@@ -10,7 +10,7 @@ from governance.exceptions import refuse_for
 from governance.ledger import chain
 from governance.ledger.actors import Actor
 from governance.models import Edition, Person, Post
-from governance.signals import announce
+from governance.signals import record_changed
 from governance.states import EditionState
 
 
@@ -21,7 +21,7 @@ def set_review(*, edition: Edition, review_by: date, by: Person) -> Edition:
         refuse_for(refusals(edition=edition, by=by, review_by=review_by))
         edition.review_by = review_by
         chain.keep(edition, action="edition.review_set", by=by)
-        announce("edition", edition.pk)
+        record_changed.send(sender=Edition, pk=edition.pk)
         return edition
 
 
@@ -40,7 +40,7 @@ def end_review(*, edition: Edition, review_by: date, reason: str, by: Person) ->
         refuse_for(refusals_to_end(edition=edition, by=by, review_by=review_by, reason=reason))
         edition.under_review_since, edition.review_by = None, review_by
         chain.keep(edition, action="edition.reviewed", by=by, why=reason)
-        announce("edition", edition.pk)
+        record_changed.send(sender=Edition, pk=edition.pk)
         return edition
 
 
@@ -86,5 +86,5 @@ def refusals_to_begin(*, edition: Edition, by: Person) -> list[str]:
 def _begin(edition: Edition, *, by: Actor) -> Edition:
     edition.under_review_since = timezone.localdate()
     chain.keep(edition, action="edition.under_review", by=by)
-    announce("edition", edition.pk)
+    record_changed.send(sender=Edition, pk=edition.pk)
     return edition

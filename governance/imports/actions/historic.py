@@ -12,7 +12,7 @@ from governance.ledger.actors import Actor, person_of
 from governance.ledger.serializers import subject_of
 from governance.models import AgendaItem, Basis, Body, Decision, Document, Edition, Passage, Person, Post, Submission
 from governance.models.redaction.hidden import withheld
-from governance.signals import announce
+from governance.signals import record_changed
 from governance.states import GRANTING, RESOLVABLE, EditionState, Outcome, SubmissionState
 from signpost.dates import format_date
 
@@ -58,7 +58,7 @@ def import_edition(
             excerpt=excerpt,
         )
         chain.keep(edition, action="edition.imported", by=by)
-        announce("edition", edition.pk)
+        record_changed.send(sender=Edition, pk=edition.pk)
         return edition
 
 
@@ -129,9 +129,9 @@ def record_imported_decision(
             replaces=replaces,
         )
         chain.keep(decision, action="decision.imported", by=by)
-        announce("decision", decision.pk)
+        record_changed.send(sender=Decision, pk=decision.pk)
         if edition := decision.submission.passage.edition if decision.submission else None:
-            announce("edition", edition.pk)
+            record_changed.send(sender=Edition, pk=edition.pk)
         return decision
 
 
@@ -165,7 +165,7 @@ def put_right(
             replaces=decision,
             by=by,
         )
-        announce("decision", decision.pk)
+        record_changed.send(sender=Decision, pk=decision.pk)
         return right
 
 

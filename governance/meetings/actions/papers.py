@@ -14,6 +14,7 @@ from governance.models import (
     Access,
     AgendaItem,
     Decision,
+    Edition,
     KeptFile,
     Meeting,
     Paper,
@@ -24,7 +25,7 @@ from governance.models import (
 )
 from governance.redaction import actions as redaction_actions
 from governance.rules import agenda, exempt_information
-from governance.signals import announce
+from governance.signals import record_changed
 from governance.states import HAS_MET, OUTCOMES_WITHOUT_QUORUM, TO_COME, MeetingState, SubmissionState
 
 
@@ -178,7 +179,7 @@ def publish_papers(*, meeting: Meeting, by: Person, short_notice_reason: str = "
             submission.state = SubmissionState.PUBLISHED
             chain.keep(submission, action="submission.published", by=by)
             workflow.follow(submission.passage.edition)
-            announce("edition", submission.passage.edition_id)
+            record_changed.send(sender=Edition, pk=submission.passage.edition_id)
         if not _has_begun(meeting):
             emails.papers_are_out(meeting)
         return meeting

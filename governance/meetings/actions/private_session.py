@@ -29,7 +29,7 @@ from governance.models.decisions import kept_private, taken_in_private
 from governance.models.redaction.related_rows import hanging_on
 from governance.redaction import actions as redaction_actions
 from governance.rules import agenda, exempt_information
-from governance.signals import announce
+from governance.signals import record_changed
 from governance.states import HAS_MET, MeetingState, SubmissionState
 
 
@@ -57,7 +57,7 @@ def close_item(
             for name, value in exempt_information.columns(item).items():
                 setattr(item.submission, name, value)
             chain.keep(item.submission, action="submission.closed", by=by)
-            announce("edition", item.submission.passage.edition_id)
+            record_changed.send(sender=Edition, pk=item.submission.passage.edition_id)
         return item
 
 
@@ -183,7 +183,7 @@ def open_text(*, edition: Edition, reason: str, by: Person) -> Edition:
             for decision in _decided_privately(submission):
                 _open_decision(decision, reason=reason, by=by)
         publishing.publish_edition(edition)
-        announce("edition", edition.pk)
+        record_changed.send(sender=Edition, pk=edition.pk)
         return edition
 
 
@@ -244,7 +244,7 @@ def read_text_as_before(*, mistake: Decision, by: Actor) -> None:
         for name, value in before.items():
             setattr(each, name, value)
         chain.keep(each, action="submission.access_restored", by=by)
-    announce("edition", edition.pk)
+    record_changed.send(sender=Edition, pk=edition.pk)
 
 
 def _came_before_its_body(submission: Submission) -> bool:
@@ -302,7 +302,7 @@ def _open(item: AgendaItem, *, reason: str, by: Person) -> None:
 def _tell(closed_or_opened: AgendaItem | Decision) -> None:
     """What was decided there, and what hangs on it, is to be searched anew."""
     for pk in sorted(hanging_on([subject_of(closed_or_opened)])):
-        announce("decision", pk)
+        record_changed.send(sender=Decision, pk=pk)
 
 
 def _not_theirs_to_open(bodies: Iterable[Body], by: Person) -> list[str]:

@@ -13,7 +13,7 @@ from governance.exceptions import refuse_for
 from governance.ledger import chain
 from governance.models import CallIn, Decision, LegalKind, Meeting, Membership, Person, Post, Seat
 from governance.rules import effective_dates, terms_of_reference
-from governance.signals import announce
+from governance.signals import record_changed
 from governance.states import CALL_IN_TRANSITIONS, HAS_MET, CallInState, EditionState
 from signpost.dates import format_date
 
@@ -180,7 +180,7 @@ def _enter(call_in: CallIn, action: str, *, by: Person) -> CallIn:
         if effective_dates.is_suspended(call_in.decision):
             adopt.suspend_edition(edition=edition, by=by)
         adopt.date_edition(edition=edition, by=by)
-    announce("decision", call_in.decision_id)
+    record_changed.send(sender=Decision, pk=call_in.decision_id)
     return call_in
 
 
