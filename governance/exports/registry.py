@@ -41,7 +41,10 @@ class Form:
     def is_possible(self) -> bool:
         try:
             import_module(self.module)
-        except OSError:  # a system library, such as Pango, is missing
+        except OSError as error:
+            # A system library that fails to load, such as Pango, sets no errno. A missing or unreadable file does.
+            if error.errno is not None:
+                raise
             return False
         return True
 

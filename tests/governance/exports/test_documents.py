@@ -3,6 +3,7 @@
 import os
 from datetime import timedelta
 from io import BytesIO
+from unittest.mock import Mock
 
 import pytest
 from django.utils import timezone
@@ -325,10 +326,33 @@ def test_anyone_downloads_what_is_public(client, decided, pdf, form):
     assert client.get(f"/meetings/{meeting.pk}/nonsense.{form}").status_code == 404
 
 
-def test_the_page_offers_each_file_that_this_machine_can_make(client, decided):
+def test_the_page_offers_each_file_that_this_machine_can_make(client, decided, pdf):
     text = client.get(f"/meetings/{decided.agenda_item.meeting.pk}/notice/").content.decode()
 
     assert "Download as Word" in text
+    assert "Download as PDF" in text
+
+
+def test_a_missing_system_library_hides_only_the_download_that_needs_it(client, decided, monkeypatch):
+    def import_module(name):
+        if name.endswith("to_pdf"):
+            raise OSError("cannot load library 'libpango-1.0-0'")
+
+    monkeypatch.setattr(export_registry, "import_module", import_module)
+    url = f"/meetings/{decided.agenda_item.meeting.pk}/notice"
+    text = client.get(f"{url}/").content.decode()
+
+    assert "Download as Word" in text
+    assert "Download as PDF" not in text
+    assert client.get(f"{url}.pdf").status_code == 404
+
+
+@pytest.mark.parametrize("error", [ImportError("No module named 'docx'"), FileNotFoundError(2, "No such file")])
+def test_any_other_failure_to_load_a_format_is_raised(error, monkeypatch):
+    monkeypatch.setattr(export_registry, "import_module", Mock(side_effect=error))
+
+    with pytest.raises(type(error)):
+        export_registry.FORMS["docx"].is_possible()
 
 
 def test_a_decision_in_private_prints_only_what_anyone_may_read(send, decided):
