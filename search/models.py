@@ -29,7 +29,7 @@ class NoteQuerySet(models.QuerySet["Note"]):
 
 class Note(models.Model):
     """Something changed, which every copy of the index has to be told. Written in the transaction that changed it, and
-    kept for some days: each copy knows by itself which notes it has dealt with (search.copies).
+    kept for some days: each copy knows by itself which notes it has dealt with (search.indexing.replicas).
 
     Deliberately not unique: a note made while an older one is being dealt with must outlive it. Its key is never used
     a second time, not even when the database lost its last moments."""

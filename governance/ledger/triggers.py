@@ -1,5 +1,5 @@
 """Guards in the database itself: what is append-only refuses every UPDATE and DELETE whoever asks, but for
-the words of a row whose erasure is entered and declared in the transaction (erasures.py); a Wagtail revision that a pin cites keeps its content, and no entry enters the ledger but from a
+the words of a row whose erasure is entered and declared in the transaction (governance/ledger/erasure_triggers.py); a Wagtail revision that a pin cites keeps its content, and no entry enters the ledger but from a
 transaction that declared its actor. Installed after each migrate, since
 SQLite drops a table's triggers, silently, when a migration rebuilds it.
 

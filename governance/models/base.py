@@ -55,7 +55,7 @@ class Ledgered(models.Model):
 
     objects = GovernedQuerySet.as_manager()
 
-    # Whether the public reads nothing of its words (redaction.py).
+    # Whether the public reads nothing of its words (`models.redaction`).
     is_withheld = False
 
     class Meta:

@@ -30,7 +30,7 @@ LINES = (".ndjson", ".jsonl")
 
 def rows(place: str, *, source: str = "", columns: Mapping[str, str] | None = None) -> Iterator[Any]:
     """The rows of the file at a path, or of the feed at an address. `columns` says what the columns of a table of
-    `source` hold. Raises UnreadableInputError, also of a table whose columns nobody named (`tables.ColumnsUnknown`)."""
+    `source` hold. Raises UnreadableInputError, also of a table whose columns nobody named (`csv_table.ColumnsUnknown`)."""
     if place.lower().startswith(("http://", "https://")):
         with tempfile.TemporaryFile() as kept:
             if _is_table(urllib.parse.urlsplit(place).path):

@@ -287,7 +287,7 @@ class PatchRow(models.Model):
     """One field: what it was when the provider changed it, what they would have, and what became of that."""
 
     patch = models.ForeignKey(Patch, on_delete=models.CASCADE, related_name="rows")
-    # The field, as `fields.field_of` knows it: `name`, `schedule-12`, `access-<place>-hoist`.
+    # The field, as `editable_fields.registry.field_of` knows it: `name`, `schedule-12`, `access-<place>-hoist`.
     key = models.CharField(max_length=150)
     label = models.CharField(max_length=300)
     based_on = models.JSONField(null=True)

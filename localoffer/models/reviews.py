@@ -67,7 +67,7 @@ class Confirmation(models.Model):
     """Somebody said that one thing is right: a listing, what holds at one of its places, or one point of access.
 
     It is its own fact and never follows from an edit. Rows are added and never changed; what was a mistake is taken back
-    (`reviews.confirming`)."""
+    (`reviews.actions.confirm`)."""
 
     service = models.ForeignKey(
         Service, on_delete=models.CASCADE, null=True, related_name="confirmations", verbose_name="listing"

@@ -132,7 +132,7 @@ class TermMerge(models.Model):
     made_at = models.DateTimeField(default=timezone.now)
     # Who did it: kept as a number, so that deleting an account rewrites nothing.
     made_by = models.IntegerField()
-    # {"listings": [keys whose link was moved], "both": [keys that had both], ...}: `merging_terms`.
+    # {"listings": [keys whose link was moved], "both": [keys that had both], ...}: `taxonomy.actions`.
     moved = models.JSONField(default=dict)
     undone_at = models.DateTimeField(null=True)
     undone_by = models.IntegerField(null=True)

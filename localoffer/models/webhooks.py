@@ -11,7 +11,7 @@ from django.utils import timezone
 
 class ChangedListing(models.Model):
     """The outbox: something of a listing was written, in the same transaction as this row. What that means for the public
-    is found out when it is taken up (`sharing.taking_up`)."""
+    is found out when it is taken up (`webhooks.events`)."""
 
     service_id = models.UUIDField()
     noted_at = models.DateTimeField(default=timezone.now)

@@ -276,7 +276,7 @@ def _without(text: str, known: Iterable[Secret]) -> str:
 
 
 def _keep_only(part: Service | ServiceAtLocation, name: str, kept: list[Any]) -> None:
-    """Leaves out the others, also where `part` is shown as it would be (`in_memory`)."""
+    """Leaves out the others, also where `part` is shown as it would be (`lib.clusters`)."""
     if len(getattr(part, name).all()) != len(kept):
         clusters.parts(part, name)[:] = kept
 

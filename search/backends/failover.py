@@ -57,7 +57,7 @@ class StandingIn:
     def titles(self, words: Sequence[str], limit: int) -> list[Title]:
         return self._asked(lambda: self.cluster.titles(words, limit), lambda: self.embedded.titles(words, limit))
 
-    # What is kept is the cluster's: the embedded index is kept in step by itself, and both by search.keeping.
+    # What is kept is the cluster's: the embedded index is kept in step by itself, and both by search.indexing.actions.
 
     def put(self, source: str, documents: Iterable[SearchDocument]) -> None:
         self._told(lambda: self.cluster.put(source, documents))

@@ -1,7 +1,7 @@
 """Changes on their way to the index. Whoever changes a record notes it here in the same transaction; after
 the commit, or with the next search if that failed, or by `search sync`, each copy of the index is told. A crash in
 between loses nothing: the note is still there. Neither does a power cut: notes are kept for some days, and what a copy
-has dealt with it knows by itself (search.copies)."""
+has dealt with it knows by itself (search.indexing.replicas)."""
 
 import logging
 import math

@@ -1,6 +1,6 @@
 """Learns the weights of `search.crisis.classifier` from judged sentences, and writes them:
 
-    python manage.py shell -c "from search import danger_training; danger_training.main()"
+    python manage.py shell -c "from search.training import crisis_classifier; crisis_classifier.main()"
 
 Logistic regression, the same every time. Run it after a sentence was added; nobody needs it to search."""
 

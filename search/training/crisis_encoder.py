@@ -1,7 +1,7 @@
 """Makes `data/danger_reader.npz` from the sentence model all-MiniLM-L6-v2 (Apache-2.0 licence), whose last layers learn from
 judged messages what danger sounds like:
 
-    python manage.py shell -c "from search import danger_reader_training; danger_reader_training.main('FOLDER')"
+    python manage.py shell -c "from search.training import crisis_encoder; crisis_encoder.main('FOLDER')"
 
 FOLDER holds the model's files (`config.json`, `model.safetensors`, `vocab.txt`). It needs torch and transformers, which are
 not among the project's requirements, and an hour of two processors; nobody needs it to search. Choose

@@ -397,7 +397,7 @@ def adopted(*boards: Board, slug: str = "2026", text: str = "Every child is hear
 
 
 def drop_guards(table: str) -> list[str]:
-    """Takes the guards of a table away, as a site from before had none; their names. `guards.install` brings them back."""
+    """Takes the guards of a table away, as a site from before had none; their names. `governance.ledger.triggers.install` brings them back."""
     with connection.cursor() as cursor:
         if connection.vendor == "postgresql":
             cursor.execute("SELECT tgname FROM pg_trigger WHERE tgrelid = %s::regclass AND NOT tgisinternal", [table])

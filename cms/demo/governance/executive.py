@@ -18,7 +18,7 @@ CLAUSE = f"Constitution, part 3: what the Cabinet Member decides. {INVENTED}"
 
 
 def load(today: date) -> None:
-    """After `governance.load`; each step on its own day, the last of them two weeks ago."""
+    """After `boards.load`; each step on its own day, the last of them two weeks ago."""
     cabinet, scrutiny = (Body.objects.get(slug=slug) for slug in ("cabinet-member", "scrutiny-board-2"))
     clerk = Person.objects.get(appointments__post=Post.CLERK, appointments__body=cabinet)
     decided_on = today - timedelta(weeks=4)

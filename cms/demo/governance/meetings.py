@@ -32,7 +32,7 @@ ANYONE_MAY_COME = "Meetings are open. Ask the clerk two days before if you need 
 
 
 def load(today: date) -> None:
-    """After `governance.load`, whose boards and meetings it is about."""
+    """After `boards.load`, whose boards and meetings it is about."""
     _introduce_the_bodies()
     board = Body.objects.get(slug="send-and-ap-partnership-board")
     health = Body.objects.get(slug="health-and-wellbeing-board")

@@ -26,7 +26,7 @@ LONDON = ZoneInfo("Europe/London")
 
 
 def load(today: date) -> None:
-    """After `governance.load`, on whose boards' meetings it happens, and before the condition is said to be met."""
+    """After `boards.load`, on whose boards' meetings it happens, and before the condition is said to be met."""
     board = Body.objects.get(slug="send-and-ap-partnership-board")
     clerk, lead = (
         Person.objects.get(appointments__post=post, appointments__body=board)

@@ -6,4 +6,4 @@ from governance.management.disabled_command import Refusing
 
 
 class Command(Refusing, clean_duplicate_history.Command):
-    """Refuses (governance.management.refusing)."""
+    """Refuses (governance.management.disabled_command)."""

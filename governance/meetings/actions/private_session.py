@@ -1,5 +1,5 @@
 """An item is taken in private: on which ground, and what everyone may read of it all the same; and it is opened again,
-once its reason is gone. The body's clerk writes this; what the rules are is in `grounds`."""
+once its reason is gone. The body's clerk writes this; what the rules are is in `rules.exempt_information`."""
 
 from collections.abc import Iterable
 

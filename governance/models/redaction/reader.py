@@ -84,7 +84,7 @@ def _marked_up(column: str, notice: str) -> str:
 
 
 _reader: ContextVar[Reading | None] = ContextVar("governance_reader", default=None)
-# Who reads in the admin, by right of a body (readers.py).
+# Who reads in the admin, by right of a body (governance/redaction/permissions.py).
 _officer: ContextVar[Any] = ContextVar("governance_officer", default=None)
 
 

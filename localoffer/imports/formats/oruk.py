@@ -35,7 +35,7 @@ from localoffer.oruk.send_text import of_access, of_time, without_words
 
 # What only an organisation, a taxonomy or a term has.
 OF_SOMETHING_ELSE = ("website", "organization_identifiers", "parent_organization_id", "services", "taxonomy", "term_uri", "version")  # fmt: skip
-NUMBER_THERE = "id at the source"  # as `tables` calls it
+NUMBER_THERE = "id at the source"  # as `csv_table` calls it
 # Names that give an answer too, with the code of the point that they answer.
 PARTLY = {"partial wheelchair access": "step_free", "partially wheelchair accessible": "step_free"}
 

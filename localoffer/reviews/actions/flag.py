@@ -1,4 +1,4 @@
-"""Saying that a listing may be wrong, and settling that. A confirmation settles it too (`confirming`)."""
+"""Saying that a listing may be wrong, and settling that. A confirmation settles it too (`reviews.actions.confirm`)."""
 
 from django.contrib.auth.base_user import AbstractBaseUser
 from django.db import transaction

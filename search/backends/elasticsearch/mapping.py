@@ -1,4 +1,4 @@
-"""What the cluster keeps of a document: tokens of search.words as they are, stable codes, numbers, and the card of
+"""What the cluster keeps of a document: tokens of search.lib.analysis as they are, stable codes, numbers, and the card of
 the results page as one text. Each text stands in `text` as often as it weighs, so that one field is scored as the
 embedded engine scores four together; nothing is found across two of them."""
 

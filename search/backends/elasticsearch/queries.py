@@ -1,5 +1,5 @@
 """A request as queries of the cluster: which documents answer, what has to be counted before that is known, and what
-each is worth. The rules are those of the embedded engine (`embedded._find`, `matching`, `fitting`), said in queries."""
+each is worth. The rules are those of the embedded engine (`embedded.backend._find`, `matching`, `boosts`), said in queries."""
 
 import json
 import math

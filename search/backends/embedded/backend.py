@@ -415,7 +415,7 @@ def _order(
 
     "best" is by words, less the farther away; what reaches the family anywhere counts as at the door. The best by
     words are then put in order by words and meaning.
-    "soonest" is by when it is next on (`coming`), and what has no date to come stands last.
+    "soonest" is by when it is next on (`backends.next_occurrence`), and what has no date to come stands last.
     "near" is by distance, and below stands the best of what reaches them anywhere. "best" without words, when we
     know where they are, is by distance too, but beside the first, second, third nearest stands the first, second,
     third best of what reaches them anywhere."""

@@ -10,7 +10,7 @@ from search.backends.embedded.columns import miles_apart, on_sphere
 from search.backends.next_occurrence import Coming
 from search.query import Hit, Near, Preference, SearchRequest
 
-# The columns of a card (`index_file.as_row`): those with one value, and those with many, which are JSON.
+# The columns of a card (`backends.embedded.storage.as_row`): those with one value, and those with many, which are JSON.
 SINGLE = ("kind", "title", "url", "summary", "reach", "confirmed_on", "closed")
 MANY = ("places", "occurrences", "card", "alike")
 

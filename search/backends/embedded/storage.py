@@ -2,7 +2,7 @@
 FTS5. Every write raises `state.version`, by which readers in other processes know what to reread; a
 rebuilt index is another `state.generation`, of which everything is read.
 
-The tokens come from search.words. FTS5 takes them with its `ascii` tokenizer because that parts at
+The tokens come from search.lib.analysis. FTS5 takes them with its `ascii` tokenizer because that parts at
 ASCII punctuation only: `unicode61` knows the letters of 2012 and would part or drop newer ones."""
 
 import hashlib

@@ -1,4 +1,4 @@
-"""The people of `passages`, signed in to the admin, and a board whose quorum is composite."""
+"""The people of `approval_rounds`, signed in to the admin, and a board whose quorum is composite."""
 
 import re
 from typing import Any
