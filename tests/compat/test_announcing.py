@@ -1,4 +1,4 @@
-"""Release 1's `governance.signals` functions, which are adapters for the `record_changed` signal."""
+"""Release 1's `governance.announcing` functions, which are adapters for the `record_changed` signal."""
 
 from importlib import import_module
 from unittest.mock import Mock, call
