@@ -1,4 +1,4 @@
-"""All tables as they are, at once, for a new site; one from before goes on with the migrations that these stand for."""
+"""Create the initial tables. Release 1 databases record this migration by name, so do not rename it."""
 
 import django.db.models.deletion
 import governance.models.bodies
@@ -24,24 +24,6 @@ class Tables(migrations.SeparateDatabaseAndState):
 class Migration(migrations.Migration):
 
     initial = True
-
-    replaces = [
-        ("governance", "0001_initial"),
-        ("governance", "0002_the_route_in_full"),
-        ("governance", "0003_asked_again"),
-        ("governance", "0004_what_an_item_is_about"),
-        ("governance", "0005_erasing"),
-        ("governance", "0006_who_may_act"),
-        ("governance", "0007_who_reads_what_is_private"),
-        ("governance", "0008_the_power_to_decide"),
-        ("governance", "0009_recommendations_notes_and_stages_taken_off"),
-        ("governance", "0010_addresses_and_implications"),
-        ("governance", "0011_an_interest_taken_back"),
-        ("governance", "0012_kinds_of_document_of_the_local_offer"),
-        ("governance", "0013_taken_off_and_private_from_the_start"),
-        ("governance", "0014_how_long_a_class_is_kept"),
-        ("governance", "0015_opened_to_the_public"),
-    ]
 
     dependencies = [
         ('wagtailcore', '0098_apitoken'),

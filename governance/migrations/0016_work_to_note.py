@@ -5,7 +5,7 @@ from django.db import migrations, models
 class Migration(migrations.Migration):
 
     dependencies = [
-        ('governance', '0015_opened_to_the_public'),
+        ('governance', '0001_squashed_0015_opened_to_the_public'),
     ]
 
     operations = [

@@ -1,4 +1,4 @@
-"""All tables as they are, at once, for a new site; one from before goes on with the migrations that these stand for."""
+"""Create the initial tables. Release 1 databases record this migration by name, so do not rename it."""
 
 import django.core.validators
 import django.db.models.deletion
@@ -31,26 +31,6 @@ class Tables(migrations.SeparateDatabaseAndState):
 class Migration(migrations.Migration):
 
     initial = True
-
-    replaces = [
-        ("localoffer", "0001_initial"),
-        ("localoffer", "0002_plain_names_of_terms"),
-        ("localoffer", "0003_comments"),
-        ("localoffer", "0004_coverage_checklist"),
-        ("localoffer", "0005_confirmations_and_reviews"),
-        ("localoffer", "0006_confirmations_of_before"),
-        ("localoffer", "0007_imports_as_a_plan"),
-        ("localoffer", "0008_suspensions"),
-        ("localoffer", "0009_personal_contacts"),
-        ("localoffer", "0010_reports_and_reviews_of_the_offer"),
-        ("localoffer", "0011_sharing"),
-        ("localoffer", "0012_providers"),
-        ("localoffer", "0013_merged_terms"),
-        ("localoffer", "0014_short_breaks_statement"),
-        ("localoffer", "0015_links"),
-        ("localoffer", "0016_trust_and_webhook_owner"),
-        ("localoffer", "0017_requests_for_paper"),
-    ]
 
     dependencies = [
         ('wagtailcore', '0098_apitoken'),

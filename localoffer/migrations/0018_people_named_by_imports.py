@@ -1,11 +1,56 @@
 """Before contacts could be personal, an import kept a person's name, number and address as anybody's. They are the
 person's own, and nobody's to read until it is written down that the person agreed."""
 
+import re
+
 from django.db import migrations, models
 from django.db.models.functions import Coalesce
 
-from localoffer.lib.contacts import is_a_person
-from localoffer.lib.phone_numbers import subscribers
+# Frozen copies of application helpers, so that later changes to them cannot alter this migration.
+_TEAM = (
+    "academy|admissions|association|bookings|bureau|centre|charity|club|college|committee|council|department|desk|"
+    "enquiries|enquiry|foundation|group|helpdesk|helpline|hospital|hotline|hub|network|nhs|nursery|office|partnership|"
+    "playgroup|preschool|reception|school|sendiass|service|services|switchboard|team|trust|unit"
+)
+_ROLE = (
+    "admin|administration|administrator|advice|adviser|assistant|children|contact|coordinator|customer|deputy|director|"
+    "duty|family|general|head|headteacher|information|lead|leader|main|manager|of|officer|organiser|owner|practice|"
+    "provider|receptionist|secretary|senco|senior|sen|send|support|the|worker"
+)
+_NOBODY = re.compile(rf"(.*\b)?({_TEAM})\W*|(\W*\b({_TEAM}|{_ROLE})\b)*\W*", re.IGNORECASE | re.DOTALL)
+_APART = re.compile(r"\s*[,/;()]\s*|\s+[-–—]\s+|\s+(?:at|from)\s+", re.IGNORECASE)
+
+
+def is_a_person(name: str) -> bool:
+    """Whether `name` is to be taken for a person's, or names one beside a team; nobody's is empty."""
+    return not all(map(_NOBODY.fullmatch, _APART.split(name)))
+
+
+_GAP = r"(?:[\s.\-–/)]|\((?=[0-9]+\))){0,4}"
+
+
+def _figures(first: str, fewest: int, most: int) -> str:
+    """A pattern for `first` and so many figures after it."""
+    return rf"{first}(?:{_GAP}[0-9]){{{fewest},{most}}}"
+
+
+_ALONE = r"(?<=[\s.\-–/)][0-9])[\s:.\-–/]*\w"
+_WHOLE = re.compile(
+    rf"""(?<![0-9])(?:
+    (?P<short>0800{_GAP}1111|0845{_GAP}46{_GAP}4[0-9])
+    |(?:(?P<code>(?:\+|00){_GAP}44){_GAP}0?|0){_GAP}(?P<home>{_figures("[1-9]", 8, 9)})
+    |(?:\+|00){_GAP}(?!44)(?P<abroad>{_figures("[1-9]", 6, 14)})
+    |(?P<without_0>{_figures("[1-9]", 9, 9)})
+    )(?![0-9]|{_ALONE})""",
+    re.VERBOSE,
+)
+
+
+def subscribers(text):
+    """Return the digits of each phone number in `text`, without its 0 or +44; all digits if it has no number."""
+    numbers = (match["short"] or match["home"] or match["abroad"] or match["without_0"] for match in _WHOLE.finditer(text))
+    return frozenset(re.sub(r"[^0-9]", "", number) for number in numbers) or frozenset({re.sub(r"\D", "", text)})
+
 
 # Whose a part is: the organisation's whose listing it is of, or that listing's own.
 WHOSE = Coalesce(
@@ -56,7 +101,7 @@ def keep_people_private(apps, schema_editor):
 class Migration(migrations.Migration):
 
     dependencies = [
-        ("localoffer", "0017_requests_for_paper"),
+        ("localoffer", "0001_squashed_0017_requests_for_paper"),
         ("search", "0004_notes_that_each_copy_settles"),
     ]
 

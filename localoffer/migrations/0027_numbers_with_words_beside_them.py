@@ -6,7 +6,31 @@ import re
 from django.db import migrations
 from django.db.models.functions import Coalesce
 
-from localoffer.lib.phone_numbers import subscribers
+# Frozen copies of application helpers, so that later changes to them cannot alter this migration.
+_GAP = r"(?:[\s.\-–/)]|\((?=[0-9]+\))){0,4}"
+
+
+def _figures(first: str, fewest: int, most: int) -> str:
+    """A pattern for `first` and so many figures after it."""
+    return rf"{first}(?:{_GAP}[0-9]){{{fewest},{most}}}"
+
+
+_ALONE = r"(?<=[\s.\-–/)][0-9])[\s:.\-–/]*\w"
+_WHOLE = re.compile(
+    rf"""(?<![0-9])(?:
+    (?P<short>0800{_GAP}1111|0845{_GAP}46{_GAP}4[0-9])
+    |(?:(?P<code>(?:\+|00){_GAP}44){_GAP}0?|0){_GAP}(?P<home>{_figures("[1-9]", 8, 9)})
+    |(?:\+|00){_GAP}(?!44)(?P<abroad>{_figures("[1-9]", 6, 14)})
+    |(?P<without_0>{_figures("[1-9]", 9, 9)})
+    )(?![0-9]|{_ALONE})""",
+    re.VERBOSE,
+)
+
+
+def subscribers(text):
+    """Return the digits of each phone number in `text`, without its 0 or +44; all digits if it has no number."""
+    numbers = (match["short"] or match["home"] or match["abroad"] or match["without_0"] for match in _WHOLE.finditer(text))
+    return frozenset(re.sub(r"[^0-9]", "", number) for number in numbers) or frozenset({re.sub(r"\D", "", text)})
 
 
 def take_in_anew(apps, schema_editor):

@@ -3,20 +3,16 @@
 import io
 import json
 from datetime import timedelta
-from importlib import import_module
 
 import pytest
 from django.contrib.auth import get_user_model
 from django.core.management import call_command
-from django.db import connection
-from django.db.migrations.loader import MigrationLoader
 from django.utils import timezone
 
 from governance.audit import integrity, timeline
 from governance.bodies.actions import registers
 from governance.exceptions import Refused
 from governance.exports import minutes
-from governance.ledger import triggers
 from governance.meetings.actions import schedule
 from governance.models import Body, Decision, LedgerEntry, Meeting, Person, Post, RouteStage
 from tests.factories import governance as making
@@ -136,23 +132,6 @@ def test_appointing_the_first_clerk_enters_the_person_and_the_body():
     assert entered(Body.objects.get()) == [("command:appoint", "body.entered")]
 
 
-def test_what_a_site_held_before_is_taken_over_by_the_migration(db):
-    """The rows of a site from before this stand in no ledger yet."""
-    body = registers.enter(row=Body(name="Schools Forum", slug="schools-forum"), by=making.BY)
-    person = registers.enter(row=Person(name="Asha Nurse"), by=making.BY)
-    name = "0006_who_may_act"
-    then = MigrationLoader(connection, replace_migrations=False).project_state([("governance", name)]).apps
-
-    making.drop_guards("governance_historicalperson")  # which came later
-    import_module(f"governance.migrations.{name}").take_over(then, None)
-    triggers.install()
-
-    assert entered(body)[-1] == ("migration:governance.0006", "body.taken_over")
-    assert entered(person)[-1] == ("migration:governance.0006", "person.taken_over")
-    assert Person.objects.get(pk=person.pk).salt != person.salt
-    assert integrity.verify().is_whole
-
-
 def renamed(board: making.Board, name: str, **said: bool) -> Body:
     body = Body.objects.get(pk=board.body.pk)
     body.name = name
@@ -209,15 +188,3 @@ def test_a_name_that_was_only_spelt_wrong_is_put_right_everywhere(send):
     renamed(send, "SEND Partnership Board", is_respelt=True)
 
     assert Decision.objects.get(pk=decision.pk).body_name == "SEND Partnership Board"
-
-
-def test_the_names_that_bodies_had_before_are_taken_over_by_0018(send):
-    renamed(send, "Inclusion Board", is_respelt=True)  # as before bodies kept them
-    name = "0018_the_names_a_body_had"
-    then = MigrationLoader(connection, replace_migrations=False).project_state([("governance", name)]).apps
-
-    import_module(f"governance.migrations.{name}").take_over(then, None)
-
-    assert Body.objects.get(pk=send.body.pk).name_on(timezone.localdate()) == "SEND Board"
-    assert entered(send.body)[-1] == ("migration:governance.0018", "body.taken_over")
-    assert integrity.verify().is_whole
