@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 from django.apps import apps
 from django.contrib.auth import get_user_model
+from django.contrib.auth.models import Group
 from django.core.management import call_command
 from django.db import connection
 from django.test import override_settings
@@ -67,6 +68,10 @@ def upgraded(django_db_setup, django_db_blocker, tmp_path_factory):
     with django_db_blocker.unblock(), override_settings(DATA_DIR=folder, STATIC_ROOT=folder / "static"):
         name = restore(folder)
         try:
+            # set_up withdraws these on purpose: whoever can edit a group can give themselves any permission.
+            Group.permissions.through.objects.filter(
+                group__name="Administrator", permission__content_type__app_label="auth"
+            ).delete()
             before = {table: (columns, rows(table, columns)) for table, columns in columns_by_table().items()}
             call_command("set_up", stdout=io.StringIO())
             yield before
