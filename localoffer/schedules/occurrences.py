@@ -5,8 +5,10 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 from datetime import date, datetime, time, timedelta
 from itertools import islice
-from typing import Protocol
+from typing import Any, Protocol
 from zoneinfo import ZoneInfo
+
+from dateutil import rrule
 
 LONDON = ZoneInfo("Europe/London")
 HORIZON = 90
@@ -159,24 +161,18 @@ def _single_days(schedule: Timetable, first: date, last: date) -> Iterator[date]
     wanted = weekdays(schedule.byday)
     if start is None or end is None:
         return
-    day = max(first, start)
-    while day <= min(last, end):
-        if not wanted or start == end or day.weekday() in wanted:
-            yield day
-        if day == date.max:
-            return
-        day += timedelta(days=1)
+    only_on = wanted if wanted and start != end else None
+    yield from _recurring(rrule.DAILY, max(first, start), min(last, end), byweekday=only_on)
 
 
 def _weekly(schedule: Timetable, anchor: date | None, interval: int, first: date, last: date) -> Iterator[date]:
     wanted = weekdays(schedule.byday) or ({anchor.weekday()} if anchor else set())
-    monday = anchor.toordinal() - anchor.weekday() if anchor else None
-    first = max(first, schedule.dtstart or first)
-    for ordinal in range(first.toordinal(), last.toordinal() + 1):
-        weekday = (ordinal - 1) % 7  # a date of its own for each of the other days would take most of the time
-        weeks = (ordinal - weekday - monday) // 7 if monday is not None else 0
-        if weekday in wanted and weeks % interval == 0:
-            yield date.fromordinal(ordinal)
+    if not wanted:
+        return
+    monday = anchor - timedelta(days=anchor.weekday()) if anchor else first
+    for day in _recurring(rrule.WEEKLY, max(first, schedule.dtstart or first), last, byweekday=wanted):
+        if (day - monday).days // 7 % interval == 0:
+            yield day
 
 
 def _monthly(schedule: Timetable, anchor: date | None, interval: int, first: date, last: date) -> Iterator[date]:
@@ -184,32 +180,29 @@ def _monthly(schedule: Timetable, anchor: date | None, interval: int, first: dat
     numbers = _month_days(schedule.bymonthday)
     if not nths and not numbers and anchor:
         numbers = {anchor.day}
-    for ordinal in range(first.toordinal(), last.toordinal() + 1):
-        day = date.fromordinal(ordinal)
-        if schedule.dtstart and day < schedule.dtstart:
-            continue
+    first = max(first, schedule.dtstart or first)
+    # One rule for each weekday: given "MO,2SA" in one rule, dateutil looks for days that are both.
+    by_weekday = {
+        day
+        for nth, weekday in nths
+        if abs(nth) <= 5
+        for day in _recurring(rrule.MONTHLY, first, last, byweekday=rrule.weekday(weekday, nth or None))
+    }
+    possible = [number for number in numbers if abs(number) <= 31]
+    by_number = set(_recurring(rrule.MONTHLY, first, last, bymonthday=possible)) if possible else set()
+    # As in iCalendar, both together mean both: "Friday the 13th".
+    for day in sorted(by_weekday & by_number if nths and numbers else by_weekday | by_number):
         months = (day.year - anchor.year) * 12 + day.month - anchor.month if anchor else 0
-        if months % interval:
-            continue
-        length = _days_in_month(day)
-        by_number = day.day in numbers or day.day - length - 1 in numbers
-        by_weekday = any(_is_nth(day, length, nth, weekday) for nth, weekday in nths)
-        # As in iCalendar, both together mean both: "Friday the 13th".
-        if (by_number or not numbers) and (by_weekday or not nths) and (numbers or nths):
+        if months % interval == 0:
             yield day
 
 
-def _is_nth(day: date, length: int, nth: int, weekday: int) -> bool:
-    if day.weekday() != weekday:
-        return False
-    if nth == 0:
-        return True
-    return nth == ((day.day - 1) // 7 + 1 if nth > 0 else -((length - day.day) // 7 + 1))
+def _recurring(frequency: Any, first: date, last: date, **parts: Any) -> Iterator[date]:
+    """Yield the days of a recurrence rule from `first` to `last` inclusive.
 
-
-def _days_in_month(day: date) -> int:
-    following = date(day.year + day.month // 12, day.month % 12 + 1, 1) if (day.year, day.month) != (9999, 12) else None
-    return (following - timedelta(days=1)).day if following else 31
+    dateutil compares only matching days with `until`, so a rule that never matches (30 February every 12 months) would
+    run to the year 9999. Callers therefore pass rules that match often, and apply the interval themselves."""
+    return (start.date() for start in rrule.rrule(frequency, dtstart=first, until=last, **parts))
 
 
 def last_day(timetable: Iterable[Timetable], today: date, *, is_event: bool = False) -> date | None:
