@@ -6,6 +6,9 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
 
+from dateutil.easter import easter
+from holidays.countries.united_kingdom import UnitedKingdom
+
 from search.registry import SchoolBreak
 
 # Which months' middles a holiday's name belongs to. A half term is a break of about a week within a term.
@@ -15,9 +18,7 @@ _MONTHS = {
 }  # fmt: skip
 # Longer than this is a holiday between terms.
 HALF_TERM = 12
-_BANK_HOLIDAYS = (
-    "new years day", "good friday", "easter monday", "may day", "spring bank holiday", "august bank holiday", "christmas day", "boxing day",
-)  # fmt: skip
+BANK_HOLIDAYS_A_YEAR = 8
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,15 +45,10 @@ def named_day(name: str, today: date) -> date:
 
 
 def bank_holidays(today: date) -> list[date]:
-    """Those of England within a year from `today` on, in order. One that falls on a weekend is kept on the next working day
-    (Banking and Financial Dealings Act 1971, schedule 1, and the yearly proclamations)."""
-    days: list[date] = []
-    for year in (today.year, today.year + 1):
-        for day in map(_named_days(year).__getitem__, _BANK_HOLIDAYS):
-            while day.weekday() >= SATURDAY or day in days:
-                day += timedelta(1)
-            days.append(day)
-    return [day for day in days if day >= today][: len(_BANK_HOLIDAYS)]
+    """Return England's next eight bank holidays from `today`, in order, including substitute and one-off days."""
+    holidays = UnitedKingdom(subdiv="ENG", years=(today.year, today.year + 1))
+    # The library lists both a holiday that falls on a weekend and its substitute day.
+    return sorted(day for day in holidays if day >= today and day.weekday() < SATURDAY)[:BANK_HOLIDAYS_A_YEAR]
 
 
 def _named_days(year: int) -> dict[str, date]:
@@ -79,17 +75,6 @@ def _named_days(year: int) -> dict[str, date]:
         "new years eve": date(year, 12, 31),
     }  # fmt: skip
     return {name: day for names, day in days.items() for name in names.split(", ")}
-
-
-def easter(year: int) -> date:
-    """Easter Sunday, by the anonymous Gregorian computus (Butcher's Ecclesiastical Calendar, 1876)."""
-    century, within = divmod(year, 100)
-    leaps, rest = divmod(century, 4)
-    moon = (19 * (year % 19) + century - leaps - (century - (century + 8) // 25 + 1) // 3 + 15) % 30
-    weekday = (32 + 2 * rest + 2 * (within // 4) - moon - within % 4) % 7
-    late = (year % 19 + 11 * moon + 22 * weekday) // 451
-    month, day = divmod(moon + weekday - 7 * late + 114, 31)
-    return date(year, month, day + 1)
 
 
 def _is(name: str, each: SchoolBreak) -> bool:

@@ -105,6 +105,18 @@ def test_dates_are_those_of_the_calendar(typed, spans):
     assert dates(typed) == spans
 
 
+@pytest.mark.parametrize(
+    ("today", "holiday"),
+    [
+        pytest.param(date(2023, 5, 2), date(2023, 5, 8), id="one-off for the coronation"),
+        pytest.param(date(2022, 5, 3), date(2022, 6, 2), id="moved for the jubilee"),
+        pytest.param(date(2027, 12, 1), date(2027, 12, 27), id="substitute for Christmas Day"),
+    ],
+)
+def test_the_next_bank_holiday_may_be_a_one_off_moved_or_substitute_day(today, holiday):
+    assert dates("next bank holiday", today) == [((holiday, holiday),)]
+
+
 def test_a_day_that_has_no_date_is_any_such_day():
     assert dates("saturdays") == [()]
 
