@@ -2,17 +2,15 @@
 
 from typing import Any
 
-from django.contrib.auth import get_user_model
+from django.contrib.auth.backends import ModelBackend
 from django.contrib.auth.base_user import AbstractBaseUser
-from django.contrib.auth.models import Permission
-from django.db.models import Q, QuerySet
+from django.db.models import QuerySet
 
 
 def who_may(codename: str) -> QuerySet[Any]:
     """The accounts in use that hold this permission of the directory, by a role or by themselves."""
-    may = Permission.objects.filter(content_type__app_label="localoffer", codename=codename)
-    held = Q(groups__permissions__in=may) | Q(user_permissions__in=may) | Q(is_superuser=True)
-    return get_user_model()._default_manager.filter(held, is_active=True).distinct()
+    # This is what `User.objects.with_perm()` calls; the project's user manager does not inherit that method.
+    return ModelBackend().with_perm(f"localoffer.{codename}")
 
 
 def still_may(person: AbstractBaseUser | None, codename: str) -> bool:
