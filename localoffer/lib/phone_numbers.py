@@ -1,4 +1,7 @@
-"""Phone numbers, however they are written."""
+"""Phone numbers, however they are written.
+
+The `phonenumbers` library is not used: its matcher misreads a number followed by other digits, as in
+"024 7600 0000 9am to 5pm", and a personal number that is not recognised here is not masked in public text."""
 
 import re
 
