@@ -10,17 +10,12 @@ from django.conf import settings
 from django.core.exceptions import ImproperlyConfigured
 from django.db import connections
 
-from cms.models import SiteLaunch
+from cms.models.launch import SiteLaunch, has_launched
 from search.crisis import checks as crisis_checks
 from search.lib import dates
 from search.models import CrisisContact
 
 logger = logging.getLogger(__name__)
-
-
-def has_launched() -> bool:
-    """Return whether this is a public (https) site that has started before."""
-    return bool(settings.IS_HTTPS) and SiteLaunch.objects.exists()
 
 
 def hindrance() -> str:

@@ -11,8 +11,8 @@ from django.core.exceptions import ValidationError
 from django.db import models
 from django.utils.formats import date_format
 
-from search.crisis.checks import placeholder
 from search.lib.analysis import plain
+from search.lib.placeholders import placeholder
 
 
 class NoteQuerySet(models.QuerySet["Note"]):

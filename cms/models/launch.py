@@ -1,5 +1,6 @@
 """The marker that a public site has launched."""
 
+from django.conf import settings
 from django.db import models
 
 
@@ -13,3 +14,8 @@ class SiteLaunch(models.Model):
 
     def __str__(self) -> str:
         return f"Live since {self.recorded_at:%Y-%m-%d}"
+
+
+def has_launched() -> bool:
+    """Return whether this is a public (https) site that has started before."""
+    return bool(settings.IS_HTTPS) and SiteLaunch.objects.exists()

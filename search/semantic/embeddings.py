@@ -1,6 +1,6 @@
 """What a text is about, beside the words it uses: a direction in a space in which texts that say the same in other
 words point the same way. It is the mean of its words' directions, which were learnt from much English and stand in
-`data/word_meanings.npz` (`semantic/word_vectors.py` made it); and, where a question is held against a document, also which things
+`data/word_meanings.npz` (`training/embedding_table.py` made it); and, where a question is held against a document, also which things
 that families ask for it is about (`semantic/topics.py`). Pure: no engine, no database, and no text makes it raise."""
 
 import logging

@@ -10,10 +10,9 @@ from functools import cache
 
 import numpy as np
 
-from search.crisis import long_text
 from search.lib.analysis import DATA
 from search.lib.request_cache import once_an_answer
-from search.semantic import topics
+from search.semantic import shared_layers, topics
 from search.semantic.encoder import Floats, ended, whole
 from search.semantic.shared_arrays import shared
 
@@ -28,7 +27,7 @@ LOUDNESS = np.float32(9)
 def shares(text: str) -> Floats:
     """How likely `text` is about each of the things, in the order of `semantic.topics.names()`; together 1."""
     weights = _weights()
-    meant = ended(long_text.begun(text), weights).mean(axis=(0, 1))
+    meant = ended(shared_layers.begun(text), weights).mean(axis=(0, 1))
     heard = LOUDNESS * meant / np.linalg.norm(meant)
     between = np.maximum(weights["between.weight"] @ heard + weights["between.bias"], 0)
     telling = weights["thing.weight"] @ between + weights["thing.bias"]

@@ -20,8 +20,8 @@ from wagtail.admin.widgets.button import HeaderButton
 
 from search.models import PracticeQuestion, SynonymGroup, SynonymVersion, lines
 from search.synonyms.actions import bring_back, publish, refusals_to_publish
+from search.synonyms.forms import PublishForm
 from search.synonyms.preview import drafted, fingerprint, preview
-from search.unmet_needs.forms import PublishForm
 
 MAY_PUBLISH = "search.change_synonymgroup"
 

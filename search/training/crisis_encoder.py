@@ -15,10 +15,11 @@ from pathlib import Path
 import numpy as np
 from numpy.typing import NDArray
 
-from search.crisis import classifier, long_text
+from search.crisis import classifier
 from search.crisis import detection as crisis_detection
-from search.crisis.long_text import STRETCH
+from search.semantic import shared_layers
 from search.semantic.encoder import EMBEDDED, LEARNING, Floats, from_folder, small
+from search.semantic.shared_layers import STRETCH
 from search.training import crisis_classifier, word_vectors
 
 ROUNDS = 3
@@ -98,7 +99,7 @@ def write(weights: Mapping[str, Floats], pieces: Sequence[str]) -> None:
     }
     arrays = small({**weights, **shorter}, lambda name: FINEST_OF_WORDS if name == EMBEDDED else FINEST)
     letters = np.frombuffer("\n".join(pieces[at] for at in kept).encode(), np.uint8)
-    np.savez_compressed(long_text.FILE, pieces=letters, **arrays)
+    np.savez_compressed(shared_layers.FILE, pieces=letters, **arrays)
 
 
 def _is_of_english(piece: str) -> bool:

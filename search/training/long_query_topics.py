@@ -16,8 +16,8 @@ from numpy.typing import NDArray
 from search.lib.data_files import rows
 from search.semantic import long_query_topics, topics
 from search.semantic.encoder import Floats, last_layers, small
-from search.semantic.word_vectors import Model
 from search.training import word_vectors
+from search.training.embedding_table import Model
 from search.training.optimiser import descended
 
 # So many numbers stand between what a text means and the things.

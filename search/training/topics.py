@@ -3,7 +3,7 @@ sayings), and writes them:
 
     python -m search.training.topics
 
-Softmax regression, the same every time, in a minute. Run it after `search.semantic.word_vectors`, which moves all directions."""
+Softmax regression, the same every time, in a minute. Run it after `search.training.embedding_table`, which moves all directions."""
 
 import numpy as np
 from numpy.typing import NDArray

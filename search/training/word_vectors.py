@@ -1,7 +1,7 @@
 """Learns what words mean when families and services use them: "wide awake at 3am" shall point where "sleep clinic" does. The
 directions that words have in English are turned until what families ask for a thing points towards what is offered for it, and away from
 what is offered for anything else (contrastive learning: van den Oord et al., 2018). The pairs stand in
-`data/asked_and_offered.csv`, with the sayings; `search.semantic.word_vectors` does this whenever it makes the table. The same every time."""
+`data/asked_and_offered.csv`, with the sayings; `search.training.embedding_table` does this whenever it makes the table. The same every time."""
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence

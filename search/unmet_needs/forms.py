@@ -1,4 +1,4 @@
-"""Forms of the editors' screens of search."""
+"""The filter form of the unmet needs report."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -9,13 +9,6 @@ from search.unmet_needs.report import AXES, FACETS
 
 # In an address, where an empty value means "all".
 NOT_SAID = "not-said"
-
-
-class PublishForm(forms.Form):
-    reason = forms.CharField(
-        label="Why", max_length=200, required=False, help_text="For whoever looks at the versions later."
-    )
-    previewed = forms.CharField(required=False, widget=forms.HiddenInput)
 
 
 class UnmetNeedForm(forms.Form):

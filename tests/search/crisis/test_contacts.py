@@ -9,8 +9,9 @@ from django.urls import reverse
 
 from search import bootstrap
 from search.crisis import detection as crisis_detection
-from search.crisis.checks import GOOD_FOR, NOTICE, placeholder, refusals
+from search.crisis.checks import GOOD_FOR, NOTICE, refusals
 from search.lib import dates
+from search.lib.placeholders import placeholder
 from search.models import CrisisContact
 from tests.localoffer.support.editors import form_of, signed_in, work
 

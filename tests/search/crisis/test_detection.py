@@ -15,6 +15,7 @@ from search.crisis import detection as crisis_detection
 from search.crisis import long_text
 from search.evaluation import read_judgements
 from search.models import CrisisContact
+from search.semantic import shared_layers
 from search.semantic.encoder import softmax
 from search.training import crisis_classifier
 
@@ -332,7 +333,7 @@ def test_danger_that_no_phrase_names_is_heard_in_the_midst_of_a_message_of_pages
 
 def test_a_word_without_end_is_one_that_nobody_knows():
     """To look for known pieces in 20,000 letters takes minutes: anybody could stop the site with one address."""
-    model, *_ = long_text._reader()
+    model, *_ = shared_layers.load_model()
 
     assert len(model.parted("a1" * 100)) == 1
 

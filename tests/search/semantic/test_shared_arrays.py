@@ -3,8 +3,7 @@
 import numpy as np
 import pytest
 
-from search.crisis import long_text
-from search.semantic import long_query_topics, shared_arrays
+from search.semantic import long_query_topics, shared_arrays, shared_layers
 from search.semantic.shared_arrays import shared
 
 
@@ -76,6 +75,6 @@ def test_where_nothing_can_be_written_each_process_holds_its_own(packed, monkeyp
 
 
 def test_the_readers_of_long_questions_hold_no_copy_of_their_own():
-    _, heard = long_text._reader()
+    _, heard = shared_layers.load_model()
     large = [array for array in (*heard.values(), *long_query_topics._weights().values()) if array.nbytes > 1_000_000]
     assert sum(array.nbytes for array in large if is_mapped(array)) > 0.95 * sum(array.nbytes for array in large)

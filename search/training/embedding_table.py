@@ -1,5 +1,5 @@
 """Makes `data/word_meanings.npz` from the sentence model all-MiniLM-L6-v2 (Apache-2.0 licence), which is asked once for every
-word, so that nobody has to ask it while a family waits. `python -m search.semantic.word_vectors FOLDER`, where the folder holds
+word, so that nobody has to ask it while a family waits. `python -m search.training.embedding_table FOLDER`, where the folder holds
 the model's `model.safetensors` and `vocab.txt`; it takes some minutes of one processor.
 
 The directions of the words are turned so that the first few numbers tell most of what sets words apart, cut there
