@@ -13,11 +13,6 @@ from search.semantic.encoder import ended, judged
 THRESHOLD = -2.5
 
 
-def sounds_like_danger(text: str) -> bool:
-    """Whether `text` speaks of danger."""
-    return score(text) > THRESHOLD
-
-
 def score(text: str) -> float:
     """How much the stretch of `text` that sounds most like danger does.
 

@@ -9,9 +9,6 @@ from search.parser.tokens import Span
 from search.query import Concept, Near, Preference, bare
 from search.registry import SchoolBreak, Term
 
-# What becomes of the words a part was read from: they have said all they had to say; or they still count where
-# they are found, but are not missed where they are not.
-GONE, COUNTED = "gone", "counted"
 # Begins the value of what is not wanted.
 REFUSED = "not-"
 

@@ -320,7 +320,7 @@ def test_danger_is_heard_wherever_it_stands_in_a_long_message():
 
     assert long_text.score(ordinary) < long_text.THRESHOLD
     for told in (danger + ordinary * 2, ordinary + danger + ordinary, ordinary * 2 + danger):
-        assert long_text.sounds_like_danger(told)
+        assert long_text.score(told) > long_text.THRESHOLD
 
 
 def test_danger_that_no_phrase_names_is_heard_in_the_midst_of_a_message_of_pages():
