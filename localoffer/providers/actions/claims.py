@@ -11,6 +11,7 @@ from localoffer.emails import tell, tell_staff
 from localoffer.exceptions import ActionError
 from localoffer.models import Claim, ClaimState, OfferSettings, Organization, Provider, ProviderAccess, Service, Status
 from localoffer.privacy.masking import said_of
+from localoffer.providers import editable_fields
 from localoffer.providers.actions import changes
 from search.lib import dates
 
@@ -101,7 +102,7 @@ def accept(
         defaults={"role": held.role, "given_on": dates.today(), "given_by": by.pk},
     )
     if held.is_new and held.description:
-        seen = changes.fields.read(changes.fields.with_parts(service.pk), "description")
+        seen = editable_fields.read(editable_fields.with_parts(service.pk), "description")
         changes.put(service=service, provider=provider, page=[("description", seen, held.description)])
     _decide(held, ClaimState.ACCEPTED, reason, by)
     tell(
