@@ -50,7 +50,7 @@ def test_a_public_site_starts_only_with_numbers_that_somebody_confirmed(settings
 def test_a_public_site_that_sends_mail_starts_only_with_a_sender(settings, monkeypatch):
     settings.IS_HTTPS = True
     settings.EMAIL_HOST = "mail.council.example"
-    monkeypatch.setattr("cms.checks.crisis_contacts.refusals", lambda contacts, on: [])
+    monkeypatch.setattr("cms.checks.crisis_checks.refusals", lambda contacts, on: [])
 
     with pytest.raises(ImproperlyConfigured, match="Mail would leave without a sender"):
         start()
