@@ -30,10 +30,6 @@ class Review:
         return self.edition.review_by is not None and self.edition.review_by - LEAD <= self.on
 
     @property
-    def has_no_day(self) -> bool:
-        return self.edition.review_by is None
-
-    @property
     def is_past_its_end(self) -> bool:
         return self.edition.is_past_its_end(self.on)
 

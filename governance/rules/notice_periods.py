@@ -11,9 +11,6 @@ from governance.lib.dates import ENGLAND, EVERY_DAY, Days
 
 LONDON = ZoneInfo("Europe/London")
 
-# Papers of a council's meeting: sections 100A(6) and 100B(3) of the Local Government Act 1972, as
-# SI 2002/715 has them; of its executive: SI 2012/2089, regulations 6 and 7.
-DAYS_FOR_PAPERS = 5
 # SI 2012/2089, regulations 9(2) and 10(1)(c).
 DAYS_FOR_A_KEY_DECISION = 28
 DAYS_FOR_A_GENERAL_EXCEPTION = 5
