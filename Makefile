@@ -40,7 +40,7 @@ test: check ## Everything that passes the tests
 
 prove: .venv/installed-dev ## Race it, kill it, try every address as every role; search on a cluster (minutes)
 	$(BIN)/python -m pytest -n auto -m "prove or cluster"
-	.ci/with-postgresql $(BIN)/python -m pytest -n auto tests/prove -m "prove and not cluster"
+	.ci/with-postgresql $(BIN)/python -m pytest -n auto tests/stress -m "prove and not cluster"
 
 check: .venv/installed-dev ## Lint, types and architecture, in seconds
 	$(BIN)/ruff check .

@@ -17,13 +17,14 @@ from django.utils import timezone
 from hypothesis.internal.constants_ast import Constants
 
 from tests import databases
+from tests.properties import examples
 
 # How a password is hashed is Django's business; a million rounds each time somebody signs in is a slow test.
 QUICK_HASHES = ["django.contrib.auth.hashers.MD5PasswordHasher"]
 
 # A busy machine is not a failure: what takes long is measured in benchmarks/.
 # Every property test inherits this profile, so each run tries the same examples.
-hypothesis.settings.register_profile("repeatable", deadline=None, derandomize=True)
+hypothesis.settings.register_profile("repeatable", deadline=None, derandomize=True, max_examples=examples(100))
 hypothesis.settings.load_profile("repeatable")
 
 
@@ -80,15 +81,16 @@ def pytest_collection_finish() -> None:
 
 
 @pytest.fixture(scope="module", autouse=True)
-def what_was_left_open_is_closed() -> Iterator[None]:
-    """Search indexes and databases stay open until their garbage is found, and beyond 1,024 files a server answers nobody."""
+def close_leaked_files() -> Iterator[None]:
+    """Collect garbage when many files are open. SQLite files stay open until then, and select() fails beyond 1,024."""
     yield
-    gc.collect()
+    if len(os.listdir("/dev/fd")) > 250:
+        gc.collect()
 
 
 def _asks_a_database(item: pytest.Item) -> bool:
     names = set(getattr(item, "fixturenames", ()))
-    is_marked = item.get_closest_marker("django_db") or item.get_closest_marker("prove")
+    is_marked = item.get_closest_marker("django_db") or item.get_closest_marker("slow")
     return bool(is_marked or names & DATABASE_FIXTURES)
 
 

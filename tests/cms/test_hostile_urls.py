@@ -12,6 +12,7 @@ from hypothesis import strategies as st
 from governance.public.presenters.decision_list import FILTERS
 from localoffer.feedback.forms import CommentForm
 from localoffer.whats_on.filters import NARROWING
+from tests.properties import examples
 
 SEARCH = ("q", "near", "miles", "age", "need", "topic", "kind", "day", "time", "cost", "access", "sort", "page", "without",
           "literal", "told", "language", "delivery", "season")  # fmt: skip
@@ -58,7 +59,7 @@ VALUES = st.one_of(
     st.text(max_size=40).map(lambda text: text.encode("utf-8", "surrogatepass")),
     st.binary(max_size=20),  # no text at all
 )
-UNHURRIED = settings(max_examples=15, suppress_health_check=[HealthCheck.function_scoped_fixture])
+UNHURRIED = settings(max_examples=examples(15), suppress_health_check=[HealthCheck.function_scoped_fixture])
 
 
 @st.composite

@@ -106,7 +106,7 @@ def test_the_ledger_verifies(upgraded):
     assert " entries, whole. Head " in output.getvalue()
 
 
-@pytest.mark.prove
+@pytest.mark.slow
 def test_every_public_page_opens(upgraded, client):
     statuses = {path: response.status_code for path, response, _, _ in crawl(client)}
 
@@ -114,7 +114,7 @@ def test_every_public_page_opens(upgraded, client):
     assert len(statuses) > 150
 
 
-@pytest.mark.prove
+@pytest.mark.slow
 def test_every_route_without_parameters_answers(upgraded, client):
     paths = [route for route in (RELEASE_1 / "routes.txt").read_text().split() if not {"<", "^"} & set(route)]
     with databases.standing():

@@ -13,6 +13,7 @@ from search.backends.elasticsearch.client import connect
 from search.backends.embedded.backend import EmbeddedEngine
 from search.documents import SearchDocument
 from search.lib.area import named_places
+from tests.properties import examples
 
 EITHER = ["embedded", pytest.param("cluster", marks=pytest.mark.cluster)]
 
@@ -47,7 +48,7 @@ class Emptied:
         return self.empty()
 
     def examples(self, number: int) -> settings:
-        return settings(max_examples=round(number * self.share))
+        return settings(max_examples=examples(round(number * self.share)))
 
 
 @pytest.fixture(scope="session", params=EITHER)

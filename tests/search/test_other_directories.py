@@ -114,7 +114,7 @@ def decisions(path: Path) -> list[SearchDocument]:
 
 @pytest.mark.parametrize(
     "directory",
-    [pytest.param(name, marks=[] if name == ALWAYS else pytest.mark.prove) for name in FLOORS],
+    [pytest.param(name, marks=[] if name == ALWAYS else pytest.mark.slow) for name in FLOORS],
     indirect=True,
 )
 def test_a_right_thing_stands_in_the_first_three(directory, record_property):

@@ -91,7 +91,7 @@ def forms(method: str, address: str, page: StrategyPage) -> Iterator[dict[str, s
             yield governed_page.editor_form(page) | {f"action-{intent}": "1"}
 
 
-@pytest.mark.prove
+@pytest.mark.slow
 @pytest.mark.django_db
 @pytest.mark.parametrize("state", [EditionState.DRAFTING, EditionState.IN_GOVERNANCE, EditionState.IN_FORCE])
 @pytest.mark.parametrize("role", ROLES)

@@ -61,7 +61,7 @@ def test_no_url_accepts_a_password_without_the_second_factor(administrator, pass
     assert urls_that_sign_in(administrator.email, password) == set()
 
 
-@pytest.mark.prove
+@pytest.mark.slow
 def test_only_the_rate_limited_sign_in_page_accepts_a_password(administrator, password):
     assert urls_that_sign_in(administrator.email, password) == {"/account/login/"}
 

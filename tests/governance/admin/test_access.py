@@ -95,7 +95,7 @@ def _arguments(pattern: URLPattern, numbers: dict[str, int], terms: int) -> dict
     return {"pk": numbers[pattern.name.partition("-")[0]]} if pattern.pattern.converters else {}
 
 
-@pytest.mark.prove
+@pytest.mark.slow
 @pytest.mark.parametrize("role", ["Editor", "Administrator", "Board member", "Action owner", "Responder"])
 def test_roles_without_governance_reach_no_address(addresses, role):
     client, before = officers.of_role(role), officers.entries()

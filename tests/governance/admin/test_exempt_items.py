@@ -117,7 +117,7 @@ def stranger(role: str, *, post: Post = Post.CLERK):
     return officers.signed_in(person, role=role)
 
 
-@pytest.mark.prove
+@pytest.mark.slow
 @pytest.mark.parametrize("role", ["Governance officer", "Administrator", "Editor"])
 def test_what_is_exempt_is_read_at_no_address_by_who_acts_for_another_body(item, monitoring, role):
     # Where something is withheld, rows are read as the public would read them as well.

@@ -45,7 +45,7 @@ def withheld(beginning) -> AgendaItem:
     return beginning["withheld"]
 
 
-@pytest.mark.prove
+@pytest.mark.slow
 def test_it_is_read_at_no_address_by_who_acts_for_another_body(withheld):
     assert leaking(stranger("Governance officer"), withheld, SAID) == []
 

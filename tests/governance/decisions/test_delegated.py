@@ -47,6 +47,7 @@ from tests.factories.governance import (
 )
 from tests.governance.support import officers
 from tests.governance.support.rejections import refused
+from tests.properties import examples
 
 CLAUSE = "Constitution, part 3, paragraph 12"
 
@@ -364,7 +365,7 @@ def test_what_is_open_follows_from_the_legal_kind_of_the_body(db, kind, basis, b
 
 
 @given(data=st.data())
-@settings(max_examples=60, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
+@settings(max_examples=examples(60), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
 def test_whatever_is_let_through_had_the_power(every_kind, data):
     """Over all kinds, bases, deciders and days: what the rule lets through, the law and a post gave."""
     before = data.draw(st.sampled_from(every_kind))

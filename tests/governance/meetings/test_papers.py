@@ -24,6 +24,7 @@ from governance.states import MeetingState, SubmissionState
 from signpost.inputs import limits
 from tests.factories.files import pdf
 from tests.factories.governance import BY, clock, draft, item, record, settle, submit
+from tests.properties import examples
 
 LONDON = ZoneInfo("Europe/London")
 # A Wednesday; five clear working days before it is Tuesday of the week before.
@@ -299,7 +300,7 @@ def test_a_word_file_whose_parts_do_not_fit_is_refused(types):
     assert "Save it anew" in file_actions.refusals(name="minutes.docx", data=data.getvalue())[0]
 
 
-@tried(max_examples=15, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
+@tried(max_examples=examples(15), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(chosen=st.randoms(use_true_random=False), put=st.binary(max_size=60))
 def test_no_word_file_brings_its_reader_down(chosen, put):
     """One part of it is cut and other bytes put in, and the package is whole otherwise."""

@@ -18,6 +18,7 @@ from localoffer.models import GuidePage, Term, TermMapping
 from localoffer.search import documents
 from search.models import Note
 from tests.localoffer.support.feeds import run
+from tests.properties import examples
 
 pytestmark = pytest.mark.usefixtures("directory")
 
@@ -198,7 +199,7 @@ def test_a_guide_full_of_links_is_no_slow_one() -> None:
     assert refusals("[a link](https://example.org/)\n" * 500) == []
 
 
-@settings(max_examples=100, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
+@settings(max_examples=examples(100), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(front=st.text(max_size=60), body=st.text(max_size=20))
 def test_whatever_a_file_holds_it_is_a_guide_or_refused(front: str, body: str) -> None:
     terms = Terms({})

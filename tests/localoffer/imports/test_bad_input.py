@@ -14,6 +14,7 @@ from localoffer.imports.formats.row import Refused, tidy
 from localoffer.imports.term_mapping import Terms
 from localoffer.models import Organization, Service
 from tests.localoffer.support.feeds import a_service, at_a_place, in_file, run
+from tests.properties import examples
 
 pytestmark = pytest.mark.django_db
 
@@ -55,7 +56,7 @@ def with_value(value: Any, path: tuple[Any, ...], new: Any) -> Any:
     return copy
 
 
-@settings(max_examples=150, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
+@settings(max_examples=examples(150), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(place=st.sampled_from(places_in(A_FULL_ROW)), new=JSON)
 def test_anything_anywhere_in_a_row_is_taken_in_or_refused(db: None, place: tuple[Any, ...], new: Any) -> None:
     said: list[str] = []
@@ -70,7 +71,7 @@ def test_anything_anywhere_in_a_row_is_taken_in_or_refused(db: None, place: tupl
     assert (Service.objects.count(), Organization.objects.count()) == held
 
 
-@settings(max_examples=60, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
+@settings(max_examples=examples(60), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(rows=st.lists(JSON | st.just(A_FULL_ROW), max_size=4))
 def test_every_row_is_counted(db: None, rows: list[Any]) -> None:
     outcome = import_services(rows, source="feed", terms=Terms(), dry_run=True)
@@ -78,7 +79,7 @@ def test_every_row_is_counted(db: None, rows: list[Any]) -> None:
     assert outcome.added + outcome.refused == len(rows)
 
 
-@settings(max_examples=30, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
+@settings(max_examples=examples(30), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(cut=st.integers(min_value=0, max_value=2000), junk=st.binary(max_size=4))
 def test_a_file_that_breaks_off_gives_nothing_and_says_why(db: None, tmp_path: Path, cut: int, junk: bytes) -> None:
     whole = json.dumps([A_FULL_ROW]).encode()

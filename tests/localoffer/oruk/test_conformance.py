@@ -33,7 +33,7 @@ LINKS = {
 DAYS = {"valid_from", "valid_to", "dtstart", "assured_date", "on", "as_of", "checked_on"}
 
 
-@pytest.mark.prove
+@pytest.mark.slow
 @pytest.mark.usefixtures("demonstration")
 def test_every_page_and_every_id_keeps_to_the_standard(client):
     found = {kind: everything(client, f"/{kind}", per_page=25, full="true") for kind in KINDS}

@@ -10,6 +10,7 @@ from search import registry
 from search.documents import FACETS
 from search.pipeline import filters
 from search.pipeline.parameters import CHOICES_READ
+from tests.properties import examples
 
 pytestmark = pytest.mark.usefixtures("council")
 PAGE, JSON = "/local-offer/search/", "/local-offer/search.json"
@@ -95,7 +96,7 @@ def test_who_asks_for_everything_at_once_keeps_nobody_waiting(client, django_ass
     assert answer.status_code == 200
 
 
-@settings(max_examples=60, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
+@settings(max_examples=examples(60), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(st.lists(st.tuples(st.sampled_from(PARAMETERS), st.text(max_size=60)), max_size=5))
 def test_no_parameters_break_the_answer(client, pairs):
     answer = client.get(JSON, dict(pairs))
@@ -105,7 +106,7 @@ def test_no_parameters_break_the_answer(client, pairs):
 
 
 @pytest.mark.parametrize("address", ADDRESSES)
-@settings(max_examples=10, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
+@settings(max_examples=examples(10), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(
     pairs=st.lists(
         st.tuples(st.sampled_from((*PARAMETERS, "from", "to", "when", "told")), st.text(max_size=80)),
@@ -116,7 +117,7 @@ def test_no_address_of_the_search_breaks(client, address, pairs):
     assert client.get(f"{address}?{urlencode(pairs)}").status_code == 200
 
 
-@settings(max_examples=12, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
+@settings(max_examples=examples(12), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(
     parameters=st.dictionaries(
         st.sampled_from(["page", "per_page", "q", "postcode", "proximity", "modified_after", "minimal", "full"]),
@@ -129,7 +130,7 @@ def test_the_feed_says_what_it_cannot_read_and_never_breaks(client, parameters):
 
 
 @given(seal=st.text(max_size=200))
-@settings(max_examples=10, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
+@settings(max_examples=examples(10), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
 def test_no_form_of_what_was_not_found_breaks(client, seal):
     answer = client.post("/local-offer/search/could-not-find/", {"seal": seal}, HTTP_ORIGIN="http://testserver")
 

@@ -21,6 +21,7 @@ from search.backends import engine
 from search.documents import FACETS, DocumentPlace, Point, SearchDocument
 from search.lib.request_cache import while_answering
 from search.pipeline.parameters import read_parameters
+from tests.properties import examples
 
 pytestmark = pytest.mark.usefixtures("council")
 
@@ -53,7 +54,7 @@ def described(monkeypatch):
 
 @pytest.mark.parametrize("address", ADDRESSES)
 @pytest.mark.parametrize("mode", GenerationMode)
-@settings(max_examples=12, suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow])
+@settings(max_examples=examples(12), suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow])
 @given(data=st.data())
 def test_whatever_is_asked_is_answered_as_described(described, address, mode, data):
     case = data.draw(described[address]["GET"].as_strategy(generation_mode=mode))

@@ -256,7 +256,7 @@ def test_what_only_sounds_like_danger_is_no_alarm(typed):
     assert crisis_detection.themes(typed) == frozenset()
 
 
-@pytest.mark.prove  # to read them all takes as long as a hundred other tests
+@pytest.mark.slow  # to read them all takes as long as a hundred other tests
 def test_hardly_any_judged_sentence_is_misheard():
     judged = crisis_classifier.sentences()
 
@@ -301,7 +301,7 @@ def test_a_long_question_is_no_alarm_for_being_long():
     assert sum(bool(crisis_detection.themes(question)) for question in asked) <= 0.15 * len(asked)
 
 
-@pytest.mark.prove  # to read them all takes as long as a hundred other tests
+@pytest.mark.slow  # to read them all takes as long as a hundred other tests
 def test_danger_is_heard_in_long_tales_and_not_in_most_ordinary_ones():
     """580 messages that nothing was taught from; the last 200 were written to be hard. The model of words alone heard 208
     of 221 dangers, with 266 alarms in 359 ordinary ones."""

@@ -10,6 +10,7 @@ from search.models import SynonymGroup, SynonymVersion
 from search.pipeline.autocomplete import MOST, suggestions
 from search.registry import Term
 from search.synonyms.actions import publish
+from tests.properties import examples
 
 
 @pytest.fixture(autouse=True)
@@ -98,7 +99,7 @@ def test_a_slip_that_editors_noted_is_not_offered():
     assert "swimmign" not in texts("swimm")
 
 
-@settings(max_examples=60, suppress_health_check=[HealthCheck.function_scoped_fixture])
+@settings(max_examples=examples(60), suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(st.text(max_size=60))
 def test_no_text_raises(typed):
     assert len(suggestions(typed)) <= MOST

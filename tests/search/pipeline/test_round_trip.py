@@ -14,6 +14,7 @@ from search.pipeline.parameters import read_parameters
 from search.pipeline.run import answer
 from search.pipeline.serializers import as_json
 from search.registry import Term
+from tests.properties import examples
 
 pytestmark = pytest.mark.django_db
 
@@ -67,7 +68,7 @@ def whole(shape):
     return {each["id"] for each in shape["results"] if "lacks" not in each}
 
 
-@settings(max_examples=80, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
+@settings(max_examples=examples(80), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(said=st.lists(st.sampled_from(SAID), min_size=1, max_size=3, unique=True))
 def test_what_was_understood_is_accepted_as_parameters_and_finds_the_same(directory, said):
     typed = [("q", " ".join(said))]

@@ -12,6 +12,7 @@ from search.pipeline import spelling
 from search.pipeline.parameters import read_parameters
 from search.registry import Term
 from search.synonyms.actions import publish
+from tests.properties import examples
 
 TITLES = (
     "Dyslexia tutor in the evening", "Speech therapy", "SENDIASS advice", "EHCP: how to ask", "CAMHS", "Swimming club",
@@ -197,7 +198,7 @@ def test_what_understanding_knows_is_left_alone():
 
 
 def test_no_text_raises(directory):
-    @settings(max_examples=60)
+    @settings(max_examples=examples(60))
     @given(st.text(max_size=80))
     def any_text(text):
         corrected(text)

@@ -32,7 +32,7 @@ from tests.governance.support.approval_rounds import page_of
 
 from .processes import counted, killed_after, killed_at
 
-pytestmark = pytest.mark.prove
+pytestmark = pytest.mark.slow
 logger = logging.getLogger(__name__)
 
 # Fifty of deciding and fifty of publishing, each ten on a database of their own; on a database server once more twenty.

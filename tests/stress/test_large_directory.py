@@ -33,7 +33,7 @@ from tests.cms.accounts.test_groups import NOT_WALKED, browser_of
 from tests.cms.support.admin_urls import addresses
 from tests.cms.test_hostile_urls import ADDRESSES
 
-pytestmark = pytest.mark.prove
+pytestmark = pytest.mark.slow
 
 LISTINGS = 10_000
 # The size of each subset that some page reads whole: more than SQLite's expression depth limit of 1,000.

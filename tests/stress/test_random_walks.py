@@ -7,7 +7,7 @@ from hypothesis.stateful import run_state_machine_as_test
 from tests.governance.support.random_walks import ExecutiveWalk, RandomWalk
 from tests.governance.test_random_walks import UNHURRIED
 
-pytestmark = pytest.mark.prove
+pytestmark = pytest.mark.slow
 
 
 @pytest.mark.parametrize("machine", [RandomWalk, ExecutiveWalk])

@@ -17,7 +17,7 @@ from tests.factories import governance as making
 
 from .processes import Done, at_once
 
-pytestmark = pytest.mark.prove
+pytestmark = pytest.mark.slow
 
 # Of the race that matters most, and of each of the others, which are settled by the same locks.
 RACES = 100

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-pytestmark = pytest.mark.prove
+pytestmark = pytest.mark.slow
 
 
 def test_the_benchmark_of_search_measures_every_peer():

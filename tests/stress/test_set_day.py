@@ -8,7 +8,7 @@ from django.utils import timezone
 from cms.demo.loader import load
 from governance.models import Decision
 
-pytestmark = pytest.mark.prove
+pytestmark = pytest.mark.slow
 
 
 @pytest.mark.parametrize("days", [-100, 200])

@@ -24,7 +24,7 @@ from search.query import SearchRequest
 
 from .processes import FORKING, SECONDS_TO_FINISH, at_once
 
-pytestmark = pytest.mark.prove
+pytestmark = pytest.mark.slow
 
 PLACES = 40
 ROUNDS = 3
