@@ -63,7 +63,10 @@ def _parameters() -> dict[str, Values]:
         ),
         "literal": (TEXT | {"enum": ["1"]}, "Take q word for word: no understanding, no spelling."),
         "sort": (TEXT | {"enum": [*SORTS], "default": SORTS[0]}, "near needs a place."),
-        "page": (WHOLE | {"minimum": 1, "maximum": LAST_PAGE, "default": 1}, f"{PAGE_SIZE} results a page."),
+        "page": (
+            WHOLE | {"minimum": 1, "maximum": LAST_PAGE, "default": 1},
+            f"{PAGE_SIZE} results a page. An urgent query adds support services to page 1.",
+        ),
         HELP_NOW[0]: (TEXT | {"enum": [HELP_NOW[1]]}, "Somebody is in danger: `urgent` comes whatever q says."),
     }
     repeated = {facet: (_codes(facet), _how_codes_join(facet)) for facet in FACETS} | {

@@ -165,7 +165,7 @@ def results(asked: Asked, answer: Answer, *, today: date, calendar: SchoolCalend
         query=asked.query,
         heading=_heading(asked, answer),
         total=result.total,
-        is_filled=any(hit.only_fills for hit in result.hits),
+        is_filled=any(card.hit.only_fills for card in cards) or bool(support and not result.total),
         page=result.page,
         pages=result.pages,
         near=asked.near,

@@ -43,7 +43,7 @@ def answer(request: SearchRequest) -> Answer:
     if not result.total and request.sort != "best":
         # There is nothing to put in that order; of what comes close, the closest stands first.
         result = engine().search(replace(request, sort="best"))
-    support = urgent_results.find_support(request) if urgent and result.page == 1 else ()
+    support = urgent_results.find_support(request) if urgent else ()
     result = urgent_results.put_first(support, named_first(result, request))
     return Answer(request, result, urgent, daily_refresh.is_filling_the_index(), frozenset(hit.id for hit in support))
 

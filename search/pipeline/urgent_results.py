@@ -10,7 +10,7 @@ from search.crisis import detection as crisis_detection
 from search.lib import analysis
 from search.lib.data_files import lines
 from search.parser import HAPPENING
-from search.query import PAGE_SIZE, Concept, Hit, Preference, SearchRequest, SearchResult, any_of
+from search.query import Concept, Hit, Preference, SearchRequest, SearchResult, any_of
 from search.semantic import example_phrases
 
 LEISURE_TOPIC = "things-to-do"
@@ -52,22 +52,17 @@ def find_support(request: SearchRequest) -> tuple[Hit, ...]:
 
 
 def put_first(support: Sequence[Hit], result: SearchResult) -> SearchResult:
-    """Return the page with `support` at the top. On a full page it displaces partial matches, never full ones."""
-    if not support:
-        return result
-    others = {hit.id: hit for hit in result.hits}
-    room = PAGE_SIZE - sum(hit.fits_all for hit in result.hits)
-    first = []
-    for hit in support:
-        if hit.id in others:
-            first.append(others.pop(hit.id))
-        elif room:
-            first.append(hit._replace(matched_all_words=False, only_fills=True))
-            room -= 1
-    rest = list(others.values())
-    while len(first) + len(rest) > PAGE_SIZE and (partial := [hit for hit in rest if not hit.fits_all]):
-        rest.remove(partial[-1])
-    return replace(result, hits=(*first, *rest)[:PAGE_SIZE])
+    """Return the page with `support` at the top of page 1 and left out of later pages.
+
+    Page 1 grows to make room, so no result is lost and the total and the number of pages do not change."""
+    support_ids = {hit.id for hit in support}
+    rest = tuple(hit for hit in result.hits if hit.id not in support_ids)
+    if result.page > 1:
+        # Repeat a support service rather than show an empty last page.
+        return replace(result, hits=rest or result.hits)
+    on_page = {hit.id: hit for hit in result.hits}
+    first = (on_page.get(hit.id, hit._replace(matched_all_words=False, only_fills=True)) for hit in support)
+    return replace(result, hits=(*first, *rest))
 
 
 def _is_clear_danger(text: str) -> bool:

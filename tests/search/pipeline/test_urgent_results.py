@@ -58,11 +58,26 @@ def test_an_ordinary_search_still_finds_the_activity():
     assert (is_urgent, ids[0]) == (False, "trampoline")
 
 
-@pytest.mark.parametrize(("full_matches", "first"), [(PAGE_SIZE - 1, "support"), (PAGE_SIZE, "0")])
-def test_support_displaces_a_partial_match_but_never_a_full_one(full_matches, first):
-    hits = tuple(Hit(str(n), "service", "", "", "", "", matched_all_words=n < full_matches) for n in range(PAGE_SIZE))
+@pytest.mark.parametrize("title", ["Mental health crisis line", "Mental health crisis line for football players"])
+def test_support_comes_first_when_matches_fill_the_page(title):
+    clubs = [
+        SearchDocument(f"club{n}", "activity", f"/club{n}/", f"Football {n}", codes={"kind": frozenset({"activity"})})
+        for n in range(PAGE_SIZE + 5)
+    ]
+    line = SearchDocument("line", "helpline", "/line/", title, codes={"kind": frozenset({"helpline"})})
+    engine().put("test", [*clubs, line])
 
-    page = put_first([Hit("support", "helpline", "", "", "", "")], SearchResult(40, 1, 2, hits)).hits
+    pages = [search("football, suicidal", sort="az", page=page)[1] for page in (1, 2)]
 
-    assert (page[0].id, len(page)) == (first, PAGE_SIZE)
-    assert sum(hit.fits_all for hit in page) == full_matches
+    assert pages[0][0] == "line"
+    assert sorted(pages[0] + pages[1]) == sorted(["line", "football", *(club.id for club in clubs)])
+
+
+@pytest.mark.parametrize("is_full_match", [True, False])
+def test_support_displaces_no_result_and_changes_no_total(is_full_match):
+    hits = tuple(Hit(str(n), "service", "", "", "", "", matched_all_words=is_full_match) for n in range(PAGE_SIZE))
+
+    result = put_first([Hit("support", "helpline", "", "", "", "")], SearchResult(40, 1, 2, hits))
+
+    assert (result.hits[0].id, result.hits[1:]) == ("support", hits)
+    assert (result.total, result.pages) == (40, 2)
