@@ -19,9 +19,7 @@ class ReadForm(forms.Form):
     file = forms.FileField(
         required=False,
         validators=[
-            FileSizeValidator(
-                limits.MAX_SERVICES_UPLOAD_BYTES, "Import it on the server with manage.py import_services."
-            )
+            FileSizeValidator(limits.MAX_SERVICES_UPLOAD_BYTES, "Ask your technical support team to import it.")
         ],
         help_text="Open Referral UK or Outpost as JSON, or a table saved as CSV. Left empty, the feed’s address is read.",
     )

@@ -8,7 +8,7 @@ import os
 import tempfile
 import urllib.parse
 from collections.abc import Iterable, Iterator, Mapping
-from io import BytesIO
+from io import BytesIO, TextIOWrapper
 from pathlib import Path
 from typing import IO, Any
 
@@ -78,15 +78,17 @@ def _without_mark(file: IO[bytes]) -> IO[bytes]:
 
 
 def _lines(file: IO[bytes]) -> Iterator[Any]:
-    """One JSON value a line; a line that is none, or is endless, is one broken row."""
+    """Yield one JSON value a line, then close `file`. An invalid or overlong line is one broken row."""
     longest = limits.MAX_JSON_RECORD_BYTES
-    while line := file.readline(longest + 1):
-        if len(line) > longest:
-            yield Broken(f"is longer than {format_size(longest)}")
-            while line and not line.endswith(b"\n"):
-                line = file.readline(longest)
-        elif line.strip():
-            yield _value(line)
+    # Text mode accepts LF, CRLF and CR line endings. Latin-1 passes every other byte through unchanged.
+    with TextIOWrapper(file, encoding="latin-1") as text:
+        while line := text.readline(longest + 1):
+            if len(line) > longest:
+                yield Broken(f"is longer than {format_size(longest)}")
+                while line and not line.endswith("\n"):
+                    line = text.readline(longest)
+            elif data := line.encode("latin-1").strip():
+                yield _value(data)
 
 
 def _value(line: bytes) -> Any:
@@ -94,7 +96,7 @@ def _value(line: bytes) -> Any:
         return bounded_json.parse_record(line)
     except LimitError as error:
         return Broken(str(error))
-    except (*bounded_json.PARSE_ERRORS, StopIteration) as error:
+    except bounded_json.PARSE_ERRORS as error:
         return Broken(f"is not JSON: {_why(error)}")
 
 
@@ -128,7 +130,7 @@ def _prefix(file: IO[bytes]) -> str:
 
 def _is_lines(file: IO[bytes], start: int) -> bool:
     file.seek(start)
-    return not isinstance(_value(file.readline(limits.MAX_JSON_RECORD_BYTES)), Broken)
+    return not isinstance(next(_lines(file)), Broken)
 
 
 def _why(error: Exception) -> str:

@@ -90,4 +90,6 @@ def parse_record(data: bytes) -> Any:
     brackets = data.count(b"[") + data.count(b"{")
     if brackets > limits.MAX_JSON_DEPTH or brackets * len(data) > limits.MAX_JSON_RECORD_BYTES:
         find_records(BytesIO(data))
-    return next(ijson.items(BytesIO(data), "", buf_size=len(data) + 1))
+    # Unpacking reads to the end, so anything after the value is an error instead of being dropped.
+    [value] = ijson.items(BytesIO(data), "", buf_size=len(data) + 1)
+    return value

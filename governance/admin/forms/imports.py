@@ -19,7 +19,9 @@ class ImportForm(forms.Form):
         required=False,
         label="The file",
         validators=[
-            FileSizeValidator(limits.MAX_GOVERNANCE_IMPORT_UPLOAD_BYTES, "Use the command on the server for it.")
+            FileSizeValidator(
+                limits.MAX_GOVERNANCE_IMPORT_UPLOAD_BYTES, "Ask your technical support team to import it."
+            )
         ],
     )
     text = forms.CharField(

@@ -13,8 +13,10 @@ from localoffer.imports import sources
 from localoffer.imports.actions import plan as plan_actions
 from localoffer.imports.actions.plan import begin, forget_old, read_into, read_what_is_due
 from localoffer.imports.actions.run import import_services
+from localoffer.imports.forms import ReadForm
 from localoffer.models import ImportPlan, PlanState, Rhythm, Service, Source, SourceRecord, Term, TermMapping
 from search.models import KnownPlace
+from signpost.inputs import limits
 from signpost.inputs.exceptions import UnreadableInputError
 from tests.localoffer.admin.test_listings import signed_in
 from tests.localoffer.support.editors import form_of
@@ -292,3 +294,19 @@ def test_old_imports_lose_what_they_read_and_cannot_be_undone(editor: Client, so
     page = editor.post(reverse("imports:undo", args=[plan.pk]), follow=True)
     assert "so old that the way back was erased" in page.content.decode()
     assert Service.objects.exists()
+
+
+def test_a_rejected_import_shows_no_empty_list(editor, source):
+    upload(editor, source, "clubs.json", "{")
+
+    page = editor.get(reverse("imports:plan", args=[ImportPlan.objects.get().pk])).text
+
+    assert "It could not be read" in page
+    assert "Nothing." not in page
+
+
+def test_an_oversized_upload_tells_the_editor_who_to_ask(source):
+    file = SimpleUploadedFile("clubs.json", b"[]")
+    file.size = limits.MAX_SERVICES_UPLOAD_BYTES + 1
+
+    assert "technical support" in ReadForm({"source": source.pk}, {"file": file}).errors["file"][0]

@@ -135,6 +135,25 @@ def test_a_byte_order_mark_is_passed_over(tmp_path: Path) -> None:
         assert run("import_services", tmp_path / name)[0][-1].startswith("1 added")
 
 
+@pytest.mark.parametrize("ending", ["\r", "\r\n"])
+def test_every_ndjson_record_is_read_whatever_the_line_ending(tmp_path, ending):
+    file = tmp_path / "feed.ndjson"
+    file.write_bytes(ending.join(json.dumps(a_service(name), ensure_ascii=False) for name in ("One", "Åsa")).encode())
+
+    run("import_services", file)
+
+    assert set(Service.objects.values_list("name", flat=True)) == {"One", "Åsa"}
+
+
+def test_two_records_on_one_ndjson_line_are_rejected(tmp_path):
+    file = tmp_path / "feed.ndjson"
+    file.write_text(f"{json.dumps(a_service('One'))} {json.dumps(a_service('Two'))}")
+
+    said, code = run("import_services", file)
+
+    assert (code, said[0].split(":")[0]) == (1, "refused row 1")
+
+
 def test_one_bad_line_of_many_is_refused_by_its_row(tmp_path: Path) -> None:
     file = tmp_path / "feed.ndjson"
     file.write_text(
