@@ -54,6 +54,10 @@ class InviteUserView(users.CreateView):
     page_title = "Invite a user"
     submit_button_label = "Send invitation"
 
+    def get_breadcrumbs_items(self) -> list[dict[str, str]]:
+        """Replace the last item, which Wagtail shows as the heading "New: User"."""
+        return [*super().get_breadcrumbs_items()[:-1], {"url": "", "label": self.page_title}]
+
     def get_form_kwargs(self) -> dict[str, Any]:
         return {**super().get_form_kwargs(), "actor": self.request.user}
 

@@ -108,6 +108,23 @@ def test_an_invited_user_chooses_their_own_password(admin):
     assert sign_in(user, NEW_PASSWORD["password1"]).get("/admin/").status_code == 200
 
 
+def test_an_invited_user_is_led_from_the_link_to_signing_in(admin):
+    invite(admin)
+    client, link = Client(), emailed_link()
+    form_url = client.get(link).url
+
+    assert "Choose a password" in client.get(form_url).text
+    assert 'href="/account/login/">sign in' in client.post(form_url, NEW_PASSWORD, follow=True).text
+    assert "This link no longer works" in Client().get(link, follow=True).text
+
+
+def test_account_pages_use_consistent_wording(admin):
+    client = sign_in(admin)
+
+    assert "New: User" not in client.get(reverse("wagtailusers_users:add")).text
+    assert "e-mail" not in client.get(reverse("account_email")).text
+
+
 def test_an_invitation_that_cannot_be_sent_is_reported(admin, monkeypatch):
     def refuse(*args):
         raise ConnectionRefusedError
