@@ -1,7 +1,7 @@
 """What the directory adds to the editors' admin. Only registers."""
 
 from django.templatetags.static import static
-from django.urls import URLPattern, path
+from django.urls import URLPattern, path, reverse
 from django.utils.html import format_html
 from django.utils.safestring import SafeString
 from wagtail import hooks
@@ -17,7 +17,7 @@ from localoffer.admin.viewsets import (
 )
 from localoffer.admin_base.saved_filters import SavedViewViewSet
 from localoffer.feedback.admin.comments import ACTS
-from localoffer.feedback.admin.safeguarding import AlertListView
+from localoffer.feedback.admin.safeguarding import AlertListView, AlertMenuItem
 from localoffer.reports.admin.annual_reports import ACTS as REPORT_ACTS
 
 hooks.register("construct_homepage_panels", dashboard.add_work_panel)
@@ -45,6 +45,11 @@ def acts(actions: LogActionRegistry) -> None:
 @hooks.register("register_admin_urls")
 def register_safeguarding_urls() -> list[URLPattern]:
     return [path("safeguarding-alerts/", AlertListView.as_view(), name="safeguarding-alerts")]
+
+
+@hooks.register("register_admin_menu_item")
+def register_safeguarding_menu_item() -> AlertMenuItem:
+    return AlertMenuItem("Safeguarding alerts", reverse("safeguarding-alerts"), icon_name="warning", order=151)
 
 
 @hooks.register("register_admin_viewset")

@@ -63,7 +63,7 @@ def _safeguarding_lines(user: PermissionsMixin) -> Iterator[Line]:
         yield count, "comment", "that may speak of danger: read now", f"{reverse('comment:index')}?to_do=unread"
     if may("localoffer.read_disclosure") and (count := SafeguardingAlert.objects.count()):
         yield count, "safeguarding alert", "to read now", reverse("safeguarding-alerts")
-    if may("localoffer.change_comment") and (count := Comment.objects.unread_flagged().count()):
+    if may("localoffer.read_disclosure") and (count := Comment.objects.unread_flagged().count()):
         flagged_url = f"{reverse('comment:index')}?to_do=flagged"
         yield count, "comment", "flagged as a possible safeguarding concern: read now", flagged_url
 

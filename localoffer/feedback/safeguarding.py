@@ -6,6 +6,7 @@ from enum import Enum, auto
 from django.contrib.auth.base_user import AbstractBaseUser
 from django.db import transaction
 from django.urls import reverse
+from django.utils.text import Truncator
 from wagtail.log_actions import log
 
 from localoffer.emails import tell
@@ -40,7 +41,7 @@ def screen_submission(*, text: str, source: str, contact: str) -> Concern | None
     if concern is None:
         return None
     is_phrase_match = concern == Concern.PHRASE
-    alert = {"text": text, "source": source, "contact": contact}
+    alert = {"text": text, "source": Truncator(source).chars(SafeguardingAlert.SOURCE_LENGTH), "contact": contact}
     if not SafeguardingAlert.objects.filter(**alert).exists():
         SafeguardingAlert.objects.create(**alert, is_phrase_match=is_phrase_match)
         rules = OfferSettings.load()

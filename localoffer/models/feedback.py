@@ -194,6 +194,8 @@ class Comment(models.Model):
     @property
     def queue_status(self) -> str:
         """The status shown to staff."""
+        if self.state == CommentState.REFERRED and self.acknowledged_on is None:
+            return "Urgent safeguarding concern: read now"
         return "Possible safeguarding concern: read now" if self.is_unread_flagged else self.get_state_display()
 
     @property
@@ -263,7 +265,9 @@ class PaperRequest(models.Model):
 class SafeguardingAlert(models.Model):
     """A copy of submitted text that the danger detector matched. It is deleted when a moderator marks it as read."""
 
-    source = models.CharField(max_length=100)
+    SOURCE_LENGTH = 100
+
+    source = models.CharField(max_length=SOURCE_LENGTH)
     text = models.TextField()
     contact = models.TextField("sent by", blank=True)
     is_phrase_match = models.BooleanField(default=False)
@@ -274,4 +278,5 @@ class SafeguardingAlert(models.Model):
         default_permissions = ()
 
     def __str__(self) -> str:
-        return f"Safeguarding alert {self.pk}: {self.source}"
+        # The audit log stores this label, so it leaves out `source`, which can hold submitted text.
+        return f"Safeguarding alert {self.pk}"

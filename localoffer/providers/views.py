@@ -189,9 +189,9 @@ def _claimed(request: HttpRequest, form: ClaimForm, service: Service | None) -> 
     """`service` (fetched `with_secrets`) is the listing that is claimed; None where a new one is proposed."""
     if form.is_bound and form.is_valid():
         antispam.count(form.network)
-        claims.claim(service=service, **form.claim)
-        source = "Claim for a listing" if service else "Proposal for a new listing"
-        concern = screen_submission(text=form.free_text, source=source, contact=form.cleaned_data["email"])
+        claim = claims.claim(service=service, **form.claim)
+        source = f"Claim for a listing: {claim.name}" if service else f"Proposal for a new listing: {claim.name}"
+        concern = screen_submission(text=form.free_text, source=source, contact=claim.email)
         return redirect(reverse("localoffer:claim-sent") + (f"?{HELP_NOW}" if concern else ""))
     name = said_of(service)(service.name) if service else ""
     context = {"form": form, "name": name, "seal": antispam.sealed()}

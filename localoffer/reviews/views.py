@@ -55,7 +55,10 @@ def send_answer(request: HttpRequest, token: str) -> HttpResponse:
         return _form(request, token, link, form)
     with suppress(SpentError):  # somebody pressed the button twice
         answer(link=link, given=form.given, role=form.role)
-    concern = screen_submission(text=form.free_text, source="Reply to a listing check", contact=link.request.name)
+    names = ", ".join(each.service.name for each in form.fields if each.words)
+    concern = screen_submission(
+        text=form.free_text, source=f"Reply to a listing check: {names}", contact=link.request.name
+    )
     return HttpResponseRedirect(reverse("localoffer:still-right", args=[token]) + (f"?{HELP_NOW}" if concern else ""))
 
 

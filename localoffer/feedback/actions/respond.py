@@ -4,6 +4,7 @@ passes it to the safeguarding team, and says later what changed."""
 from datetime import date, timedelta
 
 from django.contrib.auth.base_user import AbstractBaseUser
+from django.contrib.auth.models import PermissionsMixin
 from django.db import transaction
 from django.utils import timezone
 from wagtail.log_actions import log
@@ -11,7 +12,7 @@ from wagtail.log_actions import log
 from localoffer.emails import tell
 from localoffer.exceptions import ActionError
 from localoffer.feedback.actions.submit import erase, tell_owner
-from localoffer.feedback.safeguarding import tell_of_danger
+from localoffer.feedback.safeguarding import READ, tell_of_danger
 from localoffer.lib.personal_data import identifying
 from localoffer.models import Comment, CommentState, Ground, OfferSettings
 from search.lib import dates
@@ -26,6 +27,8 @@ POSSIBLE: dict[str, tuple[str, ...]] = {
     CommentState.REFERRED: ("acknowledge", "release"),
     CommentState.WITHDRAWN: (),
 }
+# These take a flagged comment off the unread list, which stops the reminders.
+STOPS_REMINDERS = ("acknowledge", "answer", "decline")
 
 
 def possible(comment: Comment) -> list[str]:
@@ -34,8 +37,11 @@ def possible(comment: Comment) -> list[str]:
     return ["acknowledge", *acts] if comment.is_unread_flagged else acts
 
 
-def refusals(*, comment: Comment, act: str) -> list[str]:
-    """Why `act` cannot be done with `comment` now."""
+def refusals(*, comment: Comment, act: str, by: object = None) -> list[str]:
+    """Return the reasons why the user `by` cannot do `act` with `comment` now."""
+    is_moderator = isinstance(by, PermissionsMixin) and by.has_perm(f"localoffer.{READ}")
+    if comment.is_unread_flagged and act in STOPS_REMINDERS and not is_moderator:
+        return ["A moderator must read this comment first, because it may be a safeguarding concern."]
     if act in possible(comment):
         return []
     return [f"This comment is: {comment.get_state_display().lower()}."]
@@ -60,7 +66,9 @@ def answer(
     act_by: date | None = None,
 ) -> None:
     """Publishes the comment with the answer and the action intended. Raises ActionError."""
-    held = _held(comment, "answer", refusals_to_publish(public_words=public_words, response=response, action=action))
+    held = _held(
+        comment, "answer", by, refusals_to_publish(public_words=public_words, response=response, action=action)
+    )
     held.public_words, held.response, held.action, held.act_by = public_words, response, action, act_by
     held.ground = ""
     _decided(held, CommentState.ANSWERED, by)
@@ -70,7 +78,7 @@ def answer(
 def decline(*, comment: Comment, ground: Ground, response: str, by: AbstractBaseUser) -> None:
     """Answers without publishing, on one of the two grounds; what was published goes from the public. Raises
     ActionError."""
-    held = _held(comment, "decline", [] if response.strip() else ["Write an answer to the person who sent it."])
+    held = _held(comment, "decline", by, [] if response.strip() else ["Write an answer to the person who sent it."])
     _take_from_the_public(held)
     held.ground, held.response = ground, response
     _decided(held, CommentState.NOT_PUBLISHED, by)
@@ -80,7 +88,7 @@ def decline(*, comment: Comment, ground: Ground, response: str, by: AbstractBase
 def change(*, comment: Comment, changed: str, changed_address: str, by: AbstractBaseUser) -> None:
     """Says what changed because of it, and on which of our pages one sees it; nothing takes back what was said. Raises
     ActionError."""
-    held = _held(comment, "change", [f"Take {sign} out of it." for sign in identifying(changed)])
+    held = _held(comment, "change", by, [f"Take {sign} out of it." for sign in identifying(changed)])
     if changed.strip():
         held.changed, held.changed_address, held.changed_on = changed, changed_address, dates.today()
     elif held.changed:
@@ -93,7 +101,7 @@ def change(*, comment: Comment, changed: str, changed_address: str, by: Abstract
 @transaction.atomic
 def ring(*, comment: Comment, by: AbstractBaseUser) -> None:
     """Somebody has rung whoever left a phone number, and told them of the answer. Raises ActionError."""
-    held = _held(comment, "ring")
+    held = _held(comment, "ring", by)
     held.rung_on = dates.today()
     _keep(held, "ring", by)
 
@@ -101,7 +109,7 @@ def ring(*, comment: Comment, by: AbstractBaseUser) -> None:
 @transaction.atomic
 def assign(*, comment: Comment, owner: AbstractBaseUser, by: AbstractBaseUser) -> None:
     """Gives it to `owner`, who is told by mail. Raises ActionError."""
-    held = _held(comment, "assign")
+    held = _held(comment, "assign", by)
     held.owner_id = owner.pk
     _keep(held, "assign", by)
     tell_owner(held)
@@ -110,7 +118,7 @@ def assign(*, comment: Comment, owner: AbstractBaseUser, by: AbstractBaseUser) -
 @transaction.atomic
 def refer(*, comment: Comment, by: AbstractBaseUser) -> None:
     """Passes it to the safeguarding team; from then on nobody else reads it. Raises ActionError."""
-    held, rules = _held(comment, "refer"), OfferSettings.load()
+    held, rules = _held(comment, "refer", by), OfferSettings.load()
     _take_from_the_public(held)
     if held.state != CommentState.WAITING:
         held.due_on = dates.today() + timedelta(days=rules.days_to_answer)  # it is to be answered anew
@@ -122,7 +130,7 @@ def refer(*, comment: Comment, by: AbstractBaseUser) -> None:
 @transaction.atomic
 def acknowledge(*, comment: Comment, by: AbstractBaseUser) -> None:
     """Mark a referred or flagged comment as read, which stops the reminders. Raises ActionError."""
-    held = _held(comment, "acknowledge")
+    held = _held(comment, "acknowledge", by)
     held.acknowledged_on = timezone.now()
     _keep(held, "acknowledge", by)
 
@@ -131,7 +139,7 @@ def acknowledge(*, comment: Comment, by: AbstractBaseUser) -> None:
 def release(*, comment: Comment, by: AbstractBaseUser) -> None:
     """The safeguarding team gives it back to be answered like any other; what its writer took back meanwhile is erased.
     Raises ActionError."""
-    held = _held(comment, "release")
+    held = _held(comment, "release", by)
     held.state = CommentState.WAITING
     held.acknowledged_on = held.acknowledged_on or timezone.now()
     _keep(held, "release", by)
@@ -147,10 +155,10 @@ def forget_contacts(*, today: date) -> int:
     return due.update(contact="")
 
 
-def _held(comment: Comment, act: str, unclear: list[str] | None = None) -> Comment:
+def _held(comment: Comment, act: str, by: AbstractBaseUser, unclear: list[str] | None = None) -> Comment:
     """The row as it is now, locked. Raises ActionError."""
     held = Comment.objects.select_for_update(of=("self",)).get(pk=comment.pk)
-    if refused := [*refusals(comment=held, act=act), *(unclear or [])]:
+    if refused := [*refusals(comment=held, act=act, by=by), *(unclear or [])]:
         raise ActionError(" ".join(refused))
     return held
 

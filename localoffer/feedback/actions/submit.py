@@ -53,11 +53,16 @@ def comment(*, about: Subject, theme: str, words: str, token: str, contact: str 
 
 @transaction.atomic
 def withdraw(*, comment: Comment) -> None:
-    """Takes it back: it is erased. What the safeguarding team has before it stays with them until they give it back."""
+    """Erase the comment, unless the safeguarding team has it: then it is erased when they release it.
+
+    A flagged comment that no moderator has read goes to that team first."""
     held = Comment.objects.select_for_update().get(pk=comment.pk)
+    if held.is_unread_flagged:
+        # Reminders still count from the time it was flagged.
+        held.state, held.referred_on = CommentState.REFERRED, held.flagged_at
     if held.state == CommentState.REFERRED:
         held.contact, held.is_taken_back = "", True
-        held.save(update_fields=["contact", "is_taken_back"])
+        held.save(update_fields=["state", "referred_on", "contact", "is_taken_back"])
         return
     erase(held)
 

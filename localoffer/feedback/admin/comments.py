@@ -161,6 +161,7 @@ class OneComment(AdminScreen, SingleObjectMixin):
         return [
             (ACTS[act].label, reverse(self.act_url_name, args=(self.object.pk, act)))
             for act in respond.possible(self.object)
+            if not respond.refusals(comment=self.object, act=act, by=self.request.user)
         ]
 
 
@@ -189,7 +190,7 @@ class CommentActView(OneComment, FormView):
         self.object = self.get_object()
 
     def dispatch(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
-        if refused := respond.refusals(comment=self.object, act=kwargs["act"]):
+        if refused := respond.refusals(comment=self.object, act=kwargs["act"], by=request.user):
             messages.error(request, " ".join(refused))
             return redirect(self.get_success_url())
         return super().dispatch(request, *args, **kwargs)

@@ -1,19 +1,27 @@
 """The admin view in which moderators read safeguarding alerts."""
 
+from typing import Any
+
 from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest, HttpResponse
 from django.http.response import HttpResponseBase
 from django.shortcuts import redirect
 from django.views.generic import ListView
 from wagtail.admin import messages
+from wagtail.admin.menu import MenuItem
 
 from localoffer.admin_base.views import AdminScreen
 from localoffer.feedback.safeguarding import READ, acknowledge_alert
-from localoffer.models import SafeguardingAlert
+from localoffer.models import Claim, SafeguardingAlert
+
+
+class AlertMenuItem(MenuItem):
+    def is_shown(self, request: HttpRequest) -> bool:
+        return request.user.has_perm(f"localoffer.{READ}")
 
 
 class AlertListView(AdminScreen, ListView):
-    """List the unread alerts, phrase matches first. A POST marks one as read."""
+    """List the unread alerts, phrase matches first. A POST asks for confirmation, then deletes one."""
 
     model = SafeguardingAlert
     paginate_by = 50
@@ -26,9 +34,19 @@ class AlertListView(AdminScreen, ListView):
             raise PermissionDenied
         return super().dispatch(request, *args, **kwargs)
 
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        context: dict[str, Any] = super().get_context_data(**kwargs)
+        alerts = context["object_list"]
+        claims = Claim.objects.filter(email__in=[alert.contact for alert in alerts])
+        context["alerts"] = [(alert, [claim for claim in claims if claim.email == alert.contact]) for alert in alerts]
+        return context
+
     def post(self, request: HttpRequest) -> HttpResponse:
         pk = request.POST.get("alert", "")
         if pk.isdecimal() and (alert := SafeguardingAlert.objects.filter(pk=pk).first()):
+            if "confirm" not in request.POST:
+                self.object_list = SafeguardingAlert.objects.filter(pk=alert.pk)
+                return self.render_to_response(self.get_context_data(is_confirming=True))
             acknowledge_alert(alert=alert, by=self.user)
-            messages.success(request, "The alert has been marked as read.")
+            messages.success(request, "The alert has been marked as read and deleted.")
         return redirect("safeguarding-alerts")

@@ -9,8 +9,10 @@ from django.urls import reverse
 from django.utils import timezone
 from wagtail.models import ModelLogEntry
 
+from localoffer.exceptions import ActionError
+from localoffer.feedback.actions import respond, submit
 from localoffer.feedback.safeguarding import chase, screen_submission
-from localoffer.models import Comment, CommentState, OfferSettings, SafeguardingAlert
+from localoffer.models import Claim, Comment, CommentState, Ground, OfferSettings, SafeguardingAlert
 from search.crisis import detection as crisis_detection
 from tests.localoffer.feedback.test_comments import HERE, a_comment, a_seal, read, send, signed_in, somebody
 
@@ -89,10 +91,77 @@ def test_an_alert_is_chased_until_a_moderator_reads_it(moderator):
     assert ALERTS in staff.get("/admin/").content.decode()
     assert HINT in staff.get(ALERTS).content.decode()
     assert HINT not in editor.get(ALERTS, follow=True).content.decode()
-    editor.post(ALERTS, {"alert": alert.pk})
+    editor.post(ALERTS, {"alert": alert.pk, "confirm": "1"})
+    confirmation = read(staff.post(ALERTS, {"alert": alert.pk}))
+    assert confirmation.select("button[name=confirm]")
     assert chase_later() == 1
 
-    staff.post(ALERTS, {"alert": alert.pk})
+    staff.post(ALERTS, {"alert": alert.pk, "confirm": "1"})
 
     assert chase_later() == 0
     assert ModelLogEntry.objects.get(action="localoffer.safeguarding_alert.acknowledge").user == moderator
+
+
+def test_only_moderators_have_a_menu_entry_for_alerts(moderator):
+    assert ALERTS in signed_in(moderator).get("/admin/comment/").text
+    assert ALERTS not in signed_in(somebody("editor")).get("/admin/comment/").text
+
+
+def test_an_alert_names_the_listing_and_links_to_the_claim(client, moderator):
+    form = {"email": "Kim@example.org", "role": "Owner", "proof": PHRASE, "seal": a_seal()}
+    client.post(reverse("localoffer:claim-listing", args=["sleep-clinic"]), form, **HERE)
+    claim = Claim.objects.get()
+
+    page = read(signed_in(moderator).get(ALERTS))
+
+    assert claim.service.name in page.select_one(".editor-confirm h2").text
+    assert page.find("a", href=reverse("claims:detail", args=[claim.pk]))
+
+
+def test_a_flagged_comment_withdrawn_unread_is_kept_until_a_moderator_releases_it(moderator):
+    flagged = a_comment(HINT)
+
+    submit.withdraw(comment=flagged)
+
+    assert HINT in signed_in(moderator).get(f"/admin/comment/{flagged.pk}/").text
+    assert not Comment.objects.in_ordinary_queues().exists()
+    assert chase_later() == 1
+    respond.release(comment=flagged, by=moderator)
+    flagged.refresh_from_db()
+    assert (flagged.state, flagged.words) == (CommentState.WITHDRAWN, "")
+
+
+def test_a_flagged_comment_withdrawn_after_it_was_read_is_erased(moderator):
+    flagged = a_comment(HINT)
+    respond.acknowledge(comment=flagged, by=moderator)
+
+    submit.withdraw(comment=flagged)
+
+    assert Comment.objects.get().words == ""
+
+
+def test_the_queue_says_to_read_a_phrase_match_now_until_it_is_read(moderator):
+    referred, staff = a_comment(PHRASE), signed_in(moderator)
+    assert "read now" in read(staff.get("/admin/comment/")).select_one("tbody").text
+
+    respond.acknowledge(comment=referred, by=moderator)
+
+    assert "read now" not in read(staff.get("/admin/comment/")).select_one("tbody").text
+
+
+def test_an_editor_cannot_stop_the_reminders_for_a_flagged_comment(moderator):
+    flagged, editor = a_comment(HINT), somebody("editor")
+    staff, url = signed_in(editor), f"/admin/comment/{flagged.pk}/"
+
+    assert [link["href"] for link in read(staff.get(url)).select(".editor-confirm a.button")] == [
+        f"{url}assign/",
+        f"{url}refer/",
+    ]
+    staff.post(f"{url}acknowledge/")
+    with pytest.raises(ActionError):
+        respond.decline(comment=flagged, ground=Ground.OWN_SERVICE, response="Thank you.", by=editor)
+    assert chase_later() == 1
+
+    respond.acknowledge(comment=flagged, by=moderator)
+    respond.decline(comment=flagged, ground=Ground.OWN_SERVICE, response="Thank you.", by=editor)
+    assert Comment.objects.get().state == CommentState.NOT_PUBLISHED
