@@ -142,11 +142,11 @@ def test_a_flagged_comment_withdrawn_after_it_was_read_is_erased(moderator):
 
 def test_the_queue_says_to_read_a_phrase_match_now_until_it_is_read(moderator):
     referred, staff = a_comment(PHRASE), signed_in(moderator)
-    assert "read now" in read(staff.get("/admin/comment/")).select_one("tbody").text
+    assert "read now" in read(staff.get("/admin/comment/")).select_one("table.listing").text
 
     respond.acknowledge(comment=referred, by=moderator)
 
-    assert "read now" not in read(staff.get("/admin/comment/")).select_one("tbody").text
+    assert "read now" not in read(staff.get("/admin/comment/")).select_one("table.listing").text
 
 
 def test_an_editor_cannot_stop_the_reminders_for_a_flagged_comment(moderator):
