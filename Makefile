@@ -7,10 +7,10 @@ BIN := .venv/bin
 export PORT
 
 .DEFAULT_GOAL := help
-.PHONY: help setup run dev test prove check bench cluster lock assets
+.PHONY: help setup run dev test test-all test-quick test-slow test-postgresql test-cluster prove check bench cluster lock assets
 
 help: ## List what make can do
-	@awk -F ':.*## ' '/^[a-z]+:.*## / {printf "make %-8s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
+	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "make %-16s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
 .venv/installed: requirements.txt
 	@test -n "$(PYTHON)" || { echo "Signpost needs Python 3.11 or newer. Install it, then run this again."; exit 1; }
@@ -35,12 +35,27 @@ dev: setup ## Serve with DEBUG and reload
 	@$(BIN)/python manage.py set_up
 	DEBUG=1 $(BIN)/python manage.py runserver $(PORT)
 
-test: check ## Everything that passes the tests
-	$(BIN)/python -m pytest -n auto -m "not prove and not cluster"
+PYTEST := $(BIN)/python -m pytest -n auto
 
-prove: .venv/installed-dev ## Race it, kill it, try every address as every role; search on a cluster (minutes)
-	$(BIN)/python -m pytest -n auto -m "prove or cluster"
-	.ci/with-postgresql $(BIN)/python -m pytest -n auto tests/stress -m "prove and not cluster"
+test: .venv/installed-dev ## Lint, types, the quick tests and one browser journey for each group of users
+	@$(MAKE) --no-print-directory -j2 check test-quick
+
+test-all: test ## Everything: also the slow tests, PostgreSQL and a search cluster
+	@$(MAKE) --no-print-directory prove
+
+test-quick: .venv/installed-dev
+	$(PYTEST) -m "not slow and not cluster"
+
+test-slow: .venv/installed-dev ## Sweeps, all browser tests, search evaluation, stress tests and long property runs
+	LONG_PROPERTY_RUNS=1 $(PYTEST) -m "(slow or hypothesis) and not cluster"
+
+test-postgresql: .venv/installed-dev ## The tests that depend on the database, on a temporary PostgreSQL
+	.ci/with-postgresql $(PYTEST) -m "not cluster"
+
+test-cluster: .venv/installed-dev ## The tests that depend on the search backend, on TEST_SEARCH_URL or a temporary OpenSearch
+	LONG_PROPERTY_RUNS=1 $(if $(TEST_SEARCH_URL),,$(PYTHON) -m ops.cluster 1) $(PYTEST) -m cluster
+
+prove: test-slow test-postgresql test-cluster ## What test-all adds to test
 
 check: .venv/installed-dev ## Lint, types and architecture, in seconds
 	$(BIN)/ruff check .

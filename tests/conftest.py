@@ -28,51 +28,6 @@ hypothesis.settings.register_profile("repeatable", deadline=None, derandomize=Tr
 hypothesis.settings.load_profile("repeatable")
 
 
-DATABASE_FIXTURES = {"db", "transactional_db", "django_db_setup"}
-
-# What these prove is no other on a database server, though they ask one.
-PROVED_ON_SQLITE = (
-    # Officers' screens: each address is opened there by cms/accounts/test_groups.py, and the acts behind them have tests of their own.
-    "governance/admin/test_*.py",
-    # What was written made into words, files and pages: each public page is opened there by
-    # cms/test_every_page.py.
-    "governance/public/test_decision_page.py",
-    "governance/documents/test_text_diff.py",
-    "governance/public/test_meeting_pages.py",
-    "governance/exports/test_documents.py",
-    "governance/public/test_withheld.py",
-    "governance/audit/test_timeline.py",
-    "localoffer/listings/test_views.py",
-    "localoffer/privacy/test_confidential_addresses.py",
-    # What follows from a step of the record: `make prove` takes each of these steps there at random.
-    "governance/scrutiny/test_call_in.py",
-    "governance/decisions/test_record.py",
-    "governance/decisions/test_conditions.py",
-    "governance/approvals/test_advance.py",
-    "governance/test_random_walks.py",
-    # How often a database is asked, whichever it is.
-    "governance/test_query_counts.py",
-    # The index is a file of its own; cms/test_hostile_urls.py sends there whatever can be typed.
-    "localoffer/search/test_hostile_queries.py",
-    "localoffer/search/test_views.py",
-    "localoffer/search/test_openapi.py",
-    "search/backends/test_against_brute_force.py",
-    "search/test_other_directories.py",
-    "search/pipeline/test_round_trip.py",
-    "search/pipeline/test_soft_filters.py",
-)
-
-
-def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    """On a database server only what can differ there from what it was on SQLite."""
-    if not os.environ.get("TEST_DATABASE_URL"):
-        return
-    proved = {path for pattern in PROVED_ON_SQLITE for path in (config.rootpath / "tests").glob(pattern)}
-    without = {item for item in items if item.path in proved or not _asks_a_database(item)}
-    config.hook.pytest_deselected(items=list(without))
-    items[:] = [item for item in items if item not in without]
-
-
 def pytest_collection_finish() -> None:
     """What is loaded by now stays. To look through all of it for garbage again and again took a sixth of the time."""
     gc.collect()
@@ -86,12 +41,6 @@ def close_leaked_files() -> Iterator[None]:
     yield
     if len(os.listdir("/dev/fd")) > 250:
         gc.collect()
-
-
-def _asks_a_database(item: pytest.Item) -> bool:
-    names = set(getattr(item, "fixturenames", ()))
-    is_marked = item.get_closest_marker("django_db") or item.get_closest_marker("slow")
-    return bool(is_marked or names & DATABASE_FIXTURES)
 
 
 @pytest.fixture(scope="session", autouse=True)

@@ -9,7 +9,7 @@ from cms.accounts.permissions import can_change_roles
 from cms.models import User
 
 
-class UserForm(forms.ModelForm):  # type: ignore[type-arg]
+class UserForm(forms.ModelForm):
     required_css_class = "required"
 
     email = forms.EmailField(label="Email address", max_length=254)

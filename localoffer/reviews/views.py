@@ -81,8 +81,8 @@ def _no_longer(request: HttpRequest, link: ReviewLink | None) -> HttpResponse:
     asked = link.request if link else None
     answered = asked.listings.with_parts().order_by("name") if asked and link and link.used_at else ()
     left = asked is not None and asked.unanswered().exists()
-    context = {"link": link, "answered": answered, "left": left, "today": dates.today()}
-    context["urgent"] = crisis_detection.help_now() if HELP_NOW in request.GET else None
+    urgent = crisis_detection.help_now() if HELP_NOW in request.GET else None
+    context = {"link": link, "answered": answered, "left": left, "today": dates.today(), "urgent": urgent}
     is_well = link is not None and (link.used_at is not None or not left)
     return render(request, "localoffer/reviews/still_right_no_longer.html", context, status=200 if is_well else 410)
 

@@ -4,16 +4,8 @@ from collections import Counter
 
 from tests.databases import ROOT
 
-PACKAGES = ("cms", "governance", "localoffer", "search", "signpost")
-DEFAULT_LIMIT = 15
-LIMITS = {
-    "cms": 12,
-    "governance": 12,
-    "localoffer": 12,
-    "search": 12,
-    # An app's models stay in one package, and this app has the most features.
-    "localoffer/models": 16,
-}
+APPS = ("cms", "governance", "localoffer", "search")
+PACKAGES = (*APPS, "signpost")
 
 
 def test_no_source_folder_has_too_many_modules():
@@ -23,7 +15,7 @@ def test_no_source_folder_has_too_many_modules():
         for path in (ROOT / package).rglob("*.py")
         if path.name != "__init__.py" and path.parent.name != "migrations"
     )
-    too_large = {folder: size for folder, size in sizes.items() if size > LIMITS.get(folder, DEFAULT_LIMIT)}
+    too_large = {folder: size for folder, size in sizes.items() if size > (12 if folder in APPS else 15)}
 
     assert set(sizes) >= set(PACKAGES)
     assert too_large == {}

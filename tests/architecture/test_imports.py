@@ -1,20 +1,8 @@
-import subprocess
-import sys
+"""Import cycles. The layer contracts are in pyproject.toml, and `make check` runs them."""
+
 from graphlib import TopologicalSorter
-from pathlib import Path
 
 import grimp
-
-from tests.databases import ROOT
-
-
-def test_apps_import_only_what_stands_below_them():
-    # In a process of its own: the linter sets up logging anew, for itself and everybody.
-    linted = subprocess.run(
-        [Path(sys.executable).parent / "lint-imports"], cwd=ROOT, capture_output=True, text=True, check=False
-    )
-
-    assert linted.returncode == 0, linted.stdout
 
 
 def test_there_are_no_import_cycles():

@@ -43,6 +43,7 @@ def test_the_main_screens_break_no_rule(live_demonstration, admin):
         assert response.status == 200, address
 
 
+@pytest.mark.journey
 def test_an_editor_writes_and_publishes_a_page(live_demonstration, admin):
     home = HomePage.objects.get()
     admin.goto(f"{live_demonstration}/admin/pages/add/cms/standardpage/{home.pk}/")

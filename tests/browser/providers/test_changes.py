@@ -4,6 +4,7 @@ taken. And every page of a provider can be used by anyone."""
 import re
 from collections.abc import Callable
 
+import pytest
 from django.core import mail
 from playwright.sync_api import Page, expect
 
@@ -76,6 +77,7 @@ def test_a_provider_changes_a_listing_a_moderator_splits_it_and_a_family_sees_it
     expect(provider.get_by_text("Why: Our leaflet says £3.20")).to_be_visible()
 
 
+@pytest.mark.journey
 def test_a_date_is_cancelled_in_two_taps(live_demonstration: str, open_page: Callable[..., Page]) -> None:
     provider = open_page("phone", java_script_enabled=False, base_url=live_demonstration)
     enter(provider, live_demonstration)

@@ -1,0 +1,55 @@
+"""Choose the tests for the database in use. On PostgreSQL, only those whose result can differ from SQLite's run."""
+
+from django.db import connection
+
+DATABASE_FIXTURES = {"db", "transactional_db", "django_db_setup"}
+RUN_ON_POSTGRESQL = (
+    # Triggers, constraints, locks, transactions and migrations.
+    "tests/compat/",
+    "tests/stress/",
+    "tests/test_databases.py",
+    "tests/governance/bodies/",
+    "tests/governance/data_protection/",
+    "tests/governance/documents/test_guarded_publishing_committed.py",
+    "tests/governance/documents/test_snapshots.py",
+    "tests/governance/ledger/",
+    "tests/governance/test_migrations.py",
+    "tests/governance/test_races.py",
+    "tests/search/indexing/",
+    "tests/signpost/",
+    # Outside input: PostgreSQL enforces lengths and ranges, rejects NUL and aborts a transaction after an error.
+    "tests/cms/test_hostile_urls.py",
+    "tests/governance/imports/",
+    "tests/localoffer/feedback/",
+    "tests/localoffer/guides/test_importer.py",
+    "tests/localoffer/imports/",
+    "tests/localoffer/providers/",
+    # Queries that rely on text matching, ordering, JSON or aggregation.
+    "tests/governance/redaction/test_actions.py",
+    "tests/governance/redaction/test_text_matching.py",
+    "tests/localoffer/admin/",
+    "tests/localoffer/oruk/",
+    "tests/localoffer/reviews/",
+    "tests/localoffer/taxonomy/",
+    "tests/localoffer/webhooks/",
+    "tests/search/unmet_needs/",
+    # Sweeps that run the queries of every other page.
+    "tests/cms/accounts/",
+    "tests/cms/test_every_page.py",
+)
+
+
+def pytest_collection_modifyitems(config, items):
+    assert [path for path in RUN_ON_POSTGRESQL if not (config.rootpath / path).exists()] == []
+    deselected = {item for item in items if not _runs_on(connection.vendor, item)}
+    config.hook.pytest_deselected(items=list(deselected))
+    items[:] = [item for item in items if item not in deselected]
+
+
+def _runs_on(vendor, item):
+    if marker := item.get_closest_marker("only_on"):
+        return vendor in marker.args
+    if vendor == "sqlite":
+        return True
+    uses_database = item.get_closest_marker("django_db") or DATABASE_FIXTURES & set(item.fixturenames)
+    return bool(uses_database) and item.nodeid.startswith(RUN_ON_POSTGRESQL)
