@@ -13,7 +13,7 @@ from cms.models import User
 from localoffer.imports.actions.apply import NotNow, apply, choose
 from localoffer.imports.actions.plan import begin, is_empty, misses_much, read_into
 from localoffer.imports.actions.run import import_services
-from localoffer.imports.actions.undo import ask_again, undo
+from localoffer.imports.actions.undo import CHUNK, ask_again, undo
 from localoffer.imports.reader import BATCH
 from localoffer.models import (
     AccessFact,
@@ -487,6 +487,7 @@ def test_the_address_that_a_person_corrected_is_secret_once_its_source_says_so(e
     assert (corrected.address_1, corrected.mask_exact_address) == ("1 Quiet Road", True)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("ours", [{"location_type": "postal"}, {"postal_code": "CV6 1AB"}])
 def test_a_home_is_secret_though_it_is_only_written_to_or_its_postcode_was_corrected(
     editor: User, ours: dict[str, str]
@@ -503,6 +504,7 @@ def test_a_home_is_secret_though_it_is_only_written_to_or_its_postcode_was_corre
     assert service.places.get().location.mask_exact_address
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("other", [{"location_type": "virtual"}, {"name": "Fern Hall", "postal_code": "CV2 1AB"}])
 def test_a_home_whose_postcode_was_corrected_is_secret_also_beside_another_place(
     editor: User, other: dict[str, str]
@@ -519,6 +521,7 @@ def test_a_home_whose_postcode_was_corrected_is_secret_also_beside_another_place
     assert [at.location.postal_code for at in secret] == ["CV6 1AB"]
 
 
+@pytest.mark.slow
 def test_a_home_that_moved_to_another_district_is_secret_once_its_source_hides_the_one_before(editor: User) -> None:
     import_services([a_service(service_at_locations=home())], source="feed")
     service = Service.objects.get()
@@ -532,6 +535,7 @@ def test_a_home_that_moved_to_another_district_is_secret_once_its_source_hides_t
     assert service.places.get().location.mask_exact_address
 
 
+@pytest.mark.slow
 def test_a_hall_stays_open_whose_source_keeps_a_home_in_another_district_secret(editor: User) -> None:
     website = {"url": "https://sunbeams.example.org/"}
     hall = at_a_place(name="Fern Hall", addresses=[{"address_1": "2 Fern Street", "postal_code": "CV2 1AB"}])
@@ -543,6 +547,7 @@ def test_a_hall_stays_open_whose_source_keeps_a_home_in_another_district_secret(
     assert not Location.objects.secret().filter(name="Fern Hall").exists()
 
 
+@pytest.mark.slow
 def test_an_address_that_a_person_opened_stays_open_until_its_source_keeps_another_one_secret(editor: User) -> None:
     hidden = hides(home())
     import_services([a_service(fees="£3", service_at_locations=hidden)], source="feed")
@@ -560,6 +565,7 @@ def test_an_address_that_a_person_opened_stays_open_until_its_source_keeps_anoth
     assert service.places.get().location.mask_exact_address
 
 
+@pytest.mark.slow
 def test_a_hall_stays_on_the_map_for_others_where_one_source_keeps_the_address_of_its_listing_secret(
     editor: User,
 ) -> None:
@@ -577,6 +583,7 @@ def test_a_hall_stays_on_the_map_for_others_where_one_source_keeps_the_address_o
     assert not chess.places.get().location.mask_exact_address
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("told", ["CV6", ""])
 def test_a_hall_stays_open_that_the_source_of_a_secret_place_tells_openly(editor: User, told: str) -> None:
     import_services([a_service(service_at_locations=home("Hall"))], source="feed")
@@ -677,6 +684,7 @@ def test_what_was_closed_for_now_is_so_still_once_its_source_lists_it_again(edit
     assert Service.objects.get(name="Goes").status == Status.TEMPORARILY_CLOSED
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("said_so_before", [False, True])
 def test_what_closed_while_its_source_had_lost_it_is_closed_once_that_lists_it_again(
     editor: User, said_so_before: bool
@@ -772,6 +780,7 @@ def test_what_somebody_changed_since_is_not_undone_and_said(editor: User, what: 
     assert (left.name, left.reason) == ("Saturday Sunbeams", "Somebody changed it since.")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("since", ["corrected", "confirmed", "answered anew"])
 def test_what_somebody_said_since_of_getting_in_is_not_undone(editor: User, since: str) -> None:
     at = at_a_place(accessibility=[{"id": str(uuid5(NAMESPACE_URL, "hoist")), "description": "A hoist"}])
@@ -854,6 +863,7 @@ def test_an_added_listing_of_which_somebody_confirmed_a_place_is_not_taken_away(
     assert Service.objects.exists()
 
 
+@pytest.mark.slow
 def test_undoing_brings_back_a_need_that_was_merged_since_as_the_one_it_means_now(editor: User) -> None:
     old, other, now = Term.objects.of("need")[:3]
     about = [{"taxonomy_term": {"name": term.name, "taxonomy": "SEND needs"}} for term in (old, other)]
@@ -866,6 +876,7 @@ def test_undoing_brings_back_a_need_that_was_merged_since_as_the_one_it_means_no
     assert [link.term for link in Service.objects.get().terms.all()] == [now]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("merged", "into"), [(0, 3), (1, 3), (0, 1), (1, 0), (1, 2)])
 def test_a_merge_of_terms_since_keeps_no_import_from_being_undone(editor: User, merged: int, into: int) -> None:
     terms = Term.objects.of("need")[:4]
@@ -882,6 +893,7 @@ def test_a_merge_of_terms_since_keeps_no_import_from_being_undone(editor: User, 
     assert [link.term for link in listing.terms.all()] == [Term.everything.get(pk=terms[0].pk).current]
 
 
+@pytest.mark.slow
 def test_what_a_later_import_changed_is_undone_once_that_is_undone(editor: User) -> None:
     first = applied([a_service(fees="£3")], editor)
     second = applied([a_service(fees="£4")], editor)
@@ -973,7 +985,10 @@ def test_how_one_gets_in_is_not_overwritten_once_a_person_confirmed_it(editor: U
     assert Location.objects.get().accessibility.get().answer == "yes"
 
 
+@pytest.mark.slow
 def test_undoing_reads_once_what_the_words_around_many_people_say(editor: User) -> None:
+    """Once for each transaction, not for each listing: the text may change between two transactions."""
+
     def reads_to_undo(number: int) -> int:
         rows = [a_service(f"Club {each}", organization=CLUB, contacts=[a_person(each)]) for each in range(number)]
         import_services(rows, source="feed")
@@ -982,7 +997,10 @@ def test_undoing_reads_once_what_the_words_around_many_people_say(editor: User) 
         assert not Service.objects.exists()
         return sum('FROM "localoffer_serviceanswer"' in each["sql"] for each in asked)
 
-    assert reads_to_undo(2) == reads_to_undo(8)
+    per_transaction = reads_to_undo(2)
+
+    assert reads_to_undo(CHUNK) == per_transaction
+    assert reads_to_undo(2 * CHUNK) == 2 * per_transaction
 
 
 def a_person(number: int) -> dict[str, Any]:
