@@ -13,6 +13,7 @@ from search.backends.elasticsearch.client import connect
 from search.backends.embedded.backend import EmbeddedEngine
 from search.documents import SearchDocument
 from search.lib.area import named_places
+from tests import databases
 from tests.properties import examples
 
 EITHER = ["embedded", pytest.param("cluster", marks=pytest.mark.cluster)]
@@ -130,9 +131,16 @@ def some_rows() -> list[tuple[str, str, str, str]]:
     return [row for number, row in enumerate(rows) if number % 10 == 0 or row[0].replace(" ", "") in at]
 
 
+@pytest.fixture(scope="module")
+def standing_places(django_db_setup, django_db_blocker, some_rows) -> Iterator[None]:
+    """Load postcodes and places once for a module, and roll them back when it ends."""
+    with django_db_blocker.unblock(), databases.standing():
+        with pytest.MonkeyPatch.context() as patch:
+            patch.setattr(geography, "_from_package", lambda: some_rows)
+            geography.load_postcodes()
+        yield
+
+
 @pytest.fixture
-def places(db, monkeypatch, some_rows) -> None:
-    """Postcodes and places, few enough to be loaded for each test."""
-    with monkeypatch.context() as quick:
-        quick.setattr(geography, "_from_package", lambda: some_rows)
-        geography.load_postcodes()
+def places(standing_places, db) -> None:
+    """A sample of postcodes and places. Later tests of the same module see them too."""

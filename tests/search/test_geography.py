@@ -117,6 +117,7 @@ def test_a_file_without_our_postcodes_is_refused_and_changes_nothing(tmp_path, t
     assert Postcode.objects.count() > 2_000
 
 
+@pytest.mark.slow
 def test_the_package_holds_all_postcodes_of_the_area():
     LoadedTable.objects.all().delete()
 

@@ -75,8 +75,6 @@ FLOORS = {
         "questions_stranger_held_back.csv": 0.96,
     },
 }
-# One is asked with every run of the tests, the others with the long proofs.
-ALWAYS = "ninth_directory"
 
 
 @pytest.fixture
@@ -112,11 +110,8 @@ def decisions(path: Path) -> list[SearchDocument]:
         ]
 
 
-@pytest.mark.parametrize(
-    "directory",
-    [pytest.param(name, marks=[] if name == ALWAYS else pytest.mark.slow) for name in FLOORS],
-    indirect=True,
-)
+@pytest.mark.slow
+@pytest.mark.parametrize("directory", FLOORS, indirect=True)
 def test_a_right_thing_stands_in_the_first_three(directory, record_property):
     for name, floor in FLOORS[directory.name].items():
         judged, refused = evaluation.read_judgements(directory / name)

@@ -25,6 +25,7 @@ def where(club: Service) -> str:
     return reverse("service:edit", args=[club.pk])
 
 
+@pytest.mark.slow
 def test_saving_leaves_what_somebody_said_meanwhile(editor: Client, club: Service) -> None:
     form = form_of(editor, where(club))
     Service.objects.update(waiting_open=False, waiting_weeks=9, status="temporarily closed")
@@ -45,6 +46,7 @@ def test_saving_leaves_what_somebody_said_meanwhile(editor: Client, club: Servic
     ]
 
 
+@pytest.mark.slow
 def test_a_time_that_was_taken_away_meanwhile_stays_away(editor: Client, club: Service) -> None:
     form = form_of(editor, where(club))
     Schedule.objects.filter(opens_at="10:00").delete()

@@ -231,6 +231,7 @@ def terms(service: Service) -> set[tuple[str, str]]:
     return {(link.term.vocabulary.code, link.term.code) for link in service.terms.all()}
 
 
+@pytest.mark.slow
 def test_needs_and_topics_are_chosen_apart_each_part_under_its_whole(editor: Client, sunbeams: Service) -> None:
     page = BeautifulSoup(editor.get(edit_address(sunbeams)).content, "html.parser")
 
@@ -262,6 +263,7 @@ def test_an_editor_says_what_a_listing_is_about(editor: Client, sunbeams: Servic
     assert "things-to-do" in found.codes["topic"]
 
 
+@pytest.mark.slow
 def test_a_term_of_another_vocabulary_is_refused(editor: Client, sunbeams: Service) -> None:
     values = form_of(editor, edit_address(sunbeams))
 
@@ -271,6 +273,7 @@ def test_a_term_of_another_vocabulary_is_refused(editor: Client, sunbeams: Servi
     assert terms(sunbeams) == {("need", "autism")}
 
 
+@pytest.mark.slow
 def test_saving_without_a_change_of_terms_leaves_their_history_alone(editor: Client, sunbeams: Service) -> None:
     before = ServiceTerm.history.count()
 
@@ -279,6 +282,7 @@ def test_saving_without_a_change_of_terms_leaves_their_history_alone(editor: Cli
     assert ServiceTerm.history.count() == before
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("term", "whole"), [("autism", "things-to-do"), ("communication-and-interaction", "autism"), ("autism", "autism")]
 )
@@ -368,6 +372,7 @@ def test_an_editor_changes_what_holds_at_one_place_only(editor: Client, sunbeams
     assert place.schedules.get().byday == "SU"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("given", "held"),
     [
@@ -401,6 +406,7 @@ def test_days_that_nobody_can_read_are_asked_for_again(editor: Client, sunbeams:
     assert "byday" in response.context["form"].formsets["schedules"].errors[0]
 
 
+@pytest.mark.slow
 def test_every_second_week_is_asked_for_its_first_day_unless_a_source_left_it_out(
     editor: Client, sunbeams: Service
 ) -> None:
@@ -431,6 +437,7 @@ def test_an_editor_hides_an_address(editor: Client, sunbeams: Service) -> None:
     assert Location.objects.get().accessibility.get().answer == "yes"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("changed", "point"),
     [
@@ -451,6 +458,7 @@ def test_a_place_with_another_postcode_does_not_keep_the_point_of_the_old_one(
     assert (place.latitude, place.longitude) == point
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "name", ["organization", "location", "term", "source", "schoolterm", "bankholiday", "service", "serviceatlocation"]
 )

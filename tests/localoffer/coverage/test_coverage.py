@@ -120,6 +120,7 @@ def test_a_listing_that_names_a_code_twice_counts_once() -> None:
     assert len(line("LO44").listings) == 1
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("directory")
 def test_many_listings_cost_no_more_queries() -> None:
     def queries() -> int:
@@ -163,6 +164,7 @@ def test_a_reference_that_nobody_has_verified_is_not_printed(client: Client) -> 
     assert "The SEND Code says we should" in text(soup.select_one("#LO47"))
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("new_council")
 def test_what_the_law_says_is_told_in_our_words_with_the_day_on_which_we_compared_them(client: Client) -> None:
     CoverageRow.objects.filter(code="LO02").update(verified_on=date(2026, 3, 9))
@@ -212,6 +214,7 @@ def test_an_editor_sees_what_to_write_and_changes_what_a_row_needs(editor: Clien
     assert row.history.count() == 2
 
 
+@pytest.mark.slow
 def test_a_listing_names_only_rows_that_there_are(editor: Client) -> None:
     service = Service.objects.get(slug="saturday-swimming")
     address = f"/admin/service/edit/{quote(service.pk)}/"
@@ -225,6 +228,7 @@ def test_a_listing_names_only_rows_that_there_are(editor: Client) -> None:
     assert service.statutory == ["LO32", "LO44"]
 
 
+@pytest.mark.slow
 def test_a_listing_keeps_a_code_that_came_with_its_feed(editor: Client) -> None:
     service = Service.objects.get(slug="saturday-swimming")
     Service.objects.filter(pk=service.pk).update(statutory=["SEND 7"])
@@ -236,6 +240,7 @@ def test_a_listing_keeps_a_code_that_came_with_its_feed(editor: Client) -> None:
     assert (service.fees, service.statutory) == ("£4", ["SEND 7"])
 
 
+@pytest.mark.slow
 def test_the_code_of_a_row_stays_since_listings_count_by_it(editor: Client) -> None:
     row = CoverageRow.objects.get(code="LO44")
     address = f"/admin/coverage_rows/edit/{row.pk}/"

@@ -104,6 +104,7 @@ def test_a_changed_file_is_a_new_revision_that_is_published(tmp_path: Path) -> N
     assert not guide.has_unpublished_changes
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("field", "old", "new"),
     [

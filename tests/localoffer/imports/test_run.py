@@ -249,6 +249,7 @@ def test_another_sources_listings_are_not_gone() -> None:
     assert outcome.gone == 0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("field", "values"),
     [
@@ -524,6 +525,7 @@ def test_what_was_read_is_written_before_the_rest_is_read(monkeypatch: pytest.Mo
     assert [line.split(": ")[1] for line in said] == ["minimum_age", "name"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["feed.json", "feed.ndjson", "clubs.csv"])
 def test_the_memory_that_reading_takes_does_not_grow_with_the_file(tmp_path: Path, name: str) -> None:
     words = "Music and play for children. " * 2_000

@@ -230,6 +230,7 @@ def test_times_as_people_write_them(tmp_path: Path, opens: str, closes: str, hou
     assert (held.byday, (held.opens_at, held.closes_at, held.description)) == ("SA", hours)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("column", ["Opening hours", "Session times", "Start time"])
 @pytest.mark.parametrize(
     ("written", "hours"),

@@ -102,6 +102,7 @@ def test_an_event_without_a_last_day_is_not_over(settings) -> None:
     assert len(list(service_documents())) == 3
 
 
+@pytest.mark.slow
 def test_what_is_over_is_no_work_to_come(settings) -> None:
     """Neither in the forecast, nor among those over whom a day's mail is spread."""
     for number in range(300):

@@ -485,6 +485,7 @@ def test_nothing_said_gets_no_label(client):
         assert label not in said
 
 
+@pytest.mark.slow
 def test_all_it_says_takes_no_more_queries(client, django_assert_max_num_queries):
     places = [at("CV6 1AA", 52.4 + number / 100, -1.5, f"Hall {number}") for number in range(30)]
     for number, place in enumerate(places):

@@ -206,6 +206,7 @@ def test_modified_after_tells_of_a_change_in_any_part(client):
     assert minimal == {"id": str(listing.pk), "modified_date": changed, "last_modified": changed}
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("feed")
 def test_modified_after_tells_of_words_that_are_masked_since_another_listing_has_a_secret_place(client):
     listing = Service.objects.get(name="Saturday swimming")
@@ -276,6 +277,7 @@ def test_a_page_beyond_the_end_is_empty_and_true(client):
     }  # fmt: skip
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("feed")
 @pytest.mark.parametrize(
     "path", ["", "/", "/services", "/services?format=ndjson", "/taxonomies", "/openapi.json", "/send.schema.json"]
@@ -336,6 +338,7 @@ LISTS = (
 )
 
 
+@pytest.mark.slow
 def test_fifty_listings_take_as_many_queries_as_two(client, directory):
     def queries(count):
         rows = [

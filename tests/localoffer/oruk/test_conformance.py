@@ -81,6 +81,7 @@ def _forgotten(kind, value):
         yield f"something missing in {value['id']}"
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("demonstration")
 @pytest.mark.parametrize("kind", KINDS)
 def test_the_envelope_of_every_page_is_true(client, kind):
@@ -107,6 +108,7 @@ def test_the_list_without_its_lists_keeps_to_the_schema_of_a_list(client):
         assert not {"schedules", "service_at_locations", "attributes"} & each.keys()
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("demonstration")
 def test_what_stands_in_send_keeps_to_its_published_schema(client):
     address = get(client)["send"]["schema_url"]
@@ -121,6 +123,7 @@ def test_what_stands_in_send_keeps_to_its_published_schema(client):
     assert list(check.iter_errors({"service_at_locations": [{"location": {"send": {"unheard": 1}}}]}))
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("demonstration")
 def test_the_root_leads_to_a_description_of_every_address(client):
     about = get(client, "/")
@@ -133,6 +136,7 @@ def test_the_root_leads_to_a_description_of_every_address(client):
     assert {"taxonomy_term_id", "modified_after", "minimal", "day", "organization_id"} <= named
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("demonstration")
 def test_all_of_a_demonstrations_data_is_marked(client):
     marks = [get(client, path)["demonstration"] for path in ("", "/services", "/taxonomies")]
@@ -143,6 +147,7 @@ def test_all_of_a_demonstrations_data_is_marked(client):
     assert all(json.loads(line)["demonstration"] == marks[0] for line in lines)
 
 
+@pytest.mark.slow
 def test_an_empty_site_that_reads_the_feed_gives_the_same_feed(
     client, demonstration, empty_site_template, django_db_blocker
 ):

@@ -48,6 +48,7 @@ def test_a_pack_can_be_about_one_topic() -> None:
     assert "Benefits advice" not in names(topic="things-to-do")
 
 
+@pytest.mark.slow
 def test_a_long_pack_is_printed_in_parts_that_hold_every_listing(client: Client) -> None:
     import_services([a_service(f"Club {number:03}") for number in range(70)], source="pack")
 

@@ -216,6 +216,7 @@ def test_who_claims_a_listing_and_is_refused_reads_no_secret_of_its_name(
     assert not SECRETS.search(f"{sent.subject} {sent.body}")
 
 
+@pytest.mark.slow
 def test_no_address_of_a_page_is_made_of_a_secret_and_the_old_one_leads_on(client: Client, harbour: Service) -> None:
     where = harbour.places.get().location
     Location.objects.filter(pk=where.pk).update(mask_exact_address=False)
@@ -244,6 +245,7 @@ def test_a_comment_keeps_the_secret_of_a_listing_that_is_deleted(client: Client,
         assert not SECRETS.search(words), address
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("has_organisation", [True, False])
 @pytest.mark.parametrize("how", ["moved", "moved by its source", "taken away"])
 def test_a_secret_place_that_a_listing_leaves_stays_secret(
@@ -269,6 +271,7 @@ def test_a_secret_place_that_a_listing_leaves_stays_secret(
     assert not SECRETS.search(words)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("has_organisation", [True, False])
 @pytest.mark.parametrize("by", ["an editor", "its source"])
 def test_the_address_before_stays_secret_when_the_place_gets_another_and_when_it_is_deleted(
@@ -311,6 +314,7 @@ def write_over(contact: Contact) -> None:
     contact.save()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("take_away", [delete, write_over])
 def test_a_version_from_before_a_number_was_private_does_not_tell_it(
     editor: Client, harbour: Service, take_away: Callable[[Contact], None]
@@ -378,6 +382,7 @@ def test_a_distance_leads_to_the_middle_of_its_district(client: Client, harbour:
     assert miles == pytest.approx(miles_between(Point(52.428, -1.508), Point(52.43, -1.51)), abs=0.06)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("take_away", [delete, write_over])
 def test_the_number_of_a_person_stays_private_once_they_are_no_contact_any_more(
     harbour: Service, take_away: Callable[[Contact], None]
@@ -394,6 +399,7 @@ def test_the_number_of_a_person_stays_private_once_they_are_no_contact_any_more(
         assert "sam.private@example.org" not in words
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "written",
     ["07700 900555 ext. 77", "07700 900555 (9 to 5)", "07700 900555 or 01632 960111", "01632 960111 / 07700 900555"],
@@ -416,6 +422,7 @@ def test_search_and_the_feed_take_in_anew_what_told_a_number_with_an_extension(h
     assert {note.document_id for note in Note.objects.all()} == {str(each.pk) for each in sharing_words}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("now", [[], [{"id": key("sam"), "name": "Harbour office"}]])
 def test_the_number_of_a_person_stays_private_once_their_source_names_them_no_more(
     harbour: Service, now: list[dict[str, Any]]
@@ -429,6 +436,7 @@ def test_the_number_of_a_person_stays_private_once_their_source_names_them_no_mo
     assert "ring Sam on (kept private)" in harbour.description
 
 
+@pytest.mark.slow
 def test_the_number_of_an_office_is_read_though_somebody_there_did_not_agree_to_be_named(
     client: Client, harbour: Service
 ) -> None:
@@ -444,6 +452,7 @@ def test_the_number_of_an_office_is_read_though_somebody_there_did_not_agree_to_
     assert "sam.private@example.org" not in harbour.description
 
 
+@pytest.mark.slow
 def test_what_a_listing_gives_as_its_own_is_read_though_somebody_who_did_not_agree_has_it_too(
     client: Client, harbour: Service
 ) -> None:

@@ -1,6 +1,7 @@
 """Who runs a listing looks after it: in by a link, out of everybody else's listings, field by field."""
 
 import re
+from collections.abc import Iterator
 from datetime import date, datetime, time, timedelta
 from pathlib import Path
 from typing import Any
@@ -9,7 +10,7 @@ import pytest
 from bs4 import BeautifulSoup
 from django.core import mail
 from django.core.exceptions import ValidationError
-from django.test import Client
+from django.test import Client, override_settings
 from django.urls import reverse
 from django.utils import timezone
 
@@ -58,6 +59,7 @@ from localoffer.reviews.actions.confirm import Confirmer, confirm
 from localoffer.schedules.occurrences import SchoolCalendar
 from search.lib import dates as date_utils
 from search.models import KnownPlace
+from tests import databases
 from tests.localoffer.listings.test_suspend import naming, said
 from tests.localoffer.support import council as council_of
 from tests.localoffer.support.council import TODAY, page, text, way_in
@@ -70,13 +72,21 @@ OURS = {"HTTP_ORIGIN": "http://testserver"}
 AGREED: dict[str, Any] = {"is_personal": True, "agreed_on": date(2026, 1, 5), "agreed_with": "They, to Jo"}
 
 
+@pytest.fixture(scope="module")
+def standing_listings(django_db_setup, django_db_blocker, tmp_path_factory) -> Iterator[None]:
+    """Import the listings and set up the change rules once for the module."""
+    with django_db_blocker.unblock(), databases.standing():
+        with override_settings(DATA_DIR=tmp_path_factory.mktemp("listings"), TODAY=TODAY):
+            set_up_rules_for_changes()
+            assert import_services(council_of.LISTINGS, source="test").refused == 0
+        yield
+
+
 @pytest.fixture
-def council(db: None, settings: Any, tmp_path: Path) -> None:
+def council(standing_listings: None, db: None, settings: Any, tmp_path: Path) -> None:
     """The listings of `council.py` on its day, with the rules for changes and nothing that only search needs."""
     settings.DATA_DIR = tmp_path
     settings.TODAY = council_of.TODAY
-    set_up_rules_for_changes()
-    assert import_services(council_of.LISTINGS, source="test").refused == 0
 
 
 @pytest.fixture
@@ -391,6 +401,7 @@ def test_full_space_closed_and_open_again_need_no_approval(
     assert "By the provider (Manager)" in {entry.history_change_reason for entry in swimming.history.all()}
 
 
+@pytest.mark.slow
 def test_what_no_longer_runs_is_said_once_not_on_any_more_and_taken_back_by_still_right(
     client: Client, signed_in: Client, swimming: Service
 ) -> None:
@@ -409,6 +420,7 @@ def test_what_no_longer_runs_is_said_once_not_on_any_more_and_taken_back_by_stil
     assert swimming.name in text(page(client, "/local-offer/whats-on/").main)
 
 
+@pytest.mark.slow
 def test_who_closed_reads_so_when_asked_whether_all_is_right_and_opens_again_where_they_closed(
     signed_in: Client, swimming: Service
 ) -> None:
@@ -452,6 +464,7 @@ def test_still_right_is_the_providers_own_word(signed_in: Client, client: Client
     assert "Details confirmed by the provider (Manager) today" in text(page(client, swimming.get_absolute_url()).main)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("is_ours", "status"), [(True, "active"), (False, "active"), (False, "defunct")])
 def test_a_provider_says_of_getting_in_what_no_other_organisation_has_to_answer_for(
     signed_in: Client, swimming: Service, is_ours: bool, status: str
@@ -567,6 +580,7 @@ def test_what_was_sent_and_waits_is_shown_where_it_was_written(
     assert "Swimming daily." in text(about.select_one(".govuk-inset-text"))
 
 
+@pytest.mark.slow
 def test_whoever_takes_the_place_of_a_person_to_ask_for_agrees_to_it_themselves(
     signed_in: Client, swimming: Service, moderator: User
 ) -> None:
@@ -602,6 +616,7 @@ def test_who_takes_back_that_they_may_be_named_is_gone_at_once(signed_in: Client
     assert not waiting(swimming)
 
 
+@pytest.mark.slow
 def test_a_version_from_before_somebody_was_taken_away_does_not_tell_their_number(
     swimming: Service, moderator: User
 ) -> None:
@@ -619,6 +634,7 @@ def test_a_version_from_before_somebody_was_taken_away_does_not_tell_their_numbe
     assert Service.objects.get(pk=swimming.pk).description == "Ring Jane on (kept private)."
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("other", [Contact(name="Tom Cole", **AGREED), Phone(description="The office")])
 def test_a_number_that_others_share_stays_when_one_of_them_is_taken_away(
     signed_in: Client, swimming: Service, other: Contact | Phone
@@ -638,6 +654,7 @@ def test_a_number_that_others_share_stays_when_one_of_them_is_taken_away(
     assert "+44 1632 960111" in text(page(signed_in, swimming.get_absolute_url()).main)
 
 
+@pytest.mark.slow
 def test_a_number_that_others_share_takes_no_privacy_from_the_one_beside_it(swimming: Service) -> None:
     both = "01632 960111 / 07700 900555"
     jane = Contact.objects.create(service=swimming, name="Jane", phone=both, **AGREED)
@@ -704,6 +721,7 @@ def test_a_persons_own_number_is_asked_for_only_where_they_agree(signed_in: Clie
     assert "A person’s own number goes under “Whom to ask for”, once they agree." in text(label.parent)
 
 
+@pytest.mark.slow
 def test_every_page_of_the_form_gives_and_takes_away(signed_in: Client, swimming: Service, moderator: User) -> None:
     at = swimming.places.get()
     time, price = Schedule.objects.get(), swimming.cost_options.get()
@@ -792,6 +810,7 @@ def test_a_postcode_that_cannot_be_is_said_at_once(signed_in: Client, swimming: 
     Location(postal_code="CV6 9ZZ").full_clean()  # a new street, perhaps
 
 
+@pytest.mark.slow
 def test_another_postcode_is_another_place_and_the_old_one_stays_what_it_is(
     signed_in: Client, client: Client, swimming: Service, moderator: User
 ) -> None:
@@ -964,6 +983,7 @@ def test_an_answer_that_no_form_of_ours_would_take_keeps_nobody_from_changing_th
     assert {row.key for row in PatchRow.objects.all()} == {"alert", key}
 
 
+@pytest.mark.slow
 def test_the_old_address_is_secret_at_once_where_the_new_one_waits(
     signed_in: Client, client: Client, swimming: Service, moderator: User
 ) -> None:
@@ -1148,6 +1168,7 @@ def test_a_tick_and_nothing_else_confirms_the_rest(signed_in: Client, swimming: 
     assert swimming.confirmations.filter(way="account").count() == 1
 
 
+@pytest.mark.slow
 def test_a_tick_confirms_nothing_that_was_changed_since_the_last_page_was_opened(
     signed_in: Client, swimming: Service
 ) -> None:
@@ -1177,6 +1198,7 @@ def test_what_waits_can_be_taken_back_and_what_is_drafted_thrown_away(
     assert changes.draft_of(service=swimming, provider=provider) is None
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("given", "kept", "read"),
     [
@@ -1201,6 +1223,7 @@ def test_a_provider_adds_what_is_on_once_a_month_or_on_one_day(
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("typed", "meant"), [("1,50", "1.50"), ("£3", "3.00"), ("1,250", "1250.00"), ("1,250.50", "1250.50")]
 )
@@ -1210,6 +1233,7 @@ def test_a_price_is_read_as_people_write_it(swimming: Service, signed_in: Client
     assert PatchRow.objects.get(key="price-new").proposed["amount"] == meant
 
 
+@pytest.mark.slow
 def test_a_stay_for_the_night_ends_the_next_morning(signed_in: Client, swimming: Service) -> None:
     Schedule.objects.update(opens_at=time(18), closes_at=time(10))
     held = Schedule.objects.get()
@@ -1229,6 +1253,7 @@ def test_a_new_day_is_still_to_come(signed_in: Client, swimming: Service) -> Non
     assert "This day is over" in change(signed_in, swimming, "times", **over).content.decode()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("typed", ["05/12/2026", "5 December 2026", "5 Dec 2026", "5.12.2026"])
 def test_a_day_is_read_as_people_write_it(signed_in: Client, swimming: Service, typed: str) -> None:
     change(signed_in, swimming, "times", **{"schedule-new-day": typed, "schedule-new-opens": "10am"})
@@ -1236,6 +1261,7 @@ def test_a_day_is_read_as_people_write_it(signed_in: Client, swimming: Service, 
     assert PatchRow.objects.get(key="schedule-new").proposed["day"] == "2026-12-05"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("typed", ["4.30", "4:30", "5"])
 def test_an_hour_of_the_afternoon_is_not_taken_for_the_night(signed_in: Client, swimming: Service, typed: str) -> None:
     sent = {"schedule-new-byday": ["MO"], "schedule-new-opens": typed}
@@ -1384,6 +1410,7 @@ def test_a_claim_is_answered_with_a_mail_and_lets_in_only_when_accepted(
         claims.refuse(claim=claim, by=moderator, reason="No")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("named", [None, "gone@example.org"])
 def test_when_the_officer_has_left_everybody_who_may_decide_hears_of_changes_and_claims(
     desk: Client, swimming: Service, provider: Provider, named: str | None, django_capture_on_commit_callbacks: Any
@@ -1560,6 +1587,7 @@ def test_a_moderator_decides_field_by_field_on_one_screen(
     assert "Took effect" not in text(rows_of(desk, where))
 
 
+@pytest.mark.slow
 def test_a_second_moderator_reads_what_the_first_decided_meanwhile(
     desk: Client, swimming: Service, provider: Provider, moderator: User
 ) -> None:
@@ -1576,6 +1604,7 @@ def test_a_second_moderator_reads_what_the_first_decided_meanwhile(
     assert set(waiting(swimming)) == {"fees"}
 
 
+@pytest.mark.slow
 def test_a_moderator_reads_that_the_listing_changed_hands_since(
     desk: Client, swimming: Service, provider: Provider
 ) -> None:
@@ -1589,6 +1618,7 @@ def test_a_moderator_reads_that_the_listing_changed_hands_since(
     assert warning in desk.get(where).content.decode()
 
 
+@pytest.mark.slow
 def test_what_is_pressed_waits_where_the_councils_rule_says_so(
     desk: Client, client: Client, swimming: Service, provider: Provider
 ) -> None:
@@ -1612,6 +1642,7 @@ def test_what_is_pressed_waits_where_the_councils_rule_says_so(
     assert (held.waiting_open, len(held.schedules.get().except_dates)) == (False, 1)
 
 
+@pytest.mark.slow
 def test_a_moderator_sees_both_values_where_the_listing_moved_and_must_look_again(
     desk: Client, swimming: Service, provider: Provider
 ) -> None:
@@ -1709,6 +1740,7 @@ def test_any_version_of_a_listing_can_be_put_back(
     assert held.history.first().history_change_reason.startswith("Restored as it was on")
 
 
+@pytest.mark.slow
 def test_what_is_cancelled_or_full_stays_so_when_older_words_are_put_back(
     signed_in: Client, swimming: Service, moderator: User
 ) -> None:
@@ -1750,6 +1782,7 @@ def test_who_was_public_without_being_asked_is_not_named_again_by_an_older_versi
     assert "Quokka" not in text(page(client, swimming.get_absolute_url()).main)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("how", ["took it back", "was taken away", "made way for somebody who agreed"])
 def test_nobody_is_named_again_by_an_older_version_whose_consent_is_gone(
     client: Client, swimming: Service, moderator: User, how: str
@@ -1772,6 +1805,7 @@ def test_nobody_is_named_again_by_an_older_version_whose_consent_is_gone(
     assert "Quokka" not in text(page(client, swimming.get_absolute_url()).main)
 
 
+@pytest.mark.slow
 def test_a_provider_reads_that_their_change_does_not_stand_any_more(
     signed_in: Client, swimming: Service, provider: Provider
 ) -> None:

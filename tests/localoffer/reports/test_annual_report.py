@@ -468,6 +468,7 @@ def test_an_editor_writes_the_review_and_freezes_the_report(editor: Client) -> N
     assert editor.get(f"{SCREEN}file/csv/").status_code == 200
 
 
+@pytest.mark.slow
 def test_an_editor_corrects_a_frozen_report_once_and_loses_no_word(editor: Client) -> None:
     reviewed()
     freeze(LAST, by=somebody())

@@ -114,6 +114,7 @@ def test_a_call_shows_the_script_the_numbers_and_what_each_listing_says(editor: 
     assert [title.get_text() for title in soup.select("section h3")] == ["Knot club", "Rope club"]
 
 
+@pytest.mark.slow
 def test_a_call_about_many_listings_asks_the_database_no_more_than_one_about_two(
     editor: Client, clubs: ReviewRequest, django_assert_max_num_queries: Any
 ) -> None:
@@ -172,6 +173,7 @@ def test_confirmed_by_phone_with_a_role_in_one_click(editor: Client, clubs: Revi
     assert "Knots" not in said(page(editor, "reviews:index"))
 
 
+@pytest.mark.slow
 def test_what_came_due_since_the_call_began_is_not_confirmed_by_it(editor: Client, clubs: ReviewRequest) -> None:
     form = form_of(editor, reverse("reviews:call", args=[clubs.pk])) | {"role": "Leader"}
     later = Service.objects.create(name="Later club", organization=clubs.organization)

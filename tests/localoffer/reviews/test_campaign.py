@@ -106,6 +106,7 @@ def test_the_longest_ago_are_asked_first_a_few_a_day() -> None:
     assert addressed() == ["hello@three.example", "hello@two.example", "hello@one.example"]
 
 
+@pytest.mark.slow
 def test_without_a_number_they_are_spread_over_the_days_between_due_and_overdue(campaign: ReviewSettings) -> None:
     campaign.most_a_day = None
     campaign.save()
@@ -130,6 +131,7 @@ def test_one_e_mail_is_about_all_that_is_due_or_soon_will_be_and_not_what_is_fre
     assert [each.name for each in party.listings] == ["One", "Soon"]
 
 
+@pytest.mark.slow
 def test_what_comes_due_while_its_organisation_is_being_asked_is_in_the_next_reminder() -> None:
     one = listing("One")
     ask(today=MONDAY)
@@ -158,6 +160,7 @@ def test_two_reminders_then_the_call_list() -> None:
     assert request.call_reason == "no_answer"
 
 
+@pytest.mark.slow
 def test_whoever_answered_in_any_way_gets_no_reminder() -> None:
     one = listing("One")
     ask(today=MONDAY)

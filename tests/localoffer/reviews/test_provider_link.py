@@ -88,6 +88,7 @@ def test_opening_the_link_answers_nothing_however_often_a_mail_scanner_does(clie
     assert not Service.objects.filter(organization=pool, checked_on=TODAY).exists()
 
 
+@pytest.mark.slow
 def test_a_link_for_many_listings_asks_the_database_no_more_than_one_for_two(
     client: Client, pool: Organization, django_assert_max_num_queries: Any
 ) -> None:
@@ -140,6 +141,7 @@ def test_a_link_works_once(client: Client, pool: Organization) -> None:
     assert "still wait for an answer" in words(client)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("pressed", [{"everything": "right"}, {"answer": "changed"}])
 def test_who_presses_once_all_was_answered_in_another_way_is_thanked(
     client: Client, pool: Organization, pressed: dict[str, str]
@@ -152,6 +154,7 @@ def test_who_presses_once_all_was_answered_in_another_way_is_thanked(
     assert "Thank you" in response.content.decode()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("answered", [["Saturday swimming"], ["Saturday swimming", "Swimming teachers"]])
 def test_we_hear_what_has_changed_though_somebody_else_answered_since_the_page_was_opened(
     client: Client, pool: Organization, answered: list[str]
@@ -176,6 +179,7 @@ def test_the_next_e_mail_asks_only_about_what_is_left(client: Client, pool: Orga
     assert "Saturday swimming" not in mail.outbox[-1].body
 
 
+@pytest.mark.slow
 def test_who_handed_a_listing_over_cannot_say_any_more_that_it_is_right(client: Client, pool: Organization) -> None:
     swimming = Service.objects.get(name="Saturday swimming")
     swimming.organization = Organization.objects.create(name="New hands")
@@ -231,6 +235,7 @@ def test_nobody_confirms_what_was_changed_since_they_read_it(client: Client, poo
     assert ReviewLink.objects.exclude(used_at=None).exists()
 
 
+@pytest.mark.slow
 def test_what_came_due_since_the_page_was_opened_is_not_confirmed_by_it(client: Client, pool: Organization) -> None:
     sent = everything(client)
     later = Service.objects.create(name="Later club", organization=pool)
@@ -242,6 +247,7 @@ def test_what_came_due_since_the_page_was_opened_is_not_confirmed_by_it(client: 
     assert list(request.unanswered()) == [later]
 
 
+@pytest.mark.slow
 def test_what_a_provider_sent_us_a_change_of_is_asked_about_once_we_have_decided(
     client: Client, pool: Organization
 ) -> None:
@@ -315,6 +321,7 @@ def test_a_form_that_is_not_right_loses_nothing(client: Client, pool: Organizati
     assert not ReviewLink.objects.exclude(used_at=None).exists()
 
 
+@pytest.mark.slow
 def test_getting_in_is_confirmed_only_where_the_provider_says_so(client: Client, pool: Organization) -> None:
     swimming = Service.objects.get(name="Saturday swimming")
     fact = AccessFact.objects.create(location=swimming.places.get().location, point=way_in("hoist"), answer="yes")

@@ -43,6 +43,7 @@ HOSTILE = (
 )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("address", ADDRESSES)
 def test_an_answer_comes_whatever_is_typed(client, address):
     for typed in HOSTILE:
@@ -82,6 +83,7 @@ def test_a_page_that_is_not_there_is_a_page_all_the_same(client, page):
     assert answer["results"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("address", "queries"), [(PAGE, 120), (JSON, 120), ("/local-offer/search.atom", 40), ("/local-offer/whats-on/", 50)]
 )

@@ -97,6 +97,7 @@ def hostile() -> Iterator[dict[str, list[str]]]:
         yield {"q": ["swimming"]} | {name: [value, value] for name, value in zip(others, values, strict=True)}
 
 
+@pytest.mark.slow
 def test_whatever_stands_in_a_parameter_the_page_is_a_normal_one(client):
     for asked in hostile():
         soup = page(client, **asked)
@@ -105,6 +106,7 @@ def test_whatever_stands_in_a_parameter_the_page_is_a_normal_one(client):
         assert not any("alert" in script.get_text() for script in soup.select("script")), asked
 
 
+@pytest.mark.slow
 def test_whatever_stands_in_a_parameter_programs_get_the_shape_they_know(client):
     for asked in hostile():
         response = client.get(JSON, asked)
@@ -176,6 +178,7 @@ def test_beside_the_next_date_stands_which_dates_are_cancelled_at_that_place(cli
     assert "Not on" not in from_far
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("asked", "counted"),
     [
@@ -620,6 +623,7 @@ def test_choices_of_one_filter_are_alternatives_and_each_can_be_taken_away(clien
     assert parse_qs(urlsplit(chips["Remove: ADHD"]).query) == {"q": ["swimming"], "need": ["autism"], "cost": ["free"]}
 
 
+@pytest.mark.slow
 def test_a_filters_count_is_what_choosing_it_gives(client):
     soup = page(client)
     for link in soup.select(".facet__option"):
@@ -758,6 +762,7 @@ def test_who_is_in_danger_and_who_worries_are_each_told_what_to_do_next(client):
         assert page(client, address).find(id=part)
 
 
+@pytest.mark.slow
 def test_danger_is_heard_at_the_end_of_a_message_too_long_to_look_for(client):
     message = "He likes the swimming club. " * 400 + "I want to die"
 
@@ -781,6 +786,7 @@ def test_a_long_message_of_danger_is_answered_where_it_is(client):
     assert client.get(SEARCH, sent(soup, near="CV6 1AA")).status_code == 200
 
 
+@pytest.mark.slow
 def test_the_links_of_a_page_hold_no_more_of_a_message_than_is_looked_for(client):
     soup = page(client, q="He likes the swimming club. " * 400)
 

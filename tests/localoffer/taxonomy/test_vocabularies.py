@@ -72,6 +72,7 @@ def found(client: Client, **asked: str) -> set[str]:
     return {hit["title"] for hit in client.get("/local-offer/search.json", asked).json()["results"]}
 
 
+@pytest.mark.slow
 def test_saved_addresses_feeds_and_imports_that_say_the_old_code_find_what_it_was_merged_into(
     client: Client, adhd: Term, autism: Term, keeper: User
 ) -> None:
@@ -305,6 +306,7 @@ def test_places_are_asked_about_a_point_of_access_that_an_editor_added(
     assert "Autism" not in form
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "said", [{"description": SAND}, {"send": {"point": "wheelchair-for-the-sand", "answer": "yes"}}]
 )
@@ -344,6 +346,7 @@ def test_a_point_of_access_has_its_new_name_everywhere_and_its_old_code(client: 
     assert "Beach day" in names(client, modified_after=before.isoformat())
 
 
+@pytest.mark.slow
 def test_a_point_of_access_that_is_merged_leads_to_the_other_with_all_that_is_known_of_it(
     client: Client, sand: Term, keeper: User
 ) -> None:
@@ -385,6 +388,7 @@ def test_a_source_goes_on_saying_how_one_gets_in_where_a_point_of_access_was_mer
     assert getting_in(client, listing)["Step-free way in"] == "No"
 
 
+@pytest.mark.slow
 def test_an_import_undone_after_a_merge_brings_back_what_was_known_of_the_point_that_it_means_now(
     client: Client, sand: Term, keeper: User
 ) -> None:

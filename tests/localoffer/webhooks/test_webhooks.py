@@ -37,7 +37,7 @@ NAME = "Saturday swimming"
 
 
 @pytest.fixture
-def swimming(new_council: None) -> Service:
+def swimming(council: None) -> Service:
     """The listing; that all are there was told."""
     take_up()
     return Service.objects.get(name=NAME)

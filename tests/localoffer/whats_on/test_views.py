@@ -172,6 +172,7 @@ def test_whatever_is_asked_the_days_are_to_come_in_order_and_not_endless(asked: 
     assert today <= read.span.first <= read.span.last < read.span.first + timedelta(days=MOST_DAYS)
 
 
+@pytest.mark.slow
 def test_many_dates_are_turned_over_a_page_at_a_time(client: Client) -> None:
     import_services([club(f"Club {number}", "MO,TU,WE,TH,FR") for number in range(10)], source="clubs")
 

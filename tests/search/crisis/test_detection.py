@@ -268,6 +268,7 @@ def test_hardly_any_judged_sentence_is_misheard():
     assert len(alarms) <= 0.03 * len(judged)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "least_heard", "most_alarms"),
     [

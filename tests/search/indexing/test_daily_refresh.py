@@ -62,6 +62,7 @@ else:
 """
 
 
+@pytest.mark.slow
 def test_each_process_of_the_web_server_starts_it_with_its_first_request(tmp_path):
     environment = os.environ | {"DATA_DIR": str(tmp_path), "SEARCH_RENEWS_ITSELF": "1"}
 

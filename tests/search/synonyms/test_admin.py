@@ -41,6 +41,7 @@ def test_an_editor_adds_a_group_sees_what_it_changes_and_publishes_it(client):
     assert newest.published_by.email == "editor@example.org"
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("published")
 def test_what_was_changed_after_the_preview_is_not_published_unseen(client):
     editor = signed_in(client, "Editor")
