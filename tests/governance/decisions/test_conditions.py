@@ -246,6 +246,7 @@ def test_the_body_says_it_itself_when_the_named_officer_has_left(send, edition, 
         "evidence": "The accounts.",
         "agenda_item": agenda_item.pk,
         "decided_on": timezone.localdate().isoformat(),
+        "shortfall_reason": "The papers were sent to members by email.",
     }
 
     officers.signed_in(send.clerk, role="Governance officer").post(address, typed)
