@@ -16,6 +16,7 @@ from governance.states import EditionState, Outcome
 from tests.factories.governance import (
     BY,
     adopted,
+    board,
     cabinet,
     clock,
     decide,
@@ -26,6 +27,11 @@ from tests.factories.governance import (
     settle,
     submit,
 )
+
+
+@pytest.fixture(scope="module")
+def standing(once_a_module):
+    return {"send": board("SEND Board"), "wellbeing": board("Health and Wellbeing Board")}
 
 
 def test_it_waits_for_the_day_that_the_route_says(send, wellbeing):
@@ -125,9 +131,9 @@ def test_past_decisions_that_are_entered_meanwhile_make_no_older_edition_the_new
         assert adopt.bring_due_into_force(by=BY) == [after]
 
 
-def decide_long_ago(board, submission):
+def decide_long_ago(before, submission):
     """As the clerk enters what a meeting of last year decided."""
-    return settle(board, record(board, item(board, submission, days_ago=300)))
+    return settle(before, record(before, item(before, submission, days_ago=300)))
 
 
 @pytest.mark.parametrize("names_its_day", [False, True])

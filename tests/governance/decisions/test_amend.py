@@ -65,16 +65,25 @@ def amend(send, before, edition, words=AMENDED, outcome=Outcome.APPROVED):
 
 
 class TestMinorAndMaterial:
-    def test_a_minor_change_goes_on_where_it_was_referred_back(self, send, wellbeing, edition, submission):
-        referral = referred_back(send, wellbeing, edition)
+    @pytest.fixture(scope="class")
+    @classmethod
+    def standing(cls, standing):
+        """The second body has referred the edition back, and the lead officer has revised it."""
+        made = deepcopy(standing)
+        with databases.standing():
+            yield made | {"referral": referred_back(made["send"], made["wellbeing"], made["edition"])}
 
+    @pytest.fixture
+    def referral(self, beginning):
+        return beginning["referral"]
+
+    def test_a_minor_change_goes_on_where_it_was_referred_back(self, send, wellbeing, edition, submission, referral):
         again = resubmitted(send, edition)
 
         assert (again.body, again.stage, again.passage.change) == (wellbeing.body, 2, Passage.Change.MINOR)
         assert (again.pin.amends, again.pin.amended_under) == (submission.pin, referral)
 
     def test_until_the_clerk_agrees_nobody_decides_on_it(self, send, wellbeing, edition, submission):
-        referred_back(send, wellbeing, edition)
         agenda_item = item(wellbeing, resubmitted(send, edition))
         to_judge = f"Say whether what changed in {edition} is minor ({wellbeing.body})"
 
@@ -90,7 +99,6 @@ class TestMinorAndMaterial:
         assert to_judge not in [each.sentence for each in todo.due(wellbeing.clerk)]
 
     def test_the_bodies_before_keep_their_decisions(self, send, wellbeing, edition, submission):
-        referred_back(send, wellbeing, edition)
         again = resubmitted(send, edition)
         amend_actions.agree_minor(passage=again.passage, by=wellbeing.clerk)
         edition.refresh_from_db()
@@ -105,7 +113,6 @@ class TestMinorAndMaterial:
         assert integrity.verify().is_whole
 
     def test_a_clerk_who_finds_it_material_starts_it_at_the_first_body(self, send, wellbeing, edition, submission):
-        referred_back(send, wellbeing, edition)
         again = resubmitted(send, edition)
 
         material = amend_actions.find_material(passage=again.passage, reason="A new duty.", by=wellbeing.clerk)
@@ -119,15 +126,12 @@ class TestMinorAndMaterial:
 
     @pytest.mark.parametrize("post", ["lead", "chair"])
     def test_only_the_clerk_of_the_body_that_referred_it_judges(self, send, wellbeing, edition, submission, post):
-        referred_back(send, wellbeing, edition)
         passage = resubmitted(send, edition).passage
 
         refused("Only the clerk", amend_actions.agree_minor, passage=passage, by=getattr(wellbeing, post))
         refused("Only the clerk", amend_actions.agree_minor, passage=passage, by=send.clerk)
 
     def test_only_the_lead_officer_says_that_it_is_minor(self, send, wellbeing, edition, submission):
-        referred_back(send, wellbeing, edition)
-
         refused(
             "Only the lead officer",
             amend_actions.resubmit_as_minor,
@@ -142,27 +146,7 @@ class TestMinorAndMaterial:
 
         refused("was not referred back", amend_actions.resubmit_as_minor, edition=first, reason="A slip.", by=send.lead)
 
-    def test_a_pin_that_says_it_amends_another_stands_for_nothing_by_that(self, send, wellbeing, edition, submission):
-        """What only claims to be a minor amendment is honoured by nothing."""
-        decide(send, edition)
-        write(edition, "Something nobody has seen.", author=send.lead)
-        claimed = snapshots.pin_edition(edition=edition, by=BY, amends=submission.pin, amended_under=None)
-        asked = waiting(edition)
-        asked.pin = claimed
-        chain.keep(asked, action="submission.forged", by=BY)
-
-        agenda_item = item(wellbeing, asked)
-        decision = record(wellbeing, agenda_item)
-        refused(
-            "did not all accept the same text",
-            settle_or_refuse,
-            before=wellbeing,
-            decision=decision,
-        )
-        assert approval_status.adopted_pin(edition) is None
-
     def test_a_second_minor_change_follows_the_first(self, send, wellbeing, edition, submission):
-        referred_back(send, wellbeing, edition)
         first = resubmitted(send, edition)
         amend_actions.agree_minor(passage=first.passage, by=wellbeing.clerk)
         decide(wellbeing, edition, Outcome.REFERRED_BACK)
@@ -174,6 +158,26 @@ class TestMinorAndMaterial:
 
         assert second.pin.amends == first.pin
         assert approval_status.adopted_pin(edition) == second.pin
+
+
+def test_a_pin_that_says_it_amends_another_stands_for_nothing_by_that(send, wellbeing, edition, submission):
+    """What only claims to be a minor amendment is honoured by nothing."""
+    decide(send, edition)
+    write(edition, "Something nobody has seen.", author=send.lead)
+    claimed = snapshots.pin_edition(edition=edition, by=BY, amends=submission.pin, amended_under=None)
+    asked = waiting(edition)
+    asked.pin = claimed
+    chain.keep(asked, action="submission.forged", by=BY)
+
+    agenda_item = item(wellbeing, asked)
+    decision = record(wellbeing, agenda_item)
+    refused(
+        "did not all accept the same text",
+        settle_or_refuse,
+        before=wellbeing,
+        decision=decision,
+    )
+    assert approval_status.adopted_pin(edition) is None
 
 
 def settle_or_refuse(*, before, decision):
@@ -296,7 +300,8 @@ class TestInTheMeeting:
 
 class TestASlip:
     @pytest.fixture(scope="class")
-    def standing(self, standing):
+    @classmethod
+    def standing(cls, standing):
         """The last body has approved, and the edition is in force."""
         made = deepcopy(standing)
         with databases.standing():

@@ -11,7 +11,17 @@ from governance.data_protection.actions import erase
 from governance.decisions.actions import amend, delegated
 from governance.ledger import chain, visibility
 from governance.meetings.actions import papers, private_session, schedule, work_programme
-from governance.models import Access, Basis, Condition, Decision, ErasureRequest, LedgerEntry, Withholding, WorkItem
+from governance.models import (
+    Access,
+    Basis,
+    Condition,
+    Decision,
+    ErasureRequest,
+    LedgerEntry,
+    Post,
+    Withholding,
+    WorkItem,
+)
 from governance.redaction import actions as redaction_actions
 from governance.rules.types import Privacy
 from governance.states import Outcome
@@ -22,6 +32,15 @@ from tests.governance.support.public_pages import is_said, read, text_at, where
 PERSONAL = Withholding.Ground.PERSONAL
 NAME = "Sam Jones at Elm School"
 SECRET = f"The placement of {NAME}"
+
+
+@pytest.fixture(scope="module")
+def standing(once_a_module):
+    return {
+        "send": making.board("SEND Board"),
+        "monitoring": making.council_officer(Post.MONITORING_OFFICER),
+        "protection": making.council_officer(Post.DATA_PROTECTION_OFFICER),
+    }
 
 
 def between_meetings(send, **changed):

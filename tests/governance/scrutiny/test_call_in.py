@@ -342,7 +342,8 @@ class TestARequest:
 
 class TestTheAnswer:
     @pytest.fixture(scope="class")
-    def standing(self, standing):
+    @classmethod
+    def standing(cls, standing):
         """The decision was called in, and the clerk found that valid."""
         made = deepcopy(standing)
         with databases.standing():
@@ -607,7 +608,8 @@ class TestEnteredOnceItsTextIsInForce:
     """The request came on the last afternoon, and the clerk enters it on Monday."""
 
     @pytest.fixture(scope="class")
-    def standing(self, standing):
+    @classmethod
+    def standing(cls, standing):
         """What was in force `before`, what took its place, and then the call-in."""
         made = deepcopy(standing)
         executive, published = made["executive"], made["published"]
