@@ -66,6 +66,7 @@ def test_what_a_body_resolved_short_of_an_approval_is_recorded_and_the_edition_w
     assert waiting(edition) == submission
 
 
+@pytest.mark.slow
 def test_a_condition_of_what_was_agreed_in_principle_moves_nothing_once_it_is_approved(
     send, wellbeing, edition, submission
 ):
@@ -101,6 +102,7 @@ def test_w06_a_changed_text_starts_at_the_first_body_again(send, wellbeing, rout
     assert again.pin.fingerprint != submission.pin.fingerprint
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("outcome", [Outcome.DEFERRED, Outcome.NOTED])
 def test_what_was_put_off_comes_to_another_meeting(send, edition, submission, outcome):
     decide(send, edition, outcome)
@@ -151,6 +153,7 @@ def test_adoption_needs_every_body_on_the_same_text(send, wellbeing, edition, su
     assert len(adopt.refusals(passage=passage)) == 1
 
 
+@pytest.mark.slow
 def test_a_route_changed_meanwhile_moves_no_passage_under_way(send, wellbeing, route, edition, submission):
     stage = route.stages.get(number=2)
     stage.body = cabinet().body
@@ -173,6 +176,7 @@ class TestSubmitting:
         with pytest.raises(Refused, match="only a draft is submitted"):
             submit(edition, route, send)
 
+    @pytest.mark.slow
     def test_what_every_body_adopted_or_one_rejected_no_officer_submits_again(self, send, wellbeing, route):
         """Else its lead officer alone would undo an adoption that waits for its day."""
         waits, rejected = (draft(send, slug=slug) for slug in ("2030", "2031"))
@@ -211,6 +215,7 @@ class TestSubmitting:
         with pytest.raises(Refused, match="It is on the agenda of the SEND Board"):
             submit_actions.withdraw_edition(edition=edition, reason="The law changed.", by=send.lead)
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("leave", [submit_actions.withdraw_edition, submit_actions.take_back_edition])
     @pytest.mark.parametrize("outcome", [Outcome.DEFERRED, Outcome.NOTED])
     def test_put_off_once_it_is_on_the_next_agenda_as_it_was_on_the_first(

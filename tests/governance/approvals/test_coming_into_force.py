@@ -58,6 +58,7 @@ def test_on_its_day_it_replaces_the_edition_before_it(send, wellbeing):
     assert (before.state, after.state) == (EditionState.SUPERSEDED, EditionState.IN_FORCE)
 
 
+@pytest.mark.slow
 def test_what_waited_too_long_takes_no_newer_edition_s_place(db, client):
     executive = cabinet()
     along = route(executive)
@@ -80,6 +81,7 @@ def test_what_waited_too_long_takes_no_newer_edition_s_place(db, client):
         assert client.get(older.get_absolute_url()).status_code == 404
 
 
+@pytest.mark.slow
 def test_an_older_edition_that_is_entered_afterwards_keeps_its_day_and_takes_nobody_s_place(send, client):
     newer = adopted(send, slug="2026")
     older = draft(send, "Every child was heard.", slug="2025")
@@ -96,6 +98,7 @@ def test_an_older_edition_that_is_entered_afterwards_keeps_its_day_and_takes_nob
     assert with_older.in_force == older
 
 
+@pytest.mark.slow
 def test_nobody_brings_back_what_was_replaced(send):
     before, after = adopted(send, slug="2025"), adopted(send)
     decided = Decision.objects.get(submission__passage__edition=after)
@@ -108,6 +111,7 @@ def test_nobody_brings_back_what_was_replaced(send):
         adopt.bring_into_force(edition=before, by=BY)
 
 
+@pytest.mark.slow
 def test_past_decisions_that_are_entered_meanwhile_make_no_older_edition_the_newer(send, wellbeing):
     before = historic.import_edition(
         document=draft(send, slug="2020").document,
@@ -136,6 +140,7 @@ def decide_long_ago(before, submission):
     return settle(before, record(before, item(before, submission, days_ago=300)))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("names_its_day", [False, True])
 def test_a_newer_edition_that_is_in_force_first_is_replaced_only_on_a_day_that_was_named(
     send, wellbeing, names_its_day

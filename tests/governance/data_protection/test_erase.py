@@ -107,6 +107,7 @@ def test_the_words_of_a_decision_are_nowhere_in_the_database_and_the_chain_verif
     assert any("erased on" in line and "UK GDPR" in line for line in report.erased)
 
 
+@pytest.mark.slow
 def test_what_was_recorded_anew_without_the_words_is_erased_too(monitoring, protection, send):
     item = making.item(send)
     first = making.record(send, item, wording=f"That {OTHER} be placed.")
@@ -121,6 +122,7 @@ def test_what_was_recorded_anew_without_the_words_is_erased_too(monitoring, prot
     assert integrity.verify().problems == ()
 
 
+@pytest.mark.slow
 def test_words_go_however_they_are_typed_where_they_are_repeated(monitoring, protection, decision):
     """What withholding knows again, erasing knows again: other capitals, spaces, apostrophes and hyphens,
     and marked up in the middle."""
@@ -254,6 +256,7 @@ def test_the_bytes_of_a_file_are_deleted(monitoring, protection, send, django_ca
     assert integrity.verify().problems == ()
 
 
+@pytest.mark.slow
 def test_a_withdrawn_text_goes_with_its_pins_drafts_and_revisions(monitoring, protection, send):
     edition = making.draft(send, OTHER)
     making.submit(edition, making.route(send), send)
@@ -296,6 +299,7 @@ class TestRefusals:
 
         assert erase.ask_erasure(subject=decision, by=protection, **ASKED)
 
+    @pytest.mark.slow
     def test_a_hold_whose_day_has_passed_until_somebody_lifts_it(self, protection, decision):
         meeting = decision.agenda_item.meeting
         day = timezone.localdate() + timedelta(days=9)
@@ -452,6 +456,7 @@ class TestDisposal:
         assert Person.objects.get(pk=seat.person_id).name == ERASED
         assert integrity.verify().problems == ()
 
+    @pytest.mark.slow
     def test_who_the_public_reads_by_name_is_so_for_good_and_who_by_post_by_the_seat_in_the_end(
         self, monitoring, protection, send
     ):
@@ -487,6 +492,7 @@ class TestDisposal:
         assert not meeting.attendance.exists()
         assert integrity.verify().problems == ()
 
+    @pytest.mark.slow
     def test_an_edition_that_was_given_up_goes_with_its_texts_page_and_files(
         self, monitoring, protection, send, django_capture_on_commit_callbacks
     ):
@@ -516,6 +522,7 @@ class TestDisposal:
 
         assert [line.row for line in retention.due(timezone.localdate() + timedelta(days=800))] == [edition]
 
+    @pytest.mark.slow
     def test_a_text_on_which_a_body_decided_stays_with_the_decision(self, send, wellbeing):
         dispose.enter_rules(by=BY)
         edition = making.draft(send)
@@ -551,6 +558,7 @@ class TestDisposal:
             dispose.put_forward(rows=[seat], reason="Over.", by=protection)
 
 
+@pytest.mark.slow
 def test_the_upload_goes_with_the_text_that_was_pinned_from_it(
     send, monitoring, protection, client, django_capture_on_commit_callbacks
 ):

@@ -77,6 +77,7 @@ def test_another_person_of_the_same_name_keeps_it_and_what_means_them(monitoring
     assert integrity.verify().problems == ()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("since", ["a text", "a namesake"])
 def test_whom_a_name_means_is_said_of_every_text_before_it_goes(monitoring, protection, send, since):
     """Also of one that was written after the erasure was asked for, or when nobody else had the name yet."""
@@ -102,6 +103,7 @@ def test_whom_a_name_means_is_said_of_every_text_before_it_goes(monitoring, prot
     assert Minutes.objects.get().text == f"{ERASED} spoke."
 
 
+@pytest.mark.slow
 def test_a_name_in_a_text_goes_from_its_page_too_which_can_be_submitted_anew(monitoring, protection, cast, lead):
     person = registers.enter(row=Person(name="Zoé Nurse"), by=BY)
     edition = approval_rounds.draft(cast, "Zoé Nurse leads. Every child is heard.")
@@ -126,6 +128,7 @@ def test_a_name_in_a_text_goes_from_its_page_too_which_can_be_submitted_anew(mon
     assert integrity.verify().problems == ()
 
 
+@pytest.mark.slow
 def test_what_a_body_decided_on_a_text_is_confirmed_and_corrected_after_a_name_was_erased_from_it(
     monitoring, protection, cast
 ):
@@ -150,6 +153,7 @@ def test_what_a_body_decided_on_a_text_is_confirmed_and_corrected_after_a_name_w
     assert integrity.verify().problems == ()
 
 
+@pytest.mark.slow
 def test_a_text_that_was_changed_past_an_erasure_is_decided_on_by_nobody(monitoring, protection, cast):
     person = registers.enter(row=Person(name="Nia Nurse"), by=BY)
     edition = approval_rounds.draft(cast, "Nia Nurse leads. Every child is heard.")

@@ -112,6 +112,7 @@ class TestMinorAndMaterial:
         assert Decision.objects.filter(body=send.body).count() == 1
         assert integrity.verify().is_whole
 
+    @pytest.mark.slow
     def test_a_clerk_who_finds_it_material_starts_it_at_the_first_body(self, send, wellbeing, edition, submission):
         again = resubmitted(send, edition)
 
@@ -146,6 +147,7 @@ class TestMinorAndMaterial:
 
         refused("was not referred back", amend_actions.resubmit_as_minor, edition=first, reason="A slip.", by=send.lead)
 
+    @pytest.mark.slow
     def test_a_second_minor_change_follows_the_first(self, send, wellbeing, edition, submission):
         first = resubmitted(send, edition)
         amend_actions.agree_minor(passage=first.passage, by=wellbeing.clerk)
@@ -160,6 +162,7 @@ class TestMinorAndMaterial:
         assert approval_status.adopted_pin(edition) == second.pin
 
 
+@pytest.mark.slow
 def test_a_pin_that_says_it_amends_another_stands_for_nothing_by_that(send, wellbeing, edition, submission):
     """What only claims to be a minor amendment is honoured by nothing."""
     decide(send, edition)
@@ -192,6 +195,7 @@ class TestInTheMeeting:
         assert decision.pin.amends == submission.pin
         assert waiting(edition).pin == decision.pin
 
+    @pytest.mark.slow
     def test_the_bodies_before_it_are_asked_again_and_it_is_not(self, send, wellbeing, edition, submission):
         decide(send, edition)
         decision = amend(send, wellbeing, edition)
@@ -205,6 +209,7 @@ class TestInTheMeeting:
         assert approval_status.adopted_pin(edition) == decision.pin
         assert Decision.objects.filter(body=wellbeing.body).count() == 1
 
+    @pytest.mark.slow
     def test_minutes_corrected_meanwhile_leave_the_edition_where_it_is(self, send, wellbeing, edition, submission):
         first = decide(send, edition)
         amend(send, wellbeing, edition)
@@ -220,6 +225,7 @@ class TestInTheMeeting:
         assert page.locked
         assert page.current_workflow_task.body == send.body
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("is_decided", [False, True])
     def test_the_body_that_is_asked_again_corrects_only_the_record_of_what_it_decided_first(
         self, send, wellbeing, edition, submission, is_decided
@@ -241,6 +247,7 @@ class TestInTheMeeting:
         else:
             assert (waiting(edition).body, waiting(edition).pin) == (send.body, amended)
 
+    @pytest.mark.slow
     def test_who_is_asked_again_may_change_it_again_and_then_the_other_looks(
         self, send, wellbeing, edition, submission
     ):
@@ -252,6 +259,7 @@ class TestInTheMeeting:
         decide(wellbeing, edition)
         assert approval_status.adopted_pin(edition) == last.pin
 
+    @pytest.mark.slow
     def test_where_the_route_lets_it_the_amendment_stands_alone(self, send, wellbeing):
         edition = draft(send, slug="2030")
         submit(edition, route(send, wellbeing, amending=RouteStage.Amending.ALONE, named="Alone"), send)
@@ -336,6 +344,7 @@ class TestASlip:
         assert approval_status.public_pin(edition) == amended
         assert integrity.verify().is_whole
 
+    @pytest.mark.slow
     def test_it_stands_when_the_minutes_of_that_body_are_corrected(
         self, send, wellbeing, edition, submission, approved
     ):
@@ -359,6 +368,7 @@ class TestASlip:
 
         assert refusals == ["It is about another decision: record it anew from there."]
 
+    @pytest.mark.slow
     def test_recorded_otherwise_than_it_was_decided_it_is_put_right_until_it_is_confirmed(
         self, send, wellbeing, edition, submission, approved
     ):
@@ -407,6 +417,7 @@ class TestASlip:
             decided_by=send.lead,
         )
 
+    @pytest.mark.slow
     def test_two_slips_follow_each_other(self, send, wellbeing, edition, submission, approved):
         pins = []
         for words in ("Every child is heard!", "Every child is heard?"):

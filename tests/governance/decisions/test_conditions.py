@@ -124,6 +124,7 @@ def test_any_other_condition_lets_it_go_on(send, wellbeing, edition, submission)
     assert waiting(edition).body == wellbeing.body
 
 
+@pytest.mark.slow
 def test_the_page_of_an_edition_that_waits_says_for_which_condition_and_leads_there(send, edition, submission):
     owed = approved_with(send, edition, suspensive=True)
 
@@ -137,6 +138,7 @@ def test_the_page_of_an_edition_that_waits_says_for_which_condition_and_leads_th
     assert "Confirm the decision" not in now
 
 
+@pytest.mark.slow
 def test_two_suspensive_conditions_must_both_be_met(send, wellbeing, edition, submission):
     one = condition(suspensive=True, discharging=Condition.Discharging.CHAIR)
     decision = decide(send, edition, CONDITIONS, conditions=[one, one])
@@ -148,6 +150,7 @@ def test_two_suspensive_conditions_must_both_be_met(send, wellbeing, edition, su
     assert waiting(edition).body == wellbeing.body
 
 
+@pytest.mark.slow
 def test_at_the_last_stage_it_holds_up_the_adoption(send, wellbeing, edition, submission):
     decide(send, edition)
     owed = approved_with(wellbeing, edition, suspensive=True, discharging=Condition.Discharging.CHAIR)
@@ -295,6 +298,7 @@ def test_it_is_met_once_and_not_before_it_is_confirmed(send, edition, submission
     refused("is met already", conditions.discharge_condition, **recording | {"condition": owed})
 
 
+@pytest.mark.slow
 def test_evidence_that_does_not_do_leaves_it_open_for_another(send, edition, submission):
     owed = approved_with(send, edition, discharging=Condition.Discharging.CHAIR)
 
@@ -307,6 +311,7 @@ def test_evidence_that_does_not_do_leaves_it_open_for_another(send, edition, sub
     assert owed.state == ConditionState.MET
 
 
+@pytest.mark.slow
 def test_a_text_changed_to_meet_it_goes_on_in_the_place_of_the_old(send, wellbeing, edition, submission):
     owed = approved_with(send, edition, suspensive=True, discharging=Condition.Discharging.CHAIR)
     write(edition, "Every child is heard, at a cost that is agreed.", author=send.lead)
@@ -321,6 +326,7 @@ def test_a_text_changed_to_meet_it_goes_on_in_the_place_of_the_old(send, wellbei
     assert integrity.verify().is_whole
 
 
+@pytest.mark.slow
 def test_once_another_body_has_the_text_it_no_longer_changes(send, wellbeing, edition, submission):
     owed = approved_with(send, edition, suspensive=False)
     write(edition, "Every child is heard, at a cost that is agreed.", author=send.lead)
@@ -341,6 +347,7 @@ def test_the_register_says_what_is_due_and_what_is_late(send, edition, submissio
     assert decision_selectors.conditions() == []
 
 
+@pytest.mark.slow
 def test_conditions_of_a_text_that_was_given_up_are_no_longer_owed(send, edition, submission):
     """Nor does who owned them stay in the record for their sake."""
     treasurer = person("The treasurer")
@@ -354,6 +361,7 @@ def test_conditions_of_a_text_that_was_given_up_are_no_longer_owed(send, edition
     assert erasure_scope.duties(treasurer) == []
 
 
+@pytest.mark.slow
 def test_conditions_of_a_text_that_set_out_anew_in_other_words_are_no_longer_owed(
     send, wellbeing, route, edition, submission
 ):
@@ -367,6 +375,7 @@ def test_conditions_of_a_text_that_set_out_anew_in_other_words_are_no_longer_owe
     assert decision_selectors.conditions() == []
 
 
+@pytest.mark.slow
 def test_conditions_of_an_entry_recorded_anew_are_no_longer_owed(send, item):
     first = record(send, item, CONDITIONS)
 
@@ -376,6 +385,7 @@ def test_conditions_of_an_entry_recorded_anew_are_no_longer_owed(send, item):
     assert first.conditions.get().state == ConditionState.LAPSED
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", [Decision.Kind.RESCISSION, Decision.Kind.CORRECTION])
 def test_a_condition_that_was_not_met_after_all_is_owed_again(send, edition, submission, kind):
     owed = approved_with(send, edition, suspensive=False, discharging=Condition.Discharging.CHAIR)
@@ -390,6 +400,7 @@ def test_a_condition_that_was_not_met_after_all_is_owed_again(send, edition, sub
     assert integrity.verify().is_whole
 
 
+@pytest.mark.slow
 def test_a_text_that_met_a_condition_stands_when_a_word_of_that_record_is_put_right(send, wellbeing, submission):
     edition = submission.passage.edition
     decide(send, edition)
@@ -404,6 +415,7 @@ def test_a_text_that_met_a_condition_stands_when_a_word_of_that_record_is_put_ri
     assert approval_status.public_pin(Edition.objects.get(pk=edition.pk)) == amended
 
 
+@pytest.mark.slow
 def test_what_the_edition_waited_for_is_not_found_unmet_once_it_went_on(send, edition, submission):
     owed = approved_with(send, edition, suspensive=True, discharging=Condition.Discharging.CHAIR)
     taking_back = {"kind": Decision.Kind.RESCISSION, "concerns": meet(send, owed), "reasons": "It was another letter."}
@@ -411,6 +423,7 @@ def test_what_the_edition_waited_for_is_not_found_unmet_once_it_went_on(send, ed
     refused("The edition went on when condition 1 was met", record, before=send, agenda_item=item(send), **taking_back)
 
 
+@pytest.mark.slow
 def test_what_was_asked_of_an_earlier_text_holds_up_neither_the_next_nor_an_erasure(send, route, edition, submission):
     """Nobody can meet it any more."""
     owed = approved_with(send, edition, suspensive=True)

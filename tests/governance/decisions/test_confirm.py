@@ -136,6 +136,7 @@ class TestByLink:
         assert "Confirm that this was resolved" in page.content.decode()
         assert not Confirmation.objects.filter(decision=decision).exists()
 
+    @pytest.mark.slow
     def test_a_correction_of_the_minutes_is_not_shown_as_a_decision_of_its_own(
         self, client, by_link, sent, django_capture_on_commit_callbacks
     ):
@@ -186,6 +187,7 @@ class TestByLink:
         with clock(now + throttling.REST):
             assert client.post(address, typed | CONFIRMS).status_code == 200
 
+    @pytest.mark.slow
     def test_wrong_codes_at_many_links_are_counted_together_and_a_right_one_clears_them(self, client, sent):
         _, address, typed = sent
         others = [reverse("governance:decision-confirm", args=[number]) for number in range(10**6, 10**6 + 4)]

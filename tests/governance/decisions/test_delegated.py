@@ -181,6 +181,7 @@ class TestTheResolutionThatGivesThePower:
 
         refused("so it gives no power", decide_between_meetings, **self.resting_on(send, delegation))
 
+    @pytest.mark.slow
     def test_what_is_not_carried_gives_none_and_none_ends_before_it_began(self, client, send):
         listed = item(send)
         power = {"delegates": Basis.CHAIRS_ACTION}
@@ -364,6 +365,7 @@ def test_what_is_open_follows_from_the_legal_kind_of_the_body(db, kind, basis, b
     )
 
 
+@pytest.mark.slow
 @given(data=st.data())
 @settings(max_examples=examples(60), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
 def test_whatever_is_let_through_had_the_power(every_kind, data):
@@ -477,6 +479,7 @@ class TestInPrivate:
         assert f"Date {day:%-d %B %Y}" in shown
         assert "(paragraph 3 of Schedule 12A). It is a bid." in shown
 
+    @pytest.mark.slow
     def test_it_is_opened_on_its_page_with_a_reason_and_stays_as_it_was_recorded(self, client, send, wellbeing):
         decision = settle(send, decided(send, **self.PRIVATELY))
         before = Decision.objects.filter(pk=decision.pk).values().get()
@@ -504,6 +507,7 @@ class TestInPrivate:
             "was not taken in private", private_session.open_decision, decision=decision, reason="Again", by=send.clerk
         )
 
+    @pytest.mark.slow
     def test_one_on_a_private_text_is_opened_with_it(self, client, send, submission, monitoring):
         decision = settle(send, decided(send, submission=submission, **self.PRIVATELY))
         assert self.SECRET not in client.get("/decisions.json").content.decode()

@@ -193,6 +193,7 @@ def test_a_board_short_of_its_quorum_cannot_decide(send, outcome):
     assert record(short, item, outcome).quorum["met"] is True
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("outcome", [Outcome.NOTED, Outcome.DEFERRED])
 def test_a_board_short_of_its_quorum_may_note_and_defer_and_nothing_follows(send, outcome):
     short = board("Forum", rule={"at_least": 2}, seats=[Seat.NHS])
@@ -207,6 +208,7 @@ def test_a_board_short_of_its_quorum_may_note_and_defer_and_nothing_follows(send
     assert waiting(edition).pk == item.submission_id
 
 
+@pytest.mark.slow
 def test_what_was_recommended_is_not_what_too_few_noted(client, db):
     short = board("Forum", rule={"at_least": 2}, seats=(Seat.NHS, Seat.SCHOOL))
     meeting = on_the_agenda(short, held=False).meeting
@@ -268,6 +270,7 @@ def test_until_it_is_confirmed_the_recorder_replaces_an_entry_and_both_stay(send
     confirm.confirm_decision(decision=second, by=send.chair)
 
 
+@pytest.mark.slow
 def test_when_its_recorder_has_left_another_clerk_replaces_an_entry(send, item):
     first = record(send, item, Outcome.REJECTED)
     successor = making_person("The next clerk")
@@ -435,6 +438,7 @@ def test_t03_what_goes_on_is_the_draft_as_pinned(send):
     assert "Written afterwards." not in submission.pin.html
 
 
+@pytest.mark.slow
 def test_who_leaves_after_a_confirmed_item_is_still_written_down(send, submission):
     """The chair confirms the first item while the meeting goes on; somebody leaves before the next."""
     item = on_the_agenda(send, submission, days_ago=1)
@@ -451,6 +455,7 @@ def test_who_leaves_after_a_confirmed_item_is_still_written_down(send, submissio
     assert [each.pk for each in attendance_rules.entitled(after)] == [head.pk]
 
 
+@pytest.mark.slow
 def test_nobody_is_added_to_those_who_counted_for_a_confirmed_item(send, item):
     nurse, head = member(send.body, Seat.NHS, "A nurse"), member(send.body, Seat.SCHOOL, "A head")
     attend(item, send.clerk, nurse)

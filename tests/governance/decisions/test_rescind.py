@@ -81,6 +81,7 @@ def about(first, kind=CORRECTION):
 CORRECTING = Outcome.APPROVED
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", [RESCISSION, CORRECTION])
 def test_who_reads_what_no_longer_holds_is_led_to_what_was_decided_then(client, send, kind):
     first = settle(send, record(send, item(send)))
@@ -89,6 +90,7 @@ def test_who_reads_what_no_longer_holds_is_led_to_what_was_decided_then(client, 
     assert f'href="{then.get_absolute_url()}"' in client.get(first.get_absolute_url()).content.decode()
 
 
+@pytest.mark.slow
 def test_what_waited_to_be_confirmed_while_the_decision_was_rescinded_changes_nothing(send, edition, submission):
     first = decide(send, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[condition(discharging="chair")])
     met = record_met(send, first.conditions.get())
@@ -103,6 +105,7 @@ def test_what_waited_to_be_confirmed_while_the_decision_was_rescinded_changes_no
     assert not decision_selectors.confirmations_overdue(on=in_a_year).exists()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("outcome", [Outcome.APPROVED, Outcome.REJECTED])
 def test_what_the_next_body_decided_moves_nothing_once_the_first_took_its_decision_back(
     send, wellbeing, edition, submission, outcome
@@ -158,6 +161,7 @@ def test_to_note_a_motion_to_rescind_takes_nothing_back(send):
     )
 
 
+@pytest.mark.slow
 def test_what_was_recorded_without_a_quorum_before_that_was_refused_is_not_confirmed(three, quorate, monkeypatch):
     first = settle(three, record(three, quorate(three, 2)))
     with monkeypatch.context() as before:
@@ -170,6 +174,7 @@ def test_what_was_recorded_without_a_quorum_before_that_was_refused_is_not_confi
     assert [sentence[:20] for sentence in found] == ["To rescind is approv", "The quorum was not m"]
 
 
+@pytest.mark.slow
 def test_too_few_are_not_offered_to_rescind_or_correct(three, quorate):
     settle(three, record(three, quorate(three, 2)))
 
@@ -200,6 +205,7 @@ class TestRescission:
             SubmissionState.WITHDRAWN,
         }
 
+    @pytest.mark.slow
     def test_before_its_day_the_adoption_falls(self, send, wellbeing, edition):
         adoption = adopt(send, wellbeing, edition, after_days=14)
 
@@ -223,6 +229,7 @@ class TestRescission:
         assert document_selectors.shelf(edition.document).in_force is None
         assert integrity.verify().is_whole
 
+    @pytest.mark.slow
     def test_after_it_went_back_a_new_passage_can_begin(self, send, wellbeing, route, edition, submission):
         later(send, decide(send, edition), RESCISSION)
         edition.refresh_from_db()
@@ -230,6 +237,7 @@ class TestRescission:
 
         assert submit(edition, route, send).passage.number == 2
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("outcome", [Outcome.REJECTED, Outcome.WITHDRAWN])
     def test_what_the_body_ended_its_authors_submit_again_once_it_rescinds_that(
         self, send, route, edition, submission, outcome
@@ -242,6 +250,7 @@ class TestRescission:
         assert edition.state == EditionState.DRAFTING
         assert submit(edition, route, send).passage.number == 2
 
+    @pytest.mark.slow
     def test_what_another_body_rejected_since_stays_rejected(self, send, wellbeing, edition, submission):
         first = decide(send, edition)
         decide(wellbeing, edition, Outcome.REJECTED)
@@ -251,6 +260,7 @@ class TestRescission:
         edition.refresh_from_db()
         assert edition.state == EditionState.REJECTED
 
+    @pytest.mark.slow
     def test_refused_nothing_follows(self, send, wellbeing, edition):
         adoption = adopt(send, wellbeing, edition)
 
@@ -259,6 +269,7 @@ class TestRescission:
         edition.refresh_from_db()
         assert edition.state == EditionState.IN_FORCE
 
+    @pytest.mark.slow
     def test_its_conditions_are_no_longer_owed(self, send, wellbeing, edition, submission):
         first = decide(send, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[condition()])
 
@@ -283,12 +294,14 @@ class TestRescission:
             refused("Say which decision", record_decision, **of_send | kind)
             refused("Say why the body", record_decision, **of_send | kind | {"reasons": " "}, concerns=confirmed)
 
+    @pytest.mark.slow
     def test_what_no_longer_holds_is_not_taken_back_again(self, send):
         first = settle(send, record(send, item(send)))
         later(send, first, RESCISSION)
 
         refused("no longer holds", record_decision, **recording(send, kind=RESCISSION, concerns=first))
 
+    @pytest.mark.slow
     def test_what_was_corrected_is_rescinded_as_it_was_corrected(self, client, send, edition, submission):
         """Also where both were resolved in one evening, and the correction was confirmed first."""
         first = decide(send, edition)
@@ -319,6 +332,7 @@ class TestCorrection:
         assert (found.corrected_by, found.is_struck_through) == (right, True)
         assert approval_status.acceptances(submission.passage) == {}
 
+    @pytest.mark.slow
     def test_what_was_deferred_and_recorded_as_approved_waits_for_that_body_again(
         self, send, wellbeing, edition, submission
     ):
@@ -335,6 +349,7 @@ class TestCorrection:
         assert approval_status.public_pin(edition) == submission.pin
         assert integrity.verify().is_whole
 
+    @pytest.mark.slow
     def test_what_was_approved_and_recorded_on_a_condition_waits_for_it_no_more(
         self, send, wellbeing, edition, submission
     ):
@@ -345,6 +360,7 @@ class TestCorrection:
         assert waiting(edition).body == wellbeing.body
         assert decision_selectors.conditions() == []
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("others", [[], [condition(text="That it is printed.", suspensive=True)]])
     def test_a_condition_that_the_edition_need_not_wait_for_holds_it_up_no_more(
         self, send, wellbeing, edition, submission, others
@@ -356,6 +372,7 @@ class TestCorrection:
 
         assert waiting(edition).body == wellbeing.body
 
+    @pytest.mark.slow
     def test_the_day_from_which_an_adopted_edition_is_in_force_is_put_right_with_the_minutes(
         self, send, wellbeing, edition
     ):
@@ -367,6 +384,7 @@ class TestCorrection:
         edition.refresh_from_db()
         assert (edition.state, edition.effective_on) == (EditionState.ADOPTED, meant)
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("outcome", [Outcome.DEFERRED, Outcome.APPROVED])
     def test_what_was_put_off_and_approved_since_rests_on_the_approval(
         self, send, wellbeing, edition, submission, outcome
@@ -379,6 +397,7 @@ class TestCorrection:
         decide(wellbeing, edition)
         assert (edition.state, approval_status.public_pin(edition)) == (EditionState.IN_FORCE, submission.pin)
 
+    @pytest.mark.slow
     def test_minutes_that_were_right_at_first_send_the_edition_on_again(self, send, wellbeing, edition, submission):
         wrongly = later(send, decide(send, edition), CORRECTION, Outcome.REFERRED_BACK)
 
@@ -388,6 +407,7 @@ class TestCorrection:
         decide(wellbeing, edition)
         assert edition.state == EditionState.IN_FORCE
 
+    @pytest.mark.slow
     def test_a_text_that_was_taken_back_stays_with_its_authors(self, send, wellbeing, edition, submission):
         put_off = decide(send, edition, Outcome.DEFERRED)
         submit_actions.take_back_edition(edition=edition, reason="The figures are old.", by=send.lead)
@@ -397,6 +417,7 @@ class TestCorrection:
         edition.refresh_from_db()
         assert edition.state == EditionState.DRAFTING
 
+    @pytest.mark.slow
     def test_no_correction_gives_an_edition_in_force_a_later_day(self, send, wellbeing, edition):
         adoption = adopt(send, wellbeing, edition)
         in_ten_weeks = timezone.localdate() + timedelta(days=70)
@@ -407,6 +428,7 @@ class TestCorrection:
             **recording(wellbeing, effective_on=in_ten_weeks, **about(adoption)),
         )
 
+    @pytest.mark.slow
     def test_a_condition_that_was_met_stays_met_and_the_edition_in_force(self, send, wellbeing, edition, submission):
         owed = condition(suspensive=True, discharging=Condition.Discharging.CHAIR)
         conditional = Outcome.APPROVED_WITH_CONDITIONS
@@ -434,6 +456,7 @@ class TestCorrection:
 
         assert why_not_recorded(agenda_item=item(send), by=send.clerk, **owed, **about(first)) == []
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("recorded", [Outcome.REJECTED, Outcome.WITHDRAWN])
     def test_what_was_approved_and_recorded_otherwise_goes_on(self, send, wellbeing, edition, submission, recorded):
         wrong = decide(send, edition, recorded)
@@ -448,6 +471,7 @@ class TestCorrection:
         assert approval_status.public_pin(edition) == submission.pin
         assert integrity.verify().is_whole
 
+    @pytest.mark.slow
     def test_words_put_right_change_nothing_else(self, send, wellbeing, edition):
         adoption = adopt(send, wellbeing, edition)
         pin = approval_status.public_pin(edition)
@@ -458,6 +482,7 @@ class TestCorrection:
         assert edition.state == EditionState.IN_FORCE
         assert approval_status.public_pin(edition) == pin
 
+    @pytest.mark.slow
     def test_the_first_quorum_carries_the_outcome_and_its_own_the_correction(self, client, quorate, three):
         quorate(three, 3)
         first = settle(three, record(three, quorate(three, 3), Outcome.REJECTED))
@@ -476,6 +501,7 @@ class TestCorrection:
 
         assert any("so it should have read noted or deferred" in sentence for sentence in found)
 
+    @pytest.mark.slow
     def test_in_force_it_lapses_when_it_was_never_approved(self, send, wellbeing, edition):
         adoption = adopt(send, wellbeing, edition)
 
@@ -538,6 +564,7 @@ REFERRED_BACK, REJECTED, WITHDRAWN = Outcome.REFERRED_BACK, Outcome.REJECTED, Ou
 BEFORE_A_BODY, A_DRAFT = EditionState.IN_GOVERNANCE, EditionState.DRAFTING
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("recorded", "since", "what_follows"),
     [
@@ -602,6 +629,7 @@ def test_minutes_put_right_move_an_edition_as_if_that_had_been_recorded(
             assert (edition.state, [each.body.name for each in wait]) == expected, meant
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("meant", [APPROVED, REJECTED])
 def test_the_next_agenda_asks_no_more_for_what_was_decided_before_as_the_minutes_say_now(
     client, send, edition, submission, meant
@@ -617,6 +645,7 @@ def test_the_next_agenda_asks_no_more_for_what_was_decided_before_as_the_minutes
     assert "it is not before this meeting any more" in client.get(page).content.decode()
 
 
+@pytest.mark.slow
 def test_an_item_of_a_meeting_that_broke_off_is_not_withdrawn_when_the_next_decided_it(send, edition, submission):
     not_taken = item(send, submission)
     in_a_week = timezone.now() + timedelta(days=7)
@@ -642,6 +671,7 @@ def changed_by_the_next(send, wellbeing, edition):
     return amended
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("meant", "state", "asked"), [(APPROVED, EditionState.ADOPTED, []), (DEFERRED, BEFORE_A_BODY, [FIRST])]
 )
@@ -669,6 +699,7 @@ def changed_for_the_next(send, wellbeing, edition):
     return amend.resubmit_as_minor(edition=edition, reason="Parents are named.", by=send.lead).pin
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("changed", [changed_by_the_next, changed_for_the_next])
 def test_what_waits_for_its_body_again_is_the_text_as_it_was_changed_since(send, wellbeing, changed):
     edition = draft(send, slug="2030")
@@ -682,6 +713,7 @@ def test_what_waits_for_its_body_again_is_the_text_as_it_was_changed_since(send,
     assert (asked.body, asked.pin) == (send.body, by_now)
 
 
+@pytest.mark.slow
 def test_who_let_a_minor_change_go_on_is_not_asked_about_it_when_the_next_decides_again(send, wellbeing, edition):
     decide(send, edition)
     changed = changed_for_the_next(send, wellbeing, edition)
@@ -695,6 +727,7 @@ def test_who_let_a_minor_change_go_on_is_not_asked_about_it_when_the_next_decide
     assert (edition.state, approval_status.public_pin(edition)) == (EditionState.IN_FORCE, changed)
 
 
+@pytest.mark.slow
 def test_what_the_body_changed_itself_falls_with_its_decision(send, edition, submission):
     agenda_item = item(send, submission)
     write(edition, "Every child and every parent is heard.", author=send.lead)
@@ -706,6 +739,7 @@ def test_what_the_body_changed_itself_falls_with_its_decision(send, edition, sub
     assert waiting(edition).pin == submission.pin
 
 
+@pytest.mark.slow
 @pytest.mark.django_db
 @pytest.mark.parametrize(("kind", "says"), [(RESCISSION, "rescinded since"), (CORRECTION, "corrected since")])
 def test_every_public_list_says_that_it_was_taken_back(client, send, kind, says):
@@ -735,6 +769,7 @@ def test_a_list_knows_what_was_taken_back_without_asking_again(send, django_asse
     assert (told[first.pk], Decision.objects.get(pk=first.pk).taken_back) == ("rescinded since", "rescinded since")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", [RESCISSION, CORRECTION])
 def test_nothing_is_taken_back_at_an_earlier_meeting(send, kind):
     first = settle(send, record(send, item(send)))

@@ -160,6 +160,7 @@ def test_the_signed_sheet_form_shows_the_shortfall():
     assert f"{NO_PAPERS} Reason given: {REASON}" in officers.words(response)
 
 
+@pytest.mark.slow
 def test_a_program_that_gives_no_reason_still_records_the_decision(send, item, client):
     decision = making.settle(send, making.record(send, item))
 
@@ -190,6 +191,7 @@ def test_a_decision_between_meetings_needs_a_reason_for_a_missing_implication(se
     ]
 
 
+@pytest.mark.slow
 def test_discharging_a_condition_at_a_meeting_without_papers_needs_a_reason(send, edition, submission):
     condition = making.decide(send, edition, Outcome.APPROVED_WITH_CONDITIONS).conditions.get()
     data = {"agenda_item": making.item(send).pk, "is_met": "approved", "wording": "Met.", "evidence": "A letter."}
@@ -227,6 +229,7 @@ def test_an_exempt_decision_states_the_shortfall_but_not_the_reason(client):
         assert REASON not in output
 
 
+@pytest.mark.slow
 def test_the_reason_can_be_withheld_and_erased(send, item, monitoring, protection, client):
     decision = making.settle(send, making.record(send, item, shortfall_reason=REASON))
     target = {"subject": decision, "part": "shortfall_reason"}

@@ -77,6 +77,7 @@ def corrected(before, decision):
     return settle(before, record(before, item(before), MISTAKE, **said))
 
 
+@pytest.mark.slow
 def test_of_what_nobody_decided_nobody_is_said_to_have_decided_it(client, send):
     first = settle(send, decided(send))
     assert "The chair decided this." in client.get(first.get_absolute_url()).content.decode()
@@ -87,6 +88,7 @@ def test_of_what_nobody_decided_nobody_is_said_to_have_decided_it(client, send):
         assert "decided this." not in client.get(each.get_absolute_url()).content.decode()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("outcome", [Outcome.APPROVED, Outcome.REJECTED])
 def test_its_text_waits_for_the_body_as_before_once_that_is_confirmed(send, wellbeing, edition, submission, outcome):
     mistake = struck_out(send, decided(send, submission=submission, outcome=outcome))
@@ -181,6 +183,7 @@ class TestWhatWasSaidToBeDecidedInPrivate:
             before, submission=submission, title=title, wording=f"{title}.", privacy=self.PRIVACY, **safe, **changed
         )
 
+    @pytest.mark.slow
     def test_its_text_is_as_public_as_before_at_once(self, client, send, submission, edition):
         decision = self.decided(send, submission)
         assert not where(read(client), edition.title)
@@ -191,6 +194,7 @@ class TestWhatWasSaidToBeDecidedInPrivate:
         assert edition.document.get_absolute_url() in where(said, f"On its route: {edition.title}")
         assert where(said, self.NAME) == []
 
+    @pytest.mark.slow
     def test_its_text_is_as_public_as_before_when_the_minutes_say_so(
         self, client, send, wellbeing, submission, edition
     ):
@@ -205,6 +209,7 @@ class TestWhatWasSaidToBeDecidedInPrivate:
         assert edition.document.get_absolute_url() in where(said, f"On its route: {edition.title}")
         assert where(said, self.NAME) == []
 
+    @pytest.mark.slow
     def test_its_text_is_as_public_as_before_though_the_next_body_has_listed_it(
         self, send, wellbeing, submission, edition
     ):
@@ -215,6 +220,7 @@ class TestWhatWasSaidToBeDecidedInPrivate:
 
         assert (waiting(edition).body, waiting(edition).access) == (send.body, Access.OPEN)
 
+    @pytest.mark.slow
     def test_its_text_is_as_public_as_before_though_a_committee_had_to_give_another_ground(self, send):
         committee = board("Health Board", kind=LegalKind.COUNCIL_COMMITTEE)
         edition = draft(send, slug="2030")
@@ -232,6 +238,7 @@ class TestWhatWasSaidToBeDecidedInPrivate:
 
         assert (waiting(edition).body, waiting(edition).access) == (send.body, Access.OPEN)
 
+    @pytest.mark.slow
     def test_what_is_on_an_agenda_in_private_by_now_is_opened_with_its_item(self, send, submission, edition):
         deferred = settle(send, self.decided(send, submission, outcome=Outcome.DEFERRED))
         listed = item(send, waiting(edition), held=False)
@@ -260,6 +267,7 @@ class TestWhatWasSaidToBeDecidedInPrivate:
         submission.refresh_from_db()
         assert submission.access == Access.NOT_FOR_PUBLICATION
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("undo", [struck_out, lambda before, decision: corrected(before, settle(before, decision))])
     def test_to_open_its_text_opens_nothing_of_it(self, client, send, monitoring, route, tmp_path, undo):
         edition = draft(send, slug="2030")
@@ -278,6 +286,7 @@ class TestWhatWasSaidToBeDecidedInPrivate:
         chain.export(tmp_path / "chain")
         assert self.NAME not in (tmp_path / "chain").read_text()
 
+    @pytest.mark.slow
     def test_who_opens_its_text_reads_first_what_everyone_will_read_with_it(self, send, submission, edition):
         decision = self.decided(send, submission)
         clerk = officers.signed_in(send.clerk, role="Governance officer")
@@ -288,6 +297,7 @@ class TestWhatWasSaidToBeDecidedInPrivate:
             assert "say of that first that it was entered by mistake" in page
 
 
+@pytest.mark.slow
 def test_it_is_not_adopted_when_the_bodies_decide_later(client, send, wellbeing, submission, edition):
     mistake = settle(send, struck_out(send, decided(send, submission=submission)))
 
@@ -318,6 +328,7 @@ def test_off_the_next_agenda_it_returns_to_none(send):
     assert WorkItem.objects.get().state == WorkItem.State.DROPPED
 
 
+@pytest.mark.slow
 def test_on_an_agenda_that_is_out_it_reads_withdrawn(client, send):
     decision = decided(send)
     meeting = schedule.schedule_meeting(body=send.body, starts_at=timezone.now() + timedelta(30), by=send.clerk)
@@ -345,6 +356,7 @@ def test_its_conditions_are_owed_by_nobody(send):
     assert decision.conditions.get().state == ConditionState.LAPSED
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("strike", [struck_out, lambda before, decision: corrected(before, settle(before, decision))])
 def test_a_key_decision_is_still_to_be_taken_and_its_notice_stands(db, strike):
     executive = cabinet()
@@ -377,6 +389,7 @@ class TestOnceItWasConfirmed:
         assert correction not in Decision.objects.made()
         assert decision not in Decision.objects.made()
 
+    @pytest.mark.slow
     def test_what_was_decided_since_is_not_asked_again(self, send, wellbeing, edition, submission):
         deferred = settle(send, decided(send, submission=submission, outcome=Outcome.DEFERRED))
         decide(send, edition)
@@ -385,6 +398,7 @@ class TestOnceItWasConfirmed:
 
         assert waiting(edition).body == wellbeing.body
 
+    @pytest.mark.slow
     def test_no_text_is_compared_with_one_on_which_nobody_decided(self, send, route, edition, submission):
         decision = settle(send, decided(send, submission=submission, outcome=Outcome.REFERRED_BACK))
         write(edition, "Every child is heard now.", author=send.lead)
@@ -396,6 +410,7 @@ class TestOnceItWasConfirmed:
 
         assert text_diff.since_own_decision(send.body, pin) is None
 
+    @pytest.mark.slow
     def test_nobody_waits_for_its_notice_or_its_effect(self, client, db):
         executive = cabinet()
         officer = {"basis": Basis.DELEGATED, "decided_by": executive.lead, "alternatives": "None."}
@@ -416,6 +431,7 @@ class TestOnceItWasConfirmed:
 
         assert set(Decision.objects.made()) == {approval}
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("kind", [Decision.Kind.CORRECTION, Decision.Kind.RESCISSION])
     def test_there_is_nothing_to_correct_or_rescind_in_what_says_that_nobody_decided(self, send, kind):
         mistake = settle(send, struck_out(send, decided(send)))
@@ -466,6 +482,7 @@ def test_it_is_struck_out_on_its_page(send):
     assert ">entered by mistake</a>; that entry counts." in after
 
 
+@pytest.mark.slow
 def test_a_meeting_is_offered_it_where_something_was_decided_between_meetings(send):
     clerk = officers.signed_in(send.clerk, role="Governance officer")
     listed = item(send)

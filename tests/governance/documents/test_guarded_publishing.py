@@ -61,6 +61,7 @@ def test_an_editor_cannot_change_a_page_on_its_route(governed, root):
     assert governed.unchanged()
 
 
+@pytest.mark.slow
 def test_a_new_page_cannot_be_created_live(governed, root):
     shelf = StrategiesPage.objects.get()
     address = reverse("wagtailadmin_pages:add", args=["cms", "strategypage", shelf.pk])
@@ -72,6 +73,7 @@ def test_a_new_page_cannot_be_created_live(governed, root):
     assert governed.unchanged()
 
 
+@pytest.mark.slow
 def test_w10_no_bulk_action_touches_it(governed, root):
     before = governed.page
 
@@ -86,6 +88,7 @@ def test_w10_no_bulk_action_touches_it(governed, root):
     assert governed.unchanged()
 
 
+@pytest.mark.slow
 def test_no_bulk_action_on_the_pages_above_touches_it(governed, root):
     before = governed.page.live
 
@@ -97,6 +100,7 @@ def test_no_bulk_action_on_the_pages_above_touches_it(governed, root):
     assert governed.unchanged()
 
 
+@pytest.mark.slow
 def test_no_view_of_the_admin_unpublishes_deletes_moves_or_unlocks_it(governed, root):
     before = governed.page
 
@@ -111,6 +115,7 @@ def test_no_view_of_the_admin_unpublishes_deletes_moves_or_unlocks_it(governed, 
     assert governed.unchanged()
 
 
+@pytest.mark.slow
 def test_the_admin_makes_no_live_copy(governed, root):
     for choice in ("publish_copies", "alias"):
         root.post(
@@ -127,6 +132,7 @@ def test_the_admin_makes_no_live_copy(governed, root):
     assert governed.unchanged()
 
 
+@pytest.mark.slow
 def test_an_editor_may_copy_the_text_into_a_new_draft(governed, root):
     root.post(
         reverse("wagtailadmin_pages:copy", args=[governed.page.pk]),
@@ -156,6 +162,7 @@ def test_w22_a_schedule_does_not_publish_and_does_not_stop_other_pages(governed)
     assert governed.unchanged()
 
 
+@pytest.mark.slow
 def test_an_expiry_takes_nothing_from_the_public(governed):
     Page.objects.filter(pk=governed.page.pk).update(live=True, expire_at=timezone.now() - timedelta(minutes=5))
 
@@ -185,6 +192,7 @@ def api(governed, settings):
     return call
 
 
+@pytest.mark.slow
 def test_w10_a_superuser_cannot_publish_unpublish_or_delete_through_the_api(governed, api):
     before = governed.page.live
 
@@ -195,6 +203,7 @@ def test_w10_a_superuser_cannot_publish_unpublish_or_delete_through_the_api(gove
     assert governed.unchanged()
 
 
+@pytest.mark.slow
 def test_a_superuser_cannot_move_or_copy_it_live_through_the_api(governed, api):
     moved = api("post", "actions/move/", {"destination_id": HomePage.objects.get().pk})
     copied = api("post", "actions/copy/", {"destination_id": StrategiesPage.objects.get().pk, "slug": "copy"})
@@ -212,12 +221,14 @@ def test_a_superuser_cannot_publish_an_edit_through_the_api(governed, api):
     assert governed.unchanged()
 
 
+@pytest.mark.slow
 def test_w14_an_old_draft_brought_back_through_the_api_is_a_draft(governed, api):
     api("post", "actions/revert/", {"revision_id": governed.page.revisions.earliest("pk").pk})
 
     assert governed.unchanged()
 
 
+@pytest.mark.slow
 def test_the_publish_action_is_refused_to_a_superuser(governed, root):
     user = governed_page.get_user_model().objects.get(email="root@example.org")
     action = action_registry.get_action_class(Page, "publish")
@@ -231,6 +242,7 @@ def test_the_publish_action_is_refused_to_a_superuser(governed, root):
 # A shell
 
 
+@pytest.mark.slow
 def test_a_revision_published_from_a_shell_is_refused(governed):
     with pytest.raises(PermissionDenied):
         governed.draft.publish()
@@ -238,6 +250,7 @@ def test_a_revision_published_from_a_shell_is_refused(governed):
     assert governed.unchanged()
 
 
+@pytest.mark.slow
 def test_skipping_permission_checks_does_not_skip_the_record(governed):
     with pytest.raises(PermissionDenied):
         governed.page.publish(governed.draft, skip_permission_checks=True)
@@ -245,6 +258,7 @@ def test_skipping_permission_checks_does_not_skip_the_record(governed):
     assert governed.unchanged()
 
 
+@pytest.mark.slow
 def test_publishing_through_the_base_page_changes_nothing(governed):
     base = Page.objects.get(pk=governed.page.pk)
 
@@ -255,12 +269,14 @@ def test_publishing_through_the_base_page_changes_nothing(governed):
     assert governed.unchanged()
 
 
+@pytest.mark.slow
 def test_updating_live_changes_nothing(governed):
     StrategyPage.objects.filter(pk=governed.page.pk).update(live=True, title=governed_page.SLIPPED_IN, summary="New")
 
     assert governed.unchanged()
 
 
+@pytest.mark.slow
 def test_saving_a_live_page_changes_nothing(governed):
     page = governed.page
     page.live, page.title, page.body = True, governed_page.SLIPPED_IN, body_of(governed_page.SLIPPED_IN)
@@ -269,6 +285,7 @@ def test_saving_a_live_page_changes_nothing(governed):
     assert governed.unchanged()
 
 
+@pytest.mark.slow
 def test_unpublishing_from_a_shell_is_refused_and_the_base_page_harmless(governed):
     with pytest.raises(PermissionDenied):
         governed.page.unpublish()
@@ -277,6 +294,7 @@ def test_unpublishing_from_a_shell_is_refused_and_the_base_page_harmless(governe
     assert governed.unchanged()
 
 
+@pytest.mark.slow
 def test_moving_it_in_a_shell_changes_nothing(governed):
     address = governed.edition.get_absolute_url()
     Page.objects.filter(pk=governed.page.pk).update(live=True)
@@ -289,6 +307,7 @@ def test_moving_it_in_a_shell_changes_nothing(governed):
     assert governed.unchanged()
 
 
+@pytest.mark.slow
 def test_w11_deleting_the_page_is_refused(governed):
     with pytest.raises(ProtectedError):
         Page.objects.get(pk=governed.page.pk).delete()
@@ -296,6 +315,7 @@ def test_w11_deleting_the_page_is_refused(governed):
     assert governed.unchanged()
 
 
+@pytest.mark.slow
 def test_deleting_the_pages_above_is_refused(governed):
     with pytest.raises(ProtectedError):
         StrategiesPage.objects.get().delete()
@@ -315,6 +335,7 @@ def _copies(governed):
     yield page.create_alias(parent=home, update_slug="aliased")
 
 
+@pytest.mark.slow
 def test_a_live_copy_shows_nothing(governed):
     copy, _ = _copies(governed)
 
@@ -324,6 +345,7 @@ def test_a_live_copy_shows_nothing(governed):
     assert governed.unchanged()
 
 
+@pytest.mark.slow
 def test_an_alias_leads_to_the_edition_if_that_is_public(governed):
     _, alias = _copies(governed)
 
@@ -337,6 +359,7 @@ def test_an_alias_leads_to_the_edition_if_that_is_public(governed):
     assert governed.unchanged()
 
 
+@pytest.mark.slow
 def test_a_translation_shows_nothing_of_its_own(governed):
     Page.objects.filter(pk=governed.page.pk).update(live=True)
     welsh = governed.page.copy_for_translation(Locale.objects.create(language_code="cy"), copy_parents=True)
@@ -354,6 +377,7 @@ def test_a_translation_shows_nothing_of_its_own(governed):
     assert governed.unchanged()
 
 
+@pytest.mark.slow
 def test_the_sitemap_and_the_pages_address_lead_to_the_edition_only(governed):
     page = governed.page
     entries = page.get_sitemap_urls()
@@ -363,6 +387,7 @@ def test_the_sitemap_and_the_pages_address_lead_to_the_edition_only(governed):
     assert bool(entries) == (governed.edition.state == EditionState.IN_FORCE)
 
 
+@pytest.mark.slow
 def test_editors_still_see_the_draft(governed, root):
     response = root.get(reverse("wagtailadmin_pages:view_draft", args=[governed.page.pk]))
 
@@ -370,5 +395,6 @@ def test_editors_still_see_the_draft(governed, root):
     assert governed.page.get_latest_revision_as_object().readable_html() in response.content.decode()
 
 
+@pytest.mark.slow
 def test_the_public_does_not_see_the_draft_view(governed):
     assert governed_page.read(reverse("wagtailadmin_pages:view_draft", args=[governed.page.pk]))[0] == 302

@@ -11,6 +11,8 @@ from wagtail.models import Revision
 from tests.governance.support import governed_page
 from tests.governance.support.approval_rounds import adopt, boards, draft, page_of
 
+pytestmark = pytest.mark.slow
+
 
 def test_what_is_adopted_is_public_after_the_commit(committed):
     cast = boards()

@@ -14,7 +14,7 @@ from governance.models import Decision, LedgerEntry, Pin
 from tests.governance.support import governed_page
 from tests.governance.support.approval_rounds import body_of, document
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 @pytest.fixture(scope="module")

@@ -44,6 +44,7 @@ def _hidden(governed):
 # The workflow
 
 
+@pytest.mark.slow
 def test_a_task_finished_by_hand_publishes_nothing(at_the_last_board):
     with pytest.raises(PermissionDenied):
         _state(at_the_last_board).current_task_state.approve()
@@ -51,6 +52,7 @@ def test_a_task_finished_by_hand_publishes_nothing(at_the_last_board):
     assert _hidden(at_the_last_board)
 
 
+@pytest.mark.slow
 def test_a_task_finished_by_hand_on_the_way_publishes_nothing(governed):
     _state(governed).current_task_state.approve()
     with pytest.raises(PermissionDenied):
@@ -67,6 +69,7 @@ def test_a_workflow_finished_by_hand_publishes_nothing(governed):
     assert _hidden(governed)
 
 
+@pytest.mark.slow
 def test_w04_a_task_that_is_waited_for_cannot_be_deactivated(at_the_last_board, root):
     task = _state(at_the_last_board).current_task_state.task
 
@@ -78,6 +81,7 @@ def test_w04_a_task_that_is_waited_for_cannot_be_deactivated(at_the_last_board, 
     assert _hidden(at_the_last_board)
 
 
+@pytest.mark.slow
 def test_w04_deactivating_the_only_task_publishes_nothing(at_the_last_board):
     base = Task.objects.get(pk=_state(at_the_last_board).current_task_state.task_id)
 
@@ -87,6 +91,7 @@ def test_w04_deactivating_the_only_task_publishes_nothing(at_the_last_board):
     assert _hidden(at_the_last_board)
 
 
+@pytest.mark.slow
 def test_a_deleted_task_publishes_nothing(at_the_last_board):
     Task.objects.filter(pk__in=BoardStageTask.objects.values("pk")).delete()
 
@@ -96,6 +101,7 @@ def test_a_deleted_task_publishes_nothing(at_the_last_board):
     assert _hidden(at_the_last_board)
 
 
+@pytest.mark.slow
 def test_an_emptied_workflow_publishes_nothing(at_the_last_board):
     state = _state(at_the_last_board)
     WorkflowTask.objects.filter(workflow=state.workflow).delete()
@@ -107,6 +113,7 @@ def test_an_emptied_workflow_publishes_nothing(at_the_last_board):
     assert _hidden(at_the_last_board)
 
 
+@pytest.mark.slow
 def test_a_deactivated_workflow_publishes_nothing(governed, root):
     workflow = _state(governed).workflow
 
@@ -116,6 +123,7 @@ def test_a_deactivated_workflow_publishes_nothing(governed, root):
     assert governed.page.get_lock().for_user(None)
 
 
+@pytest.mark.slow
 def test_a_workflow_of_wagtails_own_publishes_nothing(governed):
     _state(governed).cancel()
     Page.objects.filter(pk=governed.page.pk).update(locked=False)
@@ -134,6 +142,7 @@ def test_the_editor_offers_no_way_to_submit_or_cancel(governed, root):
         assert f'name="{name}"' not in shown
 
 
+@pytest.mark.slow
 def test_w13_whoever_asked_for_it_cannot_cancel_the_workflow(governed, root):
     lead = governed.cast.lead.user
     lead.is_superuser = True
@@ -149,6 +158,7 @@ def test_w13_whoever_asked_for_it_cannot_cancel_the_workflow(governed, root):
     assert _hidden(governed)
 
 
+@pytest.mark.slow
 def test_w09_an_action_asked_for_on_another_page_decides_nothing(governed, root):
     """Wagtail does not check that the task belongs to the page of the address."""
     other = HomePage.objects.get().add_child(instance=StandardPage(title="Hours", slug="hours"))
@@ -169,6 +179,7 @@ def test_w09_an_action_asked_for_on_another_page_decides_nothing(governed, root)
     assert _hidden(governed)
 
 
+@pytest.mark.slow
 def test_an_ordinary_page_still_goes_through_wagtails_workflow(governed):
     other = HomePage.objects.get().add_child(instance=StandardPage(title="Hours", slug="hours", live=False))
     other.save_revision()
@@ -181,6 +192,7 @@ def test_an_ordinary_page_still_goes_through_wagtails_workflow(governed):
     assert other.live
 
 
+@pytest.mark.slow
 def test_nobody_edits_while_boards_decide_whatever_becomes_of_the_workflow(governed):
     lock = governed.page.get_lock()
     _state(governed).cancel()
@@ -196,6 +208,7 @@ def test_nobody_edits_while_boards_decide_whatever_becomes_of_the_workflow(gover
 # Revisions
 
 
+@pytest.mark.slow
 def test_an_edited_revision_is_refused(governed):
     pinned = Revision.objects.get(pk=Pin.objects.get().revision_id)
     pinned.content["title"] = governed_page.SLIPPED_IN
@@ -206,6 +219,7 @@ def test_an_edited_revision_is_refused(governed):
     assert _hidden(governed)
 
 
+@pytest.mark.slow
 def test_w02_autosave_does_not_write_into_the_pinned_revision(governed):
     page = governed.page
     page.body = body_of(governed_page.SLIPPED_IN)
@@ -216,6 +230,7 @@ def test_w02_autosave_does_not_write_into_the_pinned_revision(governed):
     assert _hidden(governed)
 
 
+@pytest.mark.slow
 def test_w01_what_is_edited_on_the_way_is_not_what_is_published(governed):
     page = governed.page
     page.body = body_of(governed_page.SLIPPED_IN)
@@ -249,6 +264,7 @@ def test_the_file_of_a_draft_is_for_editors_only(governed, root, now):
     assert root.get(drafted.url).status_code == 200
 
 
+@pytest.mark.slow
 def test_a_file_replaced_on_the_way_does_not_stop_the_edition_from_being_public(governed, upload):
     governed_page.replace(upload)
 

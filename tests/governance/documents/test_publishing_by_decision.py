@@ -35,6 +35,7 @@ def test_the_boards_decisions_make_it_public():
     assert page_of(edition).live_revision_id == edition.pins.get().revision_id
 
 
+@pytest.mark.slow
 def test_the_adopted_text_may_be_published_again():
     cast = boards()
     edition = adopt(cast, draft(cast, governed_page.DECIDED))
@@ -70,6 +71,7 @@ def test_w22_a_schedule_set_before_the_route_started_is_taken_away():
     assert (page_of(edition).go_live_at, page_of(edition).expire_at) == (None, None)
 
 
+@pytest.mark.slow
 def test_the_adopted_text_goes_live_although_a_day_was_set_in_its_draft():
     cast = boards()
     edition = draft(cast, governed_page.DECIDED)
@@ -117,6 +119,7 @@ def _exchange_the_pin(edition):
         making.slip_in(submission)
 
 
+@pytest.mark.slow
 def test_rows_saved_past_the_ledger_publish_nothing():
     cast = boards()
     edition = draft(cast, governed_page.DECIDED)
@@ -136,6 +139,7 @@ def test_rows_saved_past_the_ledger_publish_nothing():
         edition.refresh_from_db()
 
 
+@pytest.mark.slow
 def test_a_state_saved_past_the_ledger_does_not_bring_a_text_into_force_early():
     cast = boards(effective_after_days=30)
     edition = adopt(cast, draft(cast, governed_page.DECIDED))

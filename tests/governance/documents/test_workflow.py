@@ -81,6 +81,7 @@ def test_the_wheels_end_cancelled_when_the_edition_is_withdrawn(cast, edition):
     assert _state(edition).status == WorkflowState.STATUS_CANCELLED
 
 
+@pytest.mark.slow
 def test_a_second_passage_starts_at_the_first_board(cast, edition):
     decide(cast, edition)
     decide(cast, edition, Outcome.REFERRED_BACK)
@@ -99,6 +100,7 @@ def test_following_twice_is_following_once(cast, edition):
     assert list(TaskState.objects.values_list("pk", "status")) == before
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("harm", ["cancelled", "emptied", "ahead", "task_deleted", "workflow_deleted", "switched_off"])
 def test_the_wheels_are_put_right_whatever_was_done_to_them(cast, edition, harm):
     state = _state(edition)
@@ -134,6 +136,7 @@ def test_a_task_can_be_switched_off_when_nothing_waits_there(edition):
     assert not BoardStageTask.objects.get(name="Health and Wellbeing Board").active
 
 
+@pytest.mark.slow
 def test_w16_a_body_that_is_visited_twice_has_a_task_a_visit(cast):
     to_endorse = RouteStage.Purpose.ENDORSE
     again = RouteStage(route=cast.route, number=3, body=cast.board, purpose=to_endorse, accepts=[Outcome.APPROVED])

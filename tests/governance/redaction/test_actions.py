@@ -75,6 +75,7 @@ def test_one_part_is_withheld_and_the_rest_stays(client, officer, decision):
     assert f"That {SECRET} be placed" in page
 
 
+@pytest.mark.slow
 def test_a_withheld_text_is_gone_from_its_pages_and_the_chain_still_verifies(client, officer, send):
     adopted = making.adopted(send, slug="2027", text=SECRET)
     address = "/strategies/send-strategy/2027/"
@@ -91,6 +92,7 @@ def test_a_withheld_text_is_gone_from_its_pages_and_the_chain_still_verifies(cli
     assert not integrity.verify().problems
 
 
+@pytest.mark.slow
 def test_withheld_words_are_known_again_as_html_writes_them(client, officer, send):
     """Also in the record that is downloaded."""
     adopted = making.adopted(send, slug="2027", text="Sam &amp; Kim Jones of Elm Street")
@@ -124,6 +126,7 @@ def test_an_edition_that_is_withheld_whole_takes_its_text_with_it(client, office
     assert SECRET in client.get(decided).content.decode()
 
 
+@pytest.mark.slow
 def test_the_title_of_a_withheld_edition_is_gone_from_what_its_body_wrote(client, officer, send, route):
     """From the minutes of the meeting, what was asked for there, and what the body says of it later."""
     edition = making.draft(send, titled="Where Sam Jones lives")
@@ -147,6 +150,7 @@ def test_the_title_of_a_withheld_edition_is_gone_from_what_its_body_wrote(client
     assert not integrity.verify().problems
 
 
+@pytest.mark.slow
 def test_what_is_withheld_of_an_item_stays_so_on_the_next_agenda(client, officer, send):
     """Whether the item was put off or its meeting was called off; a paper that comes along as well."""
     put_off = making.item(send)
@@ -177,6 +181,7 @@ def test_what_is_withheld_of_an_item_stays_so_on_the_next_agenda(client, officer
     assert not integrity.verify().problems
 
 
+@pytest.mark.slow
 def test_what_is_withheld_of_an_item_is_gone_from_the_agendas_from_which_it_came(client, officer, send):
     """Put off by one meeting, and by the next with its papers out: these stay where everyone reads them."""
     put_off = making.item(send)

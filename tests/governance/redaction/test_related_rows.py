@@ -29,6 +29,8 @@ from tests.factories import governance as making
 from tests.governance.support import database_dump
 from tests.governance.support.public_pages import is_said, read, text_at, where
 
+pytestmark = pytest.mark.slow
+
 PERSONAL = Withholding.Ground.PERSONAL
 NAME = "Sam Jones at Elm School"
 SECRET = f"The placement of {NAME}"

@@ -151,12 +151,14 @@ class TestBeforeAnyCallIn:
         with clock(may(9, 1)):
             assert adopt.bring_due_into_force(by=Command("tests")) == [edition]
 
+    @pytest.mark.slow
     def test_published_late_it_is_in_force_late(self, executive, decision):
         with clock(may(5, 9)):
             publish.publish_notice(decision=decision, by=executive.clerk)
 
         assert edition_of(decision).effective_on == may(13).date()
 
+    @pytest.mark.slow
     def test_its_own_later_day_counts(self, executive):
         with clock(THURSDAY):
             later = record(executive, another_edition(executive), effective_on=date(2026, 6, 1), **WHY)
@@ -334,6 +336,7 @@ class TestARequest:
         assert effective_dates.came_in_time(call_in)
         assert effective_dates.is_suspended(draft_of_it)
 
+    @pytest.mark.slow
     def test_before_it_is_published_none_is_in_time(self, executive, decision):
         call_in = called_in(executive, decision, may(1, 10))
 
@@ -378,6 +381,7 @@ class TestTheAnswer:
         assert follow_up.of(again).effective_on == may(20).date()
         assert integrity.verify().is_whole
 
+    @pytest.mark.slow
     def test_sent_back_the_decision_maker_decides_again_though_it_had_changed_the_wording(
         self, executive, scrutiny, send
     ):
@@ -396,6 +400,7 @@ class TestTheAnswer:
 
         assert (waiting(edition).body, waiting(edition).pin) == (executive.body, put.pin)
 
+    @pytest.mark.slow
     def test_what_was_decided_again_is_not_called_in_again(self, executive, scrutiny, published, call_in):
         answer(scrutiny, call_in, CallInState.REFERRED_BACK, may(18, 14))
         with clock(may(20, 14)):
@@ -404,6 +409,7 @@ class TestTheAnswer:
                 "A decision can be called in once, and this one was decided again after that."
             ]
 
+    @pytest.mark.slow
     def test_sent_back_when_its_decision_maker_has_decided_again_on_changed_words_it_stays_as_that_left_it(
         self, executive, scrutiny, send
     ):
@@ -425,6 +431,7 @@ class TestTheAnswer:
         edition.refresh_from_db()
         assert edition.state == EditionState.ADOPTED
 
+    @pytest.mark.slow
     def test_a_text_written_anew_after_that_is_called_in_like_any_other(self, executive, scrutiny, published, call_in):
         answer(scrutiny, call_in, CallInState.REFERRED_BACK, may(18, 14))
         edition = edition_of(published)
@@ -439,6 +446,7 @@ class TestTheAnswer:
             assert effective_dates.why_not_called_in(anew) == []
         assert (edition.state, edition.effective_on) == (EditionState.ADOPTED, None)
 
+    @pytest.mark.slow
     def test_what_it_decides_at_the_end_is_called_in_though_its_endorsement_was(self, executive, scrutiny, send):
         along = route(executive, send)
         endorses = along.stages.get(number=1)
@@ -464,6 +472,7 @@ class TestTheAnswer:
             assert effective_dates.why_not_called_in(at_the_end) == []
         assert edition.state == EditionState.ADOPTED
 
+    @pytest.mark.slow
     def test_what_was_about_no_edition_is_decided_again_once_and_for_all(self, executive, scrutiny):
         with clock(THURSDAY):
             lease = settle(executive, record(executive, item(executive), **WHY))
@@ -484,6 +493,7 @@ class TestTheAnswer:
             assert follow_up.of(lease).decided_again_by == again
             refused("Another entry decides this again already", another)
 
+    @pytest.mark.slow
     def test_what_comes_before_nobody_by_itself_is_on_the_clerks_desk_until_it_is_decided_again(
         self, executive, scrutiny
     ):
@@ -511,6 +521,7 @@ class TestTheAnswer:
         assert edition.state == EditionState.REJECTED
         assert approval_status.adopted_pin(edition) is None
 
+    @pytest.mark.slow
     def test_council_answers_in_scrutinys_place_only_what_scrutiny_sent_there(
         self, executive, scrutiny, published, call_in
     ):
@@ -604,6 +615,7 @@ class TestTheAnswer:
             answer(scrutiny, call_in, CallInState.REFERRED_BACK, may(19, 14))
 
 
+@pytest.mark.slow
 class TestEnteredOnceItsTextIsInForce:
     """The request came on the last afternoon, and the clerk enters it on Monday."""
 
@@ -678,6 +690,7 @@ class TestEnteredOnceItsTextIsInForce:
         assert self.stand(published, before) == (EditionState.IN_GOVERNANCE, EditionState.IN_FORCE)
 
 
+@pytest.mark.slow
 def test_called_in_once_its_text_is_in_force_it_brings_back_no_edition_of_another_document(executive, send, published):
     other = editions.create_document(
         title="Accessibility plan", slug="plan", kind=Document.Kind.ACTION_PLAN, overseen_by=send.body, by=BY
@@ -697,6 +710,7 @@ def test_called_in_once_its_text_is_in_force_it_brings_back_no_edition_of_anothe
     assert (edition_of(published).state, ended.state) == (EditionState.ADOPTED, EditionState.SUPERSEDED)
 
 
+@pytest.mark.slow
 class TestWhatHappenedMeanwhile:
     """A call-in is answered weeks after it came, and the bodies go on until then."""
 
