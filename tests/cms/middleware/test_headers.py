@@ -70,7 +70,7 @@ def test_a_failure_is_written_down_without_its_query_string(client, home, caplog
         raise RuntimeError("broken")
 
     client.raise_request_exception = False
-    monkeypatch.setattr("cms.models.home.crisis.contacts", fail)
+    monkeypatch.setattr("search.crisis.detection.contacts", fail)
 
     client.get("/?q=my+son+in+CV6+1AA")
 
