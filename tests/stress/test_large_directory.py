@@ -148,8 +148,7 @@ def test_every_admin_page_answers(demonstration):
     prepare_database()
     client = browser_of(get_user_model().objects.create_superuser("large@example.org", "unused"))
     page = Edition.objects.exclude(page=None).latest("pk").page.specific
-    skipped = (*NOT_WALKED, "wagtailadmin_logout")  # even a GET deletes the session cookie
-    urls = [url for name, url in addresses(page).items() if not name.startswith(skipped)]
+    urls = [url for name, url in addresses(page).items() if not name.startswith(NOT_WALKED)]
 
     statuses = {url: fetch(client, url)[0] for url in [*urls, "/admin/service/?export=csv"]}
 

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 import pytest
 from bs4 import BeautifulSoup
 from django.apps import apps
-from django.contrib.auth import get_user_model
+from django.contrib.auth import SESSION_KEY, get_user_model
 from django.contrib.auth.base_user import AbstractBaseUser
 from django.contrib.auth.models import Group
 from django.db import connection, models
@@ -35,8 +35,17 @@ WRITES = ("post", "put", "patch", "delete")
 # write.
 METHODS_OF = {("Editor", EditionState.DRAFTING): ("get", *WRITES)}
 METHODS = ("get", "head", "options", *WRITES)
-# One asks whether the ledger holds, and says so; the other is Wagtail's way to see an error page.
-NOT_WALKED = ("governance_admin:ledger-verify", "wagtailadmin_error_test")
+# The first records a ledger check, the second always raises an error, and the third signs the user out even on a GET.
+NOT_WALKED = ("governance_admin:ledger-verify", "wagtailadmin_error_test", "wagtailadmin_logout")
+
+
+class SignedInClient(Client):
+    """Fails the test if a request signs the user out, because every later URL would only redirect to sign-in."""
+
+    def request(self, **request):
+        response = super().request(**request)
+        assert SESSION_KEY in self.session, f"Signed out by {request['REQUEST_METHOD']} {request['PATH_INFO']}"
+        return response
 
 
 def edition_in(state: EditionState) -> Edition:
@@ -60,7 +69,7 @@ def of_role(role: str) -> Client:
 
 
 def browser_of(user: AbstractBaseUser) -> Client:
-    client = Client(raise_request_exception=False)  # Wagtail falls over some forms without their fields
+    client = SignedInClient(raise_request_exception=False)  # Wagtail falls over some forms without their fields
     client.force_login(user, backend=officers.BACKEND)
     return client
 
@@ -145,6 +154,7 @@ def _digest(model: type[models.Model]) -> str:
 # Editors
 
 
+@pytest.mark.slow
 def test_an_editor_sees_nothing_of_the_governance_section(demonstration):
     client = signed_in("editor")
     page = Edition.objects.filter(state=EditionState.IN_GOVERNANCE).latest("pk").page.specific
@@ -198,6 +208,7 @@ def everything() -> dict[str, str]:
     return digests(*KEPT) | {table: of_wagtail[table] for table in KEPT_OF_WAGTAIL}
 
 
+@pytest.mark.slow
 def test_an_auditor_changes_nothing_at_any_address_by_any_method(demonstration):
     client, page = signed_in("auditor"), Edition.objects.exclude(page=None).latest("pk").page.specific
     assert client.get("/admin/").status_code == 200
@@ -246,6 +257,7 @@ def test_an_auditor_reads_the_record_and_the_listings_index(demonstration):
 # What is private
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["admin", "member"])
 def test_nobody_outside_the_record_reads_what_is_private_at_any_address(demonstration, name):
     item = AgendaItem.objects.filter(access__in=CLOSED).first()
