@@ -4,12 +4,15 @@ one public page holds for all of them."""
 import re
 from collections import Counter
 
+import pytest
+
 from tests.crawler import crawl
 
 BANNER = "Demonstration, not Coventry City Council. Services, people, meetings, votes, decisions and figures"
 MOST_QUERIES = 60
 
 
+@pytest.mark.slow
 def test_every_page_that_a_link_leads_to(demonstration, client):
     problems = {path: _wrong(response, html, queries) for path, response, html, queries in crawl(client)}
 

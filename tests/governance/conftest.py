@@ -31,6 +31,12 @@ def standing():
 
 
 @pytest.fixture(scope="module")
+def one_board(once_a_module):
+    """For modules whose tests start with one board."""
+    return {"send": making.board("SEND Board")}
+
+
+@pytest.fixture(scope="module")
 def under_way(once_a_module):
     """For modules whose tests begin with an edition before the first of two boards."""
     send, wellbeing = making.board("SEND Board"), making.board("Health and Wellbeing Board")

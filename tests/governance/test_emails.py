@@ -24,6 +24,11 @@ from tests.factories import governance as making
 pytestmark = pytest.mark.django_db
 
 
+@pytest.fixture(scope="module")
+def standing(one_board):
+    return one_board
+
+
 @pytest.fixture
 def sent(mailoutbox, django_capture_on_commit_callbacks):
     """Calls a function as one whole transaction; the mail it led to, as (address, subject, message)."""
@@ -108,6 +113,7 @@ def test_who_decided_between_meetings_is_asked_to_confirm_it(send, sent):
     assert {mail[0] for mail in asked} == {officer.user.email, send.chair.user.email}
 
 
+@pytest.mark.slow
 def test_what_happened_before_is_told_to_nobody(send, item, sent):
     def entered():
         with mute_notifications():
@@ -175,6 +181,7 @@ def test_a_condition_that_falls_due_is_chased_once(send, submission, sent):
     assert integrity.verify().is_whole
 
 
+@pytest.mark.slow
 def test_what_is_recorded_while_others_are_reminded_stands(send, submission, monkeypatch):
     """Mail takes its time, and the clerk works on."""
     owner = making.person("Olu Owner", signs_in=True)

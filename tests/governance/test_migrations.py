@@ -7,6 +7,7 @@ from django.db import connection
 pytestmark = pytest.mark.django_db
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("app", ["governance", "localoffer"])
 def test_the_tables_of_a_new_site_have_every_column_and_rule(app):
     with connection.cursor() as cursor:

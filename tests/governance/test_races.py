@@ -2,6 +2,7 @@
 
 import threading
 
+import pytest
 from django.db import connections
 
 from governance.audit import integrity
@@ -34,6 +35,7 @@ def at_once(*acts):
     return results
 
 
+@pytest.mark.slow
 def test_w08_two_recorders_at_once(committed):
     send = board()
     agenda_item = item(send, submit(draft(send), route(send), send))
@@ -50,6 +52,7 @@ def test_w08_two_recorders_at_once(committed):
     assert integrity.verify().is_whole
 
 
+@pytest.mark.slow
 def test_two_confirmations_at_once(committed):
     send = board()
     decision = record(send, item(send, submit(draft(send), route(send), send)))
@@ -60,6 +63,7 @@ def test_two_confirmations_at_once(committed):
     assert integrity.verify().is_whole
 
 
+@pytest.mark.slow
 def test_two_submissions_at_once(committed):
     send = board()
     edition, along = draft(send), route(send)
@@ -69,6 +73,7 @@ def test_two_submissions_at_once(committed):
     assert sorted(type(result).__name__ for result in results) == ["Refused", "Submission"]
 
 
+@pytest.mark.slow
 def test_many_entries_at_once_have_no_gap(committed):
     def write():
         for number in range(10):

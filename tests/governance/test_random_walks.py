@@ -9,6 +9,7 @@ from tests.governance.support.random_walks import ExecutiveWalk, RandomWalk
 UNHURRIED = [HealthCheck.too_slow, HealthCheck.data_too_large, HealthCheck.filter_too_much]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("machine", [RandomWalk, ExecutiveWalk])
 def test_random_walks_through_the_record(db, machine):
     run_state_machine_as_test(

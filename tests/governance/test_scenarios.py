@@ -137,6 +137,7 @@ def test_scenario_05_a_member_who_leaves_on_an_interest_makes_one_item_inquorate
     assert why_not_recorded(agenda_item=untouched, by=short.clerk, outcome=Outcome.APPROVED) == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("outcome", RESOLVABLE)
 def test_scenario_06_short_of_its_quorum_a_body_only_notes_or_defers(outcome, db):
     short = board(rule={"at_least": 2}, seats=[Seat.NHS])
@@ -150,6 +151,7 @@ def test_scenario_06_short_of_its_quorum_a_body_only_notes_or_defers(outcome, db
     assert may or "The quorum was not met" in found[0]
 
 
+@pytest.mark.slow
 def test_scenario_07_approved_subject_to_finance_blocks_the_next_body(send, wellbeing, edition, submission):
     subject_to = condition(suspensive=True, discharging=Condition.Discharging.CHAIR)
     decision = decide(send, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[subject_to])
@@ -169,6 +171,7 @@ def test_scenario_07_approved_subject_to_finance_blocks_the_next_body(send, well
     assert waiting(edition).body == wellbeing.body
 
 
+@pytest.mark.slow
 def test_scenario_08_wording_changed_in_the_meeting_goes_back_to_who_has_not_seen_it(
     send, wellbeing, edition, submission
 ):
@@ -187,6 +190,7 @@ def test_scenario_08_wording_changed_in_the_meeting_goes_back_to_who_has_not_see
     assert approval_status.public_pin(edition) == amended
 
 
+@pytest.mark.slow
 def test_scenario_09_a_new_edition_takes_the_place_of_the_old_which_stays_at_its_address(send, wellbeing):
     old = adopted(send, wellbeing, slug="2023")
     new = adopted(send, wellbeing, slug="2026")
@@ -215,6 +219,7 @@ def test_scenario_10_a_strategy_past_its_end_is_in_the_register_and_says_so(send
     assert review.sentence == "In force, its end date passed in 2022."
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("hour", "minute", "in_time"), [(15, 59, True), (16, 0, False), (16, 30, False)])
 def test_scenario_11_called_in_on_the_fifth_day_over_a_bank_holiday(db, hour, minute, in_time):
     """Published on Thursday, 30 April 2026; Monday, 4 May is a holiday; so the fifth working day is Friday, 8 May."""
@@ -235,6 +240,7 @@ def test_scenario_11_called_in_on_the_fifth_day_over_a_bank_holiday(db, hour, mi
     assert (call_in_actions.refusals_to_accept(call_in=call_in, by=executive.clerk) == []) is in_time
 
 
+@pytest.mark.slow
 def test_scenario_12_reversed_after_a_call_in_both_decisions_stay(db):
     executive, scrutiny = cabinet(), board("Scrutiny Board", kind=LegalKind.SCRUTINY)
     why = {"reasons": "It is needed.", "alternatives": "None."}
@@ -267,6 +273,7 @@ def test_scenario_12_reversed_after_a_call_in_both_decisions_stay(db):
     assert approval_status.adopted_pin(edition) is None
 
 
+@pytest.mark.slow
 def test_scenario_13_nothing_that_a_decision_rests_on_can_be_deleted(send, wellbeing):
     edition = adopted(send, wellbeing)
     text = approval_status.public_pin(edition).content
@@ -311,6 +318,7 @@ def test_scenario_14_a_wrong_outcome_is_corrected_and_stays_struck_through(send)
     assert (right.outcome, right.reasons) == (Outcome.APPROVED, "The clerk misheard.")
 
 
+@pytest.mark.slow
 def test_scenario_15_what_the_board_saw_is_shown_after_everything_changed(db):
     cast = approval_rounds.boards()
     attachment = approval_rounds.document("plan.txt", b"the plan as it was")
@@ -358,6 +366,7 @@ def test_scenario_17_what_is_exempt_is_in_no_public_list(db):
     assert "write a summary that anyone may read" in " ".join(publish.refusals(decision=decision, by=committee.clerk))
 
 
+@pytest.mark.slow
 def test_scenario_18_scrutiny_unanswered_for_two_months_is_on_both_desks_and_the_board_closes_it(db):
     scrutiny, executive = board("Scrutiny", kind=LegalKind.SCRUTINY), cabinet()
     asked_at = item(scrutiny, days_ago=90)

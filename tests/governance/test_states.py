@@ -78,6 +78,7 @@ def steps(rows):
     return {pair for each in states_of.values() for pair in pairwise(each) if pair[0] != pair[1]}
 
 
+@pytest.mark.slow
 def test_the_record_moves_only_along_the_tables(send, wellbeing):
     along = making.route(send, wellbeing, accepts=[states.Outcome.APPROVED, states.Outcome.ENDORSED])
     edition = making.draft(send)

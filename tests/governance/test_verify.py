@@ -71,6 +71,7 @@ def test_a_whole_ledger_is_whole(data):
     assert findings(data) == []
 
 
+@pytest.mark.slow
 def test_every_flipped_byte_is_caught():
     for place in range(len(SHORT)):
         for bit in (0x01, 0x20, 0x80):
@@ -96,6 +97,7 @@ def test_whatever_is_inserted_is_caught(place, inserted):
     assert findings(EXPORT[:place] + inserted + EXPORT[place:])
 
 
+@pytest.mark.slow
 @given(st.data())
 def test_lines_dropped_swapped_or_repeated_are_caught(data):
     lines = EXPORT.splitlines(keepends=True)
@@ -230,6 +232,7 @@ def test_most_lines_of_a_ledger_are_read_by_their_form(monkeypatch):
 LONG = export(200)
 
 
+@pytest.mark.slow
 @given(st.integers(0, len(LONG) - 1), st.integers(1, 255))
 def test_every_flipped_byte_of_a_ledger_read_by_forms_is_caught(place, bits):
     flipped = bytearray(LONG)
@@ -238,6 +241,7 @@ def test_every_flipped_byte_of_a_ledger_read_by_forms_is_caught(place, bits):
     assert findings(bytes(flipped))
 
 
+@pytest.mark.slow
 @given(st.data())
 def test_lines_dropped_or_swapped_in_a_ledger_read_by_forms_are_caught(data):
     lines = LONG.splitlines(keepends=True)

@@ -55,6 +55,7 @@ def urls_that_sign_in(email, password):
     return found
 
 
+@pytest.mark.slow
 def test_no_url_accepts_a_password_without_the_second_factor(administrator, password):
     TOTP.activate(administrator, "JBSWY3DPEHPK3PXP")
 

@@ -117,6 +117,7 @@ def test_who_is_not_signed_in_reaches_no_address(client, addresses):
         assert "/account/login/" in response.url, name
 
 
+@pytest.mark.slow
 def test_the_auditor_reads_every_screen(addresses):
     client = officers.of_role("Auditor")
     writes_only = (
@@ -141,6 +142,7 @@ def test_the_auditor_reads_every_screen(addresses):
             assert b"".join(response.streaming_content)
 
 
+@pytest.mark.slow
 def test_the_auditor_changes_nothing(addresses):
     client, before = officers.of_role("Auditor"), officers.entries()
 
@@ -179,6 +181,7 @@ def test_nothing_of_the_registers_can_be_deleted_and_decisions_have_no_form(addr
     ]
 
 
+@pytest.mark.slow
 def test_the_clerk_of_one_board_has_no_power_over_another_at_any_address(addresses):
     stranger = making.board("Schools Forum").clerk
     stranger.user.groups.add(Group.objects.get(name="Governance officer"))
@@ -210,6 +213,7 @@ def own(model) -> list[int]:
     return [each.pk for each in Body.objects.filter(name="Schools Forum")] if model is Body else []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "query", ["body__id__exact=x", "outcome__exact=x", "nobody=1", "decided_on__gte=x", "p=999", "o=9", "q=%00"]
 )
@@ -221,6 +225,7 @@ def test_a_register_survives_any_question(query):
     assert response.status_code in (200, 302)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "query", ["kind=x", "since=x", "until=0000-00-00", "p=x", "p=-1", "since=9999-12-31&until=9999-12-31", "kind=%00"]
 )

@@ -85,6 +85,7 @@ def today() -> str:
     return timezone.localdate().isoformat()
 
 
+@pytest.mark.slow
 def test_an_edition_is_submitted_in_private_and_opened_later(lead, send, monitoring):
     edition, route = making.draft(send, slug="2030"), making.route(send)
     there = address("edition", edition, "submit-privately")
@@ -178,6 +179,7 @@ def test_a_condition_is_discharged(send, wellbeing, edition, submission, clerk):
     assert (owed.state, owed.evidence) == (ConditionState.MET, "The letter of 3 March.")
 
 
+@pytest.mark.slow
 def test_a_minor_change_is_resubmitted_and_agreed(send, wellbeing, edition, submission, lead):
     making.decide(send, edition)
     making.decide(wellbeing, edition, Outcome.REFERRED_BACK)
@@ -195,6 +197,7 @@ def test_a_minor_change_is_resubmitted_and_agreed(send, wellbeing, edition, subm
     assert passage.change_agreed_by == wellbeing.clerk
 
 
+@pytest.mark.slow
 def test_a_minor_change_is_found_material(send, wellbeing, edition, submission, lead):
     making.decide(send, edition)
     making.decide(wellbeing, edition, Outcome.REFERRED_BACK)
@@ -206,6 +209,7 @@ def test_a_minor_change_is_found_material(send, wellbeing, edition, submission, 
     assert Passage.objects.filter(change=Passage.Change.MATERIAL).exists()
 
 
+@pytest.mark.slow
 def test_a_text_is_amended_in_the_meeting_and_a_slip_corrected(send, wellbeing, edition, submission, lead):
     agenda_item = making.item(send, submission)
     done(lead, "item", agenda_item, "amend")
@@ -230,6 +234,7 @@ def test_a_text_is_amended_in_the_meeting_and_a_slip_corrected(send, wellbeing, 
     assert Decision.objects.get(concerns=last).basis == Basis.CHAIRS_ACTION
 
 
+@pytest.mark.slow
 def test_what_the_body_changed_before_it_put_the_text_off_is_not_chosen_at_the_next_meeting(send, edition, submission):
     first = making.item(send, submission)
     amended = amend.amend_in_meeting(agenda_item=first, by=send.lead)
@@ -244,6 +249,7 @@ def test_what_the_body_changed_before_it_put_the_text_off_is_not_chosen_at_the_n
     assert chosen not in again
 
 
+@pytest.mark.slow
 def test_earlier_decisions_of_one_name_are_told_apart_by_day_and_item(send):
     decided = [making.settle(send, making.record(send, making.item(send, days_ago=days))) for days in (400, 30)]
 
@@ -292,6 +298,7 @@ def test_a_call_in_is_entered_judged_and_answered():
     assert call_in.state == CallInState.UPHELD
 
 
+@pytest.mark.slow
 def test_two_duties_are_asked_for_and_agreed_by_two_officers_each_signed_in(send, clerk):
     agenda_item = making.item(send)
     other = making.person("Another officer", signs_in=True)
@@ -339,6 +346,7 @@ def test_a_decision_between_meetings_and_a_plan_with_its_notice(send, clerk):
     assert forward_plan_actions.refusals_to_withdraw(planned=planned, by=executive.clerk)
 
 
+@pytest.mark.slow
 def test_what_a_member_of_the_executive_decided_alone_is_recorded_whole_put_right_and_confirmed_by_them():
     """As the law asks of it: a key decision with its notice, conflicts and dispensations; and on a condition."""
     executive = making.cabinet()
@@ -400,6 +408,7 @@ def test_what_a_member_of_the_executive_decided_alone_is_recorded_whole_put_righ
     assert Decision.objects.get(pk=decision.pk).confirmation.confirmed_by == councillor
 
 
+@pytest.mark.slow
 def test_an_edition_that_waits_is_decided_between_meetings(send, clerk, submission):
     offered = officers.text(clerk.get(address("body", send.body, "decide")))
     assert str(submission.passage.edition) in offered
@@ -440,6 +449,7 @@ def test_a_stage_is_taken_off_its_route_on_the_screen(send, wellbeing, route, cl
     assert address("route-stage", stage, "take-off") not in shown
 
 
+@pytest.mark.slow
 def test_a_recommendation_is_made_answered_and_handed_over_on_the_screens():
     scrutiny, executive = making.board("Scrutiny", kind=LegalKind.SCRUTINY), making.cabinet()
     clerk, answering = (signed_in(each.clerk, "Governance officer") for each in (scrutiny, executive))
@@ -460,6 +470,7 @@ def test_a_recommendation_is_made_answered_and_handed_over_on_the_screens():
     assert MeetingAction.objects.get(text="Count them.").owner == scrutiny.chair
 
 
+@pytest.mark.slow
 def test_what_was_typed_of_a_document_and_its_edition_is_put_right(send, wellbeing, submission, edition, lead):
     """A board takes the place of another, and a year was typed wrong."""
     said = {"title": edition.title, "period": "2026 to 2029", "period_ends": "2029-12-31"}
@@ -474,6 +485,7 @@ def test_what_was_typed_of_a_document_and_its_edition_is_put_right(send, wellbei
     submit.take_back_edition(edition=edition, reason="It is theirs now.", by=wellbeing.lead)
 
 
+@pytest.mark.slow
 def test_how_the_public_reads_a_member_is_put_right_but_not_past_the_monitoring_officer(send, clerk, monitoring):
     seat = making.member(send.body, Seat.COUNCILLOR, "Ada Lovelace")
     done(clerk, "membership", seat, "put-right", public_form="name")
@@ -516,6 +528,7 @@ def test_whether_a_member_votes_is_put_right_until_something_rests_on_it(send, c
     assert "is confirmed. End it" in officers.text(clerk.post(address("membership", seat, "vote"), {}))
 
 
+@pytest.mark.slow
 def test_a_post_or_seat_of_the_wrong_person_is_given_to_another_at_once(send, clerk):
     """Until the end of the day they would read what is private, and act."""
     wrong, meant = making.person("Ada Lovelace"), making.person("Ada Lovelock")
@@ -537,6 +550,7 @@ def test_a_post_or_seat_of_the_wrong_person_is_given_to_another_at_once(send, cl
     )
 
 
+@pytest.mark.slow
 def test_terms_that_were_typed_wrong_are_put_right_until_something_rests_on_them(db):
     """On the evening on which the body meets under them for the first time."""
     forum = making.board("Forum", rule={"at_least": 7}, seats=(Seat.NHS, Seat.SCHOOL))
@@ -553,6 +567,7 @@ def test_terms_that_were_typed_wrong_are_put_right_until_something_rests_on_them
     assert "What the body decided under them is confirmed" in stands
 
 
+@pytest.mark.slow
 def test_a_review_is_set_begun_and_ended(send, wellbeing, edition, lead):
     making.decide(send, edition)
     making.decide(wellbeing, edition)
@@ -570,6 +585,7 @@ def test_a_review_is_set_begun_and_ended(send, wellbeing, edition, lead):
     assert (edition.under_review_since, edition.review_by.isoformat()) == (None, next_one)
 
 
+@pytest.mark.slow
 def test_what_takes_a_form_away_stops_what_is_sent_without_it(send, wellbeing, edition, clerk):
     making.decide(send, edition)
     making.decide(wellbeing, edition, effective_on=timezone.localdate() + timedelta(days=1))

@@ -38,6 +38,11 @@ from tests.factories.governance import (
 )
 
 
+@pytest.fixture(scope="module")
+def standing(one_board):
+    return one_board
+
+
 @pytest.fixture
 def coming(send):
     """A meeting in two weeks with one item on its agenda."""
@@ -60,6 +65,7 @@ def test_papers_are_due_with_their_clear_days_until_they_are_out(send, coming):
     assert told(send.clerk) == [("Prepare", "Meeting coming up")]
 
 
+@pytest.mark.slow
 def test_a_paper_that_was_added_once_they_were_out_is_due_until_it_is_out_as_well(send, coming):
     papers.publish_papers(meeting=coming, by=send.clerk)
     file = file_actions.keep_file(name="costs.txt", data=b"Ten pounds.", by=send.clerk)
@@ -100,6 +106,7 @@ def test_minutes_are_due_once_a_later_meeting_could_have_confirmed_them(send):
     assert told(send.clerk) == []
 
 
+@pytest.mark.slow
 def test_a_draft_is_to_be_published_though_a_later_meeting_was_held(send):
     """A board that meets every week would never be asked for it, and nobody outside would read what it did."""
     minutes = minutes_actions.write_minutes(meeting=item(send, days_ago=14).meeting, text="All came.", by=send.clerk)
@@ -121,6 +128,7 @@ def test_minutes_that_nobody_wrote_are_asked_for_a_week_after_the_meeting(send):
     assert "Write" not in [each.action for each in todo.due(send.clerk) if each.subject != in_time]
 
 
+@pytest.mark.slow
 def test_minutes_are_put_right_after_a_decision_was_recorded_anew(send, item):
     """The chair found a slip once they were written: what everyone reads of the meeting would say otherwise for good."""
     first = record(send, item)
@@ -135,6 +143,7 @@ def test_minutes_are_put_right_after_a_decision_was_recorded_anew(send, item):
     assert told(send.clerk) == []
 
 
+@pytest.mark.slow
 def test_confirmed_minutes_that_lack_what_was_recorded_after_them_are_corrected(send):
     late, later = item(send, days_ago=14), item(send)
     minutes = minutes_actions.write_minutes(meeting=late.meeting, text="All came.", by=send.clerk)
@@ -154,6 +163,7 @@ def test_confirmed_minutes_that_lack_what_was_recorded_after_them_are_corrected(
     assert "Correct" not in [each.action for each in todo.due(send.clerk)]
 
 
+@pytest.mark.slow
 def test_minutes_are_put_right_after_it_was_put_right_who_came(send):
     member = making.member(send.body, Seat.NHS, "Asha Nurse")
     listed = item(send)
@@ -168,6 +178,7 @@ def test_minutes_are_put_right_after_it_was_put_right_who_came(send):
     assert told(send.clerk) == []
 
 
+@pytest.mark.slow
 def test_terms_that_end_with_none_after_them_are_asked_for_and_nothing_is_decided_without(send):
     listed, today = item(send), timezone.localdate()
     appointments.end(dated=send.body.terms.get(), on=today - timedelta(days=1), by=making.BY)
@@ -182,6 +193,7 @@ def test_terms_that_end_with_none_after_them_are_asked_for_and_nothing_is_decide
     assert told(send.clerk) == []
 
 
+@pytest.mark.slow
 def test_nobody_owes_a_condition_of_a_text_that_was_given_up(send, edition, submission):
     decide(send, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[condition(due_on=timezone.localdate())])
     assert [each.sentence.partition(",")[0] for each in todo.due(send.clerk)] == ["A condition falls due"]
@@ -191,6 +203,7 @@ def test_nobody_owes_a_condition_of_a_text_that_was_given_up(send, edition, subm
     assert todo.due(send.clerk) == []
 
 
+@pytest.mark.slow
 def test_a_condition_of_a_text_is_owed_no_more_once_the_body_is_asked_about_another(
     send, wellbeing, route, edition, submission
 ):
@@ -217,6 +230,7 @@ def test_an_overdue_action_is_named_with_its_owner(send):
     ]
 
 
+@pytest.mark.slow
 def test_a_condition_is_asked_for_no_more_once_it_is_recorded_that_it_is_met(send, item):
     owed = condition(due_on=timezone.localdate(), discharging=Condition.Discharging.CHAIR)
     approved = settle(send, record(send, item, Outcome.APPROVED_WITH_CONDITIONS, conditions=[owed])).conditions.get()
@@ -245,6 +259,7 @@ def test_a_condition_is_due_from_the_clerk_a_week_before_its_day(send, wellbeing
     assert "That the finance officer agrees" in blockers.of(edition)[-1]
 
 
+@pytest.mark.slow
 def test_a_decision_that_nobody_confirmed_in_time_is_asked_for_again(send):
     record(send, item(send))
     in_time, late = (todo.due(send.clerk, on=timezone.localdate() + timedelta(days=days)) for days in (14, 15))
@@ -253,6 +268,7 @@ def test_a_decision_that_nobody_confirmed_in_time_is_asked_for_again(send):
     assert "Ask again" in [each.action for each in late]
 
 
+@pytest.mark.slow
 def test_what_can_be_called_in_is_due_until_it_is_published(db):
     """Before that it has no effect, and the edition waits: the desk says so, and so does the public page."""
     executive = cabinet()
@@ -274,7 +290,7 @@ def test_what_can_be_called_in_is_due_until_it_is_published(db):
 
 
 def test_a_chair_who_confirms_by_a_link_is_sent_one(db):
-    linked = making.board(confirming=Terms.Confirming.LINK)
+    linked = making.board("Schools Forum", confirming=Terms.Confirming.LINK)
     decision = record(linked, item(linked))
     assert [each.action for each in todo.due(linked.clerk)] == ["Send"]
 
@@ -297,6 +313,7 @@ def test_the_forward_plan_is_due_while_its_notice_is_in_time_and_once_its_day_we
     assert [each.action for each in todo.due(executive.clerk, on=today + timedelta(days=41))] == ["Open"]
 
 
+@pytest.mark.slow
 def test_the_lead_officer_is_asked_for_what_a_body_wants_set_out(send, submission):
     assert "Write" not in [each.action for each in todo.due(send.lead)]
 
@@ -307,6 +324,7 @@ def test_the_lead_officer_is_asked_for_what_a_body_wants_set_out(send, submissio
     assert due.sentence.endswith("means for: Equality")
 
 
+@pytest.mark.slow
 def test_a_call_in_is_due_from_the_clerk_until_it_is_answered(db):
     executive = cabinet()
     now = timezone.now()
@@ -330,6 +348,7 @@ def test_a_call_in_is_due_from_the_clerk_until_it_is_answered(db):
     assert told(executive.clerk) == []
 
 
+@pytest.mark.slow
 def test_the_second_officer_is_asked_to_agree_and_the_first_is_not(send, item, monitoring, protection):
     duty_overrides.propose_override(
         agenda_item=item, person=send.chair, duty=Override.Duty.RECORD, reason="The clerk is ill.", by=send.clerk
@@ -346,6 +365,7 @@ def test_the_second_officer_is_asked_to_agree_and_the_first_is_not(send, item, m
     assert not {overridden, erased} & {*told(send.clerk), *told(protection)}
 
 
+@pytest.mark.slow
 def test_a_review_is_due_from_the_lead_officer_of_its_document(send):
     edition = adopted(send)
     edition.review_by = timezone.localdate() + timedelta(days=90)
@@ -363,6 +383,7 @@ def test_an_edition_before_a_body_without_a_clerk_says_that_nobody_lists_it(send
     assert "has no clerk who could put it on one" in blockers.of(submission.passage.edition)[1]
 
 
+@pytest.mark.slow
 def test_what_stops_an_edition_follows_it_along_its_route(send, wellbeing, submission):
     edition = submission.passage.edition
     assert blockers.of(edition) == [f"It is on no agenda of the {send.body} yet."]

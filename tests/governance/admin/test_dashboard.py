@@ -15,10 +15,15 @@ from tests.governance.support import approval_rounds, officers
 pytestmark = pytest.mark.django_db
 
 
+@pytest.fixture(scope="module")
+def standing(once_a_module):
+    return {"cast": approval_rounds.boards()}
+
+
 @pytest.fixture
-def cast(db):
+def cast(beginning):
     cache.clear()
-    return approval_rounds.boards()
+    return beginning["cast"]
 
 
 @pytest.fixture
@@ -42,6 +47,7 @@ def test_what_waits_for_a_meeting_is_due_from_the_clerk(cast, submission):
     assert told(cast.lead) == told(cast.chair) == []
 
 
+@pytest.mark.slow
 def test_a_meeting_comes_up_then_is_to_be_held_then_recorded(cast, submission):
     soon = timezone.now() + timedelta(days=2)
     schedule.schedule_meeting(body=cast.board, starts_at=soon, by=cast.clerk)
@@ -66,6 +72,7 @@ def test_a_decision_is_due_from_the_chair_until_confirmed(cast, submission):
     assert told(cast.clerk) == []
 
 
+@pytest.mark.slow
 def test_an_appointment_that_ended_brings_nothing(cast, submission):
     today = timezone.localdate()
     for clerked in cast.clerk.appointments.all():
@@ -91,6 +98,7 @@ def test_the_desk_says_where_every_edition_stands(cast, submission):
     assert "nothing is due from you" in shown
 
 
+@pytest.mark.slow
 def test_a_page_that_differs_from_what_was_adopted_is_on_the_desk_after_a_check(cast):
     edition = approval_rounds.adopt(cast, approval_rounds.draft(cast))
     type(edition.page.specific).objects.filter(pk=edition.page_id).update(summary="Slipped in.")
@@ -126,6 +134,7 @@ def test_the_ledger_is_downloaded_whole(cast, submission):
     assert "attachment" in response["Content-Disposition"]
 
 
+@pytest.mark.slow
 def test_the_desk_is_named_once_on_its_screen(cast):
     shown = officers.signed_in(cast.clerk).get(reverse("governance_admin:desk"))
 

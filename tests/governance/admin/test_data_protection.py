@@ -63,6 +63,7 @@ def test_an_erasure_is_asked_for_agreed_and_shown_with_its_receipt(protection, m
     assert SECRET not in officers.text(second.get(reverse("governance_admin:record", args=["decision", decision.pk])))
 
 
+@pytest.mark.slow
 def test_the_text_of_an_edition_is_withheld_from_the_page_of_the_edition(send, monitoring):
     edition = making.adopted(send, text=SECRET)
     withhold = act("pin", edition.pins.get().pk, "withhold")
@@ -71,6 +72,7 @@ def test_the_text_of_an_edition_is_withheld_from_the_page_of_the_edition(send, m
     assert '<option value="html">Text</option>' in officers.text(browser(monitoring).get(withhold))
 
 
+@pytest.mark.slow
 def test_the_second_officer_is_told_that_a_text_in_force_would_lose_its_title(send, protection, monitoring):
     edition = making.draft(send)
     decided = making.decide_between_meetings(
@@ -94,6 +96,7 @@ def test_the_second_officer_is_told_that_a_text_in_force_would_lose_its_title(se
     assert f"What is still needed loses its title or other words for good: “{edition.title}”" in shown
 
 
+@pytest.mark.slow
 def test_where_others_have_the_name_the_officer_says_which_texts_mean_this_person(send, protection, monitoring):
     gone, chair = making.person("David Smith"), making.person("David Smith")
     means_gone, means_chair = (
@@ -113,6 +116,7 @@ def test_where_others_have_the_name_the_officer_says_which_texts_mean_this_perso
     assert f"(minutes:{means_chair.pk})" not in shown
 
 
+@pytest.mark.slow
 def test_the_second_officer_is_told_from_where_else_the_words_go(send, protection, monitoring, decision):
     meeting = decision.agenda_item.meeting
     minutes = minutes_actions.write_minutes(meeting=meeting, text=decision.wording, by=send.clerk)
@@ -175,6 +179,7 @@ def test_a_batch_is_looked_through_put_forward_and_agreed(protection, monitoring
     assert "Nothing is due." in officers.text(first.get(reverse("governance_admin:disposal")))
 
 
+@pytest.mark.slow
 def test_all_that_is_due_is_put_forward_and_agreed_at_once_and_no_other_erasure_with_it(
     protection, monitoring, seat, decision
 ):

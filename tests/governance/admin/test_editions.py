@@ -128,6 +128,7 @@ def test_the_clerk_is_told_why_they_cannot_submit(cast, edition):
     assert edition.state == EditionState.DRAFTING
 
 
+@pytest.mark.slow
 def test_a_body_without_a_meeting_is_given_one(cast, edition):
     approval_rounds.submit(cast, edition)
 
@@ -169,6 +170,7 @@ def test_it_is_withdrawn_with_a_reason_only(lead, edition):
     assert edition.state == EditionState.WITHDRAWN
 
 
+@pytest.mark.slow
 def test_what_is_on_no_agenda_is_taken_back_to_its_draft(cast, lead, edition):
     approval_rounds.submit(cast, edition)
     assert "Take it back to its draft" in officers.text(lead.get(page(edition)))
@@ -180,6 +182,7 @@ def test_what_is_on_no_agenda_is_taken_back_to_its_draft(cast, lead, edition):
     assert "Submit it for approval" in officers.text(lead.get(page(edition)))
 
 
+@pytest.mark.slow
 def test_a_draft_that_differs_from_the_pin_is_shown_line_by_line(cast, lead, edition):
     approval_rounds.submit(cast, edition)
     approval_rounds.decide(cast, edition, outcome="referred_back")
@@ -195,6 +198,7 @@ def test_a_draft_that_differs_from_the_pin_is_shown_line_by_line(cast, lead, edi
     assert "Every child and young person is heard.</ins>" in shown
 
 
+@pytest.mark.slow
 def test_an_adopted_edition_shows_its_decisions_and_its_history(cast, edition):
     approval_rounds.adopt(cast, edition)
 
@@ -216,6 +220,7 @@ def test_every_act_that_is_not_possible_stands_there_with_its_reason(lead, editi
     assert "<dt>Go on where it was referred back: the change is minor</dt><dd>It was not referred back" in shown
 
 
+@pytest.mark.slow
 def test_a_condition_stands_on_the_edition_with_what_can_be_done(cast, edition):
     approval_rounds.submit(cast, edition)
     approval_rounds.decide(cast, edition, outcome="approved_with_conditions")

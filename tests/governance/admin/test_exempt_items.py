@@ -141,6 +141,7 @@ def test_they_read_the_lawful_public_part_and_that_there_is_more(item):
     assert MORE in decision
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("who", ["clerk", "chair", "lead", "member", "monitoring officer", "data protection officer"])
 def test_those_with_a_post_or_seat_there_and_the_councils_officers_read_it(committee, item, who):
     meeting = reverse("governance_admin:meeting", args=[item.meeting_id])
@@ -177,6 +178,7 @@ def test_a_private_text_is_copied_by_nobody(committee, item):
     assert not Page.objects.filter(slug="copy").exists()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_pinned", [False, True])
 def test_what_is_changed_in_a_private_text_is_read_by_the_people_of_its_body_alone(committee, item, is_pinned):
     """As a draft, and once it is pinned to meet a condition: no body has that before it."""
@@ -191,6 +193,7 @@ def test_what_is_changed_in_a_private_text_is_read_by_the_people_of_its_body_alo
     assert "pays less" not in answers.said(stranger("Governance officer").get(page))
 
 
+@pytest.mark.slow
 def test_a_body_reads_the_text_that_it_changed_also_while_the_one_before_is_asked_again(committee):
     scrutiny, edition = making.board("Scrutiny", kind=LegalKind.COUNCIL_COMMITTEE), making.draft(committee)
     making.submit(edition, making.route(committee, scrutiny), committee)
@@ -328,6 +331,7 @@ def _of_pages(page: Page) -> Iterator[str]:
         yield f"{reverse('wagtail_bulk_action', args=['wagtailcore', 'page', action])}?id={page.pk}"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("role", ["Editor", "Lead officer", "Administrator"])
 def test_wagtail_names_no_page_whose_text_is_private_to_whoever_asks(item, role):
     client = stranger(role, post=Post.LEAD_OFFICER) if role == "Lead officer" else officers.of_role(role)

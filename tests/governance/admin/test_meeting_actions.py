@@ -123,6 +123,7 @@ def test_the_papers_go_out_from_the_meetings_page(clerk, coming):
     assert "All its papers are public already." in shown
 
 
+@pytest.mark.slow
 def test_what_cannot_happen_stands_with_its_reason_before_anyone_tries(clerk, coming):
     shown = officers.text(clerk.get(page(coming)))
 
@@ -131,6 +132,7 @@ def test_what_cannot_happen_stands_with_its_reason_before_anyone_tries(clerk, co
     assert "<dt>Adjourn it to another day</dt><dd>Mark the meeting as held first" in shown
 
 
+@pytest.mark.slow
 def test_a_paper_is_promised_handed_in_and_replaced(clerk, coming):
     item = coming.agenda.get()
     do(clerk, item, "paper", title="Costs")
@@ -153,6 +155,7 @@ def test_a_file_that_is_not_what_it_says_is_refused_and_the_rest_is_kept(clerk, 
     assert not Paper.objects.filter(title="Costs").exists()
 
 
+@pytest.mark.slow
 def test_a_cancelled_meeting_is_relisted_in_two_clicks(cast, clerk, coming):
     do(clerk, coming, "cancel", reason="Snow")
     following = schedule.schedule_meeting(body=cast.board, starts_at=timezone.now() + timedelta(days=60), by=cast.clerk)
@@ -166,6 +169,7 @@ def test_a_cancelled_meeting_is_relisted_in_two_clicks(cast, clerk, coming):
     assert f'It goes on as <a href="{page(following)}">' in officers.text(response)
 
 
+@pytest.mark.slow
 def test_a_cancelled_meeting_is_relisted_with_a_day_and_an_hour_when_the_diary_is_empty(clerk, coming):
     do(clerk, coming, "cancel", reason="Snow")
     day = timezone.localdate() + timedelta(days=60)
@@ -191,6 +195,7 @@ def last_sunday(year: int, month: int) -> date:
     return last - timedelta(days=(last.weekday() + 1) % 7)
 
 
+@pytest.mark.slow
 def test_putting_a_meeting_off_into_the_night_of_a_clock_change_is_said_as_scheduling_says_it(clerk, coming):
     year = timezone.localdate().year + 1
     spring, autumn = last_sunday(year, 3), last_sunday(year, 10)
@@ -213,6 +218,7 @@ def test_a_meeting_is_put_off_with_its_agenda(clerk, coming):
     assert coming.continued_as.agenda.get().submission
 
 
+@pytest.mark.slow
 def test_an_item_is_taken_off_until_the_agenda_is_out_and_the_page_says_what_then(cast, clerk, coming):
     strategy = coming.agenda.get()
     agenda.list_item(meeting=coming, title="The plan", by=cast.clerk)
@@ -261,6 +267,7 @@ def test_a_draft_agenda_is_a_word_file_before_anyone_may_read_it(client, clerk, 
     assert client.get(reverse("governance_admin:printed", args=[coming.pk, "agenda"])).status_code == 302
 
 
+@pytest.mark.slow
 def test_minutes_that_somebody_else_wrote_meanwhile_are_replaced_by_who_has_read_them(item, clerk):
     address = reverse("governance_admin:act", args=["meeting", item.meeting_id, "minutes"])
     opened = clerk.get(address).context["form"]["seen"].value()
@@ -275,6 +282,7 @@ def test_minutes_that_somebody_else_wrote_meanwhile_are_replaced_by_who_has_read
     assert Minutes.objects.get().text == "Both."
 
 
+@pytest.mark.slow
 def test_everything_that_is_printed_is_shown_as_a_page_first(clerk, item):
     for kind in ("agenda", "pack", "minutes", "notice", "actions"):
         address = reverse("governance_admin:printed", args=[item.meeting_id, kind])
@@ -284,6 +292,7 @@ def test_everything_that_is_printed_is_shown_as_a_page_first(clerk, item):
 # At the meeting
 
 
+@pytest.mark.slow
 def test_who_left_and_came_back_is_written_down(clerk, item, members):
     prefix = f"member-{members[0].pk}"
     sent = {f"{prefix}-state": "present", f"{prefix}-mode": "in_room", f"{prefix}-left_at": "14:30"}
@@ -329,6 +338,7 @@ def test_votes_mover_and_conditions_are_recorded_with_the_decision(clerk, item, 
     )
 
 
+@pytest.mark.slow
 def test_another_condition_is_asked_for_without_any_script_and_nothing_is_lost(clerk, item):
     response = record(clerk, item, "add-condition", conditions=1, **{"condition-0-text": "Finance signs it off."})
 
@@ -339,6 +349,7 @@ def test_another_condition_is_asked_for_without_any_script_and_nothing_is_lost(c
     assert not Decision.objects.exists()
 
 
+@pytest.mark.slow
 def test_an_interest_without_a_member_is_asked_after_and_nothing_is_lost(clerk, item):
     response = record(clerk, item, reasons="Families asked.", **{"interest-new-nature": "Works there"})
 
@@ -348,6 +359,7 @@ def test_an_interest_without_a_member_is_asked_after_and_nothing_is_lost(clerk, 
     assert not Decision.objects.exists()
 
 
+@pytest.mark.slow
 def test_what_someone_else_recorded_first_keeps_every_field_for_copying(cast, clerk, item, members):
     record_decision(
         agenda_item=item,
@@ -374,6 +386,7 @@ def test_what_someone_else_recorded_first_keeps_every_field_for_copying(cast, cl
         assert kept in shown
 
 
+@pytest.mark.slow
 def test_the_page_says_when_it_was_saved_last_and_shows_the_minutes_as_they_grow(clerk, item):
     before = officers.text(clerk.get(page(item.meeting)))
     record(clerk, item)
@@ -387,6 +400,7 @@ def test_the_page_says_when_it_was_saved_last_and_shows_the_minutes_as_they_grow
     assert "recorded a decision" in shown
 
 
+@pytest.mark.slow
 def test_actions_referrals_and_work_come_from_an_item(cast, clerk, item):
     do(clerk, item, "action", text="Ask the schools.", owner_title="Head of SEND")
     do(clerk, item, "refer", to=cast.wellbeing.pk, note="For a view")
@@ -401,6 +415,7 @@ def test_actions_referrals_and_work_come_from_an_item(cast, clerk, item):
     assert MeetingAction.objects.get().state == "done"
 
 
+@pytest.mark.slow
 def test_the_minutes_are_written_on_from_what_is_recorded(clerk, item):
     record(clerk, item)
     form = officers.text(clerk.get(reverse("governance_admin:act", args=["meeting", item.meeting_id, "minutes"])))
@@ -424,6 +439,7 @@ def confirming_by(board: Body, manner: Terms.Confirming) -> None:
         held.save(update_fields=["confirming"])
 
 
+@pytest.mark.slow
 def test_a_second_officer_confirms_from_the_signed_sheet(cast, clerk, item):
     confirming_by(cast.board, Terms.Confirming.SHEET)
     second = registers.enter(row=Person(name="Noor Second", user=officers.account("second")), by=approval_rounds.BY)
@@ -472,6 +488,7 @@ def elsewhere(cast) -> Body:
     return registers.enter(row=cast.board, by=approval_rounds.BY)
 
 
+@pytest.mark.slow
 def test_for_a_record_elsewhere_only_what_was_decided_is_asked(cast, elsewhere, clerk):
     meeting = schedule.schedule_meeting(body=elsewhere, starts_at=begun(), in_the_past=True, by=cast.clerk)
     item = agenda.list_item(meeting=meeting, title="Budget", recommendation="That it be noted.", by=cast.clerk)
@@ -509,6 +526,7 @@ def test_a_meeting_from_modern_gov_is_tried_before_it_is_taken_in(elsewhere, cle
     assert reverse("governance_admin:meeting", args=[meeting.pk]) in officers.text(taken)
 
 
+@pytest.mark.slow
 def test_what_its_words_left_unclear_is_entered_on_the_item_once(elsewhere, clerk):
     import_meeting(published=moderngov.read(GET_MEETING), body=elsewhere, by=approval_rounds.BY)
     budget = AgendaItem.objects.get(title="Budget")

@@ -110,6 +110,7 @@ def test_bad_input_is_named_and_kept(cast, clerk):
     assert not Meeting.objects.exists()
 
 
+@pytest.mark.slow
 def test_a_meeting_that_has_not_begun_cannot_be_held(cast, clerk):
     meeting = schedule.schedule_meeting(body=cast.board, starts_at=timezone.now() + timedelta(days=3), by=cast.clerk)
 
@@ -163,6 +164,7 @@ def test_two_clerks_do_not_undo_each_other(clerk, meeting, members):
     assert Attendance.objects.filter(state="present").count() == 2
 
 
+@pytest.mark.slow
 def test_who_says_otherwise_of_a_member_than_somebody_else_is_told_and_keeps_what_they_typed(
     cast, clerk, meeting, members
 ):
@@ -186,6 +188,7 @@ def test_who_says_otherwise_of_a_member_than_somebody_else_is_told_and_keeps_wha
     assert Attendance.objects.get(membership=members[1]).state == "present"
 
 
+@pytest.mark.slow
 def test_the_agenda_is_drafted_from_the_work_programme_on_the_page_of_the_meeting(cast, clerk):
     to_come = schedule.schedule_meeting(body=cast.board, starts_at=timezone.now() + timedelta(days=30), by=cast.clerk)
     planned = work_programme.plan_item(
@@ -202,6 +205,7 @@ def test_the_agenda_is_drafted_from_the_work_programme_on_the_page_of_the_meetin
     assert drafts not in officers.text(clerk.get(page(to_come)))
 
 
+@pytest.mark.slow
 def test_a_new_agenda_begins_with_what_the_body_takes_at_every_meeting(cast, clerk, submission):
     """One press: what it takes time and again is chosen already, and stands there to be put right. A meeting about an edition
     alone does not come between."""
@@ -226,6 +230,7 @@ def test_a_new_agenda_begins_with_what_the_body_takes_at_every_meeting(cast, cle
     assert [(each.title, each.presented_by) for each in listed] == [(title, "Chair") for title in usual]
 
 
+@pytest.mark.slow
 def test_an_item_that_came_up_at_the_meeting_is_added_with_the_chairs_reason(cast, clerk, item):
     papers.publish_papers(meeting=item.meeting, by=cast.clerk)
     adds = reverse("governance_admin:meeting-items", args=[item.meeting_id])
@@ -238,6 +243,7 @@ def test_an_item_that_came_up_at_the_meeting_is_added_with_the_chairs_reason(cas
     assert item.meeting.agenda.get(title="A burst pipe").urgent_reason == "A school is closed."
 
 
+@pytest.mark.slow
 def test_an_item_sent_twice_is_on_the_agenda_once(clerk, meeting):
     address = reverse("governance_admin:meeting-items", args=[meeting.pk])
 
@@ -248,10 +254,12 @@ def test_an_item_sent_twice_is_on_the_agenda_once(clerk, meeting):
     assert "“Budget” is on this agenda already, as item 2." in again
 
 
+@pytest.mark.slow
 def test_the_page_of_a_past_meeting_asks_for_no_papers_before_it(clerk, meeting):
     assert "The papers were due" not in officers.text(clerk.get(page(meeting)))
 
 
+@pytest.mark.slow
 def test_who_records_a_decision_after_the_minutes_were_written_is_told_beside_them(cast, clerk, item):
     minutes_actions.write_minutes(meeting=item.meeting, text="It was not agreed.", by=cast.clerk)
     told = "Put the minutes right, which were written before the decision on item 1 was recorded."
@@ -262,6 +270,7 @@ def test_who_records_a_decision_after_the_minutes_were_written_is_told_beside_th
     assert told in officers.text(clerk.get(page(item.meeting)))
 
 
+@pytest.mark.slow
 def test_once_too_few_are_saved_as_there_only_what_they_can_do_is_offered(cast, clerk, item, members):
     sent = {f"item-{item.pk}-taken_at": "15:00", "save": "yes", f"item-{item.pk}-interest-new-left_room": "on"}
     for membership in members[1:]:
@@ -275,6 +284,7 @@ def test_once_too_few_are_saved_as_there_only_what_they_can_do_is_offered(cast, 
     assert 'value="approved"' not in shown
 
 
+@pytest.mark.slow
 def test_impossible_times_are_refused_and_nothing_is_lost(clerk, meeting, members):
     first = f"member-{members[0].pk}"
     sent = attendance(members, asha="present", bola="present")
@@ -306,6 +316,7 @@ def test_nothing_can_be_recorded_before_the_meeting_is_held(clerk, meeting):
     assert 'name="record"' not in shown
 
 
+@pytest.mark.slow
 def test_the_clerk_is_told_of_a_chair_whose_account_has_no_role(clerk, item):
     recorded = clerk.post(reverse("governance_admin:item", args=[item.pk]), decision_on(item), follow=True)
 
@@ -326,6 +337,7 @@ def test_the_clerk_records_and_the_chair_confirms(cast, clerk, item):
     assert Decision.objects.settled().get() == decision
 
 
+@pytest.mark.slow
 def test_the_clerk_is_told_that_nobody_can_confirm_where_there_is_no_chair(cast, clerk, item):
     appointments.end(
         dated=cast.chair.appointments.get(body=cast.board), on=timezone.localdate() - timedelta(days=1), by=BY
@@ -339,6 +351,7 @@ def test_the_clerk_is_told_that_nobody_can_confirm_where_there_is_no_chair(cast,
     assert shown.count("has no chair today, so nobody can confirm this yet. Appoint one") == 2
 
 
+@pytest.mark.slow
 def test_the_clerk_is_told_that_the_chair_confirms(cast, clerk, item):
     clerk.post(reverse("governance_admin:item", args=[item.pk]), decision_on(item))
 
@@ -350,6 +363,7 @@ def test_the_clerk_is_told_that_the_chair_confirms(cast, clerk, item):
     assert not Decision.objects.settled().exists()
 
 
+@pytest.mark.slow
 def test_an_interest_of_the_wrong_member_is_struck_out_for_the_clerk_and_gone_for_everyone_else(clerk, item, members):
     clerk.post(
         reverse("governance_admin:item", args=[item.pk]),
@@ -372,6 +386,7 @@ def test_an_interest_of_the_wrong_member_is_struck_out_for_the_clerk_and_gone_fo
     )
 
 
+@pytest.mark.slow
 def test_a_member_with_an_interest_who_left_does_not_count(clerk, item, members):
     sent = decision_on(item) | {
         f"item-{item.pk}-interest-new-membership": members[0].pk,
@@ -388,6 +403,7 @@ def test_a_member_with_an_interest_who_left_does_not_count(clerk, item, members)
     assert not Decision.objects.exists()
 
 
+@pytest.mark.slow
 def test_saving_who_was_there_keeps_what_was_typed_of_the_decision(clerk, item):
     sent = decision_on(item, reasons="Families asked for it.") | {"save": "yes"}
     del sent["record"]
@@ -413,6 +429,7 @@ def test_a_decision_without_words_is_refused_and_the_rest_is_kept(clerk, item):
     assert not Decision.objects.exists()
 
 
+@pytest.mark.slow
 def test_what_someone_else_recorded_first_is_said_and_what_was_typed_is_kept(cast, clerk, item):
     record_decision(
         agenda_item=item,
@@ -432,6 +449,7 @@ def test_what_someone_else_recorded_first_is_said_and_what_was_typed_is_kept(cas
     assert Decision.objects.count() == 1
 
 
+@pytest.mark.slow
 def test_the_recorder_puts_right_what_is_not_confirmed_yet(clerk, item):
     address = reverse("governance_admin:item", args=[item.pk])
     clerk.post(address, decision_on(item))
@@ -455,6 +473,7 @@ def test_who_only_reads_sees_everything_and_no_button(item):
     assert 'type="submit"' not in shown.partition("<main")[2]
 
 
+@pytest.mark.slow
 def test_nothing_that_is_typed_breaks_the_page(clerk, item):
     for typed in ({"taken_at": "25:99"}, {"outcome": "sold"}, {"outcome": ""}, {"minute_number": "9" * 99}):
         response = clerk.post(reverse("governance_admin:item", args=[item.pk]), decision_on(item, **typed))
@@ -463,6 +482,7 @@ def test_nothing_that_is_typed_breaks_the_page(clerk, item):
         assert not Decision.objects.exists(), typed
 
 
+@pytest.mark.slow
 def test_a_made_up_number_of_an_earlier_decision_is_harmless(clerk, item):
     for replaces in ("x", "0", "99999999999999999999", "-1"):
         with databases.standing():
@@ -472,6 +492,7 @@ def test_a_made_up_number_of_an_earlier_decision_is_harmless(clerk, item):
             assert response.status_code in (302, 422), replaces
 
 
+@pytest.mark.slow
 def test_what_is_sent_after_the_session_ended_can_be_sent_again(cast, item):
     address = reverse("governance_admin:item", args=[item.pk])
     sent = decision_on(item, wording="Resolved: that it be approved as amended.")

@@ -47,6 +47,7 @@ def address(word: str) -> str:
     return reverse(f"governance_admin:register-{word}")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("register", REGISTERS, ids=lambda each: each.word)
 def test_every_register_is_listed_filtered_and_taken_away(cast, decision, register):
     auditor = officers.of_role("Auditor")
@@ -140,6 +141,7 @@ def test_the_clerk_adds_to_the_work_programme_and_drops_from_it(cast):
     assert add not in officers.text(officers.of_role("Auditor").get(address("work-programme")))
 
 
+@pytest.mark.slow
 def test_a_row_of_any_kind_is_shown_with_its_history(cast, decision):
     work_programme.plan_item(body=cast.board, title="Transport", by=cast.clerk)
     auditor = officers.of_role("Auditor")

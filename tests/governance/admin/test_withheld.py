@@ -50,6 +50,7 @@ def test_it_is_read_at_no_address_by_who_acts_for_another_body(withheld):
     assert leaking(stranger("Governance officer"), withheld, SAID) == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("who", ["clerk", "monitoring officer", "auditor"])
 def test_who_may_read_what_is_private_there_reads_it(send, withheld, monitoring, who):
     client = {
@@ -85,6 +86,7 @@ def test_who_may_not_read_a_title_does_not_read_it_among_the_pages(withheld, fou
     assert SAID not in shown
 
 
+@pytest.mark.slow
 def test_a_withheld_name_is_read_by_the_officers_of_the_bodies_they_sit_on(send, monitoring):
     seat = making.member(send.body, Seat.COUNCILLOR, "Bo Ray-Jones")
     redaction_actions.withhold(subject=seat, ground=Withholding.Ground.PERSONAL, by=monitoring)

@@ -41,6 +41,7 @@ def test_every_deed_that_is_entered_has_its_sentence():
     assert entered - set(timeline.DEEDS) == set()
 
 
+@pytest.mark.slow
 def test_every_line_of_a_whole_passage_reads_as_a_sentence(edition):
     lines = timeline.sentences(LedgerEntry.objects.all())
 

@@ -17,6 +17,11 @@ from tests.factories.governance import BY, LONG_AGO, attend, board, item, member
 from tests.governance.support.rejections import refused
 
 
+@pytest.fixture(scope="module")
+def standing(one_board):
+    return one_board
+
+
 @pytest.mark.parametrize(("days", "holds"), [(-1, False), (0, True), (9, True), (10, True), (11, False)])
 def test_a_post_is_held_from_its_first_day_to_its_last(send, days, holds):
     first, deputy = timezone.localdate(), person("Deputy")
@@ -154,7 +159,7 @@ def in_force_from_now(body, **terms):
     ],
 )
 def test_a_quorum_that_nobody_can_meet_is_refused(rule, said):
-    body = board(seats=(Seat.NHS, Seat.COUNCILLOR)).body
+    body = board("Schools Forum", seats=(Seat.NHS, Seat.COUNCILLOR)).body
     told = {"quorum_setting": Terms.Quorum.RULE, "quorum_rule": rule}
 
     if said:
@@ -229,7 +234,7 @@ def test_every_kind_of_body_has_its_powers():
 
 @pytest.mark.django_db
 def test_what_a_body_may_do_follows_from_its_kind_on_the_day():
-    health = board(kind=LegalKind.COUNCIL_COMMITTEE).body
+    health = board("Health Board", kind=LegalKind.COUNCIL_COMMITTEE).body
     today, yesterday = timezone.localdate(), timezone.localdate() - timedelta(days=1)
     in_force_from_now(health, legal_kind=LegalKind.PARTNERSHIP)
 

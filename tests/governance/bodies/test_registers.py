@@ -138,6 +138,7 @@ def renamed(board: making.Board, name: str, **said: bool) -> Body:
     return registers.enter(row=body, by=board.clerk, **said)
 
 
+@pytest.mark.slow
 def test_what_a_body_did_goes_on_under_the_name_it_had(client, send):
     item = making.item(send, days_ago=7)
     making.settle(send, making.record(send, item))

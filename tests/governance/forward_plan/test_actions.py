@@ -29,9 +29,14 @@ WHY = {"reasons": "It is needed.", "alternatives": "None."}
 URGENCY = Decision.Urgency
 
 
+@pytest.fixture(scope="module")
+def standing(once_a_module):
+    return {"executive": cabinet()}
+
+
 @pytest.fixture
-def executive(db):
-    return cabinet()
+def executive(beginning):
+    return beginning["executive"]
 
 
 def planned_by(executive, days_ago, *, ahead=29, is_key=True, **notice):
@@ -131,6 +136,7 @@ def test_taken_it_leaves_the_plan_with_its_decision(executive):
     assert (entry.state, entry.decision) == (PlannedDecision.State.TAKEN, decision)
 
 
+@pytest.mark.slow
 def test_what_the_minutes_should_have_called_deferred_is_still_in_the_plan(executive):
     """Else its notice would be given anew, and the decision wait for another 28 days."""
     entry = planned_by(executive, 40)
@@ -310,6 +316,7 @@ def test_a_decision_that_is_put_off_is_still_to_come_with_its_notice(executive, 
     assert entry.decision == taken
 
 
+@pytest.mark.slow
 def test_what_was_agreed_in_principle_is_approved_on_the_notice_that_was_given(executive):
     entry, edition = planned_by(executive, 29), draft(executive)
     submit(edition, route(executive), executive)

@@ -25,6 +25,11 @@ SEND Board,Visit of the inspectors,noted,2019-09-17,22,,{MINUTES}
 """
 
 
+@pytest.fixture(scope="module")
+def standing(one_board):
+    return one_board
+
+
 @pytest.fixture
 def table(tmp_path):
     def written(text):

@@ -17,6 +17,11 @@ from tests.factories.governance import BY, item, record, settle
 PAPER = "Scrutiny Board, 13 March 2025"
 
 
+@pytest.fixture(scope="module")
+def standing(one_board):
+    return one_board
+
+
 @pytest.fixture
 def old(edition):
     return historic.import_edition(

@@ -220,6 +220,7 @@ PAST_THE_LEDGER = [
 ]
 
 
+@pytest.mark.slow
 def test_what_was_changed_past_the_ledger_is_named(send, edition):
     decision = decide(send, edition)
 
@@ -251,6 +252,7 @@ UNREADABLE = [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(connection.vendor != "sqlite", reason="PostgreSQL takes no such values")
 def test_what_cannot_be_read_any_more_is_named_and_no_crash(send, edition, tmp_path):
     decide(send, edition)
@@ -324,6 +326,7 @@ def test_a_changed_pinned_file_is_named(send, submission):
     storage.path(sha256).unlink()
 
 
+@pytest.mark.slow
 def test_a_page_that_says_something_else_is_a_difference_and_no_breakage(in_force):
     page = Page.objects.get(pk=in_force.page_id).specific
     type(page).objects.filter(pk=page.pk).update(summary="Every child is charged.")
@@ -356,6 +359,7 @@ def test_the_independent_verifier_finds_the_export_whole(in_force, tmp_path):
     assert verify.check(data, checkpoint=chain.head().hash).findings == []
 
 
+@pytest.mark.slow
 def test_every_byte_of_a_real_export_counts(send, tmp_path):
     data = exported(tmp_path)
 

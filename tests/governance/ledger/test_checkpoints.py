@@ -163,6 +163,7 @@ class TestOneDecision:
         other = line.replace("ledger ", "ledger 1", 1)
         assert verify.main([*checks[:-1], other]) != verify.WHOLE
 
+    @pytest.mark.slow
     def test_a_checkpoint_that_does_not_cover_it_proves_nothing(self, client, decision):
         checkpoints.issue()
         address = reverse("governance:decision-json", args=[decision.pk])
@@ -180,6 +181,7 @@ class TestOneDecision:
         assert program in page
         assert b"".join(client.get(program).streaming_content) == Path(verify.__file__).read_bytes()
 
+    @pytest.mark.slow
     def test_every_decision_of_a_whole_route_does(self, client, send, wellbeing, edition, decision):
         settle(send, decision)
         decide(wellbeing, edition)

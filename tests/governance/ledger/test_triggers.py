@@ -198,6 +198,7 @@ class TestStanding:
 class TestDeclared:
     """Nobody writes a row of the record without saying who acts, and nothing of it goes."""
 
+    @pytest.mark.slow
     @pytest.mark.parametrize(
         "statement",
         [
@@ -222,6 +223,7 @@ class TestDeclared:
         with pytest.raises(DatabaseError, match="is part of the record"):
             sql(statement)
 
+    @pytest.mark.slow
     def test_nothing_of_it_is_deleted_whoever_acts(self, send):
         marked_text.everything(send)
         filled = [model for model in ledger_registry.declared() if model._base_manager.exists()]
@@ -232,6 +234,7 @@ class TestDeclared:
             with refused, transaction.atomic(), actors.acting("person:1"):
                 sql(f'DELETE FROM "{model._meta.db_table}"')
 
+    @pytest.mark.slow
     def test_nobody_adds_to_what_is_written_once(self, send):
         decision = marked_text.everything(send)[0]
 

@@ -12,6 +12,11 @@ from tests.factories.files import pdf
 from tests.factories.governance import item
 
 
+@pytest.fixture(scope="module")
+def standing(one_board):
+    return one_board
+
+
 @pytest.fixture(autouse=True)
 def store(settings, tmp_path):
     settings.DATA_DIR = tmp_path

@@ -108,6 +108,7 @@ def test_that_a_private_item_is_urgent_is_public_and_why_is_not(client, committe
     assert all("Private, as the item is." in text for text in texts)
 
 
+@pytest.mark.slow
 def test_minutes_written_before_an_item_was_taken_in_private_say_its_public_part_alone(client, committee, tmp_path):
     meeting = making.item(committee, days_ago=14, held=False).meeting
     secret = agenda.list_item(meeting=meeting, title=SECRET, by=committee.clerk)
@@ -209,6 +210,7 @@ def test_what_hangs_on_a_private_item_is_private_with_it(client, committee, secr
     assert {f"decision:{correction.pk}", f"meetingaction:{action.pk}"} <= set(visibility.grounds())
 
 
+@pytest.mark.slow
 def test_what_was_decided_in_private_is_corrected_again_on_a_private_item_alone(committee, secret):
     close(committee, secret)
     correcting = {"kind": Decision.Kind.CORRECTION, "reasons": "A slip."}
@@ -224,6 +226,7 @@ def test_what_was_decided_in_private_is_corrected_again_on_a_private_item_alone(
     assert making.why_not_recorded(agenda_item=AgendaItem.objects.get(pk=again.pk), **asked) == []
 
 
+@pytest.mark.slow
 def test_that_a_condition_is_met_is_private_when_it_was_written_into_private_minutes(client, committee, secret):
     """The correction stands on an open item, “Minutes of the last meeting”."""
     chain.keep(secret, action="item.named", by=making.BY)
@@ -323,6 +326,7 @@ def test_what_was_decided_in_public_is_not_closed_by_the_clerk(client, committee
     assert client.get(f"/decisions/{decision.pk}/").status_code == 200
 
 
+@pytest.mark.slow
 def test_what_was_put_off_in_public_stays_so_when_its_text_comes_back_in_private(client, committee):
     edition = making.draft(committee)
     making.submit(edition, making.route(committee), committee)
@@ -343,6 +347,7 @@ def test_what_was_put_off_in_public_stays_so_when_its_text_comes_back_in_private
     assert {f"submission:{put_off.submission_id}", f"implication:{means.pk}"} <= kept_back.keys()
 
 
+@pytest.mark.slow
 def test_the_clerk_reads_first_what_stays_public_of_an_item_that_is_taken_in_private(committee):
     edition = making.draft(committee)
     making.submit(edition, making.route(committee), committee)
@@ -355,6 +360,7 @@ def test_the_clerk_reads_first_what_stays_public_of_an_item_that_is_taken_in_pri
     assert "what was decided on this text in public before" in CloseItemForm(about=again).says
 
 
+@pytest.mark.slow
 def test_what_was_put_off_in_public_is_not_closed_once_its_text_was_decided_on_in_private(committee):
     edition = making.draft(committee)
     making.submit(edition, making.route(committee), committee)
@@ -385,6 +391,7 @@ def test_the_ground_of_what_was_decided_in_private_is_still_put_right(committee,
     assert close(committee, secret, exempt_paragraph=5).exempt_paragraph == 5
 
 
+@pytest.mark.slow
 def test_what_anyone_may_read_of_a_private_decision_is_at_its_address_in_the_register_and_at_the_meeting(
     client, committee, secret
 ):
@@ -424,6 +431,7 @@ def test_nothing_is_recorded_of_a_private_item_without_what_anyone_may_read(comm
     assert any("Write what everyone may read of item 1" in sentence for sentence in waiting)
 
 
+@pytest.mark.slow
 def test_the_address_of_a_draft_that_was_replaced_leads_to_what_took_its_place(client, committee, secret):
     first = making.record(committee, secret)
     again = making.record(committee, secret, replaces=first)
@@ -456,6 +464,7 @@ def postponed(committee, **listed):
     return first, schedule.postpone_meeting(meeting=first, starts_at=then, reason="Snow.", by=committee.clerk)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("has_a_text", [False, True])
 def test_it_is_private_on_the_agenda_from_which_it_came_and_opened_there_too(client, committee, has_a_text):
     listed = {"title": SECRET}
@@ -511,6 +520,7 @@ def test_a_scan_confirms_no_minutes_that_were_written_before_an_item_was_taken_i
     )
 
 
+@pytest.mark.slow
 def test_the_agenda_of_a_meeting_called_off_closes_no_text_that_was_decided_on_in_public_since(committee):
     edition = making.draft(committee)
     first, last = postponed(committee, submission=making.submit(edition, making.route(committee), committee))
@@ -544,6 +554,7 @@ def in_private(board, then):
     return making.settle(board, making.record(board, AgendaItem.objects.get(pk=item.pk)))
 
 
+@pytest.mark.slow
 def test_what_one_body_took_in_private_stays_private_before_the_next(client, committee, wellbeing):
     decision = in_private(committee, wellbeing)
 
@@ -558,6 +569,7 @@ def test_what_one_body_took_in_private_stays_private_before_the_next(client, com
         paper_actions.publish_papers(meeting=listed.meeting, short_notice_reason="Urgent.", by=wellbeing.clerk)
 
 
+@pytest.mark.slow
 def test_nobody_reads_that_an_edition_is_there_which_is_before_bodies_in_private(
     client, committee, wellbeing, tmp_path
 ):
@@ -570,6 +582,7 @@ def test_nobody_reads_that_an_edition_is_there_which_is_before_bodies_in_private
     assert verify.main([str(tmp_path / "chain")]) == 0
 
 
+@pytest.mark.slow
 def test_a_document_stays_public_while_its_next_edition_is_before_a_body_in_private(client, committee, wellbeing):
     edition = in_private(committee, wellbeing).submission.passage.edition
     open_one = making.draft(committee, "Every child is heard.", slug="2027")
@@ -650,6 +663,7 @@ def test_what_is_decided_between_meetings_on_a_private_text_says_on_which_ground
     assert "The text is private, so what is decided on it is too" in " ".join(refusals)
 
 
+@pytest.mark.slow
 def test_the_lead_officer_opens_what_no_body_has_before_it_yet(client, committee, send):
     edition = making.draft(committee, SECRET, titled=SECRET)
     submission = submit_in_private(committee, edition)
@@ -669,6 +683,7 @@ def test_the_lead_officer_opens_what_no_body_has_before_it_yet(client, committee
     ]
 
 
+@pytest.mark.slow
 def test_what_a_body_put_off_in_private_its_lead_officer_does_not_open(committee):
     """Its reasons, and what was declared and ordered on the item, would be public with it."""
     edition = making.draft(committee, SECRET, titled=SECRET)
@@ -680,6 +695,7 @@ def test_what_a_body_put_off_in_private_its_lead_officer_does_not_open(committee
     assert private_session.refusals_to_open_text(edition=edition, by=committee.clerk) == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("who", ["its clerk", "the monitoring officer"])
 def test_a_text_closed_by_a_body_is_opened_by_who_closed_it_or_the_monitoring_officer(
     client, committee, wellbeing, monitoring, who

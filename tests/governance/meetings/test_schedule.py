@@ -349,6 +349,7 @@ def broken_off(send, submission):
     return attendance.take_item(agenda_item=strategy, taken_at=begins, by=send.clerk), onto
 
 
+@pytest.mark.slow
 def test_what_an_adjourned_meeting_had_decided_comes_off_the_agenda_on_which_it_goes_on(send, submission):
     """It is written up after it broke off."""
     taken, onto = broken_off(send, submission)
@@ -362,6 +363,7 @@ def test_what_an_adjourned_meeting_had_decided_comes_off_the_agenda_on_which_it_
     assert submission.state == SubmissionState.DECIDED
 
 
+@pytest.mark.slow
 def test_what_an_adjourned_meeting_had_put_off_is_decided_at_the_one_on_whose_agenda_it_is(send, submission):
     taken, onto = broken_off(send, submission)
     put_off = record(send, taken, Outcome.DEFERRED, wording="Put off to the next meeting.")
@@ -373,6 +375,7 @@ def test_what_an_adjourned_meeting_had_put_off_is_decided_at_the_one_on_whose_ag
         assert record(send, onto.agenda.get()).outcome == Outcome.APPROVED
 
 
+@pytest.mark.slow
 def test_what_it_had_put_off_is_recorded_where_it_went_on_also_if_that_was_confirmed_later(send, submission):
     taken, onto = broken_off(send, submission)
     put_off = record(send, taken, Outcome.DEFERRED, wording="Put off to the next meeting.")

@@ -15,6 +15,11 @@ from governance.states import Outcome
 from tests.factories.governance import item, person, record, settle
 
 
+@pytest.fixture(scope="module")
+def standing(one_board):
+    return one_board
+
+
 @pytest.fixture
 def next_one(send):
     return schedule.schedule_meeting(body=send.body, starts_at=timezone.now() + timedelta(days=14), by=send.clerk)

@@ -36,6 +36,7 @@ def test_an_adopted_edition_is_public_at_its_address(client, adopted):
     assert Pin.objects.get().fingerprint in text
 
 
+@pytest.mark.slow
 def test_a_superseded_edition_leads_to_the_one_in_force(client, cast, adopted):
     adopt(cast, draft(cast, "Every child is heard twice.", slug="2030"))
 
@@ -48,6 +49,7 @@ def test_a_superseded_edition_leads_to_the_one_in_force(client, cast, adopted):
     assert "/strategies/send-strategy/2026/" in text_at(client, "/strategies/send-strategy/")
 
 
+@pytest.mark.slow
 def test_an_old_approval_leads_to_the_edition_that_took_the_place_of_what_it_approved(client, cast, adopted):
     approval = Decision.objects.get(body__slug="send-board")
     assert "Replaced by a later edition" not in text_at(client, approval.get_absolute_url())
@@ -96,6 +98,7 @@ def test_the_text_of_a_decision_comes_from_its_pin(client, adopted):
     assert WORDS in text_at(client, f"/decisions/{decision.pk}/text/")
 
 
+@pytest.mark.slow
 def test_a_decision_says_when_something_else_is_published_now(client, cast, adopted):
     adopt(cast, draft(cast, "Every child is heard twice.", slug="2030"))
     decision = Decision.objects.filter(submission__passage__edition=adopted).first()
@@ -120,6 +123,7 @@ def test_a_decision_as_data_has_the_agreed_shape(client, adopted):
     assert record["fingerprint"] == Pin.objects.get().fingerprint
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("query", "found"),
     [
@@ -169,6 +173,7 @@ def test_nobody_is_named_beyond_their_public_form(client, cast, adopted):
             assert person.name not in shown
 
 
+@pytest.mark.slow
 def test_a_decision_that_the_ledger_does_not_know_is_nowhere(client, cast, adopted):
     addresses = ["/decisions/", "/decisions.json", adopted.get_absolute_url(), adopted.document.get_absolute_url()]
     before = [text_at(client, address) for address in addresses]

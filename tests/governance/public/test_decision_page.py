@@ -42,6 +42,7 @@ def test_conditions_stand_in_the_heading_and_in_a_list(client, send, item):
     assert "The edition waits until this is met." in page
 
 
+@pytest.mark.slow
 def test_a_body_that_is_renamed_decided_under_the_name_that_it_had(client, send, item):
     decision = making.record(send, item)
     send.body.name = "Inclusion Board"
@@ -79,6 +80,7 @@ def test_a_decision_on_a_report_leads_to_the_papers_that_the_body_had(client, se
     assert f'href="{decision.get_absolute_url()}">Approved</a>' in client.get(paper).content.decode()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("published_first", "named"), [(True, 1), (False, 2)])
 def test_a_paper_corrected_after_the_meeting_is_not_what_the_body_had(client, send, published_first, named):
     """Where nothing of it was out before, as of a meeting entered afterwards, the correction puts a slip right."""
@@ -117,6 +119,7 @@ def test_the_downloaded_record_gives_the_very_text_that_was_decided(client, send
     assert decision.pin.html in text.read_text()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_withheld", [True, False])
 def test_a_downloaded_record_without_a_text_is_checked_all_the_same(
     client, send, edition, tmp_path, capsys, is_withheld
@@ -165,6 +168,7 @@ def test_an_interest_names_nobody_who_is_known_by_the_seat(client, send):
     assert "trustee" not in page
 
 
+@pytest.mark.slow
 def test_a_decision_leads_to_the_document_also_while_its_edition_is_a_draft_again(client, send, edition):
     referral = making.decide(send, edition, Outcome.REFERRED_BACK)
     document = edition.document.get_absolute_url()
@@ -173,6 +177,7 @@ def test_a_decision_leads_to_the_document_also_while_its_edition_is_a_draft_agai
     assert client.get(document).status_code == 200
 
 
+@pytest.mark.slow
 def test_what_changed_since_its_own_last_decision_is_shown_as_text(client, send, route, edition):
     referral = making.decide(send, edition, Outcome.REFERRED_BACK)
     making.write(edition, "Every child is heard, at home and at school.", author=send.lead)

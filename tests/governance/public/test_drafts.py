@@ -44,6 +44,7 @@ def test_an_edition_on_its_route_shows_where_it_stands_but_not_its_text(client, 
     assert client.get("/strategies/send-strategy/2026/").status_code == 404
 
 
+@pytest.mark.slow
 def test_an_edition_adopted_for_a_later_day_waits_for_it_and_is_public_then_without_any_job(client):
     cast = boards(effective_after_days=10)
     edition = adopt(cast, draft(cast, WORDS))
@@ -96,6 +97,7 @@ def test_a_decision_is_a_draft_until_it_is_confirmed(client, cast):
     assert "Draft, not yet confirmed" in text_at(client, "/decisions/")
 
 
+@pytest.mark.slow
 def test_an_imported_decision_says_that_its_text_is_not_held(client, cast):
     self_evaluation = editions.create_document(
         title="Self-evaluation", slug="sef", kind="sef", overseen_by=cast.board, by=BY
@@ -158,6 +160,7 @@ def test_an_exempt_decision_and_its_text_are_nowhere(client, cast):
     assert "Secret words" not in text_at(client, "/decisions/")
 
 
+@pytest.mark.slow
 def test_an_invented_edition_is_marked(client, cast):
     edition = draft(cast, WORDS)
     edition.provenance = Edition.Provenance.INVENTED
@@ -169,6 +172,7 @@ def test_an_invented_edition_is_marked(client, cast):
     assert "Invented" in text_at(client, f"/decisions/{Decision.objects.first().pk}/")
 
 
+@pytest.mark.slow
 def test_the_page_of_a_decision_is_there_before_its_edition_is_public(client, cast):
     edition = draft(cast, WORDS)
     submit(cast, edition)

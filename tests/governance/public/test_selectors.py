@@ -27,6 +27,7 @@ def states(edition):
     return [(step.title, step.state) for step in public_selectors.route_of(edition)]
 
 
+@pytest.mark.slow
 def test_a_route_is_told_step_by_step(send, wellbeing, edition, submission):
     assert states(edition) == [("SEND Board", "here"), ("Health and Wellbeing Board", "ahead"), ("In force", "ahead")]
 
@@ -63,6 +64,7 @@ def test_an_edition_that_was_never_submitted_has_no_route(send):
     assert public_selectors.route_of(making.draft(send, slug="2030")) == ()
 
 
+@pytest.mark.slow
 def test_the_edition_in_force_is_the_latest_whose_day_has_come(send, wellbeing):
     before = adopted(send, wellbeing, slug="2023")
     with clock(timezone.now() + timedelta(days=30)):
@@ -82,6 +84,7 @@ def test_the_edition_in_force_comes_with_its_text(send, wellbeing, edition):
     assert public_selectors.edition_in_force(edition.document, TODAY()).pin == edition.pins.get()
 
 
+@pytest.mark.slow
 def test_an_adopted_edition_takes_over_on_its_day_even_before_anyone_notes_it(send, wellbeing, edition):
     decide(send, edition)
     decide(wellbeing, edition, effective_on=TODAY() + timedelta(days=7))
@@ -107,6 +110,7 @@ def test_a_decision_in_the_register(send, edition, submission):
     }
 
 
+@pytest.mark.slow
 def test_the_record_tells_what_came_since(send, wellbeing, edition, submission):
     first = decide(send, edition)
     decide(wellbeing, edition)
@@ -162,6 +166,7 @@ def test_a_text_taken_in_private_is_not_shown(send, wellbeing, edition, submissi
     assert public_selectors.route_of(edition)[0].detail == ""
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("hour", [0, 23])
 def test_the_day_is_londons(send, edition, submission, hour):
     with clock(timezone.localtime().replace(hour=hour, minute=30)):

@@ -60,6 +60,7 @@ def test_a_withheld_title_takes_its_address_along(client, monitoring, edition):
     assert f"/strategies/document-{edition.document_id}/" in said["/strategies/"]
 
 
+@pytest.mark.slow
 def test_the_address_before_says_only_that_it_is_gone(client, monitoring, edition):
     withheld(edition.document, monitoring)
 
@@ -72,6 +73,7 @@ def test_the_address_before_says_only_that_it_is_gone(client, monitoring, editio
         assert f"document-{edition.document_id}" not in page
 
 
+@pytest.mark.slow
 def test_an_address_alone_can_be_withheld_and_given_back(client, monitoring, edition):
     made = withheld(edition.document, monitoring, part="slug")
     assert client.get(OLD).status_code == 410
@@ -83,6 +85,7 @@ def test_an_address_alone_can_be_withheld_and_given_back(client, monitoring, edi
     assert client.get(f"/strategies/document-{edition.document_id}/").status_code == 404
 
 
+@pytest.mark.slow
 def test_an_address_that_is_made_of_a_withheld_name_goes_with_the_name(client, monitoring, send, edition):
     seat = making.member(send.body, Seat.COUNCILLOR, "Sam Jones")
 
@@ -92,12 +95,14 @@ def test_an_address_that_is_made_of_a_withheld_name_goes_with_the_name(client, m
     assert client.get(OLD).status_code == 410
 
 
+@pytest.mark.slow
 def test_an_address_of_figures_alone_names_nobody_and_stays(client, monitoring, edition):
     withheld(edition, monitoring, part="title")
 
     assert client.get(f"{OLD}2027/").status_code == 200
 
 
+@pytest.mark.slow
 def test_the_officers_screens_lead_to_the_address_that_works(client, monitoring, send, edition):
     withheld(edition.document, monitoring, part="title")
 
@@ -133,6 +138,7 @@ def test_erasing_a_title_leaves_its_address_nowhere(client, monitoring, protecti
     assert integrity.verify().is_whole
 
 
+@pytest.mark.slow
 def test_erasing_a_title_deletes_what_leads_to_or_from_its_page_and_leaves_its_neighbours(monitoring, protection, send):
     edition = making.draft(send, slug="2027", titled=TITLE)
     home = Site.objects.get(is_default_site=True).root_page

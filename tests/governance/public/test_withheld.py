@@ -78,6 +78,7 @@ def to_come(send):
     return marked_text.to_come(send)
 
 
+@pytest.mark.slow
 def test_whatever_is_withheld_is_at_no_public_address(client, officer, everything, to_come):
     rows = [*everything, *to_come]
     before = read(client)
@@ -106,6 +107,7 @@ def test_whatever_is_withheld_is_at_no_public_address(client, officer, everythin
     assert timezone.localdate().strftime("%-d %B %Y") in after[f"/decisions/{decision.pk}/"]
 
 
+@pytest.mark.slow
 def test_no_copy_of_the_record_is_shown_again_without_asking(client, everything, to_come):
     told = {}
     for address in [*addresses(), "/strategies/no-such-document/"]:
@@ -239,6 +241,7 @@ def test_the_download_of_a_decision_and_the_export_hold_nothing_that_is_withheld
     assert verify.main([str(tmp_path / "chain")]) == 0
 
 
+@pytest.mark.slow
 def test_what_is_withheld_is_asked_for_once_a_page(client, officer, send):
     for day in range(1, 6):
         making.record(send, making.item(send, days_ago=day), wording=f"That number {day} be noted.")

@@ -14,6 +14,11 @@ from governance.states import RESOLVABLE, Outcome
 from tests.factories import governance as making
 
 
+@pytest.fixture(scope="module")
+def standing(one_board):
+    return one_board
+
+
 def stage(*accepts, number=1, effective_after_days=0):
     return Stage(number, 1, "SEND Board", "decide", accepts, 5, effective_after_days)
 
