@@ -14,6 +14,8 @@ from localoffer.feedback.forms import CommentForm
 from localoffer.whats_on.filters import NARROWING
 from tests.properties import examples
 
+pytestmark = pytest.mark.slow
+
 SEARCH = ("q", "near", "miles", "age", "need", "topic", "kind", "day", "time", "cost", "access", "sort", "page", "without",
           "literal", "told", "language", "delivery", "season")  # fmt: skip
 WHATS_ON = ("from", "to", "when", "page", *NARROWING)
