@@ -9,7 +9,6 @@ from types import SimpleNamespace
 import pytest
 from django.conf import settings
 from django.core.mail.backends.locmem import EmailBackend
-from django.db import connection
 
 from cms.models import User
 from governance.audit import integrity
@@ -30,7 +29,7 @@ from tests.factories.governance import BY
 from tests.localoffer.support.feeds import a_service
 
 pytestmark = [
-    pytest.mark.skipif(connection.vendor != "sqlite", reason="only SQLite has a single write lock"),
+    pytest.mark.only_on("sqlite", reason="only SQLite has a single write lock"),
     pytest.mark.usefixtures("committed"),
 ]
 

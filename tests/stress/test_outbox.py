@@ -143,7 +143,7 @@ def test_what_a_killed_process_left_the_next_one_does(machines):
         assert indexing_actions.check() == []
 
 
-@pytest.mark.skipif(settings.DATABASES["default"]["ENGINE"].endswith("sqlite3"), reason="Machines share PostgreSQL")
+@pytest.mark.only_on("postgresql", reason="Machines share PostgreSQL")
 def test_one_machine_at_a_time_tells_the_cluster(machines):
     """The files that each machine locks know nothing of each other."""
     one, two = machines

@@ -17,7 +17,7 @@ from cms.models import User
 from localoffer.lib import antispam
 from localoffer.models import Comment
 
-pytestmark = pytest.mark.skipif(connection.vendor != "sqlite", reason="only SQLite has a single write lock")
+pytestmark = pytest.mark.only_on("sqlite", reason="only SQLite has a single write lock")
 
 
 @contextmanager

@@ -369,7 +369,7 @@ def test_what_an_officer_may_read_is_asked_in_as_many_queries_however_much_there
     assert once_more == 5
 
 
-@pytest.mark.skipif(connection.vendor != "postgresql", reason="SQLite compiles no question")
+@pytest.mark.only_on("postgresql", reason="SQLite compiles no question")
 def test_postgresql_does_not_compile_for_a_minute_what_it_answers_at_once(db):
     with connection.cursor() as cursor:
         cursor.execute("SHOW jit")

@@ -253,7 +253,7 @@ UNREADABLE = [
 
 
 @pytest.mark.slow
-@pytest.mark.skipif(connection.vendor != "sqlite", reason="PostgreSQL takes no such values")
+@pytest.mark.only_on("sqlite", reason="PostgreSQL takes no such values")
 def test_what_cannot_be_read_any_more_is_named_and_no_crash(send, edition, tmp_path):
     decide(send, edition)
 
@@ -270,7 +270,7 @@ def test_what_cannot_be_read_any_more_is_named_and_no_crash(send, edition, tmp_p
                 past_the_guards(table, "PRAGMA ignore_check_constraints = OFF")
 
 
-@pytest.mark.skipif(connection.vendor != "sqlite", reason="PostgreSQL takes no such values")
+@pytest.mark.only_on("sqlite", reason="PostgreSQL takes no such values")
 def test_an_entry_of_bytes_is_named_and_cannot_be_exported(send, tmp_path):
     past_the_guards("governance_ledgerentry", "UPDATE governance_ledgerentry SET at = X'FFFE' WHERE seq = 3")
 

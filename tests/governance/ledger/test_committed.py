@@ -23,7 +23,7 @@ def test_an_entry_is_written_in_the_transaction_of_its_change(committed):
     assert not LedgerEntry.objects.exists()
 
 
-@pytest.mark.skipif(connection.vendor != "sqlite", reason="PostgreSQL asks a setting of the transaction")
+@pytest.mark.only_on("sqlite", reason="PostgreSQL asks a setting of the transaction")
 def test_another_program_that_writes_to_the_file_cannot_say_who_acts(committed):
     making.board()
     columns = "seq, version, at, actor, action, subject, payload_digest, previous, hash"

@@ -24,7 +24,7 @@ def inodes_of(*paths):
     return [path.stat().st_ino for path in paths]
 
 
-@pytest.mark.skipif(connection.vendor != "sqlite", reason="PostgreSQL syncs commits by default")
+@pytest.mark.only_on("sqlite", reason="PostgreSQL syncs commits by default")
 def test_sqlite_syncs_every_commit(committed):
     # The tests turn syncing off for the default alias only.
     with closing(connection.copy("production")) as production:

@@ -62,7 +62,7 @@ def test_every_update_and_delete_is_refused_also_one_that_changes_nothing(filled
             sql(f'DELETE FROM "{table}"')
 
 
-@pytest.mark.skipif(connection.vendor != "postgresql", reason="SQLite has no TRUNCATE")
+@pytest.mark.only_on("postgresql", reason="SQLite has no TRUNCATE")
 def test_truncate_is_refused(filled):
     sql("SET CONSTRAINTS ALL IMMEDIATE")
     for table in filled_tables():
@@ -70,7 +70,7 @@ def test_truncate_is_refused(filled):
             sql(f'TRUNCATE "{table}" CASCADE')
 
 
-@pytest.mark.skipif(connection.vendor != "sqlite", reason="INSERT OR REPLACE is SQLite's")
+@pytest.mark.only_on("sqlite", reason="INSERT OR REPLACE is SQLite's")
 def test_a_row_cannot_be_replaced_by_inserting_over_it(filled):
     for table in filled_tables():
         listed = ", ".join(f'"{column}"' for column in columns_of(table))
@@ -78,7 +78,7 @@ def test_a_row_cannot_be_replaced_by_inserting_over_it(filled):
             sql(f'INSERT OR REPLACE INTO "{table}" ({listed}) SELECT {listed} FROM "{table}" LIMIT 1')
 
 
-@pytest.mark.skipif(connection.vendor != "sqlite", reason="INSERT OR REPLACE is SQLite's")
+@pytest.mark.only_on("sqlite", reason="INSERT OR REPLACE is SQLite's")
 @pytest.mark.parametrize("key", ["hash", "previous"])
 def test_nor_under_another_number(submission, key):
     columns = [column for column in columns_of("governance_ledgerentry") if column != "seq"]
@@ -91,7 +91,7 @@ def test_nor_under_another_number(submission, key):
         )
 
 
-@pytest.mark.skipif(connection.vendor != "sqlite", reason="INSERT OR REPLACE is SQLite's")
+@pytest.mark.only_on("sqlite", reason="INSERT OR REPLACE is SQLite's")
 def test_nor_by_the_number_that_sqlite_gives_it(submission):
     columns = [column for column in columns_of("governance_ledgerentry") if column not in {"seq", "hash", "previous"}]
     listed = ", ".join(columns)
@@ -140,7 +140,7 @@ class TestPinnedRevisions:
         with pytest.raises(DatabaseError):
             sql("DELETE FROM wagtailcore_revision WHERE id = %s", submission.pin.revision_id)
 
-    @pytest.mark.skipif(connection.vendor != "sqlite", reason="INSERT OR REPLACE is SQLite's")
+    @pytest.mark.only_on("sqlite", reason="INSERT OR REPLACE is SQLite's")
     def test_it_is_not_replaced(self, submission):
         listed = ", ".join(f'"{column}"' for column in columns_of("wagtailcore_revision"))
         with pytest.raises(DatabaseError, match="pinned revision"):
@@ -187,7 +187,7 @@ class TestStanding:
 
         assert "governance_pin" in triggers.missing()
 
-    @pytest.mark.skipif(connection.vendor != "postgresql", reason="only PostgreSQL disables triggers")
+    @pytest.mark.only_on("postgresql", reason="only PostgreSQL disables triggers")
     def test_a_disabled_guard_is_noticed(self, db):
         sql("SET CONSTRAINTS ALL IMMEDIATE")
         sql("ALTER TABLE governance_pin DISABLE TRIGGER governance_append_only")
