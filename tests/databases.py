@@ -81,6 +81,7 @@ def template(kind: str, fill: Callable[[], None], *, begins_as: str = "") -> str
         if _exists(target):
             return target
         making = target + ".making" if _is_sqlite() else f"{target}_making"
+        previous = connection.settings_dict["NAME"]
         drop(making)
         if begins_as:
             copy(begins_as, making)
@@ -90,7 +91,7 @@ def template(kind: str, fill: Callable[[], None], *, begins_as: str = "") -> str
         if _is_sqlite():
             with connection.cursor() as cursor:
                 cursor.execute("PRAGMA wal_checkpoint(TRUNCATE)")
-        connections.close_all()
+        use(previous)
         _copy_files(Path(settings.DATA_DIR), _files_of(name))
         if _is_sqlite():
             os.replace(making, target)
