@@ -7,7 +7,9 @@ from contextvars import ContextVar
 from datetime import date
 
 from django.db.models import Q, QuerySet
+from django.utils import timezone
 
+from governance.ledger.actors import Actor
 from governance.models import COUNCIL_WIDE, Appointment, Body, Person, Post, Terms
 
 # What the screens of governance ask of an account.
@@ -84,6 +86,17 @@ def lacks(person: Person, *, post: Post, body: Body, on: date) -> list[str]:
     if holds(person, post=post, body=body, on=on):
         return []
     return [f"Only the {post.label.lower()} of the {body} does this, and you hold no such appointment today."]
+
+
+def validate_partnership_officer(by: Actor) -> list[str]:
+    """Check that `by` may maintain partnership-wide data, such as indicators. Commands always may."""
+    posts = (Post.LEAD_OFFICER, Post.CLERK, Post.SCRUTINY_OFFICER)
+    if (
+        not isinstance(by, Person)
+        or Appointment.objects.on(timezone.localdate()).filter(person=by, post__in=posts).exists()
+    ):
+        return []
+    return ["Only a lead officer, clerk or scrutiny officer can do this."]
 
 
 def _holding(*, post: Post, body: Body | None, on: date) -> QuerySet[Appointment]:

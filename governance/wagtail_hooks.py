@@ -29,6 +29,8 @@ for register in (BodyAdmin, PersonAdmin, DecisionAdmin, RouteAdmin, RouteStageAd
 hooks.register("construct_homepage_panels", dashboard.add_due_panel)
 hooks.register("before_serve_document", attachments.keep_from_others)
 hooks.register("register_page_header_buttons", menu.edition_button)
+hooks.register("register_admin_menu_item", menu.delivery_menu)
+hooks.register("register_admin_menu_item", menu.coproduction_menu)
 
 
 @hooks.register("construct_page_chooser_queryset")
@@ -43,7 +45,9 @@ def documents_for_choosing(router: Any) -> None:
 
 @hooks.register("register_admin_urls")
 def governance_urls() -> list[URLResolver]:
-    return [path("governance/", include(admin_urls))]
+    return [
+        path("governance/", include(admin_urls)),
+    ]
 
 
 @hooks.register("register_admin_menu_item")

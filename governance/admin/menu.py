@@ -4,6 +4,7 @@ from typing import Any
 
 from django.http import HttpRequest
 from django.urls import reverse
+from django.utils.text import slugify
 from wagtail.admin.menu import Menu, MenuItem, SubmenuMenuItem
 from wagtail.admin.widgets import Button
 from wagtail.models import Page
@@ -24,6 +25,10 @@ SCREENS = (
 )
 
 
+DELIVERY: tuple[tuple[str, str, str], ...] = ()
+COPRODUCTION: tuple[tuple[str, str, str], ...] = ()
+
+
 class OwnPapersMenuItem(MenuItem):
     """For members, and for whoever was asked to do something, who see nothing else of the record."""
 
@@ -37,13 +42,27 @@ class GovernanceMenuItem(MenuItem):
 
 
 def governance_menu() -> SubmenuMenuItem:
-    items = [
-        GovernanceMenuItem(label, reverse(name), name=f"governance-{label.lower()}", icon_name=icon, order=order)
-        for order, (label, name, icon) in enumerate(SCREENS)
-    ]
+    items = _items(SCREENS)
     own = reverse("governance_admin:own-papers")
     items += [OwnPapersMenuItem(label, own, icon_name="doc-full") for label in my_papers.TITLES.values()]
     return SubmenuMenuItem("Governance", Menu(items=items), name="governance", icon_name="clipboard-list", order=150)
+
+
+def delivery_menu() -> SubmenuMenuItem:
+    return SubmenuMenuItem("Delivery", Menu(items=_items(DELIVERY)), name="delivery", icon_name="tasks", order=151)
+
+
+def coproduction_menu() -> SubmenuMenuItem:
+    menu = Menu(items=_items(COPRODUCTION))
+    return SubmenuMenuItem("Co-production", menu, name="coproduction", icon_name="group", order=152)
+
+
+def _items(entries: tuple[tuple[str, str, str], ...]) -> list[MenuItem]:
+    """Build menu items from (label, URL name, icon) entries."""
+    return [
+        GovernanceMenuItem(label, reverse(name), name=f"governance-{slugify(label)}", icon_name=icon, order=order)
+        for order, (label, name, icon) in enumerate(entries)
+    ]
 
 
 def edition_button(page: Page, user: Any, **where: Any) -> list[Button]:

@@ -1,0 +1,1 @@
+"""Public consultations on a draft, and the comments that they receive."""

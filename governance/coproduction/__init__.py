@@ -1,0 +1,1 @@
+"""Engagement with stakeholder groups, feedback themes and "You said, we did" responses."""

@@ -1,0 +1,1 @@
+"""The evidence behind priorities: JSNA findings, self-evaluation judgements and national documents."""

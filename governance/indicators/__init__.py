@@ -1,0 +1,1 @@
+"""Demand and sufficiency indicators: readings, imports and charts."""

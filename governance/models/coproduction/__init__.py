@@ -1,0 +1,1 @@
+"""Models for workshops, stakeholder engagement and public consultations."""

@@ -1,0 +1,1 @@
+"""Models for the action plan, indicators, evidence and reports."""

@@ -1,0 +1,1 @@
+"""The action plan: priorities, actions, milestones, measures and progress updates for each academic year."""
