@@ -115,7 +115,7 @@ def public_functions(module):
 
 
 def is_rule(function):
-    return function.__name__.startswith("refusals")
+    return function.__name__.startswith(("refusals", "validate_"))
 
 
 @pytest.mark.parametrize("name", action_modules())
