@@ -292,7 +292,7 @@ def texts_of_rows() -> Iterator[tuple[str, list[str | None]]]:
     for name in ledger_registry.KEEPING:
         model = ledger_registry.model(name)
         columns = texts(model)
-        if not columns or name in ("LedgerEntry", "LedgerPayload", "BoardStageTask", "Erasure"):
+        if not columns or name in ("LedgerEntry", "LedgerPayload", "BoardStageTask", "Erasure", "Reading"):
             continue
         history = getattr(model, "history", None)
         for source in (model, *([history.model] if history is not None else [])):

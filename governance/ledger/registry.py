@@ -83,6 +83,9 @@ KEEPING: dict[str, Keeping] = {
     "ErasureRequest": _LEDGERED,
     "LegalHold": _LEDGERED,
     "RetentionRule": _LEDGERED,
+    "Indicator": _LEDGERED,
+    # Bulk data: each import or edit is recorded against the indicator.
+    "Reading": _FREE,
     # A wheel of Wagtail's workflow, made again whenever it is missing.
     "BoardStageTask": _FREE,
 }

@@ -13,6 +13,7 @@ from governance.models.decisions import (
     Override,
     OverrideProposal,
 )
+from governance.models.delivery.indicators import Indicator, Reading
 from governance.models.documents import Document, Edition, Passage, Route, RouteStage
 from governance.models.files import KeptFile
 from governance.models.ledger import LedgerEntry, LedgerPayload
@@ -47,6 +48,7 @@ __all__ = [
     "ErasureRequest",
     "Implication",
     "ImplicationType",
+    "Indicator",
     "Interest",
     "KeptFile",
     "LedgerEntry",
@@ -68,6 +70,7 @@ __all__ = [
     "PinnedFile",
     "PlannedDecision",
     "Post",
+    "Reading",
     "Rectification",
     "RetentionRule",
     "Route",

@@ -81,6 +81,8 @@ def test_what_changes_has_a_history_and_no_bare_many_to_many():
 
 # A wheel of Wagtail's, which the record makes again whenever it is missing: the boards' stages.
 WHEELS = {"BoardStageTask"}
+# Bulk data: each import or edit is recorded in the ledger against the indicator.
+WHEELS |= {"Reading"}
 
 
 def test_every_table_of_the_record_and_of_its_histories_is_guarded():

@@ -56,6 +56,7 @@ WORDS: dict[str, tuple[str, ...]] = {
     "body": ("about", "how_to_attend"),
     "keptfile": ("name",),
     "pinnedfile": ("name",),
+    "indicator": ("title", "definition", "source", "caveats"),
 }
 # A membership is withheld by its name: the public then reads the seat alone.
 NAMES = "membership"
@@ -75,6 +76,7 @@ NEVER_PUBLIC: dict[str, dict[str, str]] = {
     "route": {"name": "for officers", "assumption": "read from the passage, which has a copy"},
     "retentionrule": {"name": "a class of record", "authority": "a law or a schedule"},
     "implicationtype": {"name": "a word of the council’s list"},
+    "indicator": {"slug": "a fixed identifier", "import_column": "a column name, for officers"},
     "body": {
         "name": "what the body is called: its clerk changes it",
         "slug": "made of what the body is called",
@@ -87,7 +89,7 @@ NO_WORDS = frozenset(
     {
         *("code", "record_class", "subject", "part", "media_type", "sha256", "secret_sha256"),
         *("sheet_sha256", "fingerprint"),
-        *("date_stated", "period", "minute_number", "official_record_url"),
+        *("date_stated", "period", "minute_number", "official_record_url", "source_url"),
         *("at", "actor", "action", "payload_digest", "previous", "hash", "salt", "canonical"),
     }
 )

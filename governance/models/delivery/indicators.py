@@ -1,0 +1,89 @@
+"""Indicators of demand and sufficiency, and their readings by area and period."""
+
+from django.db import models
+from django.urls import reverse
+from simple_history.models import HistoricalRecords
+
+from governance.models.base import GovernedQuerySet, Ledgered
+
+
+class IndicatorQuerySet(GovernedQuerySet):
+    def public(self) -> "IndicatorQuerySet":
+        return self.filter(is_public=True).for_the_public()
+
+
+class Indicator(Ledgered):
+    """A statistic tracked over time, such as the number of EHC plans."""
+
+    class Unit(models.TextChoices):
+        COUNT = "count", "Count"
+        PERCENT = "percent", "Percentage"
+        POUNDS = "pounds", "Pounds (£)"
+        NUMBER = "number", "Other number, such as an average or rate"
+
+    slug = models.SlugField(max_length=80, unique=True)
+    title = models.CharField(max_length=200)
+    definition = models.TextField(blank=True)
+    unit = models.CharField(max_length=10, choices=Unit, default=Unit.COUNT)
+    source = models.CharField(max_length=255, blank=True)
+    source_url = models.URLField("link to source", max_length=500, blank=True)
+    caveats = models.TextField(blank=True)
+    is_public = models.BooleanField("show on the public site", default=True)
+    is_invented = models.BooleanField("invented example data", default=False)
+    # Drawn on the same chart: demand beside places, or budget beside spending.
+    compare_with = models.ForeignKey("self", null=True, blank=True, on_delete=models.PROTECT, related_name="+")
+    projection_years = models.PositiveSmallIntegerField("years to project", default=0)
+    # The choices made at the last import, offered again at the next one.
+    import_column = models.CharField(max_length=200, blank=True)
+    import_filters = models.JSONField(default=dict, blank=True)
+
+    history = HistoricalRecords(history_user_id_field=models.IntegerField(null=True))
+
+    objects = IndicatorQuerySet.as_manager()  # type: ignore[misc]  # django-stubs forbids what Django allows
+
+    class Meta:
+        ordering = ["title", "pk"]
+
+    def __str__(self) -> str:
+        return self.title
+
+    def get_absolute_url(self) -> str:
+        return reverse("governance:indicator", args=[self.slug])
+
+
+class Reading(models.Model):
+    """The value of an indicator for one area and period.
+
+    Readings are bulk data, so they are not in the ledger. Each import or edit is recorded against the indicator.
+    """
+
+    class Level(models.TextChoices):
+        NATIONAL = "national", "National"
+        REGIONAL = "regional", "Regional"
+        LOCAL_AUTHORITY = "local_authority", "Local authority"
+
+    indicator = models.ForeignKey(Indicator, on_delete=models.PROTECT, related_name="readings")
+    level = models.CharField(max_length=20, choices=Level, default=Level.LOCAL_AUTHORITY)
+    area_code = models.CharField(max_length=20)
+    area_name = models.CharField(max_length=200)
+    # For a local authority, the region to compare it with.
+    region_code = models.CharField(max_length=20, blank=True)
+    # As displayed: "2024" or "2024/25".
+    period = models.CharField(max_length=50)
+    period_start = models.DateField()
+    value = models.DecimalField(max_digits=20, decimal_places=6, null=True, blank=True)
+    # The publisher's symbol for a missing value, such as "x", kept as published.
+    symbol = models.CharField(max_length=10, blank=True)
+    release = models.CharField(max_length=200, blank=True)
+    # The start of the latest period in the imported file. It orders releases, so an older one cannot overwrite a newer.
+    release_period_start = models.DateField(null=True, blank=True)
+    previous_value = models.DecimalField(max_digits=20, decimal_places=6, null=True, blank=True)
+
+    class Meta:
+        ordering = ["period_start", "period", "area_code"]
+        constraints = [
+            models.UniqueConstraint(fields=["indicator", "area_code", "period"], name="one_reading_per_period"),
+        ]
+
+    def __str__(self) -> str:
+        return f"{self.area_name}, {self.period}"
