@@ -92,6 +92,10 @@ DEEDS = {
     "edition.drafting": "gave {what} back to its authors",
     "edition.rejected": "noted that {what} was rejected",
     "edition.imported": "entered {what} from an earlier record",
+    "workshop.planned": "planned the {what}",
+    "workshop.completed": "completed the {what}",
+    "workshop.updated": "updated the {what}",
+    "workshop.cancelled": "cancelled the {what}",
     "passage.started": "started {what}",
     "passage.ended": "ended {what}",
     "passage.imported": "entered {what} from an earlier record",
@@ -278,6 +282,7 @@ def of_edition(edition: Edition) -> list[Line]:
     decisions = Decision.objects.filter(submission__in=submissions)
     entered = _of(
         edition,
+        *edition.workshops.all(),
         *edition.passages.all(),
         *submissions,
         *Pin.objects.filter(edition=edition),

@@ -58,6 +58,7 @@ KEEPING: dict[str, Keeping] = {
     # A passage keeps the copy that it took of its route.
     "Route": _LEDGERED,
     "RouteStage": _LEDGERED,
+    "Workshop": _LEDGERED,
     "Document": _LEDGERED,
     "Edition": Keeping(Kept.LEDGERED, publishes=frozenset({"document_id", "state", "effective_on"})),
     "Passage": Keeping(

@@ -30,6 +30,7 @@ from governance.models import (
     Submission,
     Withholding,
     WorkItem,
+    Workshop,
 )
 from governance.models.decisions import ABOUT, kept_private
 from governance.models.redaction.cache import while_unchanged
@@ -80,6 +81,7 @@ PRIVATE_TEXTS: dict[type[Model], tuple[str, str]] = {
     Passage: ("submissions", "submissions__decisions"),
     Edition: ("passages__submissions", "passages__submissions__decisions"),
     Implication: ("edition__passages__submissions", ""),
+    Workshop: ("edition__passages__submissions", ""),
     Document: ("editions__passages__submissions", ""),
 }
 # What says a text as a body changed it, or as it meets a condition, with the way to that text. No body has it before it.

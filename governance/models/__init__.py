@@ -3,6 +3,7 @@ then what hangs on them; the ledger stands alone."""
 
 from governance.models.bodies import COUNCIL_WIDE, Appointment, Body, LegalKind, Membership, Person, Post, Seat, Terms
 from governance.models.conditions import CallIn, Condition
+from governance.models.coproduction.workshops import Workshop
 from governance.models.data_protection import Erasure, ErasureRequest, LegalHold, Rectification
 from governance.models.decisions import (
     Confirmation,
@@ -80,5 +81,6 @@ __all__ = [
     "Terms",
     "Withholding",
     "WorkItem",
+    "Workshop",
     "redacted",
 ]

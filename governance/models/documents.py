@@ -159,6 +159,7 @@ class RouteStage(Ledgered):
         DECIDE = "decide", "to decide"
         ENDORSE = "endorse", "to endorse"
         NOTE = "note", "to note"
+        WORKSHOP = "workshop", "to agree shared priorities (workshop)"
 
     class Amending(models.TextChoices):
         CONCUR = "concur", "The bodies before it are asked again"

@@ -59,6 +59,7 @@ BODIES: dict[str, tuple[str, ...]] = {
     "document": ("overseen_by", "editions__passages__submissions__body"),
     "edition": ("document__overseen_by", "passages__submissions__body"),
     "implication": ("edition__document__overseen_by", "edition__passages__submissions__body"),
+    "workshop": ("edition__document__overseen_by", "edition__passages__submissions__body"),
     "interest": _AT_THE_ITEM,
     "keptfile": ("papers__meeting__body", *(f"papers__{way}" for way in _AT_THE_ITEM)),
     "meeting": ("body",),

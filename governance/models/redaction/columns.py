@@ -24,6 +24,7 @@ WORDS: dict[str, tuple[str, ...]] = {
     "document": ("title", "summary", "slug"),
     "edition": ("title", "source", "excerpt", "slug"),
     "passage": ("assumption", "change_reason"),
+    "workshop": ("venue", "organisations", "shared_priorities", "source"),
     "meeting": ("place", "source", "short_notice_reason"),
     "agendaitem": (
         "title",

@@ -34,6 +34,7 @@ _STANDS_IN: dict[str, tuple[tuple[str, str], ...]] = {
     "confirmation": (("meeting", "decision__agenda_item__meeting"),),
     "planneddecision": (("document", "document"), ("meeting", "decision__agenda_item__meeting")),
     "implication": (("edition", "edition"), ("document", "edition__document")),
+    "workshop": (("edition", "edition"), ("document", "edition__document")),
     "rectification": (
         ("meeting", "meeting"),
         ("meeting", "decision__agenda_item__meeting"),

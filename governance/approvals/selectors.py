@@ -1,0 +1,48 @@
+"""Queries about workshops and the route that a draft is expected to take."""
+
+from datetime import date
+
+from django.db.models import Q, QuerySet
+
+from governance.ledger import visibility
+from governance.models import Document, Edition, Route, RouteStage, Workshop
+
+
+def current_workshops() -> QuerySet[Workshop]:
+    """Return planned and completed workshops, including those for private drafts."""
+    return Workshop.objects.exclude(state=Workshop.State.CANCELLED).select_related("edition__document", "body", "route")
+
+
+def public_workshops() -> QuerySet[Workshop]:
+    """Return the workshops that may appear on a public page or in a report, with any redactions applied."""
+    return current_workshops().exclude(edition__in=visibility.editions()).for_the_public()  # type: ignore[attr-defined]
+
+
+def workshop_for(edition: Edition) -> Workshop | None:
+    return current_workshops().filter(edition=edition).first()
+
+
+def workshop_as_at(document: Document, day: date) -> Workshop | None:
+    """Return the document's latest public workshop that had been held or arranged by `day`."""
+    arranged = Workshop.history.filter(history_date__date__lte=day).values("id")
+    return public_workshops().filter(Q(held_on__lte=day) | Q(pk__in=arranged), edition__document=document).last()
+
+
+def workshop_routes() -> QuerySet[Route]:
+    """Return the routes that start with a workshop, oldest first."""
+    stages = RouteStage.objects.standing().filter(purpose=RouteStage.Purpose.WORKSHOP)
+    return Route.objects.filter(pk__in=stages.values("route")).order_by("pk")
+
+
+def default_route(edition: Edition) -> Route | None:
+    """Return the route that a draft takes unless its lead officer chooses another.
+
+    A draft with a workshop stays on that workshop's route. A strategy that has never been submitted takes the oldest
+    workshop route that includes its overseeing body. Other drafts have no default.
+    """
+    if workshop := workshop_for(edition):
+        return workshop.route
+    if edition.document.kind != Document.Kind.STRATEGY or edition.passages.exists():
+        return None
+    stages = RouteStage.objects.standing().filter(body=edition.document.overseen_by_id)
+    return workshop_routes().filter(pk__in=stages.values("route")).first()

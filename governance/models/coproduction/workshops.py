@@ -1,0 +1,58 @@
+"""The partnership workshop that opens a draft's approval route."""
+
+from django.db import models
+from django.db.models import Q
+from django.urls import reverse
+from simple_history.models import HistoricalRecords
+
+from governance.models.base import Ledgered
+from governance.models.bodies import Body
+from governance.models.documents import Edition, Route
+
+
+class Workshop(Ledgered):
+    """One draft's workshop stage. It belongs to the edition, not to a snapshot, so it survives later revisions."""
+
+    class State(models.TextChoices):
+        PLANNED = "planned", "Planned"
+        COMPLETED = "completed", "Completed"
+        CANCELLED = "cancelled", "Cancelled"
+
+    edition = models.ForeignKey(Edition, on_delete=models.PROTECT, related_name="workshops")
+    route = models.ForeignKey(Route, on_delete=models.PROTECT, related_name="+")
+    body = models.ForeignKey(Body, on_delete=models.PROTECT, related_name="workshops")
+    state = models.CharField(max_length=10, choices=State, default=State.PLANNED)
+    held_on = models.DateField("date")
+    venue = models.CharField(max_length=200, blank=True)
+    organisations = models.TextField("organisations that attended", blank=True, help_text="One on each line.")
+    shared_priorities = models.TextField("shared priorities agreed", blank=True, help_text="One on each line.")
+    draft_due_on = models.DateField("draft due by", null=True, blank=True)
+    source = models.CharField(max_length=300, blank=True, help_text="Where the details come from, if recorded later.")
+
+    history = HistoricalRecords(history_user_id_field=models.IntegerField(null=True))
+
+    class Meta:
+        ordering = ["held_on", "pk"]
+        constraints = [
+            models.UniqueConstraint(
+                fields=["edition"], condition=~Q(state="cancelled"), name="one_workshop_per_edition"
+            )
+        ]
+
+    def __str__(self) -> str:
+        return f"workshop for {self.edition}"
+
+    def get_absolute_url(self) -> str:
+        return reverse("governance:workshop", args=[self.pk])
+
+    @property
+    def is_completed(self) -> bool:
+        return self.state == self.State.COMPLETED
+
+    @property
+    def organisation_list(self) -> list[str]:
+        return self.organisations.splitlines()
+
+    @property
+    def priority_list(self) -> list[str]:
+        return self.shared_priorities.splitlines()
