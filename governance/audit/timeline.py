@@ -213,6 +213,26 @@ DEEDS = {
     "plan.withdrawn": "withdrew from the forward plan: {what}",
     "plan.taken": "noted as taken: {what}",
     "plan.not_taken": "noted as still to be taken: {what}",
+    "planyear.created": "started {what}",
+    "planyear.changed": "edited {what}",
+    **{
+        f"{model}.{event}": f"{verb} {noun}: {{what}}"
+        for model, noun in (
+            ("ambition", "an ambition"),
+            ("priority", "a priority"),
+            ("planaction", "a plan action"),
+            ("milestone", "a milestone"),
+            ("measure", "a measure"),
+        )
+        for event, verb in (("created", "added"), ("changed", "edited"), ("removed", "removed"))
+    },
+    "planaction.reassigned": "changed the owner of: {what}",
+    "planaction.listings_linked": "changed the Local Offer listings linked to: {what}",
+    "planaction.reminded": "reminded the owner to update: {what}",
+    "milestone.completed": "marked a milestone as complete: {what}",
+    "milestone.reopened": "marked a milestone as not complete: {what}",
+    "progressupdate.created": "added: {what}",
+    "progressupdate.removed": "removed: {what}",
     "passage.asks": "noted from where it goes on: {what}",
     "passage.agreed_minor": "agreed that what changed is minor: {what}",
     "passage.reopened": "opened again: {what}",

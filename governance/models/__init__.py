@@ -15,6 +15,7 @@ from governance.models.decisions import (
     OverrideProposal,
 )
 from governance.models.delivery.indicators import Indicator, Reading
+from governance.models.delivery.plan import Ambition, Measure, Milestone, PlanAction, PlanYear, Priority, ProgressUpdate
 from governance.models.documents import Document, Edition, Passage, Route, RouteStage
 from governance.models.files import KeptFile
 from governance.models.ledger import LedgerEntry, LedgerPayload
@@ -32,6 +33,7 @@ __all__ = [
     "OPEN_STATES",
     "Access",
     "AgendaItem",
+    "Ambition",
     "Appointment",
     "Attendance",
     "Basis",
@@ -56,9 +58,11 @@ __all__ = [
     "LedgerPayload",
     "LegalHold",
     "LegalKind",
+    "Measure",
     "Meeting",
     "MeetingAction",
     "Membership",
+    "Milestone",
     "Minutes",
     "Opening",
     "Override",
@@ -69,8 +73,12 @@ __all__ = [
     "Pin",
     "PinAuthor",
     "PinnedFile",
+    "PlanAction",
+    "PlanYear",
     "PlannedDecision",
     "Post",
+    "Priority",
+    "ProgressUpdate",
     "Reading",
     "Rectification",
     "RetentionRule",
