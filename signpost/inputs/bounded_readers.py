@@ -27,7 +27,9 @@ def read_file(path: Path, max_bytes: int) -> bytes:
         return read_stream(file, max_bytes)
 
 
-def read_csv(lines: Iterable[str], *, delimiter: str = ",", strict: bool = False) -> Iterator[list[str]]:
+def read_csv(
+    lines: Iterable[str], *, delimiter: str = ",", strict: bool = False, skip_initial_space: bool = False
+) -> Iterator[list[str]]:
     """Yield the rows of a CSV file. Empty cells beyond the column limit, which spreadsheets add, are dropped.
 
     Reading cannot continue after an oversized row: the reader would resume inside the cell and take its text for rows.
@@ -48,7 +50,7 @@ def read_csv(lines: Iterable[str], *, delimiter: str = ",", strict: bool = False
             # Remove stray NULs only after measuring, or a line cut at the limit would pass for a whole one.
             yield line if strict else line.replace("\0", "")
 
-    for cells in csv.reader(measure_lines(), delimiter=delimiter, strict=strict):
+    for cells in csv.reader(measure_lines(), delimiter=delimiter, strict=strict, skipinitialspace=skip_initial_space):
         if len(cells) > limits.MAX_CSV_COLUMNS:
             if any(cells[limits.MAX_CSV_COLUMNS :]):
                 raise LimitError(f"has more than {limits.MAX_CSV_COLUMNS} columns in row {number}")

@@ -1,0 +1,95 @@
+"""Read the rows of an Excel workbook (.xlsx) as text."""
+
+import warnings
+import zipfile
+from collections.abc import Collection, Generator, Iterator
+from datetime import datetime, time
+from itertools import islice
+from typing import IO, Any
+
+from openpyxl import load_workbook
+
+from signpost.inputs import limits
+from signpost.inputs.exceptions import UnreadableInputError
+from signpost.inputs.limits import LimitError, format_size
+
+from .headings import MAX_ROWS_BEFORE_HEADINGS, count_expected
+
+MAX_EXCEL_ROWS = 1_048_576
+
+
+def read_excel_rows(file: IO[bytes], expected: Collection[str]) -> Generator[tuple[int, list[str]], None, None]:
+    """Yield the numbered rows of the visible sheet with the most expected headings, or else of the first.
+
+    Raises UnreadableInputError or LimitError.
+    """
+    try:
+        _check_unpacked_size(file)
+        with warnings.catch_warnings():
+            # openpyxl warns about styles and extensions that it would lose on saving.
+            warnings.simplefilter("ignore", UserWarning)
+            workbook = load_workbook(file, read_only=True, data_only=True, keep_links=False)
+        sheets = [sheet for sheet in workbook.worksheets if sheet.sheet_state == "visible"]
+        yield from enumerate(_read_sheet(_choose_sheet(sheets, expected)), start=1)
+    except (LimitError, UnreadableInputError):
+        raise
+    except Exception as error:  # openpyxl has no exception class of its own for a damaged file.
+        raise UnreadableInputError(
+            "The file is damaged or is not an Excel workbook. Save it as .xlsx or “CSV UTF-8” and try again."
+        ) from error
+
+
+def _check_unpacked_size(file: IO[bytes]) -> None:
+    with zipfile.ZipFile(file) as archive:
+        members = archive.infolist()
+    if sum(member.file_size for member in members) > limits.MAX_UNPACKED_BYTES:
+        raise LimitError(f"is larger than {format_size(limits.MAX_UNPACKED_BYTES)} when unpacked")
+    # Only the sheets are streamed. Shared text and styles are held in memory.
+    held = sum(
+        member.file_size
+        for member in members
+        if member.filename.endswith(".xml") and not member.filename.startswith("xl/worksheets/")
+    )
+    if held > limits.MAX_WORKBOOK_TEXT_BYTES:
+        raise LimitError(f"has more than {format_size(limits.MAX_WORKBOOK_TEXT_BYTES)} of text and styles")
+
+
+def _choose_sheet(sheets: list[Any], expected: Collection[str]) -> Any:
+    scores = [
+        max((count_expected(row, expected) for row in islice(_read_sheet(sheet), MAX_ROWS_BEFORE_HEADINGS)), default=0)
+        for sheet in sheets
+    ]
+    best = [sheet for sheet, score in zip(sheets, scores, strict=True) if score == max(scores)]
+    if len(best) > 1 and max(scores):
+        names = ", ".join(f"“{sheet.title}”" for sheet in best)
+        raise UnreadableInputError(
+            f"The workbook has more than one sheet with these columns: {names}. Save each as a separate file."
+        )
+    return best[0]
+
+
+def _read_sheet(sheet: Any) -> Iterator[list[str]]:
+    # Some programs record the wrong size for a sheet, which would cut rows off.
+    sheet.reset_dimensions()
+    for number, row in enumerate(sheet.iter_rows(), start=1):
+        if number > MAX_EXCEL_ROWS:
+            raise LimitError(f"has more than {MAX_EXCEL_ROWS:,} rows")
+        cells = [_format_cell(cell) for cell in row]
+        while cells and not cells[-1]:
+            cells.pop()
+        if len(cells) > limits.MAX_CSV_COLUMNS:
+            raise LimitError(f"has more than {limits.MAX_CSV_COLUMNS} columns in row {number}")
+        yield cells
+
+
+def _format_cell(cell: Any) -> str:
+    """Return a date as "2025-03-13", and a number shown as a percentage as "61.8%" instead of 0.618."""
+    value = cell.value
+    if value is None:
+        return ""
+    if isinstance(value, datetime):
+        return value.date().isoformat() if value.time() == time.min else value.isoformat(sep=" ")
+    if isinstance(value, int | float) and not isinstance(value, bool):
+        # Excel works to 15 significant digits.
+        return f"{value * 100:.15g}%" if cell.number_format.endswith("%") else f"{value:.15g}"
+    return str(value)

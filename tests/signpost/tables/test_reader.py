@@ -1,0 +1,103 @@
+from datetime import date
+from io import BytesIO
+
+import pytest
+from openpyxl import Workbook
+
+from signpost.inputs import limits
+from signpost.inputs.exceptions import UnreadableInputError
+from signpost.tables.reader import open_table
+
+TEXT = 'Title,Due date\r\n"Café, £5",2025-03-13\r\n'
+
+
+def read(data):
+    with open_table(BytesIO(data), expected=["title", "due_date"]) as table:
+        return [(row.line, row.get("title"), row.get("due_date")) for row in table]
+
+
+def build_workbook(**sheets):
+    workbook = Workbook()
+    for name, rows in sheets.items():
+        sheet = workbook.create_sheet(name)
+        for row in rows:
+            sheet.append(row)
+    return workbook
+
+
+def save(workbook):
+    file = BytesIO()
+    workbook.save(file)
+    return file.getvalue()
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "cp1252", "utf-16", "utf-16-le", "utf-16-be"])
+def test_detects_the_encoding(encoding):
+    assert read(TEXT.encode(encoding)) == [(2, "Café, £5", "2025-03-13")]
+
+
+@pytest.mark.parametrize(
+    ("text", "line"),
+    [
+        ("Title;Due date\na, b, c;d\n", 2),
+        ("Title\tDue date\ra, b, c\td\r", 2),
+        ("sep=|\nTitle|Due date\na, b, c|d\n", 3),
+        (' DUE-DATE , title\nd, "a, b, c"\n', 2),
+        ('Title,Due date\n"a, b, c",d,\n', 2),
+        ("Plan, actions, 2025\n\nTitle;Due date\n;\n\na, b, c;d\n;\n", 6),
+    ],
+)
+def test_reads_common_layouts(text, line):
+    assert read(text.encode()) == [(line, "a, b, c", "d")]
+
+
+def test_line_numbers_allow_for_line_breaks_in_cells():
+    assert read(b'Title,Due date\n"a\nb",c\nd\n') == [(2, "a\nb", "c"), (4, "d", "")]
+
+
+def test_reports_repeated_headings_and_leaves_the_file_open():
+    file = BytesIO(b"a,b,A\n1,2,3\n")
+    with open_table(file) as table:
+        assert table.repeated == {"a"}
+        assert next(iter(table)).get("a") == "1"
+    assert not file.closed
+
+
+@pytest.mark.parametrize(
+    ("data", "message"),
+    [
+        (b'Title,Due date\na,b\n"c,d\ne,f\n', "Line 3 has a quotation mark"),
+        (b'Title,Due date\n"a,b\n"c",d\n', "Line 2 has a quotation mark"),
+        (b"Title,Due date\na,b\nc,d,e\n", "Line 3 has 3 cells"),
+        (b"Title,Due date\nc,d,\na,b\n", "Line 2 has 3 cells"),
+        (b"\n,,\n", "empty"),
+        (b"%PDF\n\0\0", "Line 2 is not text"),
+        (TEXT.encode() + TEXT.encode("cp1252"), "mixes UTF-8"),
+        (b"PK\x03\x04 and no more", "damaged"),
+        (b"\xd0\xcf\x11\xe0", "old Office format"),
+        (b"a," * limits.MAX_CSV_COLUMNS + b"a", "more than 500 columns"),
+    ],
+    ids=lambda value: value if isinstance(value, str) else "",
+)
+def test_rejects_a_file_that_cannot_be_read(data, message):
+    with pytest.raises(UnreadableInputError, match=message):
+        read(data)
+
+
+def test_reads_the_sheet_with_the_expected_headings():
+    rows = [["Action plan"], [], ["Title", "Due date"], [6.0, date(2025, 3, 13)], [], [0.618]]
+    workbook = build_workbook(Notes=[["Read me"]], Actions=rows)
+    workbook["Actions"]["A6"].number_format = "0.0%"
+    assert read(save(workbook)) == [(4, "6", "2025-03-13"), (6, "61.8%", "")]
+
+
+def test_does_not_choose_between_matching_sheets():
+    with pytest.raises(UnreadableInputError, match="“Old”, “New”"):
+        read(save(build_workbook(Old=[["Title"]], New=[["Title"]])))
+
+
+@pytest.mark.parametrize("limit", ["MAX_UNPACKED_BYTES", "MAX_WORKBOOK_TEXT_BYTES"])
+def test_rejects_an_oversized_workbook(monkeypatch, limit):
+    monkeypatch.setattr(limits, limit, 100)
+    with pytest.raises(UnreadableInputError, match="100 bytes"):
+        read(save(build_workbook(Actions=[["Title"]])))
