@@ -72,6 +72,23 @@ KEEPING: dict[str, Keeping] = {
     "Interest": _LEDGERED,
     "Paper": Keeping(Kept.LEDGERED, publishes=frozenset({"meeting_id", "pin_id", "file_id", "access", "published_at"})),
     "Minutes": _LEDGERED,
+    # A report may become the paper for an exempt item, so its text stays out of the ledger export.
+    "BoardReport": Keeping(
+        Kept.LEDGERED,
+        by_digest=frozenset(
+            {
+                "title",
+                "author_post",
+                "purpose",
+                "recommendations",
+                "national_context",
+                "local_context",
+                "progress",
+                "strategy_review",
+                "health_inequalities",
+            }
+        ),
+    ),
     "Condition": _LEDGERED,
     "CallIn": _LEDGERED,
     "ConfirmationLink": Keeping(Kept.LEDGERED, erased_whole=True),

@@ -16,6 +16,7 @@ from governance.models.decisions import (
 )
 from governance.models.delivery.indicators import Indicator, Reading
 from governance.models.delivery.plan import Ambition, Measure, Milestone, PlanAction, PlanYear, Priority, ProgressUpdate
+from governance.models.delivery.reports import BoardReport
 from governance.models.documents import Document, Edition, Passage, Route, RouteStage
 from governance.models.files import KeptFile
 from governance.models.ledger import LedgerEntry, LedgerPayload
@@ -37,6 +38,7 @@ __all__ = [
     "Appointment",
     "Attendance",
     "Basis",
+    "BoardReport",
     "BoardStageTask",
     "Body",
     "CallIn",

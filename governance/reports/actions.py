@@ -1,0 +1,49 @@
+"""Save and remove reports, and attach a report to an agenda item."""
+
+from governance import permissions
+from governance.exceptions import refuse_for
+from governance.files import actions as file_actions
+from governance.ledger import chain
+from governance.ledger.actors import Actor
+from governance.meetings.actions import papers as paper_actions
+from governance.models import AgendaItem, BoardReport, Paper, Person
+
+# The narrative that each kind of report must have, with the error for leaving it out.
+REQUIRED: dict[str, dict[str, str]] = {
+    BoardReport.Kind.BRIEFING_NOTE: {
+        "title": "Enter the subject.",
+        "purpose": "Enter the purpose of the note.",
+        "recommendations": "Enter the recommendations.",
+        "health_inequalities": "Enter the health inequalities impact. If there is none, say so.",
+    },
+    BoardReport.Kind.HIGHLIGHT: {"title": "Enter the subject."},
+}
+
+
+def save_report(*, report: BoardReport, by: Actor) -> BoardReport:
+    """Save a new or edited report."""
+    with chain.writing():
+        refuse_for(validate_report(report=report, by=by))
+        return chain.keep(report, action="report.changed" if report.pk else "report.created", by=by)
+
+
+def validate_report(*, report: BoardReport, by: Actor) -> list[str]:
+    missing = [error for name, error in REQUIRED[report.kind].items() if not getattr(report, name).strip()]
+    return permissions.validate_partnership_officer(by) + missing
+
+
+def remove_report(*, report: BoardReport, by: Actor) -> BoardReport:
+    """Take a report off the list. Copies that were attached to agenda items stay."""
+    with chain.writing():
+        refuse_for(permissions.validate_partnership_officer(by))
+        report = BoardReport.objects.get(pk=report.pk)
+        report.is_removed = True
+        return chain.keep(report, action="report.removed", by=by)
+
+
+def attach_report(*, agenda_item: AgendaItem, title: str, name: str, data: bytes, by: Person) -> Paper:
+    """Store a rendered report and make it a paper for the item. Later changes to the data do not alter the paper."""
+    with chain.writing():
+        refuse_for(paper_actions.refusals(agenda_item=agenda_item, by=by, title=title))
+        file = file_actions.keep_file(name=name, data=data, by=by)
+        return paper_actions.attach_paper(agenda_item=agenda_item, title=title, file=file, by=by)
