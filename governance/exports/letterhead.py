@@ -15,13 +15,14 @@ class Letterhead:
     mark: str = ""
 
 
-_sources: list[Callable[[HttpRequest], Letterhead]] = []
+_sources: list[Callable[[HttpRequest | None], Letterhead]] = []
 
 
-def register(source: Callable[[HttpRequest], Letterhead]) -> None:
+def register(source: Callable[[HttpRequest | None], Letterhead]) -> None:
     """From now on `source` says whose paper it is; the last one registered counts."""
     _sources.append(source)
 
 
-def of(request: HttpRequest) -> Letterhead:
+def of(request: HttpRequest | None) -> Letterhead:
+    """Return the letterhead of the request's site, or of the default site when there is no request."""
     return _sources[-1](request) if _sources else Letterhead("")

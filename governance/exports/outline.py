@@ -1,5 +1,6 @@
 """What a printed document says, part by part, whatever it becomes: a page, a PDF or a Word file."""
 
+from base64 import b64encode
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, fields, replace
 from itertools import groupby
@@ -19,11 +20,27 @@ class Paragraph:
     text: str
     # Said before it, in bold: "Resolved".
     label: str = ""
+    # A paragraph number, such as "4.2", which hangs in the margin.
+    number: str = ""
 
 
 @dataclass(frozen=True, slots=True)
 class Bullets:
     items: tuple[str, ...]
+    is_numbered: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Image:
+    """A PNG image, such as a chart. `alt` says in words what it shows."""
+
+    png: bytes
+    alt: str
+    caption: str
+
+    @property
+    def data_url(self) -> str:
+        return f"data:image/png;base64,{b64encode(self.png).decode()}"
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,7 +59,7 @@ class PinnedText:
     html: str
 
 
-Part: TypeAlias = Heading | Paragraph | Bullets | Table | PinnedText
+Part: TypeAlias = Heading | Paragraph | Bullets | Image | Table | PinnedText
 
 
 @dataclass(frozen=True, slots=True)
@@ -68,7 +85,7 @@ def with_texts(said: Any, read: Callable[[str], str]) -> Any:
             return read(said)
         case tuple():
             return tuple(with_texts(each, read) for each in said)
-        case int():
+        case int() | bytes():
             return said
     return replace(said, **{each.name: with_texts(getattr(said, each.name), read) for each in fields(said)})
 

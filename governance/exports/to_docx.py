@@ -14,10 +14,14 @@ from docx.opc.constants import RELATIONSHIP_TYPE
 from docx.opc.exceptions import PackageNotFoundError
 from docx.oxml import OxmlElement
 from docx.oxml.ns import qn
+from docx.shared import Cm
 
 from governance.exports.letterhead import Letterhead
-from governance.exports.outline import Bullets, Heading, Outline, Paragraph, Part, PinnedText, Table, with_texts
+from governance.exports.outline import Bullets, Heading, Image, Outline, Paragraph, Part, PinnedText, Table, with_texts
 from governance.lib.csv_export import without_unseen
+
+IMAGE_WIDTH = Cm(13)
+NUMBER_WIDTH = Cm(1.25)
 
 
 def completed(template: WordFile) -> WordFile:
@@ -91,18 +95,41 @@ def _add(document: WordFile, part: Part) -> None:
     match part:
         case Heading(text, level):
             document.add_heading(text, level=level)
-        case Paragraph(text, label):
+        case Paragraph(text, label, number):
             paragraph = document.add_paragraph()
+            if number:
+                paragraph.paragraph_format.left_indent = NUMBER_WIDTH
+                paragraph.paragraph_format.first_line_indent = -NUMBER_WIDTH
+                paragraph.add_run(f"{number}\t")
             if label:
                 paragraph.add_run(f"{label}: ").bold = True
             paragraph.add_run(text)
+        case Bullets(items, is_numbered=True):
+            _add_numbered_list(document, items)
         case Bullets(items):
             for each in items:
                 document.add_paragraph(each, style="List Bullet")
+        case Image():
+            _add_image(document, part)
         case Table():
             _add_table(document, part)
         case PinnedText(html):
             _add_html(document, html)
+
+
+def _add_numbered_list(document: WordFile, items: tuple[str, ...]) -> None:
+    numbering = _a_list_of_its_own(document, "List Number", "1")
+    for item in items:
+        paragraph = document.add_paragraph(item, style="List Number")
+        if numbering:
+            paragraph._p.get_or_add_pPr().get_or_add_numPr().get_or_add_numId().val = numbering
+
+
+def _add_image(document: WordFile, image: Image) -> None:
+    document.add_paragraph(image.caption, style="Caption").paragraph_format.keep_with_next = True
+    picture = document.add_picture(BytesIO(image.png), width=IMAGE_WIDTH)
+    # python-docx has no API for alternative text.
+    picture._inline.docPr.set("descr", image.alt)
 
 
 def _add_table(document: WordFile, table: Table) -> None:

@@ -3,6 +3,7 @@ text layout; where that is missing, the pages offer no PDF."""
 
 from django.template.loader import render_to_string
 from weasyprint import CSS, HTML
+from weasyprint.urls import URLFetcher
 
 from governance.exports.letterhead import Letterhead
 from governance.exports.outline import Outline
@@ -14,9 +15,5 @@ STYLE = package_path("governance.exports", "print.css")
 def written(outline: Outline, letterhead: Letterhead) -> bytes:
     """The bytes of a PDF. Fetches nothing: all that is in it comes from the outline."""
     html = render_to_string("governance/exports/standalone.html", {"outline": outline, "letterhead": letterhead})
-    page = HTML(string=html, url_fetcher=_refused)
+    page = HTML(string=html, url_fetcher=URLFetcher(allowed_protocols={"data"}))
     return page.write_pdf(stylesheets=[CSS(string=STYLE.read_text())], pdf_variant="pdf/ua-1")
-
-
-def _refused(url: str, *args: object, **options: object) -> None:
-    raise ValueError("A printed document fetches nothing.")
