@@ -123,7 +123,8 @@ def disposed_with(row: Model) -> list[Model]:
     if not isinstance(row, Edition):
         return []
     submissions = Submission.objects.filter(passage__edition=row)
-    return [*row.pins.all(), *row.implications.all(), *row.passages.all(), *submissions]
+    coproduction = [*row.engagements.all(), *row.feedback_themes.all(), *row.engagement_gaps.all()]
+    return [*row.pins.all(), *row.implications.all(), *row.passages.all(), *submissions, *coproduction]
 
 
 def files(rows: Sequence[Model], *, is_retention: bool) -> list[Model]:

@@ -13,7 +13,10 @@ from governance.models import (
     Decision,
     Document,
     Edition,
+    Engagement,
+    EngagementGap,
     Erasure,
+    FeedbackTheme,
     Implication,
     Interest,
     KeptFile,
@@ -82,6 +85,9 @@ PRIVATE_TEXTS: dict[type[Model], tuple[str, str]] = {
     Edition: ("passages__submissions", "passages__submissions__decisions"),
     Implication: ("edition__passages__submissions", ""),
     Workshop: ("edition__passages__submissions", ""),
+    Engagement: ("edition__passages__submissions", ""),
+    FeedbackTheme: ("edition__passages__submissions", ""),
+    EngagementGap: ("edition__passages__submissions", ""),
     Document: ("editions__passages__submissions", ""),
 }
 # What says a text as a body changed it, or as it meets a condition, with the way to that text. No body has it before it.

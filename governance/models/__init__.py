@@ -3,6 +3,13 @@ then what hangs on them; the ledger stands alone."""
 
 from governance.models.bodies import COUNCIL_WIDE, Appointment, Body, LegalKind, Membership, Person, Post, Seat, Terms
 from governance.models.conditions import CallIn, Condition
+from governance.models.coproduction.engagement import (
+    Engagement,
+    EngagementGap,
+    FeedbackTheme,
+    StakeholderGroup,
+    ThemeSource,
+)
 from governance.models.coproduction.workshops import Workshop
 from governance.models.data_protection import Erasure, ErasureRequest, LegalHold, Rectification
 from governance.models.decisions import (
@@ -49,8 +56,11 @@ __all__ = [
     "DecisionNotice",
     "Document",
     "Edition",
+    "Engagement",
+    "EngagementGap",
     "Erasure",
     "ErasureRequest",
+    "FeedbackTheme",
     "Implication",
     "ImplicationType",
     "Indicator",
@@ -87,8 +97,10 @@ __all__ = [
     "Route",
     "RouteStage",
     "Seat",
+    "StakeholderGroup",
     "Submission",
     "Terms",
+    "ThemeSource",
     "Withholding",
     "WorkItem",
     "Workshop",

@@ -35,6 +35,9 @@ _STANDS_IN: dict[str, tuple[tuple[str, str], ...]] = {
     "planneddecision": (("document", "document"), ("meeting", "decision__agenda_item__meeting")),
     "implication": (("edition", "edition"), ("document", "edition__document")),
     "workshop": (("edition", "edition"), ("document", "edition__document")),
+    **dict.fromkeys(
+        ("engagement", "feedbacktheme", "engagementgap"), (("edition", "edition"), ("document", "edition__document"))
+    ),
     "rectification": (
         ("meeting", "meeting"),
         ("meeting", "decision__agenda_item__meeting"),

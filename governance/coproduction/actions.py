@@ -1,0 +1,184 @@
+"""Maintain stakeholder groups, and record a draft's engagements, feedback themes and responses."""
+
+from collections.abc import Collection
+from datetime import date
+
+from django.utils import timezone
+
+from governance import permissions
+from governance.coproduction import selectors
+from governance.exceptions import refuse_for
+from governance.ledger import chain
+from governance.ledger.actors import Actor
+from governance.models import (
+    Edition,
+    Engagement,
+    EngagementGap,
+    FeedbackTheme,
+    Person,
+    PlanAction,
+    Post,
+    StakeholderGroup,
+    ThemeSource,
+)
+
+DEFAULT_GROUPS = ("Children and young people", "Families", "Education", "Health", "Care", "Voluntary sector")
+
+
+def create_default_groups(*, by: Actor) -> None:
+    """Create the standard groups, unless the site already has a list of its own."""
+    with chain.writing():
+        if not StakeholderGroup.objects.exists():
+            for name in DEFAULT_GROUPS:
+                save_group(name=name, by=by)
+
+
+def save_group(
+    *, name: str, by: Actor, is_active: bool = True, group: StakeholderGroup | None = None
+) -> StakeholderGroup:
+    """Add a group, or edit `group`."""
+    with chain.writing():
+        refuse_for(permissions.validate_partnership_officer(by) + validate_group_name(name=name, group=group))
+        row = StakeholderGroup.objects.get(pk=group.pk) if group else StakeholderGroup()
+        row.name, row.is_active = name.strip(), is_active
+        return chain.keep(row, action="stakeholdergroup.updated" if group else "stakeholdergroup.created", by=by)
+
+
+def validate_group_name(*, name: str, group: StakeholderGroup | None = None) -> list[str]:
+    if not name.strip():
+        return ["Enter a name."]
+    others = StakeholderGroup.objects.exclude(pk__in=[group.pk] if group else [])
+    if name.strip().casefold() in {other.name.casefold() for other in others}:
+        return ["There is already a group with this name."]
+    return []
+
+
+def validate_lead_officer(*, edition: Edition, by: Person) -> list[str]:
+    """Check that `by` may change the edition's co-production record."""
+    body = edition.document.overseen_by
+    if permissions.holds(by, post=Post.LEAD_OFFICER, body=body, on=timezone.localdate()):
+        return []
+    return [f"Only the lead officer of the {body} can change this co-production record."]
+
+
+def save_engagement(
+    *,
+    edition: Edition,
+    group: StakeholderGroup,
+    method: str,
+    held_on: date,
+    number_reached: int,
+    by: Person,
+    summary: str = "",
+    engagement: Engagement | None = None,
+) -> Engagement:
+    """Log an engagement, or edit `engagement`."""
+    with chain.writing():
+        errors = validate_lead_officer(edition=edition, by=by) + validate_engagement_date(held_on=held_on)
+        if method not in Engagement.Method.values:
+            errors.append("Select a method.")
+        if number_reached < 1:
+            errors.append("The number reached must be 1 or more.")
+        refuse_for(errors)
+        row = edition.engagements.get(pk=engagement.pk) if engagement else Engagement(edition=edition)
+        row.group, row.method, row.held_on = group, method, held_on
+        row.number_reached, row.summary = number_reached, summary.strip()
+        return chain.keep(row, action="engagement.updated" if engagement else "engagement.logged", by=by)
+
+
+def validate_engagement_date(*, held_on: date) -> list[str]:
+    return ["The date must be today or in the past."] if held_on > timezone.localdate() else []
+
+
+def remove_engagement(*, engagement: Engagement, reason: str, by: Person) -> Engagement:
+    with chain.writing():
+        row = Engagement.objects.get(pk=engagement.pk)
+        refuse_for(validate_lead_officer(edition=row.edition, by=by))
+        row.is_removed = True
+        return chain.keep(row, action="engagement.removed", by=by, why=reason)
+
+
+def save_theme(
+    *,
+    edition: Edition,
+    title: str,
+    you_said: str,
+    by: Person,
+    engagements: Collection[Engagement] = (),
+    theme: FeedbackTheme | None = None,
+) -> FeedbackTheme:
+    """Add a theme, or edit `theme`. `engagements` are all those at which it was raised."""
+    with chain.writing():
+        errors = validate_lead_officer(edition=edition, by=by)
+        if not title.strip() or not you_said.strip():
+            errors.append("Enter the theme and what people said.")
+        if any(engagement.edition_id != edition.pk for engagement in engagements):
+            errors.append("Select only engagements that were logged for this draft.")
+        refuse_for(errors)
+        row = edition.feedback_themes.get(pk=theme.pk) if theme else FeedbackTheme(edition=edition)
+        row.title, row.you_said = title.strip(), you_said.strip()
+        chain.keep(row, action="feedbacktheme.updated" if theme else "feedbacktheme.created", by=by)
+        _set_sources(row, {engagement.pk for engagement in engagements}, by)
+        return row
+
+
+def _set_sources(theme: FeedbackTheme, engagement_ids: set[int], by: Person) -> None:
+    existing = {source.engagement_id: source for source in theme.sources.all()}
+    linked = {pk for pk, source in existing.items() if not source.is_removed}
+    for pk in sorted(linked ^ engagement_ids):
+        source = existing.get(pk) or ThemeSource(theme=theme, engagement_id=pk)
+        source.is_removed = pk in linked
+        chain.keep(source, action="themesource.unlinked" if source.is_removed else "themesource.linked", by=by)
+
+
+def respond_to_theme(
+    *,
+    theme: FeedbackTheme,
+    response_type: str,
+    response: str,
+    by: Person,
+    section: str = "",
+    action: PlanAction | None = None,
+) -> FeedbackTheme:
+    """Record the "You said, we did" response, replacing any earlier one."""
+    with chain.writing():
+        row = FeedbackTheme.objects.get(pk=theme.pk)
+        errors = validate_lead_officer(edition=row.edition, by=by)
+        if response_type not in FeedbackTheme.ResponseType.values or not response.strip():
+            errors.append("Select a type of response and enter the response.")
+        refuse_for(errors + validate_response_link(response_type=response_type, section=section, action=action))
+        row.response_type, row.response, row.responded_on = response_type, response.strip(), timezone.localdate()
+        row.section, row.action = section.strip(), action
+        return chain.keep(row, action="feedbacktheme.responded", by=by)
+
+
+def validate_response_link(*, response_type: str, section: str, action: PlanAction | None) -> list[str]:
+    """Check that a "We did" response says where the change can be seen."""
+    if response_type == FeedbackTheme.ResponseType.DID and not section.strip() and action is None:
+        return ["Select the section or the plan action that changed."]
+    return []
+
+
+def remove_theme(*, theme: FeedbackTheme, reason: str, by: Person) -> FeedbackTheme:
+    with chain.writing():
+        row = FeedbackTheme.objects.get(pk=theme.pk)
+        refuse_for(validate_lead_officer(edition=row.edition, by=by))
+        row.is_removed = True
+        return chain.keep(row, action="feedbacktheme.removed", by=by, why=reason)
+
+
+def explain_gap(*, edition: Edition, reason: str, by: Person) -> EngagementGap | None:
+    """Record why a draft is going to a board with groups not yet engaged. Returns None if there are none."""
+    with chain.writing():
+        refuse_for(validate_lead_officer(edition=edition, by=by) + validate_gap_reason(edition=edition, reason=reason))
+        names = [group.name for group in selectors.groups_not_engaged(edition)]
+        if not names:
+            return None
+        gap = EngagementGap(edition=edition, group_names=names, reason=reason.strip(), recorded_on=timezone.localdate())
+        return chain.keep(gap, action="engagementgap.explained", by=by)
+
+
+def validate_gap_reason(*, edition: Edition, reason: str) -> list[str]:
+    if not reason.strip() and selectors.groups_not_engaged(edition):
+        return ["Enter the reason for submitting before these groups have been engaged."]
+    return []

@@ -1,0 +1,118 @@
+"""Read a draft's co-production record: engagements, feedback themes and groups not yet engaged."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from datetime import date
+
+from django.db.models import Prefetch, Q, QuerySet
+
+from governance.documents.approval_status import BEGUN
+from governance.models import (
+    CLOSED,
+    Document,
+    Edition,
+    Engagement,
+    EngagementGap,
+    FeedbackTheme,
+    StakeholderGroup,
+    ThemeSource,
+    Workshop,
+)
+
+
+@dataclass(frozen=True, slots=True)
+class CoproductionRecord:
+    """One edition's engagements and themes, and the latest reason given for groups that were not engaged."""
+
+    edition: Edition
+    engagements: list[Engagement]
+    themes: list[FeedbackTheme]
+    gap: EngagementGap | None
+
+    def __bool__(self) -> bool:
+        return bool(self.engagements or self.themes or self.gap)
+
+    @property
+    def number_reached(self) -> int:
+        """The sum over all engagements. A person who took part twice is counted twice."""
+        return sum(engagement.number_reached for engagement in self.engagements)
+
+    @property
+    def groups(self) -> list[StakeholderGroup]:
+        return sorted({engagement.group for engagement in self.engagements}, key=lambda group: group.pk)
+
+    @property
+    def answered_themes(self) -> list[FeedbackTheme]:
+        return [theme for theme in self.themes if theme.response_type]
+
+
+def get_record(edition: Edition, *, as_at: date | None = None) -> CoproductionRecord:
+    """Return the edition's record. The caller checks that the reader may see the edition.
+
+    With `as_at`, it has only the engagements held, themes answered and reason given by that date.
+    """
+    engagements = edition.engagements.filter(is_removed=False).select_related("group")
+    themes, gaps = get_themes(edition), edition.engagement_gaps.all()
+    if as_at:
+        engagements = engagements.filter(held_on__lte=as_at)
+        themes = themes.filter(responded_on__lte=as_at)
+        gaps = gaps.filter(recorded_on__lte=as_at)
+    return CoproductionRecord(edition, list(engagements), list(themes), gaps.last())
+
+
+def get_themes(edition: Edition) -> QuerySet[FeedbackTheme]:
+    """Return the edition's themes, with their plan action and current sources loaded."""
+    sources = ThemeSource.objects.filter(is_removed=False, engagement__is_removed=False)
+    return (
+        edition.feedback_themes.filter(is_removed=False)
+        .select_related("action__priority__year__edition")
+        .prefetch_related(Prefetch("sources", sources.select_related("engagement__group")))
+    )
+
+
+def public_editions() -> QuerySet[Edition]:
+    """Return the editions whose record anyone may read.
+
+    The public must already know of the edition, from a workshop, a submission or its adoption, and no board may have
+    taken it in private.
+    """
+    is_known = (
+        Q(state__in=BEGUN)
+        | Q(passages__isnull=False)
+        | Q(workshops__state__in=(Workshop.State.PLANNED, Workshop.State.COMPLETED))
+    )
+    known = Edition.objects.filter(is_known).values("pk")
+    return Edition.objects.filter(pk__in=known).exclude(passages__submissions__access__in=CLOSED)
+
+
+def editions_with_public_record() -> QuerySet[Edition]:
+    """Return the public editions that have something to show."""
+    has_record = (
+        Q(pk__in=Engagement.objects.filter(is_removed=False).values("edition"))
+        | Q(pk__in=FeedbackTheme.objects.filter(is_removed=False).exclude(response_type="").values("edition"))
+        | Q(pk__in=EngagementGap.objects.values("edition"))
+    )
+    return public_editions().filter(has_record).select_related("document")
+
+
+def groups_not_engaged(edition: Edition) -> list[StakeholderGroup]:
+    """Return the groups that a strategy has yet to engage. Other kinds of document need not engage any."""
+    return groups_not_engaged_by_edition([edition])[edition.pk]
+
+
+def groups_not_engaged_by_edition(editions: Iterable[Edition]) -> dict[int, list[StakeholderGroup]]:
+    """Return `groups_not_engaged` for each edition ID, in two queries."""
+    required = {edition.pk: edition.document.kind == Document.Kind.STRATEGY for edition in editions}
+    groups = list(StakeholderGroup.objects.filter(is_active=True)) if any(required.values()) else []
+    engagements = Engagement.objects.filter(edition__in=required, is_removed=False)
+    engaged = set(engagements.values_list("edition", "group")) if groups else set()
+    return {
+        pk: [group for group in groups if is_required and (pk, group.pk) not in engaged]
+        for pk, is_required in required.items()
+    }
+
+
+def get_public_gap(edition: Edition, *, as_at: date) -> EngagementGap | None:
+    """Return the latest reason for groups not engaged that had been given by a date, as the public may read it."""
+    gaps = EngagementGap.objects.filter(edition=edition, recorded_on__lte=as_at)
+    return gaps.for_the_public().last()
