@@ -141,6 +141,23 @@ DEEDS = {
     "action.recommended": "noted what the {body} recommends: {what}",
     "action.answered": "entered the answer to the {body}: {what}",
     "action.answer_taken_over": "set the answer to the {body} apart from what was done since: {what}",
+    "action.asked": "recorded a question from the {body}: {what}",
+    "scrutinydetail.created": "listed as a scrutiny question: {what}",
+    "scrutinydetail.linked": "changed the plan action that followed: {what}",
+    **{
+        f"{model}.{event}": f"{verb} {noun}: {{what}}"
+        for model, noun in (
+            ("finding", "a key finding"),
+            ("judgement", "a judgement"),
+            ("inspectioncriterion", "an inspection criterion"),
+            ("nationaldocument", "a national document"),
+        )
+        for event, verb in (("created", "added"), ("changed", "edited"), ("removed", "removed"))
+    },
+    "findingindicator.created": "cited an indicator in a finding: {what}",
+    "findingindicator.removed": "removed an indicator from a finding: {what}",
+    "citation.created": "added a link: {what}",
+    "citation.removed": "removed a link: {what}",
     "action.handed_over": "gave another person what is to be done for the {body}: {what}",
     "action.progress": "reported on: {what}",
     "action.done": "noted as done: {what}",

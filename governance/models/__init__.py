@@ -21,9 +21,18 @@ from governance.models.decisions import (
     Override,
     OverrideProposal,
 )
+from governance.models.delivery.evidence import (
+    Citation,
+    Finding,
+    FindingIndicator,
+    InspectionCriterion,
+    Judgement,
+    NationalDocument,
+)
 from governance.models.delivery.indicators import Indicator, Reading
 from governance.models.delivery.plan import Ambition, Measure, Milestone, PlanAction, PlanYear, Priority, ProgressUpdate
 from governance.models.delivery.reports import BoardReport
+from governance.models.delivery.scrutiny import ScrutinyDetail
 from governance.models.documents import Document, Edition, Passage, Route, RouteStage
 from governance.models.files import KeptFile
 from governance.models.ledger import LedgerEntry, LedgerPayload
@@ -49,6 +58,7 @@ __all__ = [
     "BoardStageTask",
     "Body",
     "CallIn",
+    "Citation",
     "Condition",
     "Confirmation",
     "ConfirmationLink",
@@ -61,10 +71,14 @@ __all__ = [
     "Erasure",
     "ErasureRequest",
     "FeedbackTheme",
+    "Finding",
+    "FindingIndicator",
     "Implication",
     "ImplicationType",
     "Indicator",
+    "InspectionCriterion",
     "Interest",
+    "Judgement",
     "KeptFile",
     "LedgerEntry",
     "LedgerPayload",
@@ -76,6 +90,7 @@ __all__ = [
     "Membership",
     "Milestone",
     "Minutes",
+    "NationalDocument",
     "Opening",
     "Override",
     "OverrideProposal",
@@ -96,6 +111,7 @@ __all__ = [
     "RetentionRule",
     "Route",
     "RouteStage",
+    "ScrutinyDetail",
     "Seat",
     "StakeholderGroup",
     "Submission",

@@ -41,6 +41,10 @@ WORDS: dict[str, tuple[str, ...]] = {
     "minutes": ("text", "correction"),
     "meetingaction": ("text", "answer", "progress", "owner_title"),
     "condition": ("text", "evidence", "owner_title"),
+    "finding": ("title", "detail"),
+    "inspectioncriterion": ("title",),
+    "judgement": ("reasons",),
+    "nationaldocument": ("title", "publisher"),
     "callin": ("grounds", "answer"),
     "planneddecision": (
         "title",

@@ -38,6 +38,8 @@ _STANDS_IN: dict[str, tuple[tuple[str, str], ...]] = {
     **dict.fromkeys(
         ("engagement", "feedbacktheme", "engagementgap"), (("edition", "edition"), ("document", "edition__document"))
     ),
+    "finding": (("edition", "edition"), ("document", "edition__document")),
+    "judgement": (("edition", "edition"), ("document", "edition__document")),
     "rectification": (
         ("meeting", "meeting"),
         ("meeting", "decision__agenda_item__meeting"),
