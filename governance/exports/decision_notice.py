@@ -27,9 +27,15 @@ def _of_words(decision: Decision) -> str:
 
 def _decision(decision: Decision) -> Iterator[Part]:
     item = decision.agenda_item
-    is_private = exempt_information.covers(decision)
     title = exempt_information.title(item) if item else decision.title
     yield Heading(f"{item.number}. {title}" if item else title)
+    yield from details(decision)
+
+
+def details(decision: Decision) -> Iterator[Part]:
+    """Yield the outcome, wording and reasons of a decision, or only the public part of one taken in private."""
+    item = decision.agenda_item
+    is_private = exempt_information.covers(decision)
     yield Paragraph(decision.get_outcome_display(), "Outcome")
     if decision.taken_back:
         yield Paragraph(decision.taken_back, "It no longer holds")

@@ -25,12 +25,12 @@ _DRAFT, _CONFIRMED = "Draft, not yet confirmed", "Confirmed at the meeting of "
 _RECORD, _CHECKPOINT = "The record", "Checkpoint of the ledger"
 
 
-def minutes(meeting: Meeting) -> Outline:
+def minutes(meeting: Meeting, *, with_checkpoint: bool = True) -> Outline:
     """The minutes as they stand: what the clerk wrote, or else what the record says; so also as long as what was written says
     all of an item that was taken in private since."""
     written = meeting.minutes.order_by("-version").for_the_public().first()
     said = None if written and minutes_actions.closed_since(written) else written
-    parts = (*_heading(meeting), *_body(meeting, said), *_closing())
+    parts = (*_heading(meeting), *_body(meeting, said), *(_closing() if with_checkpoint else ()))
     return Outline("Minutes", formatting.heading(meeting), parts, _standing(written))
 
 

@@ -95,15 +95,8 @@ def _add(document: WordFile, part: Part) -> None:
     match part:
         case Heading(text, level):
             document.add_heading(text, level=level)
-        case Paragraph(text, label, number):
-            paragraph = document.add_paragraph()
-            if number:
-                paragraph.paragraph_format.left_indent = NUMBER_WIDTH
-                paragraph.paragraph_format.first_line_indent = -NUMBER_WIDTH
-                paragraph.add_run(f"{number}\t")
-            if label:
-                paragraph.add_run(f"{label}: ").bold = True
-            paragraph.add_run(text)
+        case Paragraph():
+            _add_paragraph(document, part)
         case Bullets(items, is_numbered=True):
             _add_numbered_list(document, items)
         case Bullets(items):
@@ -115,6 +108,17 @@ def _add(document: WordFile, part: Part) -> None:
             _add_table(document, part)
         case PinnedText(html):
             _add_html(document, html)
+
+
+def _add_paragraph(document: WordFile, part: Paragraph) -> None:
+    paragraph = document.add_paragraph()
+    if part.number:
+        paragraph.paragraph_format.left_indent = NUMBER_WIDTH
+        paragraph.paragraph_format.first_line_indent = -NUMBER_WIDTH
+        paragraph.add_run(f"{part.number}\t")
+    if part.label:
+        paragraph.add_run(f"{part.label}: ").bold = True
+    paragraph.add_run(part.text)
 
 
 def _add_numbered_list(document: WordFile, items: tuple[str, ...]) -> None:

@@ -5,7 +5,7 @@ import hashlib
 import json
 import os
 import secrets
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from contextvars import ContextVar
 from pathlib import Path
@@ -147,16 +147,18 @@ def head() -> LedgerEntry | None:
     return LedgerEntry.objects.order_by("-seq").first()
 
 
-def export(file: Path, *, progress: Callable[[Iterator[bytes]], Iterable[bytes]] = iter) -> LedgerEntry | None:
+def export(
+    file: Path, *, progress: Callable[[Iterator[bytes]], Iterable[bytes]] = iter, subjects: Container[str] | None = None
+) -> LedgerEntry | None:
     """Writes the chain to `file`, one entry a line and the checkpoint last; returns the head it ends
     with. The file is there whole or not at all. Raises OSError when it cannot be written. `progress`
-    may watch the lines go by."""
+    may watch the lines go by. With `subjects`, entries about any other row are exported without their payloads."""
     last = head()
     sha256 = hashlib.sha256()
     making = file.with_name(f".{file.name}.{os.getpid()}.making")
     try:
         with making.open("wb") as out, reader.as_held():
-            for line in progress(_lines(last)):
+            for line in progress(_lines(last, subjects)):
                 out.write(line)
                 sha256.update(line)
             out.write(_checkpoint(last, sha256.hexdigest()))
@@ -166,11 +168,13 @@ def export(file: Path, *, progress: Callable[[Iterator[bytes]], Iterable[bytes]]
     return last
 
 
-def _lines(last: LedgerEntry | None) -> Iterator[bytes]:
+def _lines(last: LedgerEntry | None, subjects: Container[str] | None) -> Iterator[bytes]:
     chain = LedgerEntry.objects.filter(seq__lte=last.seq if last else 0).order_by("seq").select_related("payload")
     kept_back = visibility.Closed()
     for entry in chain.iterator(chunk_size=500):
-        yield canonical(exported(entry, ground=kept_back.ground_of(entry))) + b"\n"
+        is_wanted = subjects is None or entry.subject in subjects
+        ground = kept_back.ground_of(entry) if is_wanted else "Not part of this export"
+        yield canonical(exported(entry, ground=ground)) + b"\n"
 
 
 def _checkpoint(last: LedgerEntry | None, file_sha256: str) -> bytes:

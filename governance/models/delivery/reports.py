@@ -27,6 +27,8 @@ class BoardReport(Ledgered):
     progress = models.TextField(blank=True)
     strategy_review = models.TextField(blank=True)
     health_inequalities = models.TextField("health inequalities impact", blank=True)
+    # IDs, because a many-to-many table would have no history.
+    indicator_ids = models.JSONField("charts", default=list, blank=True)
     is_removed = models.BooleanField("removed", default=False)
 
     history = HistoricalRecords(history_user_id_field=models.IntegerField(null=True))
