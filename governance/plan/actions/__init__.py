@@ -1,0 +1,1 @@
+"""Functions that change the action plan."""

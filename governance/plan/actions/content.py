@@ -1,0 +1,146 @@
+"""Add, edit and remove the items that the boards approve: ambitions, priorities, actions, milestones and measures."""
+
+from collections.abc import Mapping
+from datetime import date
+from typing import Any, TypeVar
+
+from django.db.models import Max, QuerySet
+
+from governance.exceptions import refuse_for
+from governance.ledger import chain
+from governance.ledger.actors import Actor
+from governance.models import Ambition, Edition, Indicator, Measure, Milestone, Person, PlanAction, PlanYear, Priority
+from governance.plan import validators
+from governance.plan.permissions import validate_plan_editor
+
+PlanItem = Ambition | Priority | PlanAction | Milestone | Measure
+Item = TypeVar("Item", bound=PlanItem)
+
+EDITABLE_FIELDS: dict[type[PlanItem], tuple[str, ...]] = {
+    Ambition: ("text",),
+    Priority: ("number", "title", "description", "origin"),
+    PlanAction: ("title", "description", "owner", "owner_title", "due_on"),
+    Milestone: ("title", "due_on"),
+    Measure: ("indicator", "baseline", "target"),
+}
+
+
+def add_ambition(*, year: PlanYear, text: str, by: Actor) -> Ambition:
+    return _save(Ambition(year=year, text=text), "created", by)
+
+
+def add_priority(
+    *, year: PlanYear, title: str, by: Actor, number: int | None = None, description: str = "", origin: str = ""
+) -> Priority:
+    """Add a priority. It takes the next number unless one is given."""
+    with chain.writing():
+        number = next_number(year.priorities.all()) if number is None else number
+        priority = Priority(year=year, number=number, title=title, description=description, origin=origin)
+        return _save(priority, "created", by)
+
+
+def add_action(
+    *,
+    priority: Priority,
+    title: str,
+    due_on: date,
+    by: Actor,
+    description: str = "",
+    owner: Person | None = None,
+    owner_title: str = "",
+) -> PlanAction:
+    with chain.writing():
+        action = PlanAction(
+            priority=priority,
+            number=next_number(priority.actions.all()),
+            title=title,
+            description=description,
+            owner=owner,
+            owner_title=owner_title,
+            due_on=due_on,
+        )
+        return _save(action, "created", by)
+
+
+def add_milestone(*, action: PlanAction, title: str, due_on: date, by: Actor) -> Milestone:
+    return _save(Milestone(action=action, title=title, due_on=due_on), "created", by)
+
+
+def add_measure(*, priority: Priority, indicator: Indicator, baseline: float, target: float, by: Actor) -> Measure:
+    return _save(Measure(priority=priority, indicator=indicator, baseline=baseline, target=target), "created", by)
+
+
+def edit_item(*, item: Item, changes: Mapping[str, Any], by: Actor) -> Item:
+    """Set some of an item's `EDITABLE_FIELDS`. Raises ValueError for any other field."""
+    if unknown := changes.keys() - EDITABLE_FIELDS[type(item)]:
+        raise ValueError(f"These fields cannot be edited: {', '.join(sorted(unknown))}")
+    with chain.writing():
+        item = _reload(item)
+        for name, value in changes.items():
+            setattr(item, name, value)
+        return _save(item, "changed", by)
+
+
+def remove_item(*, item: Item, by: Actor) -> Item:
+    """Remove an item, and the items under it, from the plan. They stay in the audit trail."""
+    with chain.writing():
+        item = _reload(item)
+        refuse_for(validate_change(item=item, by=by))
+        for child in _children(item):
+            remove_item(item=child, by=by)
+        item.is_removed = True
+        return chain.keep(item, action=f"{item._meta.model_name}.removed", by=by)
+
+
+def validate_change(*, item: PlanItem, by: Actor) -> list[str]:
+    """Check that `by` may change the item now, whatever its values."""
+    edition = Edition.objects.select_related("document__overseen_by").get(pk=year_of(item).edition_id)
+    parent = parent_of(item)
+    if item.is_removed or (not isinstance(parent, PlanYear) and parent.is_removed):
+        return ["This has been removed from the plan."]
+    return validate_plan_editor(edition=edition, by=by)
+
+
+def validate_item(*, item: PlanItem, by: Actor) -> list[str]:
+    """Check a new or edited item, which need not be saved."""
+    if errors := validate_change(item=item, by=by) or validators.validate_fields(item):
+        return errors
+    match item:
+        case Priority():
+            return validators.validate_priority_number(item.number, item.year, exclude_pk=item.pk)
+        case PlanAction() | Milestone():
+            return validators.validate_due_date(item.due_on, year_of(item))
+        case Measure():
+            baseline = validators.validate_measure_value(item.baseline, item.indicator)
+            return baseline or validators.validate_measure_value(item.target, item.indicator)
+    return []
+
+
+def parent_of(item: PlanItem) -> PlanYear | Priority | PlanAction:
+    if isinstance(item, Milestone):
+        return item.action
+    return item.priority if isinstance(item, PlanAction | Measure) else item.year
+
+
+def year_of(item: PlanItem | PlanYear) -> PlanYear:
+    return item if isinstance(item, PlanYear) else year_of(parent_of(item))
+
+
+def next_number(siblings: QuerySet[Priority] | QuerySet[PlanAction]) -> int:
+    return (siblings.filter(is_removed=False).aggregate(last=Max("number"))["last"] or 0) + 1
+
+
+def _save(item: Item, event: str, by: Actor) -> Item:
+    with chain.writing():
+        refuse_for(validate_item(item=item, by=by))
+        return chain.keep(item, action=f"{item._meta.model_name}.{event}", by=by)
+
+
+def _reload(item: Any) -> Any:
+    return type(item).objects.get(pk=item.pk)
+
+
+def _children(item: PlanItem) -> list[PlanItem]:
+    if isinstance(item, Priority):
+        return [*item.actions.filter(is_removed=False), *item.measures.filter(is_removed=False)]
+    return [*item.milestones.filter(is_removed=False)] if isinstance(item, PlanAction) else []

@@ -1,0 +1,86 @@
+"""Changes that need no approval: progress updates, completed milestones, an action's owner and its listings."""
+
+from collections.abc import Collection, Iterable
+from datetime import date
+
+from django.utils import timezone
+
+from governance.documents import approval_status
+from governance.exceptions import refuse_for
+from governance.ledger import chain
+from governance.ledger.actors import Actor
+from governance.models import Milestone, Person, PlanAction, ProgressUpdate
+from governance.permissions import validate_partnership_officer
+from governance.plan import validators
+from governance.plan.permissions import validate_progress_reporter
+
+
+def add_update(
+    *,
+    action: PlanAction,
+    status: str,
+    text: str,
+    by: Actor,
+    dated: date | None = None,
+    completed_milestones: Collection[Milestone] | None = None,
+) -> ProgressUpdate:
+    """Record progress, dated today by default.
+
+    `completed_milestones`, if given, lists all of the action's milestones that are now complete. Any other is reopened.
+    """
+    with chain.writing():
+        action = _reload(action)
+        update = ProgressUpdate(action=action, dated=dated or timezone.localdate(), status=status, text=text.strip())
+        refuse_for(
+            validate_update(action=action, by=by)
+            or validators.validate_fields(update)
+            or validators.validate_update_date(update.dated, action.priority.year)
+        )
+        if completed_milestones is not None:
+            for milestone in action.milestones.filter(is_removed=False):
+                is_complete = milestone in completed_milestones
+                if is_complete != (milestone.completed_on is not None):
+                    milestone.completed_on = update.dated if is_complete else None
+                    chain.keep(milestone, action="milestone.completed" if is_complete else "milestone.reopened", by=by)
+        return chain.keep(update, action="progressupdate.created", by=by)
+
+
+def remove_update(*, update: ProgressUpdate, by: Actor) -> ProgressUpdate:
+    """Remove an update that was made in error. It stays in the audit trail."""
+    with chain.writing():
+        update = ProgressUpdate.objects.get(pk=update.pk)
+        refuse_for(validate_update(action=update.action, by=by))
+        update.is_removed = True
+        return chain.keep(update, action="progressupdate.removed", by=by)
+
+
+def validate_update(*, action: PlanAction, by: Actor) -> list[str]:
+    if errors := validate_progress_reporter(action=action, by=by):
+        return errors
+    if action.is_removed:
+        return ["This action has been removed from the plan."]
+    if action.priority.year.edition.state not in approval_status.BEGUN:
+        return ["Progress can be recorded once the plan has been approved."]
+    return []
+
+
+def assign_owner(*, action: PlanAction, owner: Person | None, by: Actor) -> PlanAction:
+    """Change who reports on an action. The boards approve the responsible post, not the person."""
+    with chain.writing():
+        refuse_for(validate_partnership_officer(by))
+        action = _reload(action)
+        action.owner, action.reminded_on = owner, None
+        return chain.keep(action, action="planaction.reassigned", by=by)
+
+
+def link_listings(*, action: PlanAction, listing_ids: Iterable[str], by: Actor) -> PlanAction:
+    """Replace the Local Offer listings that the action is shown to have produced."""
+    with chain.writing():
+        refuse_for(validate_partnership_officer(by))
+        action = _reload(action)
+        action.listing_ids = list(dict.fromkeys(listing_ids))
+        return chain.keep(action, action="planaction.listings_linked", by=by)
+
+
+def _reload(action: PlanAction) -> PlanAction:
+    return PlanAction.objects.select_related("priority__year__edition").get(pk=action.pk)

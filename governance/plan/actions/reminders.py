@@ -1,0 +1,48 @@
+"""Email action owners when a progress update is due."""
+
+from collections import defaultdict
+from datetime import date, timedelta
+
+from django.urls import reverse
+from django.utils import timezone
+
+from governance import emails
+from governance.ledger import chain
+from governance.ledger.actors import Actor
+from governance.models import Person, PlanAction
+from governance.plan import selectors
+
+REMINDER_INTERVAL = timedelta(days=7)
+
+
+def remind_owners(*, by: Actor) -> int:
+    """Send each owner one email that lists their actions due an update. Returns the number of emails."""
+    today = timezone.localdate()
+    with chain.writing():
+        by_owner: dict[Person, list[PlanAction]] = defaultdict(list)
+        for progress in selectors.updates_due():
+            action = progress.action
+            if action.owner and not validate_reminder(action=action, on=today):
+                action.reminded_on = today
+                by_owner[action.owner].append(chain.keep(action, action="planaction.reminded", by=by))
+        for owner, actions in by_owner.items():
+            emails.tell([owner], "Action plan: your progress update is due", _message(actions))
+    return len(by_owner)
+
+
+def validate_reminder(*, action: PlanAction, on: date) -> list[str]:
+    user = action.owner.user if action.owner else None
+    if not (user and user.is_active and user.email):
+        return ["The owner has no active account."]
+    if action.reminded_on and on - action.reminded_on < REMINDER_INTERVAL:
+        return ["The owner was reminded in the last 7 days."]
+    return []
+
+
+def _message(actions: list[PlanAction]) -> str:
+    # No titles: the plan may be exempt, so the details stay behind the sign-in.
+    links = "\n".join(
+        f"Action {action.reference}: {emails.address(reverse('plan_admin:update', args=[action.pk]))}"
+        for action in actions
+    )
+    return f"Please update the progress of your actions in the {actions[0].priority.year.label} action plan.\n\n{links}"

@@ -1,0 +1,117 @@
+"""Start a plan year, optionally from the one before, and edit its details."""
+
+from datetime import date
+
+from governance.documents.actions import editions
+from governance.exceptions import refuse_for
+from governance.ledger import chain
+from governance.ledger.actors import Actor
+from governance.models import Document, Edition, Person, PlanYear
+from governance.plan import selectors
+from governance.plan.actions import content
+from governance.plan.permissions import validate_plan_editor
+from governance.states import EditionState
+
+ABANDONED = (EditionState.WITHDRAWN, EditionState.REJECTED)
+START_YEARS = range(2000, 2100)
+
+
+def start_year(*, document: Document, start_year: int, by: Person, copy_previous: bool = True) -> PlanYear:
+    """Start a year's plan in the document's draft edition for that year, creating the edition if there is none.
+
+    If the year's earlier edition was withdrawn or rejected, its plan moves to the new edition and nothing is copied.
+    """
+    with chain.writing():
+        refuse_for(validate_start_year(start_year))
+        edition = _draft_edition(document, PlanYear(start_year=start_year), by)
+        if abandoned := PlanYear.objects.filter(start_year=start_year).first():
+            refuse_for(validate_year(edition=edition, start_year=start_year, by=by))
+            abandoned.edition = edition
+            return chain.keep(abandoned, action="planyear.changed", by=by)
+        year = create_year(edition=edition, start_year=start_year, by=by)
+        earlier = PlanYear.objects.filter(start_year__lt=start_year).exclude(edition__state__in=ABANDONED)
+        if copy_previous and (previous := earlier.first()):
+            _copy_plan(previous, year, by)
+        return year
+
+
+def create_year(*, edition: Edition, start_year: int, by: Actor, summary: str = "") -> PlanYear:
+    """Give an existing action plan edition an empty plan."""
+    with chain.writing():
+        edition = Edition.objects.get(pk=edition.pk)
+        refuse_for(validate_year(edition=edition, start_year=start_year, by=by))
+        year = PlanYear(edition=edition, start_year=start_year, summary=summary)
+        return chain.keep(year, action="planyear.created", by=by)
+
+
+def edit_year(*, year: PlanYear, summary: str, update_interval_days: int, by: Actor) -> PlanYear:
+    with chain.writing():
+        year = PlanYear.objects.get(pk=year.pk)
+        refuse_for(validate_plan_editor(edition=year.edition, by=by))
+        year.summary, year.update_interval_days = summary, update_interval_days
+        return chain.keep(year, action="planyear.changed", by=by)
+
+
+def validate_year(*, edition: Edition, start_year: int, by: Actor) -> list[str]:
+    errors = validate_plan_editor(edition=edition, by=by) + validate_start_year(start_year)
+    if edition.document.kind != Document.Kind.ACTION_PLAN:
+        errors.append(f"{edition} is not an action plan.")
+    if PlanYear.objects.filter(edition=edition).exists():
+        errors.append(f"{edition} already has a plan.")
+    return errors
+
+
+def validate_start_year(start_year: int) -> list[str]:
+    if start_year not in START_YEARS:
+        return [f"The year must be between {START_YEARS[0]} and {START_YEARS[-1]}."]
+    existing = PlanYear.objects.filter(start_year=start_year).exclude(edition__state__in=ABANDONED).first()
+    return [f"There is already a plan for {existing.label}."] if existing else []
+
+
+def _draft_edition(document: Document, year: PlanYear, by: Person) -> Edition:
+    drafts = document.editions.filter(state=EditionState.DRAFTING, plan_year=None, slug__startswith=year.slug)
+    return drafts.first() or editions.begin_edition(
+        document=document,
+        title=f"{document.title} {year.label}"[:255],
+        period=year.label,
+        period_ends=year.ends_on,
+        by=by,
+    )
+
+
+def _copy_plan(previous: PlanYear, year: PlanYear, by: Actor) -> None:
+    """Copy the ambitions, priorities and measures, and the actions and milestones that are not complete."""
+    edit_year(year=year, summary="", update_interval_days=previous.update_interval_days, by=by)
+    for ambition in selectors.ambitions(previous):
+        content.add_ambition(year=year, text=ambition.text, by=by)
+    for source in selectors.priorities_with_progress(previous):
+        old = source.priority
+        priority = content.add_priority(
+            year=year, number=old.number, title=old.title, description=old.description, origin=old.origin, by=by
+        )
+        for measure in selectors.measures(old):
+            content.add_measure(
+                priority=priority, indicator=measure.indicator, baseline=measure.baseline, target=measure.target, by=by
+            )
+        for progress in source.actions:
+            if progress.is_complete:
+                continue
+            action = content.add_action(
+                priority=priority,
+                title=progress.action.title,
+                description=progress.action.description,
+                owner=progress.action.owner,
+                owner_title=progress.action.owner_title,
+                due_on=_same_day_in(year, progress.action.due_on),
+                by=by,
+            )
+            for milestone in progress.milestones:
+                if milestone.completed_on is None:
+                    due_on = _same_day_in(year, milestone.due_on)
+                    content.add_milestone(action=action, title=milestone.title, due_on=due_on, by=by)
+
+
+def _same_day_in(year: PlanYear, day: date) -> date:
+    calendar_year = year.start_year if day.month >= year.starts_on.month else year.start_year + 1
+    is_leap_day = (day.month, day.day) == (2, 29)
+    return date(calendar_year, day.month, 28 if is_leap_day else day.day)

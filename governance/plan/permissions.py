@@ -1,0 +1,40 @@
+"""Check who may change a plan, and when."""
+
+from django.utils import timezone
+
+from governance import permissions
+from governance.ledger.actors import Actor
+from governance.models import Edition, Person, PlanAction, Post
+from governance.states import EditionState
+
+
+def validate_plan_editor(*, edition: Edition, by: Actor) -> list[str]:
+    """Check that `by` may change the parts of a plan that the boards approve.
+
+    A command may also transcribe an imported edition, which was approved elsewhere and has no snapshot to differ from.
+    """
+    if isinstance(by, Person):
+        body = edition.document.overseen_by
+        if not permissions.holds(by, post=Post.LEAD_OFFICER, body=body, on=timezone.localdate()):
+            return [f"Only the lead officer of the {body} can change this plan."]
+    elif edition.page_id is None:
+        return []
+    return validate_unlocked(edition)
+
+
+def validate_unlocked(edition: Edition) -> list[str]:
+    match edition.state:
+        case EditionState.DRAFTING:
+            return []
+        case EditionState.IN_GOVERNANCE:
+            return ["This plan has been submitted for approval. Return it to draft to change it."]
+        case EditionState.WITHDRAWN | EditionState.REJECTED:
+            return [f"This plan was {edition.state}. Start the same year again to continue with it in a new edition."]
+    return ["This plan has been approved, so its priorities, actions and targets cannot be changed."]
+
+
+def validate_progress_reporter(*, action: PlanAction, by: Actor) -> list[str]:
+    is_owner = isinstance(by, Person) and action.owner_id == by.pk
+    if is_owner or not permissions.validate_partnership_officer(by):
+        return []
+    return ["Only the action’s owner, a lead officer, a clerk or a scrutiny officer can update its progress."]

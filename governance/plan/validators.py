@@ -1,0 +1,53 @@
+"""Rules for single values, shared by the actions and by the forms that show them beside a field."""
+
+from datetime import date
+
+from django.core.exceptions import ValidationError
+from django.db.models import Model
+from django.utils import timezone
+from django.utils.text import capfirst
+
+from governance.models import Indicator, PlanYear
+from signpost.dates import format_date
+
+MAX_PERCENTAGE = 100
+
+
+def validate_due_date(due_on: date, year: PlanYear) -> list[str]:
+    if year.starts_on <= due_on <= year.ends_on:
+        return []
+    return [f"The due date must be between {format_date(year.starts_on)} and {format_date(year.ends_on)}."]
+
+
+def validate_update_date(dated: date, year: PlanYear) -> list[str]:
+    today = timezone.localdate()
+    # A plan can be approved, and work can start, before its year begins.
+    earliest = min(year.starts_on, year.edition.effective_on or today, today)
+    if dated > today:
+        return ["The date must be today or in the past."]
+    return [f"The date must be on or after {format_date(earliest)}."] if dated < earliest else []
+
+
+def validate_measure_value(value: float, indicator: Indicator) -> list[str]:
+    if indicator.unit == Indicator.Unit.PERCENT and not 0 <= value <= MAX_PERCENTAGE:
+        return ["A percentage must be between 0 and 100."]
+    if indicator.unit == Indicator.Unit.COUNT and (value < 0 or not float(value).is_integer()):
+        return ["A count must be a whole number, 0 or more."]
+    return []
+
+
+def validate_priority_number(number: int, year: PlanYear, *, exclude_pk: int | None = None) -> list[str]:
+    if number < 1:
+        return ["The number must be 1 or more."]
+    taken = year.priorities.filter(number=number, is_removed=False).exclude(pk=exclude_pk or 0).exists()
+    return [f"This plan already has a priority {number}."] if taken else []
+
+
+def validate_fields(row: Model) -> list[str]:
+    """Check the model's own rules, such as required fields and maximum lengths."""
+    try:
+        row.clean_fields(exclude=[field.name for field in row._meta.fields if field.is_relation])
+    except ValidationError as error:
+        labels = {field.name: capfirst(field.verbose_name) for field in row._meta.fields}
+        return [f"{labels[name]}: {' '.join(messages)}" for name, messages in error.message_dict.items()]
+    return []
