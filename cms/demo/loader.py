@@ -54,6 +54,7 @@ def load(report: Callable[[str], None]) -> bool:
         site.demonstration = True
         site.site_name = "Coventry SEND"
         site.council_name = "Coventry (demonstration)"
+        site.council_area_code = "E08000026"
         site.contact_phone = "01632 960999"
         site.contact_hours = "Monday to Friday, 9am to 5pm"
         site.contact_email = "send@example.org"

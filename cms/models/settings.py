@@ -1,5 +1,6 @@
 """What differs from council to council and stands on every page."""
 
+from django.core.validators import RegexValidator
 from django.db import models
 from wagtail.admin.panels import FieldPanel, MultiFieldPanel
 from wagtail.contrib.settings.models import BaseSiteSetting, register_setting
@@ -16,6 +17,13 @@ class SiteSettings(BaseSiteSetting):
 
     site_name = models.CharField("name of the site", max_length=80, default="SEND Local Offer")
     council_name = models.CharField("name of the council", max_length=120, default="The council")
+    council_area_code = models.CharField(
+        "area code of the council",
+        max_length=9,
+        blank=True,
+        validators=[RegexValidator(r"^E[0-9]{8}$", "Enter a capital E and 8 digits, like E08000026.")],
+        help_text="The ONS code, for example E08000026. Indicators show this area beside its region and England.",
+    )
     contact_phone = models.CharField("phone", max_length=40, blank=True)
     contact_hours = models.CharField(
         "when the phone is answered", max_length=120, blank=True, help_text="For example: Monday to Friday, 9am to 5pm"
@@ -30,7 +38,15 @@ class SiteSettings(BaseSiteSetting):
     )
 
     panels = [
-        MultiFieldPanel([FieldPanel("site_name"), FieldPanel("council_name"), FieldPanel("mark_text")], "Names"),
+        MultiFieldPanel(
+            [
+                FieldPanel("site_name"),
+                FieldPanel("council_name"),
+                FieldPanel("council_area_code"),
+                FieldPanel("mark_text"),
+            ],
+            "Names",
+        ),
         MultiFieldPanel(
             [
                 FieldPanel("contact_phone"),

@@ -1,0 +1,73 @@
+"""Parse the Department for Education's time periods into a label and a start date."""
+
+import re
+from dataclasses import dataclass
+from datetime import date, timedelta
+from functools import lru_cache
+
+MONTHS = "january february march april may june july august september october november december".split()  # noqa: SIM905
+CALENDAR_YEARS = ("calendar year", "reporting year")
+# Months from January of the first year to the start of the period.
+SPLIT_YEARS = {"academic year": 8, "financial year": 3, "tax year": 3}
+SPLIT_YEAR_PARTS = {
+    "autumn term": 8,
+    "autumn and spring term": 8,
+    "spring term": 12,
+    "summer term": 15,
+    "financial year q1": 3,
+    "financial year q2": 6,
+    "financial year q3": 9,
+    "financial year q4": 12,
+    "part 1": 3,
+    "part 2": 9,
+}
+KINDS_BY_MONTH = {1: "calendar years", 4: "financial years", 9: "academic years"}
+PART_YEARS = "parts of a year"
+YEAR = re.compile(r"((?:19|20)[0-9]{2})(?:[/–-]?(?:19|20)?([0-9]{2}))?")
+
+
+@dataclass(frozen=True, slots=True, order=True)
+class Period:
+    start: date
+    label: str
+
+    @property
+    def kind(self) -> str:
+        """The type of period, in the plural. One indicator uses one type."""
+        return KINDS_BY_MONTH[self.start.month] if YEAR.fullmatch(self.label) else PART_YEARS
+
+    def add_years(self, years: int) -> "Period":
+        """Return a later period of the same kind. Only for whole years."""
+        start = self.start.replace(year=self.start.year + years)
+        return Period(start, _label_year(start.year, is_split="/" in self.label))
+
+
+@lru_cache(maxsize=4096)
+def parse_period(time_period: str, time_identifier: str) -> Period:
+    """Parse a pair such as ("202425", "Academic year"). Raises ValueError with a message for the user."""
+    # A spreadsheet may have formatted the digits as a number.
+    match = YEAR.fullmatch(re.sub(r"[,\s]|\.0+$", "", time_period))
+    if not match or (match[2] and int(match[2]) != (int(match[1]) + 1) % 100):
+        raise ValueError(f"“{time_period[:40]}” is not a year such as 2024 or 2024/25.")
+    year, is_split = int(match[1]), bool(match[2])
+    label, identifier = _label_year(year, is_split=is_split), " ".join(time_identifier.lower().split())
+    if not identifier or len(identifier) > 40:
+        raise ValueError("The time_identifier must be a type of period, such as “Academic year”.")
+    if identifier in CALENDAR_YEARS or identifier in MONTHS:
+        if is_split:
+            raise ValueError(f"“{time_period}” covers two years, but “{time_identifier}” needs one, such as {year}.")
+        if identifier in MONTHS:
+            return Period(date(year, MONTHS.index(identifier) + 1, 1), f"{identifier.capitalize()} {year}")
+        return Period(date(year, 1, 1), label)
+    if (months := (SPLIT_YEARS | SPLIT_YEAR_PARTS).get(identifier.partition(" (")[0])) is not None:
+        if not is_split:
+            example = _label_year(year, is_split=True)
+            raise ValueError(f"“{time_period}” is one year, but “{time_identifier}” needs two, such as {example}.")
+        start = date(year + months // 12, months % 12 + 1, 1)
+        return Period(start, label if identifier in SPLIT_YEARS else f"{label} {time_identifier}")
+    week = re.fullmatch(r"week ([0-9]{1,2})", identifier)
+    return Period(date(year, 1, 1) + timedelta(weeks=int(week[1]) - 1 if week else 0), f"{label} {time_identifier}")
+
+
+def _label_year(year: int, *, is_split: bool) -> str:
+    return f"{year}/{(year + 1) % 100:02}" if is_split else str(year)

@@ -1,0 +1,71 @@
+"""Parse, check, suppress and format the values of readings."""
+
+import re
+from decimal import Decimal
+
+from governance.models import Indicator
+
+Unit = Indicator.Unit
+
+SMALLEST_PUBLIC_COUNT = 5
+SUPPRESSED = "c"
+MAX_VALUE = 10**13
+PRECISION = Decimal("0.000001")
+NO_FIGURE = "No figure"
+# Publications disagree about which of x and z means "not available", so both are shown alike.
+SYMBOLS = {
+    SUPPRESSED: "Suppressed",
+    "u": "No reliable figure",
+    **dict.fromkeys(("low", "k", "~"), "Rounds to 0"),
+    **dict.fromkeys(("x", "z", ":", "", "-", ".", "..", "na", "n/a"), NO_FIGURE),
+}
+NUMBER = re.compile(r"[-+]?£?(([1-9][0-9]{0,2}(,[0-9]{3})+|[0-9]+)(\.[0-9]*)?|\.[0-9]+)([eE][-+]?[0-9]{1,3})?\s?%?")
+
+
+def is_symbol(text: str) -> bool:
+    return len(text) <= 5 and text.lower().strip("[]") in SYMBOLS
+
+
+def parse_value(text: str) -> Decimal | None:
+    """Return the number in a cell, or None for a symbol. Raises ValueError with a message for the user."""
+    if is_symbol(text):
+        return None
+    if not NUMBER.fullmatch(text):
+        raise ValueError(f"“{text[:40]}” is not a number such as 3477 or 63.4, or a symbol such as x.")
+    value = Decimal(re.sub(r"[£,%\s]", "", text))
+    if abs(value) >= MAX_VALUE:
+        raise ValueError(f"“{text[:40]}” is too large.")
+    return value.quantize(PRECISION)
+
+
+def validate_value(value: Decimal | None, unit: str) -> list[str]:
+    if value is None:
+        return []
+    if unit == Unit.PERCENT and not 0 <= value <= 100:
+        return [f"A percentage must be between 0 and 100, not {to_number(value)}."]
+    if unit == Unit.COUNT and (value < 0 or value % 1):
+        return [f"A count must be a whole number of 0 or more, not {to_number(value)}."]
+    return []
+
+
+def is_small_count(value: Decimal | None, unit: str) -> bool:
+    return unit == Unit.COUNT and value is not None and 0 < value < SMALLEST_PUBLIC_COUNT
+
+
+def suppress(value: Decimal | None, symbol: str, unit: str) -> tuple[Decimal | None, str]:
+    """Return the value and symbol that the public may see."""
+    return (None, SUPPRESSED) if is_small_count(value, unit) else (value, symbol)
+
+
+def to_number(value: Decimal) -> int | float:
+    return float(value) if value % 1 else int(value)
+
+
+def format_value(value: Decimal | None, unit: str, symbol: str = "") -> str:
+    """Format a value for reading: "3,477", "63.4%", "£1,200", or the meaning of its symbol."""
+    if value is None:
+        return SYMBOLS.get(symbol.lower().strip("[]"), NO_FIGURE)
+    sign, digits = "-" if value < 0 else "", f"{abs(value):,.2f}"
+    if unit == Unit.POUNDS:
+        return f"{sign}£{digits.removesuffix('.00')}"
+    return f"{sign}{digits.rstrip('0').rstrip('.')}{'%' if unit == Unit.PERCENT else ''}"
