@@ -2,6 +2,7 @@
 
 from governance.coproduction import actions as coproduction_actions
 from governance.data_protection.actions import dispose
+from governance.evidence import actions as evidence_actions
 from governance.ledger import triggers
 from governance.ledger.actors import Command
 
@@ -11,3 +12,4 @@ def set_up() -> None:
     triggers.install()
     dispose.enter_rules(by=Command("set_up"))
     coproduction_actions.create_default_groups(by=Command("set_up"))
+    evidence_actions.create_default_criteria(by=Command("set_up"))

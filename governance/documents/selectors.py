@@ -79,7 +79,7 @@ def shelf(document: Document, on: date | None = None) -> Shelf:
     with chain.read_together(editions):
         begun = [edition for edition in editions if approval_status.has_begun(edition, on)]
         readings = approval_status.readings(editions, on)
-    found = _reading_in_force(begun, readings, on)
+    found = reading_in_force(begun, readings, on)
     in_force = found.edition if found else None
     return Shelf(
         document=document,
@@ -92,7 +92,7 @@ def shelf(document: Document, on: date | None = None) -> Shelf:
     )
 
 
-def _reading_in_force(
+def reading_in_force(
     begun: Iterable[Edition], readings: Mapping[int, approval_status.Reading], on: date
 ) -> approval_status.Reading | None:
     """Of the editions that have begun, the one in force, as anyone may read it: an adopted edition replaces its predecessor on

@@ -1,0 +1,217 @@
+"""Record findings, judgements, inspection criteria and national documents, and link them to priorities."""
+
+from collections.abc import Collection
+
+from django.db.models import Model
+from django.utils import timezone
+
+from governance import permissions
+from governance.exceptions import refuse_for
+from governance.ledger import chain
+from governance.ledger.actors import Actor
+from governance.models import (
+    Citation,
+    Document,
+    Edition,
+    Finding,
+    FindingIndicator,
+    Indicator,
+    InspectionCriterion,
+    Judgement,
+    NationalDocument,
+    Person,
+    Post,
+    Priority,
+)
+
+Evidence = Finding | Judgement | NationalDocument
+
+# These paraphrase the themes of the area SEND inspection framework (Ofsted and the Care Quality Commission).
+DEFAULT_CRITERIA = (
+    "Needs are spotted early and assessed properly",
+    "Children, young people and families have a real say in their own support",
+    "Support is suitable and arrives when it is needed",
+    "Children and young people do well and are ready for what comes next",
+    "Children and young people belong and take part in their communities",
+    "Leaders aim high for children and young people with SEND",
+    "Leaders listen to families and plan with them",
+    "Partners agree on what local needs are, using good data",
+    "Services are commissioned to match local needs, including alternative provision",
+    "Leaders check what works and act on what they find",
+    "Education, health and care staff have what they need to work well together",
+)
+
+
+def validate_edition(*, edition: Edition, kind: Document.Kind, by: Actor) -> list[str]:
+    """Check that the edition is of the given kind and that `by` may record evidence for it."""
+    if edition.document.kind != kind:
+        return [f"This can only be recorded for a {kind.label}."]
+    body = edition.document.overseen_by
+    if isinstance(by, Person) and not permissions.holds(by, post=Post.LEAD_OFFICER, body=body, on=timezone.localdate()):
+        return [f"Only the lead officer of the {body} can change this evidence."]
+    return []
+
+
+def save_finding(
+    *,
+    edition: Edition,
+    title: str,
+    by: Actor,
+    detail: str = "",
+    indicators: Collection[Indicator] = (),
+    is_invented: bool = False,
+    finding: Finding | None = None,
+) -> Finding:
+    """Add a key finding to a JSNA edition, or edit `finding`."""
+    with chain.writing():
+        errors = validate_edition(edition=edition, kind=Document.Kind.JSNA, by=by)
+        others = edition.findings.filter(is_removed=False).exclude(pk__in=_ids(finding))
+        if not title.strip():
+            errors.append("Enter the finding.")
+        elif others.filter(title=title).exists():
+            errors.append("This edition already has that finding.")
+        refuse_for(errors)
+        row = edition.findings.get(pk=finding.pk) if finding else Finding(edition=edition, is_invented=is_invented)
+        row.title, row.detail = title, detail
+        _save(row, by)
+        links = {link.indicator: link for link in row.indicator_links.filter(is_removed=False)}
+        for indicator in indicators:
+            if links.pop(indicator, None) is None:
+                _save(FindingIndicator(finding=row, indicator=indicator), by)
+        for link in links.values():
+            _remove(link, by)
+        return row
+
+
+def save_judgement(
+    *,
+    edition: Edition,
+    criterion: InspectionCriterion,
+    rating: str,
+    reasons: str,
+    by: Actor,
+    is_invented: bool = False,
+) -> Judgement:
+    """Record a self-evaluation's judgement against a criterion, replacing any that it already has."""
+    with chain.writing():
+        errors = validate_edition(edition=edition, kind=Document.Kind.SEF, by=by)
+        if rating not in Judgement.Rating.values:
+            errors.append("Select a judgement.")
+        if not reasons.strip():
+            errors.append("Enter the reasons for the judgement.")
+        row = edition.judgements.filter(criterion=criterion, is_removed=False).first()
+        if row is None and criterion.is_removed:
+            errors.append("This criterion has been removed from the list.")
+        refuse_for(errors)
+        row = row or Judgement(edition=edition, criterion=criterion, is_invented=is_invented)
+        row.rating, row.reasons = rating, reasons
+        _save(row, by)
+        return row
+
+
+def create_default_criteria(*, by: Actor) -> None:
+    """Create the standard criteria, unless the site already has a list of its own."""
+    with chain.writing():
+        if not InspectionCriterion.objects.exists():
+            for number, title in enumerate(DEFAULT_CRITERIA, start=1):
+                save_criterion(number=number, title=title, by=by)
+
+
+def save_criterion(
+    *, number: int, title: str, by: Actor, criterion: InspectionCriterion | None = None
+) -> InspectionCriterion:
+    """Add an inspection criterion, or edit `criterion`."""
+    with chain.writing():
+        errors = permissions.validate_partnership_officer(by)
+        errors += validate_criterion_number(number=number, criterion=criterion)
+        if not title.strip():
+            errors.append("Enter the criterion.")
+        refuse_for(errors)
+        row = InspectionCriterion.objects.get(pk=criterion.pk) if criterion else InspectionCriterion()
+        row.number, row.title = number, title
+        _save(row, by)
+        return row
+
+
+def validate_criterion_number(*, number: int, criterion: InspectionCriterion | None = None) -> list[str]:
+    others = InspectionCriterion.objects.filter(is_removed=False).exclude(pk__in=_ids(criterion))
+    return [f"There is already a criterion {number}."] if others.filter(number=number).exists() else []
+
+
+def save_national_document(
+    *,
+    title: str,
+    publisher: str,
+    published_year: int,
+    by: Actor,
+    source_url: str = "",
+    superseded_by: NationalDocument | None = None,
+    document: NationalDocument | None = None,
+) -> NationalDocument:
+    """Add a national document, or edit `document`."""
+    with chain.writing():
+        errors = permissions.validate_partnership_officer(by)
+        others = NationalDocument.objects.filter(is_removed=False).exclude(pk__in=_ids(document))
+        if not (title.strip() and publisher.strip()):
+            errors.append("Enter the title and the publisher.")
+        elif others.filter(title=title, published_year=published_year).exists():
+            errors.append("This document is already in the list.")
+        if superseded_by and (superseded_by == document or superseded_by.published_year < published_year):
+            errors.append("A document can only be superseded by a later one.")
+        refuse_for(errors)
+        row = NationalDocument.objects.get(pk=document.pk) if document else NationalDocument()
+        row.title, row.publisher, row.published_year = title, publisher, published_year
+        row.source_url, row.superseded_by = source_url, superseded_by
+        _save(row, by)
+        return row
+
+
+def validate_removal(*, item: Evidence | InspectionCriterion, by: Actor) -> list[str]:
+    if item.is_removed:
+        return ["This has already been removed."]
+    if isinstance(item, Finding | Judgement):
+        return validate_edition(edition=item.edition, kind=Document.Kind(item.edition.document.kind), by=by)
+    return permissions.validate_partnership_officer(by)
+
+
+def remove(*, item: Evidence | InspectionCriterion, by: Actor) -> None:
+    """Remove an item from view, and from any priority that cites it. A removed criterion's judgements remain."""
+    with chain.writing():
+        row = type(item).objects.get(pk=item.pk)
+        refuse_for(validate_removal(item=row, by=by))
+        _remove(row, by)
+        if not isinstance(row, InspectionCriterion):
+            for citation in row.citations.filter(is_removed=False):
+                _remove(citation, by)
+
+
+def set_citations(*, priority: Priority, evidence: Collection[Evidence], by: Actor) -> None:
+    """Replace the list of evidence behind a priority."""
+    with chain.writing():
+        errors = permissions.validate_partnership_officer(by)
+        errors += [f"“{item}” has been removed, so it cannot be cited." for item in evidence if item.is_removed]
+        refuse_for(errors)
+        existing = {citation.cited: citation for citation in priority.citations.filter(is_removed=False)}
+        for item in dict.fromkeys(evidence):
+            if existing.pop(item, None) is None:
+                _cite(priority, item, by)
+        for citation in existing.values():
+            _remove(citation, by)
+
+
+def _cite(priority: Priority, item: Evidence, by: Actor) -> None:
+    field = {Finding: "finding", Judgement: "judgement", NationalDocument: "national_document"}[type(item)]
+    _save(Citation(priority=priority, **{field: item}), by)
+
+
+def _ids(row: Model | None) -> list[int]:
+    return [row.pk] if row else []
+
+
+def _save(row: Model, by: Actor) -> None:
+    chain.keep(row, action=f"{row._meta.model_name}.{'changed' if row.pk else 'created'}", by=by)
+
+
+def _remove(row: Evidence | InspectionCriterion | FindingIndicator | Citation, by: Actor) -> None:
+    row.is_removed = True
+    chain.keep(row, action=f"{row._meta.model_name}.removed", by=by)
