@@ -293,7 +293,8 @@ def texts_of_rows() -> Iterator[tuple[str, list[str | None]]]:
     for name in ledger_registry.KEEPING:
         model = ledger_registry.model(name)
         columns = texts(model)
-        if not columns or name in ("LedgerEntry", "LedgerPayload", "BoardStageTask", "Erasure", "Reading"):
+        is_outside_ledger = ledger_registry.KEEPING[name].kept is ledger_registry.Kept.FREE
+        if not columns or is_outside_ledger or name in ("LedgerEntry", "LedgerPayload", "Erasure"):
             continue
         history = getattr(model, "history", None)
         for source in (model, *([history.model] if history is not None else [])):

@@ -90,6 +90,9 @@ KEEPING: dict[str, Keeping] = {
         ),
     ),
     "Condition": _LEDGERED,
+    "Consultation": _LEDGERED,
+    # The public's own text, which they can withdraw. Moderation is recorded against the consultation.
+    "ConsultationComment": _FREE,
     "CallIn": _LEDGERED,
     "ConfirmationLink": Keeping(Kept.LEDGERED, erased_whole=True),
     "WorkItem": _LEDGERED,

@@ -3,6 +3,7 @@ then what hangs on them; the ledger stands alone."""
 
 from governance.models.bodies import COUNCIL_WIDE, Appointment, Body, LegalKind, Membership, Person, Post, Seat, Terms
 from governance.models.conditions import CallIn, Condition
+from governance.models.coproduction.consultations import Consultation, ConsultationComment
 from governance.models.coproduction.engagement import (
     Engagement,
     EngagementGap,
@@ -62,6 +63,8 @@ __all__ = [
     "Condition",
     "Confirmation",
     "ConfirmationLink",
+    "Consultation",
+    "ConsultationComment",
     "Decision",
     "DecisionNotice",
     "Document",

@@ -55,6 +55,7 @@ BODIES: dict[str, tuple[str, ...]] = {
     "callin": _OF_THE_DECISION,
     "condition": _OF_THE_DECISION,
     "confirmation": _OF_THE_DECISION,
+    "consultation": ("edition__document__overseen_by", "edition__passages__submissions__body"),
     "decision": ("body", *_PUT, *_AT_THE_ITEM, "concerns__body", *(f"concerns__{way}" for way in _PUT)),
     "document": ("overseen_by", "editions__passages__submissions__body"),
     "edition": ("document__overseen_by", "passages__submissions__body"),

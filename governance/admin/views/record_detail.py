@@ -23,6 +23,8 @@ from governance.redaction import permissions as redaction_permissions
 from governance.redaction import references
 
 KINDS = {str(model._meta.model_name): model for model in map(ledger_registry.model, ledger_registry.KEEPING)}
+# Comments have their own views, which hide those held for safeguarding.
+del KINDS["consultationcomment"]
 
 
 @screen

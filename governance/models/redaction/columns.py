@@ -45,6 +45,7 @@ WORDS: dict[str, tuple[str, ...]] = {
     "inspectioncriterion": ("title",),
     "judgement": ("reasons",),
     "nationaldocument": ("title", "publisher"),
+    "consultation": ("title", "introduction", "results"),
     "callin": ("grounds", "answer"),
     "planneddecision": (
         "title",

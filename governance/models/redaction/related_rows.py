@@ -33,6 +33,7 @@ _STANDS_IN: dict[str, tuple[tuple[str, str], ...]] = {
     "callin": (("meeting", "decision__agenda_item__meeting"),),
     "confirmation": (("meeting", "decision__agenda_item__meeting"),),
     "planneddecision": (("document", "document"), ("meeting", "decision__agenda_item__meeting")),
+    "consultation": (("edition", "edition"), ("document", "edition__document")),
     "implication": (("edition", "edition"), ("document", "edition__document")),
     "workshop": (("edition", "edition"), ("document", "edition__document")),
     **dict.fromkeys(

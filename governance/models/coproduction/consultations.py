@@ -1,0 +1,138 @@
+"""Public consultations on a snapshot of a draft, and the comments that the public sends."""
+
+from django.db import models
+from django.db.models import F, Q
+from django.urls import reverse
+from django.utils import timezone
+from simple_history.models import HistoricalRecords
+
+from governance.models.base import GovernedQuerySet, Ledgered
+from governance.models.documents import Edition
+from governance.models.snapshots import Pin
+from governance.models.submissions import CLOSED
+
+
+class ConsultationQuerySet(GovernedQuerySet):
+    def public(self) -> "ConsultationQuerySet":
+        """Return the consultations that have opened, except cancelled ones and those on an exempt draft."""
+        started = self.filter(opens_on__lte=timezone.localdate(), cancelled_on=None)
+        return started.exclude(edition__passages__submissions__access__in=CLOSED)
+
+
+class Consultation(Ledgered):
+    """A period in which anyone can comment on one snapshot of a draft. Both dates are inclusive."""
+
+    class Status(models.TextChoices):
+        SCHEDULED = "scheduled", "Not open yet"
+        OPEN = "open", "Open"
+        CLOSED = "closed", "Closed"
+        RESULTS = "results", "Results published"
+        CANCELLED = "cancelled", "Cancelled"
+
+    edition = models.ForeignKey(Edition, on_delete=models.PROTECT, related_name="consultations")
+    pin = models.OneToOneField(Pin, on_delete=models.PROTECT, related_name="consultation")
+    title = models.CharField(max_length=200)
+    introduction = models.TextField()
+    opens_on = models.DateField("opening date")
+    closes_on = models.DateField("closing date")
+    results = models.TextField("summary of results", blank=True)
+    results_published_on = models.DateField(null=True, blank=True)
+    cancelled_on = models.DateField(null=True, blank=True)
+
+    objects = ConsultationQuerySet.as_manager()  # type: ignore[misc]  # django-stubs forbids what Django allows
+
+    history = HistoricalRecords(history_user_id_field=models.IntegerField(null=True))
+
+    class Meta:
+        ordering = ["-closes_on", "-pk"]
+        constraints = [
+            models.CheckConstraint(condition=Q(closes_on__gte=F("opens_on")), name="consultation_dates_in_order")
+        ]
+
+    def __str__(self) -> str:
+        return self.title
+
+    def get_absolute_url(self) -> str:
+        return reverse("governance:consultation", args=[self.pk])
+
+    @property
+    def status(self) -> "Consultation.Status":
+        today = timezone.localdate()
+        if self.cancelled_on:
+            return self.Status.CANCELLED
+        if self.results_published_on:
+            return self.Status.RESULTS
+        if today < self.opens_on:
+            return self.Status.SCHEDULED
+        return self.Status.OPEN if today <= self.closes_on else self.Status.CLOSED
+
+    @property
+    def is_open(self) -> bool:
+        return self.status == self.Status.OPEN
+
+
+class ConsultationCommentQuerySet(models.QuerySet["ConsultationComment"]):
+    def counted(self) -> "ConsultationCommentQuerySet":
+        """Return the comments that count as responses: all but the withdrawn ones."""
+        return self.exclude(status=ConsultationComment.Status.WITHDRAWN)
+
+    def for_officers(self) -> "ConsultationCommentQuerySet":
+        """Return the comments that officers may read. Only the safeguarding team reads held ones."""
+        return self.counted().exclude(status=ConsultationComment.Status.HELD)
+
+    def held(self) -> "ConsultationCommentQuerySet":
+        return self.filter(status=ConsultationComment.Status.HELD)
+
+    def pending(self) -> "ConsultationCommentQuerySet":
+        return self.filter(status=ConsultationComment.Status.PENDING)
+
+    def approved(self) -> "ConsultationCommentQuerySet":
+        return self.filter(status=ConsultationComment.Status.APPROVED)
+
+
+class ConsultationComment(models.Model):
+    """An anonymous comment. `text` is never public; `public_text` is the version that an officer approved.
+
+    It is not in the ledger and has no history, so that withdrawing it leaves no copy."""
+
+    class Status(models.TextChoices):
+        PENDING = "pending", "Awaiting moderation"
+        APPROVED = "approved", "Approved for publication"
+        REJECTED = "rejected", "Not for publication"
+        HELD = "held", "With the safeguarding team"
+        WITHDRAWN = "withdrawn", "Withdrawn"
+
+    class RejectionReason(models.TextChoices):
+        VEXATIOUS = "vexatious", "It is abusive or vexatious"
+        INDIVIDUAL_CASE = "individual_case", "It is about one person’s support"
+
+    consultation = models.ForeignKey(Consultation, on_delete=models.PROTECT, related_name="comments")
+    token = models.CharField(max_length=64, unique=True, editable=False)
+    section = models.PositiveSmallIntegerField(
+        help_text="The section’s position in the snapshot; 0 is the whole draft."
+    )
+    text = models.TextField()
+    received_on = models.DateField(default=timezone.localdate)
+    status = models.CharField(max_length=10, choices=Status, default=Status.PENDING)
+    public_text = models.TextField(blank=True)
+    rejection_reason = models.CharField(max_length=20, choices=RejectionReason, blank=True)
+    themes = models.ManyToManyField("governance.FeedbackTheme", blank=True, related_name="comments")
+
+    objects = ConsultationCommentQuerySet.as_manager()
+
+    class Meta:
+        ordering = ["pk"]
+        default_permissions = ()
+        constraints = [
+            models.CheckConstraint(
+                condition=(Q(status="approved") & ~Q(public_text="")) | (~Q(status="approved") & Q(public_text="")),
+                name="only_approved_comments_have_public_text",
+            )
+        ]
+
+    def __str__(self) -> str:
+        return f"Consultation comment {self.pk}"
+
+    def get_private_url(self) -> str:
+        """Return the URL that only the writer has."""
+        return reverse("governance:consultation-own-comment", args=[self.token])
