@@ -25,7 +25,7 @@ logger = logging.getLogger(__name__)
 
 # The first path segment of every route in governance/urls.py.
 RESERVED_SEGMENTS = frozenset(
-    {"strategies", "decisions", "decisions.json", "decisions.csv", "bodies", "meetings", "forward-plan"}
+    {"strategies", "decisions", "decisions.json", "decisions.csv", "bodies", "meetings", "forward-plan", "workshops"}
 )
 
 

@@ -433,7 +433,17 @@ class RouteStageForm(RegisterForm):
         choices=OUTCOMES,
         widget=forms.CheckboxSelectMultiple(),
         label="Outcomes that let the edition go on",
+        help_text="Leave empty for a workshop, which takes no vote.",
+        required=False,
     )
+
+    def clean_accepts(self) -> list[str]:
+        if self.cleaned_data.get("purpose") == RouteStage.Purpose.WORKSHOP:
+            # The model needs a value, but nothing reads it for a workshop.
+            return [Outcome.NOTED]
+        if not self.cleaned_data["accepts"]:
+            raise forms.ValidationError("Select at least one outcome.", code="required")
+        return self.cleaned_data["accepts"]
 
     def _get_validation_exclusions(self) -> set[str]:
         """A number is free again once its stage was taken off, so that is looked at too."""

@@ -6,6 +6,7 @@ from django.db.models import Q, QuerySet
 
 from governance.ledger import visibility
 from governance.models import Document, Edition, Route, RouteStage, Workshop
+from governance.states import EditionState
 
 
 def current_workshops() -> QuerySet[Workshop]:
@@ -32,6 +33,14 @@ def workshop_routes() -> QuerySet[Route]:
     """Return the routes that start with a workshop, oldest first."""
     stages = RouteStage.objects.standing().filter(purpose=RouteStage.Purpose.WORKSHOP)
     return Route.objects.filter(pk__in=stages.values("route")).order_by("pk")
+
+
+def awaits_workshop(edition: Edition) -> bool:
+    """Return whether a draft is at the workshop stage of its route."""
+    if edition.state != EditionState.DRAFTING:
+        return False
+    workshop = workshop_for(edition)
+    return not workshop.is_completed if workshop else default_route(edition) is not None
 
 
 def default_route(edition: Edition) -> Route | None:

@@ -11,6 +11,9 @@ from django.utils.formats import date_format
 from governance.models import Body, Edition, Implication, ImplicationType, Meeting, Submission
 from governance.models.redaction.reader import Reading, redacted
 
+# Both boards on the default strategy route require this. One statement answers for every body that does.
+HEALTH_INEQUALITIES = "Health inequalities impact"
+
 
 @dataclass(frozen=True, slots=True)
 class Line:
@@ -54,7 +57,23 @@ def of_edition(edition: Edition, *, body: Body | None = None) -> list[Line]:
     found = edition.implications.select_related("kind").for_the_public()
     said = {each.kind_id: each for each in found}
     kinds = asked_of(edition, bodies) | ImplicationType.objects.filter(pk__in=said)
-    return [Line(kind, said.get(kind.pk)) for kind in kinds.distinct()]
+    return _without_repeats(Line(kind, said.get(kind.pk)) for kind in kinds.distinct())
+
+
+def kinds_answered_by(kind: ImplicationType) -> list[ImplicationType]:
+    """Return `kind` and any other bodies' kinds that the same statement answers."""
+    if kind.name != HEALTH_INEQUALITIES:
+        return [kind]
+    return [kind, *ImplicationType.objects.filter(name=kind.name, document_kind="").exclude(pk=kind.pk)]
+
+
+def _without_repeats(lines: Iterable[Line]) -> list[Line]:
+    """List a statement that several bodies share only once."""
+    unique: dict[object, Line] = {}
+    for line in lines:
+        is_shared = line.name == HEALTH_INEQUALITIES
+        unique.setdefault((line.text, line.signed_off, line.is_missing) if is_shared else line.kind.pk, line)
+    return list(unique.values())
 
 
 def before_meeting(meeting: Meeting, edition: Edition) -> list[Line]:
@@ -65,7 +84,7 @@ def before_meeting(meeting: Meeting, edition: Edition) -> list[Line]:
         return of_edition(edition, body=meeting.body)
     history = Implication.history.filter(edition=edition.pk, history_date__lte=max(out, meeting.starts_at))
     then = {each.id: each.instance for each in history.order_by("history_id")}
-    return [Line(each.kind, redacted(each, Reading())) for _, each in sorted(then.items())]
+    return _without_repeats(Line(each.kind, redacted(each, Reading())) for _, each in sorted(then.items()))
 
 
 def names_missing(edition: Edition, body: Body) -> list[str]:

@@ -195,6 +195,10 @@ class RouteStage(Ledgered):
     def __str__(self) -> str:
         return f"{self.route}, stage {self.number}: {self.body}"
 
+    @property
+    def is_workshop(self) -> bool:
+        return self.purpose == self.Purpose.WORKSHOP
+
 
 class Passage(Ledgered):
     """One attempt of one edition along its route. A material change starts a new one."""

@@ -10,6 +10,7 @@ from django.db.models import Prefetch, Q, QuerySet
 from django.urls import reverse
 from django.utils import timezone
 
+from governance.approvals import selectors as approval_selectors
 from governance.decisions import follow_up
 from governance.documents import approval_status
 from governance.documents import selectors as document_selectors
@@ -30,6 +31,7 @@ from governance.models import (
     Pin,
     Submission,
     Terms,
+    Workshop,
 )
 from governance.models.decisions import RECORDING, DecisionQuerySet
 from governance.rules import approval_routes, attendance, exempt_information
@@ -84,9 +86,13 @@ def route_of(edition: Edition, public: document_selectors.PublicEdition | None =
     """The latest passage of an edition as steps: who spoke of it before, the bodies in order, then the day
     it is in force and, once that is over, the day a later one took its place. Whoever has read `public` hands it over."""
     passage = edition.latest_passage
-    before = _spoken_of(edition, until=passage.started_at if passage else timezone.now())
+    workshop = approval_selectors.workshop_for(edition)
+    is_draft = edition.state == EditionState.DRAFTING
+    before = _spoken_of(edition, until=passage.started_at if passage else timezone.now(), workshop=workshop)
+    if workshop and (workshop.is_completed or is_draft):
+        before = (*before, _workshop_step(workshop))
     if passage is None:
-        return before
+        return (*before, *_expected_steps(edition, workshop)) if is_draft else before
     standing = Decision.objects.entered().standing().with_fate().select_related("confirmation", "agenda_item")
     asked = Prefetch("decisions", standing.order_by("-pk")), "agenda_items__meeting"
     submissions = {submission.stage: submission for submission in _put_before(passage).prefetch_related(*asked)}
@@ -95,6 +101,23 @@ def route_of(edition: Edition, public: document_selectors.PublicEdition | None =
     steps = [_step(passage, bodies[stage.body], stage, submissions.get(stage.number)) for stage in stages]
     in_force = (_in_force(edition), *_replaced(edition, public)) if edition.pins.exists() else ()
     return (*before, *steps, *in_force)
+
+
+def _workshop_step(workshop: Workshop) -> Step:
+    state, detail = ("done", "Shared priorities agreed") if workshop.is_completed else ("here", "Planned")
+    return Step(workshop.body.name, state, workshop.held_on, detail, workshop.get_absolute_url())
+
+
+def _expected_steps(edition: Edition, workshop: Workshop | None) -> tuple[Step, ...]:
+    """Return the remaining steps of an unsubmitted draft's default route, if it has one."""
+    route = workshop.route if workshop else approval_selectors.default_route(edition)
+    if route is None:
+        return ()
+    stages = route.stages.standing() if workshop is None else approval_routes.board_stages(route)
+    steps = [Step(stage.body.name, "ahead") for stage in stages]
+    if steps and (workshop is None or workshop.is_completed):
+        steps[0] = Step(steps[0].title, "here", detail="Draft being prepared" if workshop else "No date set")
+    return (*steps, Step("In force", "ahead"))
 
 
 def _put_before(passage: Passage) -> QuerySet[Submission]:
@@ -106,11 +129,14 @@ def _put_before(passage: Passage) -> QuerySet[Submission]:
     return found.order_by("passage__number", "stage")
 
 
-def _spoken_of(edition: Edition, *, until: datetime) -> tuple[Step, ...]:
+def _spoken_of(edition: Edition, *, until: datetime, workshop: Workshop | None) -> tuple[Step, ...]:
     """Meetings that spoke of the edition without being asked to decide on it, such as a workshop."""
     items = edition.discussed.filter(
         submission=None, meeting__state__in=[*HAS_MET, MeetingState.REPORTED], meeting__starts_at__lt=until
     )
+    if workshop:
+        # A clerk may have entered it as a meeting too. It has a step of its own.
+        items = items.exclude(meeting__body=workshop.body_id, meeting__starts_at__date=workshop.held_on)
     return tuple(
         Step(
             item.meeting.body_name,

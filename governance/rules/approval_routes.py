@@ -44,14 +44,31 @@ class Stage:
 def faults(route: Route) -> list[str]:
     """Why nothing can set out on the route."""
     asked = list(route.stages.standing())
+    boards = [stage for stage in asked if not stage.is_workshop]
     found = [] if asked else [f"The route “{route}” names no body."]
-    for stage in asked:
+    if asked and not boards:
+        found.append(f"The route “{route}” needs a board after its workshop.")
+    for stage in boards:
         if not stage.accepts:
             found.append(f"Say which outcomes of the {stage.body} let an edition go on.")
         if stopping := STOPPING.intersection(stage.accepts):
             named = ", ".join(sorted(Outcome(each).label.lower() for each in stopping))
             found.append(f"The {stage.body} stops an edition with “{named}”. Take that off what lets it go on.")
-    return found + circles(asked)
+    return found + circles(asked) + validate_workshop_position(asked)
+
+
+def validate_workshop_position(asked: Iterable[RouteStage]) -> list[str]:
+    later = sorted(asked, key=lambda stage: stage.number)[1:]
+    return ["A workshop must be the first stage of its route."] if any(each.is_workshop for each in later) else []
+
+
+def workshop_stage(route: Route) -> RouteStage | None:
+    return route.stages.standing().filter(purpose=RouteStage.Purpose.WORKSHOP).first()
+
+
+def board_stages(route: Route) -> list[RouteStage]:
+    """Return the stages that consider a submitted text. A workshop comes before submission, so it is not one of them."""
+    return [stage for stage in route.stages.standing() if not stage.is_workshop]
 
 
 def circles(asked: Iterable[RouteStage]) -> list[str]:
@@ -92,7 +109,7 @@ def snapshot(route: Route) -> list[dict[str, Any]]:
                 amending=stage.amending,
             )
         )
-        for number, stage in enumerate(route.stages.standing(), start=1)
+        for number, stage in enumerate(board_stages(route), start=1)
     ]
 
 

@@ -14,6 +14,7 @@ from django.utils import timezone
 
 from cms.demo.accounts import CAST
 from cms.demo.dates import as_of
+from cms.demo.governance import workshops
 from cms.demo.governance.texts import (
     ACTION_PLAN,
     DRAFT_STRATEGY,
@@ -25,10 +26,11 @@ from cms.demo.governance.texts import (
     Text,
 )
 from cms.models import ActionPlanPage, StrategiesPage, StrategyPage, User
-from governance.approvals.actions import submit
+from governance.approvals.actions import default_route, submit
 from governance.bodies.actions import appointments, registers
 from governance.decisions.actions import confirm, record
-from governance.documents.actions import editions
+from governance.documents.actions import editions, implications
+from governance.documents.implications import HEALTH_INEQUALITIES
 from governance.documents.pages import GovernedPage
 from governance.imports.actions import historic
 from governance.ledger.actors import Command
@@ -58,8 +60,8 @@ COMMAND = Command("demo")
 LONDON = ZoneInfo("Europe/London")
 SINCE = date(2023, 9, 1)
 NO_ROUTE_IN_THE_PAPER = (
-    "The paper says only that the draft will “then be presented for approval”. This route is the one the "
-    "self-evaluation took in 2024, and is assumed here."
+    "The paper says only that the draft will “then be presented for approval”. The two boards are those that "
+    "approved the self-evaluation in 2024, and are assumed here."
 )
 LATE_PAPERS = "The young people’s forum needed more time to comment, and the chair agreed to wait."
 
@@ -99,9 +101,14 @@ def load(today: date) -> None:
     people = _people()
     bodies = _bodies(people)
     documents = _documents(bodies)
-    agreed = "Board, then Health and Wellbeing Board"
-    route = _route(bodies, name=agreed, assumption="")
-    assumed = _route(bodies, name=f"{agreed} (assumed)", assumption=NO_ROUTE_IN_THE_PAPER)
+    route = _route(bodies, name="Board, then Health and Wellbeing Board")
+    assumed = default_route.create_default_route(
+        workshop_body=bodies["workshop"],
+        partnership_board=bodies["board"],
+        health_board=bodies["health"],
+        assumption=NO_ROUTE_IN_THE_PAPER,
+        by=COMMAND,
+    )
     _what_the_paper_says(bodies, documents, people)
     _a_plan_in_force(bodies, documents, route, people, today)
     _a_strategy_on_its_route(bodies, documents, assumed, people, today)
@@ -275,10 +282,10 @@ def _documents(bodies: dict[str, Body]) -> dict[str, Document]:
     }
 
 
-def _route(bodies: dict[str, Body], *, name: str, assumption: str) -> Route:
+def _route(bodies: dict[str, Body], *, name: str) -> Route:
     accepts = [Outcome.APPROVED, Outcome.APPROVED_WITH_CONDITIONS, Outcome.ENDORSED]
     asked = [{"body": bodies[body], "accepts": accepts} for body in ("board", "health")]
-    return registers.enter_route(name=name, assumption=assumption, stages=asked, by=COMMAND)
+    return registers.enter_route(name=name, stages=asked, by=COMMAND)
 
 
 def _what_the_paper_says(bodies: dict[str, Body], documents: dict[str, Document], people: dict[str, Person]) -> None:
@@ -398,6 +405,7 @@ def _a_strategy_on_its_route(
             edition=edition,
             by=people["clerk"],
         )
+        workshops.load(edition, people["lead"])
         submission = submit.submit_edition(edition=edition, route=route, by=people["lead"])
     item = _meeting_with(
         submission,
@@ -462,7 +470,7 @@ def _draft(
         )
     )
     page.save_revision(user=author.user)
-    return editions.create_edition(
+    edition = editions.create_edition(
         document=document,
         slug=slug,
         title=title,
@@ -471,6 +479,21 @@ def _draft(
         source=INVENTED,
         by=COMMAND,
         **of_edition,
+    )
+    record_health_inequalities(edition, author)
+    return edition
+
+
+def record_health_inequalities(edition: Edition, lead: Person) -> None:
+    """Add the statement that both boards require in their papers."""
+    implications.set_out(
+        edition=edition,
+        kind=edition.document.overseen_by.implication_types.get(name=HEALTH_INEQUALITIES),
+        text="It aims to improve life outcomes for children and young people with additional needs, starting with the "
+        "areas where families wait longest for help.",
+        signed_off_by_post="Director of Public Health",
+        signed_off_on=timezone.localdate(),
+        by=lead,
     )
 
 

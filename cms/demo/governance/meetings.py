@@ -3,6 +3,7 @@ taken in private, a condition that was met. All of it invented."""
 
 from datetime import date, timedelta
 
+from cms.demo.governance.boards import record_health_inequalities
 from governance.approvals.actions import submit
 from governance.bodies.actions import registers
 from governance.decisions.actions import conditions, confirm
@@ -151,6 +152,7 @@ def _submit_in_private(board: Body, health: Body, lead: Person) -> None:
     page = edition.page.specific
     page.summary = "What the owner of the site asks for, and what the council could pay."
     page.save_revision(user=lead.user)
+    record_health_inequalities(edition, lead)
     route = registers.enter_route(
         name="Health and Wellbeing Board alone",
         assumption=INVENTED,

@@ -7,6 +7,7 @@ from django.utils import timezone
 from django.utils.formats import date_format
 
 from governance import permissions
+from governance.approvals import selectors as approval_selectors
 from governance.approvals.actions import adopt
 from governance.decisions import selectors as decision_selectors
 from governance.models import CallIn, Decision, Edition, Submission
@@ -21,6 +22,8 @@ def of(edition: Edition, *, on: date | None = None) -> list[str]:
         return [f"It waits for {date_format(edition.effective_on, 'j F Y')}, the day from which it is in force."]
     if edition.state == EditionState.ADOPTED and edition.effective_on is None:
         return adopt.obstacles(edition)
+    if approval_selectors.awaits_workshop(edition):
+        return ["The workshop has not been completed."]
     submission = Submission.objects.filter(passage__edition=edition, passage__ended_at=None).order_by("stage").last()
     if submission is None or edition.state != EditionState.IN_GOVERNANCE:
         return []

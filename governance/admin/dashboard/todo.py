@@ -10,6 +10,7 @@ from django.utils import timezone
 from django.utils.formats import date_format
 
 from governance import permissions
+from governance.approvals import selectors as approval_selectors
 from governance.approvals.actions import submit
 from governance.data_protection import erasure_scope
 from governance.data_protection.actions import dispose, erase
@@ -328,9 +329,15 @@ def _drafts(bodies: list[Body], lead: Person) -> Iterator[Due]:
     """Drafts that could set out on a route now."""
     drafts = Edition.objects.filter(document__overseen_by__in=bodies, state=EditionState.DRAFTING)
     for edition in drafts.select_related("document__overseen_by", "page"):
-        if any(not submit.refusals(edition=edition, route=route, by=lead) for route in Route.objects.all()):
+        workshop = approval_selectors.workshop_for(edition)
+        if approval_selectors.awaits_workshop(edition):
+            day = workshop.held_on if workshop else timezone.localdate()
+            yield Due(day, f"{'Complete' if workshop else 'Plan'} the workshop for {edition}", "Open", edition)
+        elif any(not submit.refusals(edition=edition, route=route, by=lead) for route in Route.objects.all()):
             saved = edition.page.latest_revision_created_at if edition.page else None
             day = timezone.localdate(saved) if saved else timezone.localdate()
+            if workshop and workshop.draft_due_on:
+                day = workshop.draft_due_on
             yield Due(day, f"Finish {edition} and submit it", "Open", edition)
 
 

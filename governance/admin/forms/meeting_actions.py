@@ -21,6 +21,7 @@ from governance.admin.forms.fields import (
     offer_choices,
     people,
 )
+from governance.approvals import selectors as approval_selectors
 from governance.exports.minutes import begun
 from governance.files.actions import ACCEPTED
 from governance.meetings.actions import minutes as minutes_actions
@@ -159,6 +160,7 @@ class SubmitPrivatelyForm(PrivateForm):
 
     def choose(self, about: Edition) -> None:
         offer(self, "route", Route.objects.order_by("name"))
+        self.initial["route"] = approval_selectors.default_route(about)
 
 
 class SummaryForm(ReplacingForm):

@@ -10,10 +10,11 @@ from django.utils.formats import date_format
 from governance.admin.base import Possibility, why_not
 from governance.admin.forms import AgendaOfForm, RouteForm
 from governance.admin.views import agenda_item_panel
-from governance.approvals.actions import submit
+from governance.approvals import selectors as approval_selectors
+from governance.approvals.actions import submit, workshops
 from governance.decisions.actions import conditions, confirm, record
 from governance.meetings.actions import base
-from governance.models import Decision, Edition, Meeting, Person, Route, RouteStage, Submission
+from governance.models import Decision, Edition, Meeting, Person, Route, RouteStage, Submission, Workshop
 from governance.states import ConditionState, EditionState, MeetingState, SubmissionState
 
 
@@ -21,7 +22,7 @@ def possibilities(edition: Edition, by: Person | None) -> list[Possibility]:
     """In the order in which they are likely to be wanted."""
     match edition.state:
         case EditionState.DRAFTING:
-            return [_submit(edition, by)]
+            return _draft_actions(edition, by)
         case EditionState.IN_GOVERNANCE:
             return list(_next_step(edition, by))
     return []
@@ -33,9 +34,42 @@ def meetings_for(submission: Submission) -> QuerySet[Meeting]:
     return scheduled.select_related("body").order_by("starts_at")
 
 
-def _submit(edition: Edition, by: Person | None) -> Possibility:
+def workshop_links(workshop: Workshop | None, by: Person | None) -> list[Possibility]:
+    """Return the changes that `by` may make to an existing workshop."""
+    if workshop is None or by is None:
+        return []
+    edition = workshop.edition
+    label, name = ("Edit workshop record", "complete") if workshop.is_completed else ("Edit date and venue", "plan")
+    links = [
+        Possibility(label, workshops.validate_completion(edition=edition, by=by), _workshop_url(name, edition)),
+        Possibility(
+            "Cancel workshop",
+            workshops.validate_cancellation(workshop=workshop, by=by),
+            _workshop_url("cancel", edition),
+        ),
+    ]
+    return [link for link in links if not link.refusals]
+
+
+def _workshop_url(name: str, edition: Edition) -> str:
+    return reverse(f"workshops_admin:{name}", args=[edition.pk])
+
+
+def _draft_actions(edition: Edition, by: Person | None) -> list[Possibility]:
+    if not approval_selectors.awaits_workshop(edition):
+        return [_submit(edition, by)]
+    errors = why_not(workshops.validate_completion, edition=edition, by=by)
+    note = "Record which organisations attended and the shared priorities. The draft then moves to the next stage."
+    actions = [Possibility("Complete workshop", errors, _workshop_url("complete", edition), note=note)]
+    if not errors and approval_selectors.workshop_for(edition) is None:
+        note = "Set a date, if the workshop has not taken place yet."
+        actions.insert(0, Possibility("Plan workshop", [], _workshop_url("plan", edition), note=note))
+    other_routes = _submit(edition, by, label="Submit without a workshop")
+    return actions if other_routes.refusals else [*actions, other_routes]
+
+
+def _submit(edition: Edition, by: Person | None, *, label: str = "Submit it for approval") -> Possibility:
     """One way, along any route that stands open to it."""
-    label = "Submit it for approval"
     routes = Route.objects.prefetch_related(Prefetch("stages", RouteStage.objects.standing())).order_by("name")
     if not routes:
         return Possibility(label, ["No route is set up: it has nowhere to go."])
@@ -43,21 +77,27 @@ def _submit(edition: Edition, by: Person | None) -> Possibility:
     is_open = [route for route, found in refusals.items() if not found]
     if not is_open:
         return Possibility(label, list(dict.fromkeys(each for found in refusals.values() for each in found)))
+    default = approval_selectors.default_route(edition)
     ways = [_way(route) for route in is_open]
-    if len(is_open) > 1:
+    if default in is_open:
+        ways = [_way(route) for route in is_open if route == default]
+    elif len(is_open) > 1:
         ways = [f"{route.name}: {way[0].lower()}{way[1:]}" for route, way in zip(is_open, ways, strict=True)]
     return Possibility(
         label,
         [],
         reverse("governance_admin:edition-submit", args=[edition.pk]),
-        RouteForm(routes=Route.objects.filter(pk__in=[route.pk for route in is_open]).order_by("name")),
+        RouteForm(
+            routes=Route.objects.filter(pk__in=[route.pk for route in is_open]).order_by("name"),
+            initial={"route": default},
+        ),
         " ".join(ways) + " Its text is pinned as it stands now, and the page is locked until they have decided.",
     )
 
 
 def _way(route: Route) -> str:
     """Where a route leads, in a sentence, and what of it is assumed."""
-    bodies = ", then ".join(str(stage.body) for stage in route.stages.all())
+    bodies = ", then ".join(str(stage.body) for stage in route.stages.all() if not stage.is_workshop)
     return f"It goes to {bodies}." + (f" {route.assumption}" if route.assumption else "")
 
 

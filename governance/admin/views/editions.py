@@ -15,7 +15,8 @@ from wagtail.admin import messages
 from governance.admin.base import Possibility, act, acting, change, form, screen, show, why_not
 from governance.admin.forms import AgendaOfForm, DocumentForm, EditionForm, RouteForm
 from governance.admin.views.actions import registry as action_registry
-from governance.admin.views.available_actions import meetings_for, possibilities
+from governance.admin.views.available_actions import meetings_for, possibilities, workshop_links
+from governance.approvals import selectors as approval_selectors
 from governance.approvals.actions import submit as submit_actions
 from governance.audit import timeline
 from governance.decisions.actions import amend
@@ -63,6 +64,7 @@ def new_document(request: HttpRequest, by: Person | None) -> HttpResponse:
 def edition(request: HttpRequest, pk: int) -> HttpResponse:
     found, by = _edition(pk), acting(request)
     others = _acts(found, by)
+    workshop = approval_selectors.workshop_for(found)
     return show(
         request,
         "documents/edition",
@@ -73,6 +75,8 @@ def edition(request: HttpRequest, pk: int) -> HttpResponse:
         route=public_selectors.route_of(found),
         possibilities=[*possibilities(found, by), *(each for each in others if not each.refusals)],
         impossible=[each for each in others if each.refusals],
+        workshop=workshop,
+        workshop_links=workshop_links(workshop, by),
         referral=amend.referral_of(found),
         draft=draft_diff.compare(found, is_read=redaction_permissions.reads_draft(found, request.user)),
         difference=_difference(found),

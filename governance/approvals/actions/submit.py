@@ -13,7 +13,7 @@ from governance.documents.actions import snapshots
 from governance.exceptions import refuse_for
 from governance.ledger import chain
 from governance.ledger.actors import Actor, person_of
-from governance.models import CLOSED, Decision, Edition, Passage, Person, Pin, Post, Route, RouteStage, Submission
+from governance.models import CLOSED, Decision, Edition, Passage, Person, Pin, Post, Route, Submission, Workshop
 from governance.rules import approval_routes, exempt_information
 from governance.rules.types import OPEN, Privacy, columns
 from governance.signals import record_changed
@@ -71,12 +71,19 @@ def refusals(
         reasons.append(f"{edition} is {edition.get_state_display().lower()}; only a draft is submitted.")
     if route:
         reasons += approval_routes.faults(route) + _not_private_so(route, privacy, public_title)
+        reasons += _validate_workshop(edition, route)
     return reasons + snapshots.refusals(edition=edition)
+
+
+def _validate_workshop(edition: Edition, route: Route) -> list[str]:
+    if approval_routes.workshop_stage(route) and not edition.workshops.filter(state=Workshop.State.COMPLETED).exists():
+        return ["Complete the workshop first. It is the first stage of this route."]
+    return []
 
 
 def _not_private_so(route: Route, privacy: Privacy, public_title: str) -> list[str]:
     """The first body's rules say on which ground: a later one asks its clerk for another where its own differ."""
-    first = RouteStage.objects.standing().filter(route=route).select_related("body").first()
+    first = next(iter(approval_routes.board_stages(route)), None)
     if first is None:
         return []
     return exempt_information.refusals_to_keep_private(

@@ -168,7 +168,8 @@ def _circles_with(stage: RouteStage) -> list[str]:
     """Whether the route would come back to where it was with the stage as it is now."""
     if stage.number is None:
         return []
-    return approval_routes.circles([*stage.route.stages.standing().exclude(pk=stage.pk), stage])
+    stages = [*stage.route.stages.standing().exclude(pk=stage.pk), stage]
+    return approval_routes.circles(stages) + approval_routes.validate_workshop_position(stages)
 
 
 def _faults(row: Row) -> list[str]:

@@ -34,10 +34,13 @@ def set_out(
         words = [each.strip() for each in (text, none_needed_because, signed_off_by_post)]
         reasons = refusals_of_words(edition, kind, *words, signed_off_on=signed_off_on)
         refuse_for([*refusals(edition=edition, by=by), *reasons])
-        said = Implication.objects.filter(edition=edition, kind=kind).first() or Implication(edition=edition, kind=kind)
-        said.text, said.none_needed_because, said.signed_off_by_post = words
-        said.signed_off_on = signed_off_on
-        return chain.keep(said, action="implication.set_out", by=by)
+        saved = []
+        for each in implications.kinds_answered_by(kind):
+            said = edition.implications.filter(kind=each).first() or Implication(edition=edition, kind=each)
+            said.text, said.none_needed_because, said.signed_off_by_post = words
+            said.signed_off_on = signed_off_on
+            saved.append(chain.keep(said, action="implication.set_out", by=by))
+        return saved[0]
 
 
 def refusals(*, edition: Edition, by: Person) -> list[str]:

@@ -4,6 +4,7 @@ from django.http import FileResponse, Http404, HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.views.decorators.http import require_safe
 
+from governance.approvals import selectors as approval_selectors
 from governance.documents import approval_status
 from governance.documents import selectors as document_selectors
 from governance.files import storage
@@ -12,6 +13,7 @@ from governance.models import Document, Edition, KeptFile, PinnedFile
 from governance.models.redaction.reader import hides
 from governance.public import selectors as public_selectors
 from governance.public.slugs import standing_at
+from governance.states import EditionState
 
 # What a browser shows by itself without running anything in it.
 SHOWN_IN_THE_BROWSER = frozenset({"application/pdf", "text/plain"})
@@ -30,7 +32,11 @@ def document(request: HttpRequest, document: str) -> HttpResponse:
     routes = [
         (each, public_selectors.route_of(each), document_selectors.assumption(each)) for each in found.on_its_route
     ]
-    return render(request, "governance/documents/document.html", {"shelf": found, "routes": routes})
+    workshops = approval_selectors.public_workshops().filter(
+        edition__document=found.document, edition__state=EditionState.DRAFTING, edition__passages=None
+    )
+    drafts = [(each.edition, public_selectors.route_of(each.edition)) for each in workshops]
+    return render(request, "governance/documents/document.html", {"shelf": found, "drafts": drafts, "routes": routes})
 
 
 @require_safe

@@ -36,6 +36,7 @@ PUBLIC = [
     "/strategies/",
     "/strategies/strategy/",
     "/strategies/action-plan/2026-27/",
+    "/workshops/1/",
     "/decisions/",
     "/decisions/4/",
     "/decisions/4/text/",

@@ -59,6 +59,7 @@ from governance.models import (
     Terms,
     Withholding,
     WorkItem,
+    Workshop,
 )
 from governance.redaction.references import kinds
 from governance.rules.types import Formalities, Mandate, Privacy, Resolution, Votes
@@ -95,6 +96,7 @@ ABOUT: dict[str, type[Model]] = {
     "retention-rule": RetentionRule,
     "rectification": Rectification,
     "route-stage": RouteStage,
+    "workshop": Workshop,
 }
 
 
@@ -500,7 +502,7 @@ def _part_of(about: Model) -> Model | None:
     match about:
         case Condition() | CallIn():
             return about.decision
-        case Passage():
+        case Passage() | Workshop():
             return about.edition
         case Paper() | Interest():
             return about.agenda_item

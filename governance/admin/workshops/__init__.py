@@ -1,0 +1,1 @@
+"""Admin views for the workshop stage of an approval route."""

@@ -1,0 +1,60 @@
+"""Set up the default route for a strategy: workshop, Partnership Board, Health and Wellbeing Board."""
+
+from django.utils import timezone
+from django.utils.text import slugify
+
+from governance.approvals import selectors
+from governance.bodies.actions import appointments, registers
+from governance.documents.implications import HEALTH_INEQUALITIES
+from governance.exceptions import refuse_for
+from governance.ledger import chain
+from governance.ledger.actors import Actor
+from governance.models import Body, ImplicationType, LegalKind, Route, RouteStage
+from governance.states import Outcome
+
+NAME = "Workshop, then Partnership Board, then Health and Wellbeing Board"
+WORKSHOP_NAME = "Partnership workshop"
+BOARD_ACCEPTS = [Outcome.APPROVED, Outcome.APPROVED_WITH_CONDITIONS, Outcome.ENDORSED]
+
+
+def create_default_route(
+    *, partnership_board: Body, health_board: Body, by: Actor, workshop_body: Body | None = None, assumption: str = ""
+) -> Route:
+    """Create the route and require a health inequalities impact in papers to both boards. Other routes are unchanged."""
+    boards = (partnership_board, health_board)
+    with chain.writing():
+        errors = validate_default_route(by=by)
+        if partnership_board == health_board:
+            errors.append("Choose two different boards.")
+        refuse_for(errors or [error for body in boards for error in appointments.refusals_to_keep(by=by, body=body)])
+        workshop = {
+            "body": workshop_body or _get_or_create_workshop_body(by=by),
+            "purpose": RouteStage.Purpose.WORKSHOP,
+            "accepts": [Outcome.NOTED],
+        }
+        stages = [workshop, *({"body": body, "accepts": BOARD_ACCEPTS} for body in boards)]
+        route = registers.enter_route(name=NAME, assumption=assumption, stages=stages, by=by)
+        for body in boards:
+            _require_health_inequalities(body=body, by=by)
+        return route
+
+
+def validate_default_route(*, by: Actor) -> list[str]:
+    if existing := selectors.workshop_routes().first():
+        return [f"Strategies already have a route that starts with a workshop: “{existing}”."]
+    return appointments.refusals_to_keep(by=by)
+
+
+def _get_or_create_workshop_body(*, by: Actor) -> Body:
+    body = registers.body_named(name=WORKSHOP_NAME, by=by)
+    if not body.terms.exists():
+        appointments.agree_terms(body=body, legal_kind=LegalKind.WORKSHOP, valid_from=timezone.localdate(), by=by)
+    return body
+
+
+def _require_health_inequalities(*, body: Body, by: Actor) -> None:
+    code = slugify(HEALTH_INEQUALITIES)
+    kind = body.implication_types.filter(code=code, document_kind="").first()
+    kind = kind or ImplicationType(body=body, code=code, name=HEALTH_INEQUALITIES)
+    kind.required = True
+    chain.keep(kind, action="implicationtype.asked_for", by=by)

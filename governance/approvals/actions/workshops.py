@@ -1,0 +1,147 @@
+"""Plan, complete or cancel the workshop stage of a draft's route.
+
+The edition stays a draft throughout, so its page stays editable. A completed workshop is what allows the draft to be
+submitted to the first board on the route.
+"""
+
+from datetime import date
+
+from django.utils import timezone
+
+from governance import permissions
+from governance.approvals import selectors
+from governance.exceptions import Refused, refuse_for
+from governance.ledger import chain
+from governance.models import Edition, Person, Post, Route, Workshop
+from governance.rules import approval_routes
+from governance.states import EditionState
+
+NO_WORKSHOP_ROUTE = "Choose an approval route that starts with a workshop."
+
+
+def plan_workshop(
+    *,
+    edition: Edition,
+    held_on: date,
+    by: Person,
+    route: Route | None = None,
+    venue: str = "",
+    draft_due_on: date | None = None,
+) -> Workshop:
+    """Set or change the date of a draft's workshop. `route` defaults to the draft's default route."""
+    with chain.writing():
+        edition = Edition.objects.select_for_update().get(pk=edition.pk)
+        errors = find_field_errors(held_on=held_on, draft_due_on=draft_due_on)
+        refuse_for([*validate_planning(edition=edition, by=by), *errors.values()])
+        workshop = _get_or_build(edition, route)
+        workshop.held_on, workshop.venue, workshop.draft_due_on = held_on, venue, draft_due_on
+        return chain.keep(workshop, action="workshop.updated" if workshop.pk else "workshop.planned", by=by)
+
+
+def complete_workshop(
+    *,
+    edition: Edition,
+    held_on: date,
+    organisations: str,
+    shared_priorities: str,
+    by: Person,
+    route: Route | None = None,
+    venue: str = "",
+    draft_due_on: date | None = None,
+    source: str = "",
+) -> Workshop:
+    """Record who attended and what was agreed, each one per line. Calling it again corrects the record."""
+    with chain.writing():
+        edition = Edition.objects.select_for_update().get(pk=edition.pk)
+        errors = find_field_errors(
+            held_on=held_on, draft_due_on=draft_due_on, organisations=organisations, shared_priorities=shared_priorities
+        )
+        refuse_for([*validate_completion(edition=edition, by=by), *errors.values()])
+        workshop = _get_or_build(edition, route)
+        action = "workshop.updated" if workshop.is_completed else "workshop.completed"
+        workshop.state = Workshop.State.COMPLETED
+        workshop.held_on, workshop.venue, workshop.draft_due_on = held_on, venue, draft_due_on
+        workshop.organisations, workshop.shared_priorities = _tidy(organisations), _tidy(shared_priorities)
+        workshop.source = source or workshop.source
+        return chain.keep(workshop, action=action, by=by)
+
+
+def cancel_workshop(*, workshop: Workshop, reason: str, by: Person) -> Workshop:
+    """Remove a workshop from view. It stays in the audit trail, and the draft can have another."""
+    with chain.writing():
+        workshop = Workshop.objects.select_for_update().get(pk=workshop.pk)
+        errors = [] if reason.strip() else ["Enter a reason for cancelling the workshop."]
+        refuse_for(validate_cancellation(workshop=workshop, by=by) + errors)
+        workshop.state = Workshop.State.CANCELLED
+        return chain.keep(workshop, action="workshop.cancelled", by=by, why=reason)
+
+
+def validate_planning(*, edition: Edition, by: Person) -> list[str]:
+    workshop = selectors.workshop_for(edition)
+    if workshop and workshop.is_completed:
+        return ["This draft’s workshop has already been completed."]
+    return validate_completion(edition=edition, by=by)
+
+
+def validate_completion(*, edition: Edition, by: Person) -> list[str]:
+    errors = _validate_lead_officer(edition, by)
+    workshop = selectors.workshop_for(edition)
+    if workshop and workshop.is_completed:
+        return errors
+    if edition.state != EditionState.DRAFTING:
+        errors.append("A workshop can only be recorded before the draft is submitted for approval.")
+    if not selectors.workshop_routes().exists():
+        errors.append("No approval route starts with a workshop. Ask a clerk to set up the default strategy route.")
+    return errors
+
+
+def validate_cancellation(*, workshop: Workshop, by: Person) -> list[str]:
+    errors = _validate_lead_officer(workshop.edition, by)
+    if workshop.state == Workshop.State.CANCELLED:
+        errors.append("This workshop has already been cancelled.")
+    if workshop.is_completed and workshop.edition.state != EditionState.DRAFTING:
+        errors.append("A completed workshop cannot be cancelled once the draft has been submitted for approval.")
+    return errors
+
+
+def find_field_errors(
+    *,
+    held_on: date,
+    draft_due_on: date | None,
+    organisations: str | None = None,
+    shared_priorities: str | None = None,
+) -> dict[str, str]:
+    """Return error messages by field name. Leave out the last two arguments for a workshop that is only planned."""
+    errors = {}
+    if organisations is not None and held_on > timezone.localdate():
+        errors["held_on"] = "The date must be today or in the past to complete the workshop."
+    if organisations is not None and not organisations.strip():
+        errors["organisations"] = "Enter at least one organisation that attended."
+    if shared_priorities is not None and not shared_priorities.strip():
+        errors["shared_priorities"] = "Enter at least one shared priority."
+    if draft_due_on and draft_due_on < held_on:
+        errors["draft_due_on"] = "The draft’s due date must be on or after the date of the workshop."
+    return errors
+
+
+def _validate_lead_officer(edition: Edition, by: Person) -> list[str]:
+    return permissions.lacks(by, post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=timezone.localdate())
+
+
+def _get_or_build(edition: Edition, route: Route | None) -> Workshop:
+    """Return the draft's workshop, or an unsaved one. Raises Refused if a newly chosen route has no workshop stage."""
+    workshop = selectors.workshop_for(edition)
+    if workshop and route in (None, workshop.route):
+        return workshop
+    route = route or selectors.default_route(edition)
+    stage = approval_routes.workshop_stage(route) if route else None
+    if stage is None:
+        raise Refused([NO_WORKSHOP_ROUTE])
+    workshop = workshop or Workshop(edition=edition)
+    workshop.route, workshop.body = stage.route, stage.body
+    return workshop
+
+
+def _tidy(text: str) -> str:
+    """Drop blank and repeated lines."""
+    return "\n".join(dict.fromkeys(line.strip() for line in text.splitlines() if line.strip()))
