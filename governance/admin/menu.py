@@ -26,7 +26,7 @@ SCREENS = (
 
 
 DELIVERY: tuple[tuple[str, str, str], ...] = ()
-COPRODUCTION: tuple[tuple[str, str, str], ...] = ()
+COPRODUCTION: tuple[tuple[str, str, str], ...] = (("Workshops", "workshops_admin:index", "group"),)
 
 
 class OwnPapersMenuItem(MenuItem):

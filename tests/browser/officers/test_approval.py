@@ -38,6 +38,7 @@ def test_an_edition_goes_from_the_lead_officer_to_the_chair(officer):
     """By keyboard alone: from an empty page to a decision with a condition, confirmed, and the minutes as a Word file."""
     lead = officer("lead")
     begin(lead)
+    complete_workshop(lead)
     submit(lead)
 
     clerk = officer("clerk")
@@ -74,6 +75,15 @@ def begin(lead: Page) -> None:
     press(lead.locator("#w-slim-header-buttons").get_by_role("button", name="Actions"))
     press(lead.get_by_role("link", name="The edition: route and approval"))
     lead.wait_for_url("**/admin/governance/editions/*/")
+
+
+def complete_workshop(lead: Page) -> None:
+    press(lead.get_by_role("link", name="Complete workshop"))
+    lead.get_by_label("Date of workshop").fill(f"{timezone.localdate():%Y-%m-%d}")
+    type_into(lead.get_by_label("Organisations that attended"), "Parent carer forum")
+    type_into(lead.get_by_label("Shared priorities agreed"), "Earlier help")
+    press(lead.get_by_role("button", name="Complete workshop"))
+    lead.get_by_text("Workshop completed.").wait_for()
 
 
 def submit(lead: Page) -> None:

@@ -1,0 +1,225 @@
+"""The workshop stage, the default strategy route and its required implication."""
+
+from datetime import date, timedelta
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from governance.approvals import selectors
+from governance.approvals.actions import default_route, submit, workshops
+from governance.audit import timeline
+from governance.bodies.actions import registers
+from governance.documents import implications
+from governance.documents.actions.implications import set_out
+from governance.exceptions import Refused
+from governance.ledger import visibility
+from governance.models import Access, Document, RouteStage, Workshop
+from governance.public.selectors import route_of
+from governance.rules import approval_routes
+from governance.rules.types import Privacy
+from governance.states import EditionState, Outcome
+from tests.factories import governance as making
+from tests.governance.support import approval_rounds, officers
+
+HELD_ON = date(2025, 3, 11)
+DETAILS = {"held_on": HELD_ON, "organisations": "NHS\n\n Parent carer forum \nNHS", "shared_priorities": "Early help"}
+
+
+@pytest.fixture(scope="module")
+def standing(once_a_module):
+    cast = approval_rounds.boards()
+    route = default_route.create_default_route(partnership_board=cast.board, health_board=cast.wellbeing, by=cast.clerk)
+    return {"cast": cast, "default": route, "draft": approval_rounds.draft(cast, "First draft.")}
+
+
+@pytest.fixture
+def draft(beginning):
+    return beginning["draft"]
+
+
+@pytest.fixture
+def default(beginning):
+    return beginning["default"]
+
+
+def complete(draft, cast, **changes):
+    return workshops.complete_workshop(edition=draft, by=cast.lead, **(DETAILS | changes))
+
+
+def states(edition):
+    edition.refresh_from_db()
+    return [step.state for step in route_of(edition)]
+
+
+def test_a_strategy_starts_at_the_workshop_and_cannot_skip_it(cast, draft, default):
+    assert [step.title for step in route_of(draft)] == [
+        "Partnership workshop",
+        "SEND Board",
+        "Health and Wellbeing Board",
+        "In force",
+    ]
+    assert states(draft) == ["here", "ahead", "ahead", "ahead"]
+    workshops.plan_workshop(edition=draft, held_on=HELD_ON, by=cast.lead)
+
+    with pytest.raises(Refused, match="Complete the workshop first"):
+        submit.submit_edition(edition=draft, route=default, by=cast.lead)
+
+
+def test_completing_it_moves_the_draft_on_and_later_revisions_do_not_undo_that(cast, draft, default):
+    workshop = complete(draft, cast)
+    assert workshop.organisation_list == ["NHS", "Parent carer forum"]
+    assert states(draft) == ["done", "here", "ahead", "ahead"]
+
+    making.write(draft, "Revised after the workshop.", author=cast.lead)
+    submission = submit.submit_edition(edition=draft, route=default, by=cast.lead)
+    assert submission.body == cast.board
+    assert "Revised after the workshop." in submission.pin.html
+
+    submit.take_back_edition(edition=draft, reason="Too early.", by=cast.lead)
+    assert submit.submit_edition(edition=draft, route=default, by=cast.lead).body == cast.board
+    assert any("completed the workshop" in line.sentence for line in timeline.of_edition(draft))
+
+
+def test_other_routes_and_other_kinds_of_document_need_no_workshop(cast, draft):
+    assert submit.refusals(edition=draft, route=cast.route, by=cast.lead) == []
+    draft.document.kind = Document.Kind.JSNA
+    assert selectors.default_route(draft) is None
+
+
+@pytest.mark.parametrize(
+    ("changes", "error"),
+    [
+        ({"held_on": date(2999, 1, 1)}, "today or in the past"),
+        ({"organisations": " \n"}, "at least one organisation"),
+        ({"shared_priorities": ""}, "at least one shared priority"),
+        ({"draft_due_on": HELD_ON - timedelta(days=1)}, "on or after the date of the workshop"),
+    ],
+)
+def test_bad_details_are_refused(cast, draft, changes, error):
+    with pytest.raises(Refused, match=error):
+        complete(draft, cast, **changes)
+    assert not Workshop.objects.exists()
+
+
+def test_only_the_lead_officer_records_it_and_only_on_a_workshop_route(cast, draft):
+    with pytest.raises(Refused, match="lead officer"):
+        workshops.complete_workshop(edition=draft, by=cast.chair, **DETAILS)
+    with pytest.raises(Refused, match="starts with a workshop"):
+        complete(draft, cast, route=cast.route)
+
+
+def test_it_can_be_cancelled_until_the_draft_is_submitted_and_corrected_afterwards(cast, draft, default):
+    workshops.cancel_workshop(workshop=complete(draft, cast), reason="Wrong draft.", by=cast.lead)
+    assert selectors.awaits_workshop(draft)
+
+    second = complete(draft, cast)
+    submit.submit_edition(edition=draft, route=default, by=cast.lead)
+    with pytest.raises(Refused, match="cannot be cancelled"):
+        workshops.cancel_workshop(workshop=second, reason="Too late.", by=cast.lead)
+    assert complete(draft, cast, venue="Town hall") == second
+
+
+def test_a_workshop_must_come_first_and_be_followed_by_a_board(cast, default):
+    stage = {"body": approval_routes.workshop_stage(default).body, "purpose": "workshop", "accepts": [Outcome.NOTED]}
+    with pytest.raises(Refused, match="must be the first stage"):
+        registers.enter(row=RouteStage(route=cast.route, number=3, **stage), by=cast.clerk)
+
+    alone = registers.enter_route(name="Workshop only", stages=[stage], by=making.BY)
+    assert approval_routes.faults(alone) == ["The route “Workshop only” needs a board after its workshop."]
+
+
+def test_the_default_route_is_created_once(cast):
+    with pytest.raises(Refused, match="already have a route"):
+        default_route.create_default_route(partnership_board=cast.board, health_board=cast.wellbeing, by=cast.clerk)
+
+
+def test_one_health_inequalities_statement_answers_both_boards(cast, draft):
+    def missing():
+        return [implications.names_missing(draft, body) for body in (cast.board, cast.wellbeing)]
+
+    assert missing() == [["Health inequalities impact"]] * 2
+
+    (line,) = implications.of_edition(draft)
+    sign_off = {"signed_off_by_post": "Director of Public Health", "signed_off_on": HELD_ON}
+    set_out(edition=draft, kind=line.kind, text="Positive.", by=cast.lead, **sign_off)
+
+    assert missing() == [[], []]
+    assert [line.text for line in implications.of_edition(draft)] == ["Positive."]
+
+
+def test_a_report_sees_a_workshop_from_when_it_was_held_or_arranged(cast, draft):
+    today = timezone.localdate()
+    workshop = workshops.plan_workshop(edition=draft, held_on=today + timedelta(days=7), by=cast.lead)
+    assert selectors.workshop_as_at(draft.document, today) == workshop
+    assert selectors.workshop_as_at(draft.document, HELD_ON) is None
+
+    complete(draft, cast)
+    assert selectors.workshop_as_at(draft.document, HELD_ON) == workshop
+
+
+def test_the_public_sees_the_workshop_on_the_route(client, cast, draft, default):
+    url = complete(draft, cast, shared_priorities="<b>Early help</b>").get_absolute_url()
+    assert client.get(url).status_code == 404, "the document is not public yet"
+    submit.submit_edition(edition=draft, route=default, by=cast.lead)
+
+    assert f'href="{url}"' in client.get(draft.document.get_absolute_url()).text
+    assert "&lt;b&gt;Early help" in client.get(url).text
+
+
+def test_the_workshop_of_a_private_draft_is_private(client, cast, draft, default):
+    workshop = complete(draft, cast)
+    privacy = Privacy(access=Access.NOT_FOR_PUBLICATION, closed_reason="Commercially sensitive.")
+    submit.submit_edition(edition=draft, route=default, privacy=privacy, public_title="A strategy", by=cast.lead)
+
+    assert client.get(workshop.get_absolute_url()).status_code == 404
+    assert selectors.workshop_as_at(draft.document, HELD_ON) is None
+    assert visibility.grounds(f"workshop:{workshop.pk}")
+
+
+@pytest.mark.slow
+def test_a_draft_is_public_from_its_workshop_and_goes_through_both_boards(client, cast, draft):
+    complete(draft, cast)
+    approval_rounds.adopt(cast, approval_rounds.draft(cast, "The old strategy.", slug="2019"))
+    assert "In development" in client.get(draft.document.get_absolute_url()).text
+
+    cast.route = selectors.default_route(draft)
+    approval_rounds.adopt(cast, draft)
+
+    assert states(draft) == ["done"] * 4
+    assert draft.state == EditionState.IN_FORCE
+
+
+@pytest.mark.slow
+def test_the_lead_officer_completes_it_in_the_admin(lead, draft, default):
+    edition_url = reverse("governance_admin:edition", args=[draft.pk])
+    plan, url, cancel = (reverse(f"workshops_admin:{name}", args=[draft.pk]) for name in ("plan", "complete", "cancel"))
+    assert url in lead.get(edition_url).text
+    assert plan in lead.get(reverse("workshops_admin:index")).text
+    assert lead.post(plan, {"held_on": HELD_ON, "venue": "Town hall"}).status_code == 302
+    assert "Town hall" in lead.get(url).text
+
+    refused = lead.post(url, DETAILS | {"held_on": "2999-01-01"})
+    assert list(refused.context["form"].errors) == ["held_on"]
+    assert "Early help" in refused.text
+
+    page = lead.post(url, DETAILS, follow=True).text
+    assert "Parent carer forum" in page
+    assert f'<option value="{default.pk}" selected>' in page
+
+    assert lead.post(cancel, {"reason": "Wrong draft."}).status_code == 302
+    assert selectors.workshop_for(draft) is None
+
+
+@pytest.mark.slow
+def test_a_clerk_sets_up_the_default_route_in_the_admin(cast, default):
+    registers.take_off(stage=approval_routes.workshop_stage(default), reason="Start again.", by=cast.clerk)
+    default.name = "Old route"
+    registers.enter(row=default, by=cast.clerk)
+    clerk, url = officers.signed_in(cast.clerk), reverse("workshops_admin:default-route")
+    assert url in clerk.get(reverse("workshops_admin:index")).text
+
+    page = clerk.post(url, {"partnership_board": cast.board.pk, "health_board": cast.wellbeing.pk}, follow=True)
+
+    assert "goes on when the workshop is completed" in page.text
+    assert cast.board.implication_types.count() == 1
