@@ -47,6 +47,7 @@ def documents_for_choosing(router: Any) -> None:
 def governance_urls() -> list[URLResolver]:
     return [
         path("governance/", include(admin_urls)),
+        path("board-reports/", include("governance.admin.reports.urls")),
         path("workshops/", include("governance.admin.workshops.urls")),
     ]
 

@@ -14,6 +14,7 @@ import search.indexing.actions
 from cms.demo import accounts
 from cms.demo.dates import resolve, resolve_text
 from cms.demo.governance import boards, executive, meetings, oversight
+from cms.demo.governance import reports as board_reports
 from cms.demo.localoffer import (
     feedback,
     imports,
@@ -92,6 +93,7 @@ def _load_records(report: Callable[[str], None]) -> None:
         executive.load(on_the_clock)
         oversight.load(on_the_clock)
         meetings.load(on_the_clock)
+    board_reports.load(on_the_clock)
     report("short breaks, and last school year’s report")
     short_breaks.load(today())
     reports.load(today())

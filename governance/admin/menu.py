@@ -25,7 +25,7 @@ SCREENS = (
 )
 
 
-DELIVERY: tuple[tuple[str, str, str], ...] = ()
+DELIVERY: tuple[tuple[str, str, str], ...] = (("Reports", "governance_reports:index", "doc-full"),)
 COPRODUCTION: tuple[tuple[str, str, str], ...] = (("Workshops", "workshops_admin:index", "group"),)
 
 

@@ -32,7 +32,7 @@ class Bullets:
 
 @dataclass(frozen=True, slots=True)
 class Image:
-    """A PNG image, such as a chart. `alt` says in words what it shows."""
+    """A PNG image, such as a chart. `alt` says in words what it shows, and `caption` is printed below it."""
 
     png: bytes
     alt: str

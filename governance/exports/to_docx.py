@@ -20,7 +20,7 @@ from governance.exports.letterhead import Letterhead
 from governance.exports.outline import Bullets, Heading, Image, Outline, Paragraph, Part, PinnedText, Table, with_texts
 from governance.lib.csv_export import without_unseen
 
-IMAGE_WIDTH = Cm(13)
+IMAGE_WIDTH = Cm(8)
 NUMBER_WIDTH = Cm(1.25)
 
 
@@ -130,10 +130,11 @@ def _add_numbered_list(document: WordFile, items: tuple[str, ...]) -> None:
 
 
 def _add_image(document: WordFile, image: Image) -> None:
-    document.add_paragraph(image.caption, style="Caption").paragraph_format.keep_with_next = True
     picture = document.add_picture(BytesIO(image.png), width=IMAGE_WIDTH)
     # python-docx has no API for alternative text.
     picture._inline.docPr.set("descr", image.alt)
+    if image.caption:
+        document.add_paragraph(image.caption, style="Caption")
 
 
 def _add_table(document: WordFile, table: Table) -> None:

@@ -1,0 +1,69 @@
+"""The demo's briefing note and highlight report. The narrative is model-written; the facts come from the other demo data."""
+
+from datetime import date
+
+from cms.demo.governance.boards import COMMAND
+from governance.models import BoardReport, Body, Indicator
+from governance.reports.actions import save_report
+
+NOTE_DATE = date(2025, 3, 13)
+AUTHOR = "Head of SEND (Strategy) and Specialist Services"
+NARRATIVE = {
+    "purpose": (
+        "This note explains how the partnership is co-producing a new local area SEND and alternative provision (AP) "
+        "strategy, at a time when more children need support and their needs are more complex.\n"
+        "The strategy will be written with children, young people, families and partners. It will cover expected "
+        "national reform, the workforce, specialist places, joint commissioning and preparing for adulthood, and it "
+        "must be affordable."
+    ),
+    "recommendations": (
+        "Comment on this note and ask any questions.\nMake any recommendations to the relevant Cabinet Member."
+    ),
+    "national_context": (
+        "The statutory SEND system dates from 2014. A parliamentary committee found in 2019 that it was not fit for "
+        "purpose. The government consulted on reform from March 2022 and published an improvement plan in March 2023.\n"
+        "The Education Committee opened a further inquiry in December 2024, so reform is some way off. Meanwhile demand "
+        "rises every year, above all for education, health and care (EHC) plans. Budgets and places have not kept up."
+    ),
+    "local_context": (
+        "The SEND and AP Partnership Board monitors demand across the city. Partners have responded with a shared "
+        "speech and language offer, developed with Speech and Language UK, and training for teachers and teaching "
+        "assistants. Mainstream schools are opening enhanced resource centres, with outreach from special schools."
+    ),
+    "progress": (
+        "Much of this year’s effort has gone into the workforce strategy, which helps mainstream schools meet a wider "
+        "range of needs. Schools and early years settings have welcomed it."
+    ),
+    "health_inequalities": (
+        "These recommendations do not themselves affect health inequalities. The strategy and its action plan aim to "
+        "improve life outcomes for every child and young person with additional needs."
+    ),
+}
+
+
+def load(today: date) -> None:
+    """Run after the boards, indicators and plan have been loaded."""
+    note = BoardReport(
+        kind=BoardReport.Kind.BRIEFING_NOTE,
+        body=Body.objects.get(slug="scrutiny-board-2"),
+        title="SEND and Alternative Provision Strategy Refresh",
+        as_at=NOTE_DATE,
+        author_post=AUTHOR,
+        indicator_ids=_ids("ehc-plans"),
+        **NARRATIVE,
+    )
+    highlight = BoardReport(
+        kind=BoardReport.Kind.HIGHLIGHT,
+        body=Body.objects.get(slug="send-and-ap-partnership-board"),
+        title="Progress on the SEND and AP action plan",
+        as_at=today,
+        author_post=AUTHOR,
+        purpose="This report is invented for the demonstration.",
+        recommendations="Note progress and agree what to do about any action that is off track.",
+    )
+    for report in (note, highlight):
+        save_report(report=report, by=COMMAND)
+
+
+def _ids(*slugs: str) -> list[int]:
+    return list(Indicator.objects.filter(slug__in=slugs).values_list("pk", flat=True))

@@ -1,0 +1,1 @@
+"""Admin views for briefing notes, highlight reports and the inspection pack."""

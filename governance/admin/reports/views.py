@@ -1,0 +1,183 @@
+"""List, write, read, download and attach reports. A view called without `pk` shows the inspection pack's summary."""
+
+import tempfile
+from datetime import date
+from http import HTTPStatus
+
+from django.forms import Form
+from django.http import FileResponse, Http404, HttpRequest, HttpResponse, HttpResponseBase
+from django.shortcuts import get_object_or_404, redirect
+from django.urls import reverse
+from django.utils import timezone
+from django.utils.http import content_disposition_header
+from wagtail.admin import messages
+
+from governance import permissions
+from governance.admin import base
+from governance.admin.reports.forms import AsAtForm, AttachForm, ReportForm
+from governance.admin.views.meetings.context import parts
+from governance.exceptions import Refused
+from governance.exports import letterhead
+from governance.exports.outline import Outline
+from governance.exports.registry import FORMS
+from governance.models import BoardReport, Person
+from governance.reports import actions, briefing_note, formats, highlight, inspection_pack, pack_pages, selectors
+
+BUILDERS = {BoardReport.Kind.BRIEFING_NOTE: briefing_note.build, BoardReport.Kind.HIGHLIGHT: highlight.build}
+INVALID_DATE = "Enter a real date, such as 2025-03-13."
+
+
+@base.screen
+def index(request: HttpRequest) -> HttpResponse:
+    can_edit = not _permission_errors(base.acting(request))
+    return base.show(request, "reports/index", "Reports", reports=selectors.reports(), can_edit=can_edit)
+
+
+@base.form
+def create(request: HttpRequest, by: Person | None, kind: str) -> HttpResponse:
+    if kind not in BoardReport.Kind.values:
+        raise Http404
+    report = selectors.new_report(BoardReport.Kind(kind), timezone.localdate())
+    return _edit(request, by, report, f"New {report.get_kind_display().lower()}")
+
+
+@base.form
+def edit(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
+    report = get_object_or_404(selectors.reports(), pk=pk)
+    return _edit(request, by, report, f"Edit {report.get_kind_display().lower()}")
+
+
+def _edit(request: HttpRequest, by: Person | None, report: BoardReport, title: str) -> HttpResponse:
+    errors = _permission_errors(by)
+    form = ReportForm(request.POST if request.method == "POST" else None, about=report)
+    if by and not errors and form.is_valid():
+        for name, value in form.cleaned_data.items():
+            setattr(report, name, value)
+        actions.save_report(report=report, by=by)
+        messages.success(request, "Report saved.")
+        return redirect("governance_reports:detail", report.pk)
+    return _show_form(request, title, form, "Save report", errors)
+
+
+@base.form
+def remove(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
+    report = get_object_or_404(selectors.reports(), pk=pk)
+    errors = _permission_errors(by)
+    if request.method == "POST" and by and not errors:
+        actions.remove_report(report=report, by=by)
+        messages.success(request, "Report removed. Copies attached to agenda items are unchanged.")
+        return redirect("governance_reports:index")
+    return _show_form(request, f"Remove “{report.title}”", Form(), "Remove report", errors)
+
+
+@base.form
+def detail(request: HttpRequest, by: Person | None, pk: int | None = None) -> HttpResponse:
+    """Show the report, and attach it to an agenda item on POST."""
+    report = _get_report(pk)
+    as_at = _get_date(request, report)
+    if as_at is None:
+        messages.error(request, INVALID_DATE)
+        return redirect(request.path)
+    outline = _build(report, as_at)
+    form = AttachForm(request.POST if request.method == "POST" else None, by=by)
+    if by and form.is_valid() and _attach(request, form, outline, by):
+        return redirect("governance_admin:meeting", form.cleaned_data["agenda_item"].meeting_id)
+    downloads = [
+        (file_format.label, reverse("governance_reports:download", args=[pk, extension] if report else [extension]))
+        for extension, file_format in FORMS.items()
+        if file_format.is_possible()
+    ]
+    return base.show(
+        request,
+        "reports/detail",
+        outline.title,
+        _crumb(),
+        report=report,
+        outline=outline,
+        parts=parts(outline),
+        as_at=as_at,
+        date_form=AsAtForm(initial={"as_at": as_at}),
+        form=form,
+        downloads=downloads,
+        can_edit=not _permission_errors(by),
+    )
+
+
+def _attach(request: HttpRequest, form: AttachForm, outline: Outline, by: Person) -> bool:
+    """Return whether the report was attached. If it was not, the form has the errors."""
+    extension = formats.paper_extension()
+    try:
+        paper = actions.attach_report(
+            agenda_item=form.cleaned_data["agenda_item"],
+            title=f"{outline.title}: {outline.subtitle}"[:255],
+            name=f"{outline.file_name}.{extension}",
+            data=formats.render(outline, letterhead.of(request), extension),
+            by=by,
+        )
+    except (Refused, formats.FormatError) as error:
+        form.add_error("agenda_item", str(error))
+        return False
+    messages.success(request, f"Attached as paper {paper.number}. It will be public when you publish the papers.")
+    return True
+
+
+@base.screen
+def download(request: HttpRequest, extension: str, pk: int | None = None) -> HttpResponse:
+    if extension not in FORMS:
+        raise Http404
+    report = _get_report(pk)
+    as_at = _get_date(request, report)
+    if as_at is None:
+        return _back_with_error(request, INVALID_DATE)
+    outline = _build(report, as_at)
+    try:
+        data = formats.render(outline, letterhead.of(request), extension)
+    except formats.FormatError as error:
+        return _back_with_error(request, str(error))
+    disposition = content_disposition_header(as_attachment=True, filename=f"{outline.file_name}.{extension}")
+    return HttpResponse(data, content_type=FORMS[extension].media_type, headers={"Content-Disposition": disposition})
+
+
+@base.screen
+def download_pack(request: HttpRequest) -> HttpResponseBase:
+    as_at = _get_date(request, None)
+    if as_at is None:
+        return _back_with_error(request, INVALID_DATE)
+    file = tempfile.TemporaryFile()  # noqa: SIM115  # the response closes it
+    inspection_pack.write(file, as_at, letterhead.of(request))
+    file.seek(0)
+    return FileResponse(file, as_attachment=True, filename=f"inspection-pack-{as_at}.zip")
+
+
+def _get_report(pk: int | None) -> BoardReport | None:
+    return None if pk is None else get_object_or_404(selectors.reports(), pk=pk)
+
+
+def _get_date(request: HttpRequest, report: BoardReport | None) -> date | None:
+    """Return the date in the query string, or else the report's own or today's. Return None if it is invalid."""
+    form = AsAtForm(request.GET)
+    if not form.is_valid():
+        return None
+    return form.cleaned_data["as_at"] or (report.as_at if report else timezone.localdate())
+
+
+def _build(report: BoardReport | None, as_at: date) -> Outline:
+    return BUILDERS[BoardReport.Kind(report.kind)](report, as_at) if report else pack_pages.summary(as_at)
+
+
+def _permission_errors(by: Person | None) -> list[str]:
+    return base.why_not(permissions.validate_partnership_officer, by=by)
+
+
+def _show_form(request: HttpRequest, title: str, form: Form, button: str, errors: list[str]) -> HttpResponse:
+    status = HTTPStatus.FORBIDDEN if errors and request.method == "POST" else HTTPStatus.OK
+    return base.show(request, "form", title, _crumb(), status=status, form=form, button=button, refusals=errors)
+
+
+def _back_with_error(request: HttpRequest, error: str) -> HttpResponse:
+    messages.error(request, error)
+    return redirect("governance_reports:index")
+
+
+def _crumb() -> base.Crumb:
+    return "Reports", reverse("governance_reports:index")

@@ -1,0 +1,42 @@
+from datetime import date
+from functools import partial
+from pathlib import Path
+from typing import Any
+
+from django.core.management.base import BaseCommand, CommandError, CommandParser
+from django.template.defaultfilters import pluralize
+from django.utils import timezone
+from tqdm import tqdm
+
+from governance.exports import letterhead
+from governance.management.arguments import iso_date
+from governance.reports import inspection_pack
+from signpost.dates import format_date
+
+
+class Command(BaseCommand):
+    help = "Write a ZIP file of the documents in force, plan, decisions, minutes, co-production record and ledger."
+
+    def add_arguments(self, parser: CommandParser) -> None:
+        parser.add_argument("--output", type=Path, required=True, metavar="FILE.zip")
+        parser.add_argument("--as-at", type=iso_date, metavar="DATE", help="YYYY-MM-DD. Default: today.")
+
+    def handle(self, *args: Any, output: Path, as_at: date | None, **options: Any) -> None:
+        output, as_at = Path(output), as_at or timezone.localdate()
+        if output.suffix.lower() != ".zip":
+            raise CommandError("The file name must end in .zip.", returncode=2)
+        # An interrupted run must not replace an earlier pack with half of a new one.
+        unfinished = output.with_name(f".{output.name}.part")
+        progress = partial(tqdm, disable=None, leave=False)
+        try:
+            with unfinished.open("wb") as file:
+                count = inspection_pack.write(file, as_at, letterhead.of(None), progress=progress)
+            unfinished.replace(output)
+        except OSError as error:
+            raise CommandError(f"Cannot write {output}: {error.strerror}.", returncode=2) from error
+        finally:
+            if unfinished.exists():
+                unfinished.unlink()
+        self.stdout.write(
+            f"Wrote the inspection pack as at {format_date(as_at)}, with {count} decision{pluralize(count)}, to {output}"
+        )

@@ -1,0 +1,115 @@
+"""Write the inspection pack: a ZIP file of HTML pages that open offline, with the ledger export and its verifier."""
+
+import tempfile
+from collections.abc import Callable, Iterable, Sequence
+from datetime import date
+from itertools import groupby
+from pathlib import Path
+from typing import IO, Any
+from zipfile import ZIP_DEFLATED, ZipFile
+
+from django.utils import timezone
+from django.utils.text import slugify
+
+from governance.documents import selectors as document_selectors
+from governance.documents.selectors import Shelf
+from governance.exports import minutes, to_html
+from governance.exports.letterhead import Letterhead
+from governance.exports.outline import Outline
+from governance.files import storage
+from governance.ledger import chain
+from governance.ledger.serializers import subject_of
+from governance.models import Decision, Meeting, PinnedFile
+from governance.models.redaction.reader import as_the_public, hides
+from governance.reports import pack_pages, selectors
+from governance.rules import exempt_information
+from signpost.resources import package_path
+
+Link = tuple[str, str]
+# Called like tqdm: progress(items, desc=..., total=...).
+Progress = Callable[..., Iterable[Any]]
+
+
+def write(
+    file: IO[bytes], as_at: date, letterhead: Letterhead, *, progress: Progress = lambda items, **_: items
+) -> int:
+    """Write the pack as the public may read it, whoever asks. Return the number of decisions in it."""
+    with as_the_public(), ZipFile(file, "w", ZIP_DEFLATED) as archive:
+        pack = _Writer(archive, letterhead, as_at)
+        shelves = [shelf for shelf in document_selectors.documents(as_at) if shelf.in_force]
+        decisions = selectors.public_decisions(as_at)
+        years = [(year, list(group)) for year, group in groupby(decisions, key=_year)]
+        meetings = list(selectors.meetings_with_minutes(as_at))
+        links = {
+            "Full documents": [
+                link for shelf in progress(shelves, desc="Documents") for link in pack.add_document(shelf)
+            ],
+            "Plan and co-production": [
+                pack.add_page("plan.html", pack_pages.plan(as_at)),
+                pack.add_page("co-production.html", pack_pages.coproduction(as_at)),
+            ],
+            "Decisions": [
+                pack.add_decisions(year, progress(group, desc=f"Decisions: {year}")) for year, group in years
+            ],
+            "Minutes": [pack.add_minutes(meeting) for meeting in progress(meetings, desc="Minutes")],
+            "Ledger": pack.add_ledger(_subjects(shelves, decisions), progress),
+        }
+        contents = [(heading, group) for heading, group in links.items() if group]
+        archive.writestr("index.html", to_html.written(pack_pages.summary(as_at), letterhead, contents))
+    return len(decisions)
+
+
+def _year(decision: Decision) -> str:
+    day = selectors.decision_date(decision)
+    return str(day.year) if day else "undated"
+
+
+def _subjects(shelves: Sequence[Shelf], decisions: Sequence[Decision]) -> set[str]:
+    """Return the rows whose ledger entries keep their contents. The ledger also holds drafts and officers' notes."""
+    public = [each for each in decisions if not exempt_information.covers(each)]
+    confirmations = [each.confirmation for each in public if hasattr(each, "confirmation")]
+    return {subject_of(row) for row in (*public, *confirmations, *(shelf.text for shelf in shelves if shelf.text))}
+
+
+class _Writer:
+    """Each method adds files to the archive and returns their links for the index."""
+
+    def __init__(self, archive: ZipFile, letterhead: Letterhead, as_at: date) -> None:
+        self.archive, self.letterhead, self.as_at = archive, letterhead, as_at
+
+    def add_page(self, name: str, outline: Outline) -> Link:
+        self.archive.writestr(name, to_html.written(outline, self.letterhead))
+        return outline.title, name
+
+    def add_document(self, shelf: Shelf) -> list[Link]:
+        stem = f"documents/{shelf.document.slug}"
+        links = [self.add_page(f"{stem}.html", pack_pages.document(shelf))]
+        for attachment in PinnedFile.objects.filter(pin=shelf.text) if shelf.text else ():
+            if not hides(attachment) and storage.is_intact(attachment.sha256):
+                path = Path(attachment.name)
+                name = f"{stem}/{attachment.pk}-{slugify(path.stem)[:80]}.{slugify(path.suffix) or 'bin'}"
+                self.archive.write(storage.path(attachment.sha256), name)
+                links.append((f"Attachment: {attachment.name}", name))
+        return links
+
+    def add_decisions(self, year: str, decisions: Iterable[Decision]) -> Link:
+        return self.add_page(
+            f"decisions/{year}.html", pack_pages.decisions(f"Decisions: {year}", decisions, self.as_at)
+        )
+
+    def add_minutes(self, meeting: Meeting) -> Link:
+        # A checkpoint hashes the whole ledger, and the pack has the export instead.
+        outline = minutes.minutes(meeting, with_checkpoint=False)
+        name = f"minutes/{timezone.localdate(meeting.starts_at)}-{meeting.body.slug}-{meeting.pk}.html"
+        self.add_page(name, outline)
+        return outline.subtitle, name
+
+    def add_ledger(self, subjects: set[str], progress: Progress) -> list[Link]:
+        head = chain.head()
+        with tempfile.TemporaryDirectory() as folder:
+            export = Path(folder) / "ledger.jsonl"
+            total = head.seq if head else 0
+            chain.export(export, subjects=subjects, progress=lambda lines: progress(lines, desc="Ledger", total=total))
+            self.archive.write(export, export.name)
+        self.archive.write(package_path("governance", "verify.py"), "verify.py")
+        return [("Ledger export", "ledger.jsonl"), ("Python script that verifies the export", "verify.py")]

@@ -1,0 +1,194 @@
+"""The pages of an inspection pack. Call all but `summary` inside `as_the_public()`."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from datetime import date
+from decimal import Decimal
+
+from django.db.models import Q
+from django.template.defaultfilters import pluralize
+
+from governance.approvals.selectors import public_workshops
+from governance.coproduction import selectors as coproduction_selectors
+from governance.documents import selectors as document_selectors
+from governance.documents.selectors import Shelf
+from governance.exports import decision_notice
+from governance.exports.outline import Bullets, Heading, Outline, Paragraph, Part, PinnedText, Table, paragraphs
+from governance.indicators.selectors import load_series
+from governance.indicators.values import NO_FIGURE, format_value, suppress
+from governance.models import Consultation, Decision, Edition, Measure, PlanYear, Workshop
+from governance.models.redaction.reader import as_the_public
+from governance.plan import selectors as plan_selectors
+from governance.reports import sections, selectors
+from governance.rules import exempt_information
+from signpost.dates import format_date
+
+
+def summary(as_at: date) -> Outline:
+    """Return the pack's front page."""
+    with as_the_public():
+        return _outline("Inspection pack", as_at, _summary(as_at))
+
+
+def _summary(as_at: date) -> Iterator[Part]:
+    yield Paragraph("This pack holds only what the public may read. Exempt and withheld text is left out.")
+    yield Heading("Documents in force")
+    rows = tuple(
+        (shelf.in_force.title, sections.approvals(shelf.in_force, as_at, "This") or "None recorded")
+        for shelf in document_selectors.documents(as_at)
+        if shelf.in_force
+    )
+    yield Table("Documents and approvals", ("Document", "Approval"), rows) if rows else Paragraph("None.")
+    yield Heading("Action plan")
+    if year := selectors.plan_year(as_at):
+        yield Paragraph(year.label, "Academic year")
+        yield sections.status_table(plan_selectors.priorities_with_progress(year, as_at))
+    else:
+        yield Paragraph(sections.NO_PLAN)
+    yield Heading("Decisions, minutes and ledger")
+    decisions, meetings = len(selectors.public_decisions(as_at)), selectors.meetings_with_minutes(as_at).count()
+    yield Paragraph(
+        f"The pack has {decisions:,} decision{pluralize(decisions)} and the published minutes of "
+        f"{meetings:,} meeting{pluralize(meetings)}."
+    )
+    yield Paragraph(
+        "The ledger export lists every entry up to the day the pack was made. It has the contents of an entry only "
+        "where that is a public decision or an approved text in this pack. "
+        "To check that it has not been altered, run “python verify.py ledger.jsonl” in the pack’s folder."
+    )
+
+
+def document(shelf: Shelf) -> Outline:
+    """Return the edition in force, with its approvals and its findings or judgements."""
+    edition = shelf.in_force
+    assert edition is not None
+    parts: list[Part] = [*paragraphs(sections.approvals(edition, shelf.on))]
+    if edition.effective_on:
+        parts.append(Paragraph(format_date(edition.effective_on), "In force from"))
+    if shelf.text:
+        parts += [PinnedText(shelf.text.html), Paragraph(shelf.text.fingerprint, "Fingerprint of this text")]
+    else:
+        parts.append(Paragraph("The full text is not held on this website."))
+        parts += [*paragraphs(edition.excerpt, label="Extract"), *paragraphs(edition.source, label="Source")]
+    if findings := edition.findings.filter(is_removed=False):
+        rows = tuple((each.title, _marked(each.detail, each.is_invented)) for each in findings)
+        parts.append(Table("Key findings", ("Finding", "Detail"), rows))
+    if judgements := edition.judgements.filter(is_removed=False).select_related("criterion"):
+        judged = tuple(
+            (each.criterion.title, each.get_rating_display(), _marked(each.reasons, each.is_invented))
+            for each in judgements
+        )
+        parts.append(Table("Judgements", ("Criterion", "Judgement", "Reasons"), judged))
+    return _outline(edition.title, shelf.on, parts)
+
+
+def _marked(text: str, is_invented: bool) -> str:
+    return f"{text} (Invented example.)" if is_invented else text
+
+
+def plan(as_at: date) -> Outline:
+    year = selectors.plan_year(as_at)
+    if year is None:
+        return _outline("Action plan", as_at, [Paragraph(sections.NO_PLAN)])
+    return _outline(f"Action plan {year.label}", as_at, _plan(year, as_at))
+
+
+def _plan(year: PlanYear, as_at: date) -> Iterator[Part]:
+    yield from paragraphs(year.summary)
+    if ambitions := tuple(each.text for each in plan_selectors.ambitions(year)):
+        yield Heading("Ambitions")
+        yield Bullets(ambitions)
+    for each in plan_selectors.priorities_with_progress(year, as_at):
+        yield Heading(str(each.priority))
+        yield Paragraph(each.status_label, "Status")
+        yield from paragraphs(each.priority.description)
+        yield from paragraphs(each.priority.origin, label="Why it is a priority")
+        if each.actions:
+            yield sections.actions_table(f"Actions for priority {each.priority.number}", each.actions)
+    yield from _measures(list(selectors.measures(year)), as_at)
+
+
+def _measures(measures: Sequence[Measure], as_at: date) -> Iterator[Part]:
+    if not measures:
+        return
+    series = load_series(dict.fromkeys(each.indicator for each in measures), as_at=as_at)
+    rows = []
+    for measure in measures:
+        latest, unit = series[measure.indicator_id].latest, measure.indicator.unit
+        rows.append(
+            (
+                str(measure.priority.number),
+                _marked(measure.indicator.title, measure.indicator.is_invented),
+                _public_value(measure.baseline, unit),
+                _public_value(measure.target, unit),
+                f"{latest.text} ({latest.period.label})" if latest else NO_FIGURE,
+            )
+        )
+    yield Heading("Measures")
+    yield Table("Baselines and targets", ("Priority", "Measure", "Baseline", "Target", "Latest"), tuple(rows))
+    yield from sections.charts(each for each in series.values() if each.has_chart)
+
+
+def _public_value(number: float, unit: str) -> str:
+    value, symbol = suppress(Decimal(str(number)), "", unit)
+    return format_value(value, unit, symbol)
+
+
+def decisions(title: str, found: Iterable[Decision], as_at: date) -> Outline:
+    parts: list[Part] = []
+    for decision in found:
+        is_private = exempt_information.covers(decision)
+        parts += [
+            Heading(exempt_information.safe_title(decision) if is_private else decision.title),
+            Paragraph(f"{decision.body_name} {sections.when_decided(decision)}", f"Decision {decision.pk}"),
+            *decision_notice.details(decision),
+        ]
+    return _outline(title, as_at, parts)
+
+
+def coproduction(as_at: date) -> Outline:
+    """Return the workshops, engagements, consultations and responses for every draft that the public knows of."""
+    editions = coproduction_selectors.public_editions().values("pk")
+    consulted = Consultation.objects.public().values("edition")
+    parts: list[Part] = []
+    for edition in Edition.objects.filter(Q(pk__in=editions) | Q(pk__in=consulted)):
+        if record := [*_workshop(edition, as_at), *_consultations(edition, as_at), *_engagement(edition, as_at)]:
+            parts += [Heading(edition.title), *record]
+    return _outline("Co-production record", as_at, parts or [Paragraph("Nothing had been recorded by this date.")])
+
+
+def _workshop(edition: Edition, as_at: date) -> Iterator[Part]:
+    for workshop in public_workshops().filter(edition=edition, state=Workshop.State.COMPLETED, held_on__lte=as_at):
+        yield Heading(f"Workshop on {format_date(workshop.held_on)}", level=3)
+        yield Paragraph("; ".join(workshop.organisation_list), "Organisations that attended")
+        yield Paragraph("The workshop agreed these shared priorities:")
+        yield Bullets(tuple(workshop.priority_list))
+        yield from paragraphs(workshop.source, label="Source")
+
+
+def _consultations(edition: Edition, as_at: date) -> Iterator[Part]:
+    for each in Consultation.objects.public().filter(edition=edition, opens_on__lte=as_at):
+        yield Heading(f"Consultation: {each.title}", level=3)
+        yield Paragraph(f"{format_date(each.opens_on)} to {format_date(each.closes_on)}", "Dates")
+        if each.results_published_on and each.results_published_on <= as_at:
+            yield Paragraph(f"{each.comments.counted().count():,}", "Comments received")
+            yield from paragraphs(each.results, label="Results")
+
+
+def _engagement(edition: Edition, as_at: date) -> Iterator[Part]:
+    record = coproduction_selectors.get_record(edition, as_at=as_at)
+    if record.engagements:
+        rows = tuple(
+            (format_date(each.held_on), each.group.name, each.get_method_display(), f"{each.number_reached:,}")
+            for each in record.engagements
+        )
+        yield Table("Engagement", ("Date", "Group", "Method", "Number reached"), rows)
+    if record.gap:
+        yield Paragraph(f"{'; '.join(record.gap.group_names)}. {record.gap.reason}", "Groups not engaged")
+    for theme in record.answered_themes:
+        yield Heading(theme.title, level=3)
+        yield from paragraphs(theme.you_said, label="You said")
+        yield from paragraphs(theme.response, label=theme.get_response_type_display())
+
+
+def _outline(title: str, as_at: date, parts: Iterable[Part]) -> Outline:
+    return Outline(title, f"As at {format_date(as_at)}", tuple(parts))

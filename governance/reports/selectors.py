@@ -1,0 +1,149 @@
+"""Read the facts for a report as at a date. Call these inside `as_the_public()`, so that withheld text is redacted."""
+
+from contextlib import suppress
+from datetime import date, datetime
+
+from django.db.models import Q, QuerySet
+from django.utils import timezone
+
+from governance.coproduction import selectors as coproduction_selectors
+from governance.documents import approval_status
+from governance.indicators.selectors import load_series
+from governance.indicators.series import Series
+from governance.models import (
+    AgendaItem,
+    Appointment,
+    BoardReport,
+    Decision,
+    Document,
+    Edition,
+    Indicator,
+    Measure,
+    Meeting,
+    Minutes,
+    NationalDocument,
+    Person,
+    PlanYear,
+    Post,
+)
+from governance.plan import selectors as plan_selectors
+from governance.states import HAS_MET, TO_COME, EditionState
+
+DEFAULT_CHARTS = 2
+
+
+def reports() -> QuerySet[BoardReport]:
+    """Return the reports that have not been removed, latest date first."""
+    return BoardReport.objects.filter(is_removed=False).select_related("body")
+
+
+def new_report(kind: BoardReport.Kind, as_at: date) -> BoardReport:
+    """Return an unsaved report with the audience, subject, author and charts of the last one of its kind."""
+    report = BoardReport(kind=kind, as_at=as_at)
+    if last := reports().filter(kind=kind).first():
+        for name in ("body", "title", "author_post", "indicator_ids"):
+            setattr(report, name, getattr(last, name))
+    return report
+
+
+def items_clerked_by(person: Person, today: date) -> QuerySet[AgendaItem]:
+    """Return the agenda items of upcoming meetings for which the person is the clerk."""
+    bodies = Appointment.objects.on(today).filter(person=person, post=Post.CLERK).values("body")
+    items = AgendaItem.objects.listed().filter(meeting__body__in=bodies, meeting__state__in=TO_COME)
+    return items.select_related("meeting__body").order_by("meeting__starts_at", "meeting_id", "number")
+
+
+def plan_year(as_at: date) -> PlanYear | None:
+    """Return the approved plan that applied on the date."""
+    years = [
+        year for year in plan_selectors.approved_years(as_at) if year.starts_on <= as_at or year.edition.effective_on
+    ]
+    return plan_selectors.current_year(as_at, years=years)
+
+
+def measures(year: PlanYear) -> QuerySet[Measure]:
+    found = Measure.objects.filter(priority__year=year, priority__is_removed=False, is_removed=False)
+    return (
+        found.filter(indicator__is_public=True)
+        .select_related("indicator", "priority")
+        .order_by("priority__number", "pk")
+    )
+
+
+def chart_series(report: BoardReport, year: PlanYear | None, as_at: date) -> list[Series]:
+    """Return the series that the author chose, or else those of the plan's first measures."""
+    if report.indicator_ids:
+        indicators = list(Indicator.objects.public().filter(pk__in=report.indicator_ids).order_by("pk"))
+    else:
+        indicators = list(dict.fromkeys(each.indicator for each in measures(year)))[:DEFAULT_CHARTS] if year else []
+    return [series for series in load_series(indicators, as_at=as_at).values() if series.has_chart]
+
+
+def national_documents(year: PlanYear, as_at: date) -> QuerySet[NationalDocument]:
+    """Return the national documents that the year's priorities cite."""
+    return NationalDocument.objects.filter(
+        citations__priority__year=year,
+        citations__priority__is_removed=False,
+        citations__is_removed=False,
+        is_removed=False,
+        published_year__lte=as_at.year,
+    ).distinct()
+
+
+def drafts(document: Document, as_at: date) -> list[Edition]:
+    """Return the document's publicly known editions that were not in force yet, unless they have been abandoned."""
+    editions = coproduction_selectors.public_editions().filter(document=document)
+    editions = editions.exclude(state__in=(EditionState.WITHDRAWN, EditionState.REJECTED))
+    return [each for each in editions if not approval_status.has_begun(each, as_at) and not each.was_overtaken]
+
+
+def decisions_on(edition: Edition, as_at: date) -> list[Decision]:
+    """Return each stage's latest confirmed public decision on the edition, in the order of its approval route."""
+    found = Decision.objects.open().holding().made().filter(submission__passage__edition=edition)
+    found = found.filter(kind__in=(Decision.Kind.RESOLUTION, Decision.Kind.CORRECTION))
+    ordered = found.select_related("body", "submission").order_by("submission__stage", "pk")
+    by_stage = {each.submission.stage: each for each in ordered if each.submission and was_decided_by(each, as_at)}
+    return list(by_stage.values())
+
+
+def public_decisions(as_at: date) -> list[Decision]:
+    """Return the decisions of which the public may read all or part, oldest first."""
+    readable = Q(pk__in=Decision.objects.open().values("pk")) | Q(pk__in=Decision.objects.open_in_part().values("pk"))
+    found = Decision.objects.standing().with_fate().filter(readable).for_the_public()
+    related = ("body", "agenda_item", "confirmation", "opening", "mover__person", "seconder__person", "concerns")
+    decisions = found.select_related(*related).prefetch_related("conditions")
+    return sorted(
+        (each for each in decisions if was_decided_by(each, as_at)),
+        key=lambda each: (decision_date(each) or date.min, each.pk),
+    )
+
+
+def was_decided_by(decision: Decision, as_at: date) -> bool:
+    """A historical decision with no date counts as decided on any date."""
+    return (decision_date(decision) or date.min) <= as_at
+
+
+def decision_date(decision: Decision) -> date | None:
+    """Return the date, or the start of the month or year if the source gives only that."""
+    if decision.decided_on:
+        return decision.decided_on
+    for pattern in ("%B %Y", "%Y"):
+        with suppress(ValueError):
+            return datetime.strptime(decision.date_stated, pattern).date()  # noqa: DTZ007  # only the date is used
+    return None
+
+
+def meetings_with_minutes(as_at: date) -> QuerySet[Meeting]:
+    """Return the meetings held by the date whose minutes are published, oldest first."""
+    published = Minutes.objects.filter(is_unpublished=False).values("meeting")
+    meetings = Meeting.objects.filter(pk__in=published, starts_at__date__lte=as_at)
+    return meetings.select_related("body").order_by("starts_at", "pk")
+
+
+def previous_report_date(report: BoardReport, as_at: date) -> date | None:
+    """Return the date of the body's previous highlight report or, if it has had none, of its previous meeting."""
+    earlier = reports().filter(kind=report.kind, body=report.body_id, as_at__lt=as_at).exclude(pk=report.pk)
+    if previous := earlier.first():
+        return previous.as_at
+    meeting = Meeting.objects.filter(body=report.body_id, state__in=HAS_MET, starts_at__date__lt=as_at).first()
+    return timezone.localdate(meeting.starts_at) if meeting else None

@@ -1,0 +1,90 @@
+"""Writing, downloading and attaching reports in the admin."""
+
+from datetime import timedelta
+from io import BytesIO
+from zipfile import ZipFile
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from governance.meetings.actions import agenda, schedule
+from governance.models import BoardReport, Paper
+from tests.governance.reports.conftest import save
+from tests.governance.support import officers
+
+
+def url(name, *args):
+    return reverse(f"governance_reports:{name}", args=args)
+
+
+@pytest.fixture
+def upcoming_item(send):
+    meeting = schedule.schedule_meeting(body=send.body, starts_at=timezone.now() + timedelta(days=30), by=send.clerk)
+    return agenda.list_item(meeting=meeting, title="Strategy refresh", by=send.clerk)
+
+
+def test_an_officer_writes_edits_and_removes_a_note(send):
+    client = officers.signed_in(send.lead, role="Lead officer")
+    typed = {
+        "title": "Refresh",
+        "body": send.body.pk,
+        "as_at": "2025-03-13",
+        "purpose": "Why.",
+        "recommendations": "Do.",
+    }
+
+    rejected = client.post(url("create", "briefing_note"), typed)
+    assert set(rejected.context["form"].errors) == {"health_inequalities"}
+    assert "Why." in officers.text(rejected)
+
+    typed["health_inequalities"] = "None."
+    assert "6.1 None." in officers.words(client.post(url("create", "briefing_note"), typed, follow=True))
+
+    note = BoardReport.objects.get()
+    client.post(url("edit", note.pk), typed | {"title": "Renamed"})
+    client.post(url("remove", note.pk))
+    assert list(note.history.values_list("title", "is_removed")) == [
+        ("Renamed", True),
+        ("Renamed", False),
+        ("Refresh", False),
+    ]
+    assert client.get(url("detail", note.pk)).status_code == 404
+
+
+def test_a_chair_cannot_change_a_report(send):
+    note = save(send)
+
+    assert officers.signed_in(send.chair, role="Chair").post(url("remove", note.pk)).status_code == 403
+    assert not BoardReport.objects.get().is_removed
+
+
+def test_an_auditor_downloads_the_pack_and_is_told_of_a_bad_date(send):
+    client = officers.of_role("Auditor")
+
+    response = client.get(url("pack"), {"as_at": "2025-03-13"})
+
+    assert b"As at 13 March 2025" in ZipFile(BytesIO(response.getvalue())).read("index.html")
+    assert "Enter a real date" in officers.text(client.get(url("pack"), {"as_at": "soon"}, follow=True))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("kind", [*BoardReport.Kind, None])
+def test_the_clerk_attaches_a_report_in_one_step(send, upcoming_item, kind):
+    page = url("detail", save(send, kind).pk) if kind else url("detail")
+
+    response = officers.signed_in(send.clerk, role="Governance officer").post(page, {"agenda_item": upcoming_item.pk})
+
+    assert response.url == reverse("governance_admin:meeting", args=[upcoming_item.meeting_id])
+    paper = upcoming_item.papers.get()
+    assert paper.title.startswith(kind.label if kind else "Inspection pack")
+    assert paper.file.name.endswith((".pdf", ".docx"))
+
+
+def test_only_the_clerk_attaches_a_report(send, upcoming_item):
+    client = officers.signed_in(send.lead, role="Lead officer")
+
+    response = client.post(url("detail", save(send).pk), {"agenda_item": upcoming_item.pk})
+
+    assert response.context["form"].has_error("agenda_item", "invalid_choice")
+    assert not Paper.objects.exists()

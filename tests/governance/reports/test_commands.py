@@ -1,0 +1,119 @@
+"""The briefing_note and inspection_pack commands, and what the pack may hold."""
+
+import re
+import subprocess
+import sys
+from datetime import date, timedelta
+from io import StringIO
+from zipfile import ZipFile
+
+import pytest
+from django.core.management import CommandError, call_command
+from django.utils import timezone
+
+from governance import verify
+from governance.meetings.actions import private_session
+from governance.models import Access, Withholding
+from governance.redaction.actions import withhold
+from tests.factories import governance as making
+from tests.governance.reports.conftest import save
+from tests.governance.support import marked_text
+
+
+def run(command, output, *arguments):
+    call_command(command, "--output", str(output), *arguments, stdout=StringIO())
+
+
+def unpack(tmp_path, *arguments):
+    run("inspection_pack", tmp_path / "pack.zip", *arguments)
+    with ZipFile(tmp_path / "pack.zip") as archive:
+        archive.extractall(tmp_path)
+        return {name: archive.read(name).decode() for name in archive.namelist()}
+
+
+def files_with(files, text):
+    return {name for name, content in files.items() if text in content}
+
+
+def test_briefing_note_writes_the_note_with_the_latest_date(send, tmp_path):
+    save(send, title="The later note")
+    save(send, title="The earlier note", as_at=date(2024, 10, 1))
+
+    run("briefing_note", tmp_path / "note.HTML")
+
+    assert "The later note" in (tmp_path / "note.HTML").read_text()
+
+
+@pytest.mark.parametrize(
+    ("command", "name", "arguments", "error"),
+    [
+        ("briefing_note", "note.txt", (), "must end in .pdf, .docx or .html"),
+        ("briefing_note", "missing/note.html", (), "Cannot write"),
+        ("inspection_pack", "pack.tar", (), "must end in .zip"),
+        ("inspection_pack", "missing/pack.zip", (), "Cannot write"),
+        ("inspection_pack", "pack.zip", ("--as-at", "2025-02-30"), "is not a date"),
+    ],
+)
+def test_bad_arguments_get_an_error_and_write_nothing(send, tmp_path, command, name, arguments, error):
+    save(send)
+
+    with pytest.raises(CommandError, match=error):
+        run(command, tmp_path / name, *arguments)
+
+    assert list(tmp_path.iterdir()) == []
+
+
+def test_briefing_note_says_when_there_is_none(db, tmp_path):
+    with pytest.raises(CommandError, match="There is no briefing note"):
+        run("briefing_note", tmp_path / "note.html")
+
+
+def test_the_pack_links_to_every_file_and_stops_at_its_date(send, tmp_path):
+    for days_ago, wording in ((10, "That the pool reopen."), (0, "That the library reopen.")):
+        item = making.item(send, days_ago=days_ago)
+        making.settle(send, making.record(send, item, wording=wording))
+        making.minutes(send, item.meeting, f"Resolved: {wording}")
+
+    files = unpack(tmp_path, "--as-at", str(timezone.localdate() - timedelta(days=5)))
+
+    assert set(re.findall(r'(?:href|src)="([^"]+)"', files["index.html"])) == set(files) - {"index.html"}
+    assert {name.partition("/")[0] for name in files_with(files, "pool reopen")} == {
+        "decisions",
+        "minutes",
+        "ledger.jsonl",
+    }
+    assert files_with(files, "library reopen") == set()
+    assert "Train staff" in files["plan.html"]
+
+
+def test_the_pack_has_no_exempt_text_and_its_ledger_verifies(send, tmp_path):
+    item = making.item(send)
+    private_session.close_item(
+        agenda_item=item,
+        access=Access.NOT_FOR_PUBLICATION,
+        public_title="A placement",
+        closed_reason="It is about one child.",
+        by=send.clerk,
+    )
+    making.settle(send, making.record(send, item, wording="That Sam Jones be placed.", reasons="Sam Jones is nine."))
+    save(send, purpose="An unpublished note about Sam Jones.")
+
+    files = unpack(tmp_path)
+
+    assert files_with(files, "Sam Jones") == files_with(files, item.title) == set()
+    assert files_with(files, "A placement") == files_with(files, "It was agreed.") != set()
+    assert verify.main([str(tmp_path / "ledger.jsonl")]) == 0
+
+
+@pytest.mark.slow
+def test_the_pack_has_no_withheld_text_and_verifies_with_its_own_script(send, monitoring, tmp_path):
+    rows = marked_text.everything(send)
+    assert len(files_with(unpack(tmp_path), marked_text.SECRET)) >= 4
+    for row in rows:
+        withhold(subject=row, ground=Withholding.Ground.PERSONAL, by=monitoring)
+
+    files = unpack(tmp_path)
+
+    assert files_with(files, marked_text.SECRET) == set()
+    assert [name for name in files if "sam-jones" in name] == []
+    subprocess.run([sys.executable, "-I", "verify.py", "ledger.jsonl"], cwd=tmp_path, check=True)

@@ -1,0 +1,107 @@
+"""The content of the briefing note and the highlight report."""
+
+from datetime import date
+from io import BytesIO
+
+import pytest
+from docx import Document as WordFile
+from PIL import Image as Picture
+from pypdf import PdfReader
+
+from governance.exceptions import Refused
+from governance.exports.letterhead import Letterhead
+from governance.exports.outline import Heading, Image, Outline, as_text
+from governance.exports.registry import FORMS
+from governance.imports.actions import historic
+from governance.models import BoardReport, Document, Withholding
+from governance.redaction.actions import withhold
+from governance.reports import briefing_note, formats, highlight
+from governance.states import Outcome
+from tests.factories.governance import BY
+from tests.governance.reports.conftest import past_edition, save
+
+MARCH = date(2025, 3, 13)
+
+
+def test_the_note_numbers_its_sections_and_paragraphs(send):
+    parts = briefing_note.build(save(send), MARCH).parts
+
+    assert [part.text for part in parts if isinstance(part, Heading)][:6] == [
+        "1 Purpose of the note",
+        "2 Recommendations",
+        "3 National context",
+        "4 Local context",
+        "5 Review of the strategy",
+        "6 Health inequalities impact",
+    ]
+    numbered = {part.number: part.text for part in parts if getattr(part, "number", "")}
+    assert (numbered["1.2"], numbered["6.1"]) == ("Second purpose.", "No impact.")
+
+
+def test_a_note_needs_a_health_inequalities_impact(send):
+    with pytest.raises(Refused, match="health inequalities"):
+        save(send, health_inequalities=" ")
+
+
+def test_the_note_leaves_out_what_happened_after_its_date(send):
+    evaluation = past_edition(send, Document.Kind.SEF, "SEF 2024", review_months=12)
+    historic.record_imported_decision(
+        edition=evaluation,
+        body=send.body,
+        outcome=Outcome.APPROVED,
+        date_stated="February 2025",
+        source="A paper",
+        by=BY,
+    )
+    note = save(send)
+
+    january, march = (as_text(briefing_note.build(note, day)) for day in (date(2025, 1, 31), MARCH))
+
+    assert "SEF 2024. It is reviewed every year." in january
+    assert "Courses booked." in january
+    assert "The trainer left." not in january
+    assert "It was approved by the SEND Board in February 2025." in march
+    assert "The trainer left." in march
+    assert "No approved action plan" in as_text(briefing_note.build(note, date(2023, 1, 1)))
+
+
+def test_the_note_redacts_withheld_text(send, monitoring):
+    edition = past_edition(send, Document.Kind.JSNA, "Needs of Sam Jones")
+    withhold(subject=edition, part="title", ground=Withholding.Ground.PERSONAL, by=monitoring)
+
+    assert "Sam Jones" not in as_text(briefing_note.build(save(send), MARCH))
+
+
+def test_the_highlight_report_shows_changes_since_the_last_one_and_overdue_actions(send):
+    first = save(send, BoardReport.Kind.HIGHLIGHT, as_at=date(2025, 1, 31))
+    second = save(send, BoardReport.Kind.HIGHLIGHT)
+
+    text = as_text(highlight.build(second, MARCH))
+
+    assert "Changes since 31 January 2025" in text
+    assert "1.1 Train staff: Green: on track, Red: off track" in text
+    assert "1.1 Train staff: 28 February 2025, 5 March 2025: The trainer left." in text
+    assert "No action is overdue." in as_text(highlight.build(first, first.as_at))
+
+
+@pytest.fixture
+def chart():
+    png = BytesIO()
+    Picture.new("RGB", (20, 10)).save(png, "png")
+    return Outline("Report", "Charts", (Image(png.getvalue(), "Plans rose.", "Source: DfE."),))
+
+
+def test_a_chart_has_alternative_text_in_word_and_html(chart):
+    word = WordFile(BytesIO(formats.render(chart, Letterhead(""), "docx")))
+
+    assert word.inline_shapes[0]._inline.docPr.get("descr") == "Plans rose."
+    assert b'alt="Plans rose."' in formats.render(chart, Letterhead(""), "html")
+
+
+@pytest.mark.slow
+def test_a_chart_is_embedded_in_a_pdf(chart):
+    if not FORMS["pdf"].is_possible():
+        pytest.skip("Pango is not installed.")
+    pdf = PdfReader(BytesIO(formats.render(chart, Letterhead(""), "pdf")))
+
+    assert [each.image.size for each in pdf.pages[0].images] == [(20, 10)]
