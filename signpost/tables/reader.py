@@ -46,6 +46,7 @@ class Table:
             raise UnreadableInputError("The file is empty.")
         start = max(range(len(first_rows)), key=lambda index: count_expected(first_rows[index][1], expected))
         self.heading_line, headings = first_rows[start]
+        self.skipped_lines = [line for line, _ in first_rows[:start]]
         # Some programs end every row with a delimiter. A row longer than the others has an unquoted delimiter in it.
         self._max_cells = max(len(headings), min((len(cells) for _, cells in first_rows[start + 1 :]), default=0))
         while not headings[-1]:

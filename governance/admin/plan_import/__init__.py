@@ -1,0 +1,1 @@
+"""Admin views for importing plan actions."""

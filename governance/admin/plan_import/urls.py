@@ -1,0 +1,11 @@
+"""URLs under /admin/plan-import/."""
+
+from django.urls import path
+
+from governance.admin.plan_import import views
+
+app_name = "plan_import_admin"
+urlpatterns = [
+    path("<int:pk>/", views.upload, name="upload"),
+    path("template/", views.template, name="template"),
+]

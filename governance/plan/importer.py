@@ -1,0 +1,207 @@
+"""Read plan actions from a CSV file or Excel workbook and compare them with a year's plan. Nothing is saved here."""
+
+import re
+from collections import defaultdict
+from collections.abc import Iterable
+from dataclasses import dataclass, field
+from typing import IO, Any
+
+from django.utils.text import Truncator
+
+from governance.models import Person, PlanAction, PlanYear, Priority
+from governance.plan import selectors, validators
+from signpost.inputs import limits
+from signpost.inputs.exceptions import UnreadableInputError
+from signpost.tables.dates import parse_uk_date
+from signpost.tables.headings import normalise_heading
+from signpost.tables.reader import Row, Table, open_table
+
+# The first heading of each column is the one in the template.
+HEADINGS = {
+    "priority": ("Priority", "Priority number", "Priority no"),
+    "title": ("Action", "Title", "Action title"),
+    "description": ("Description", "Details", "Action description"),
+    "owner": ("Owner", "Action owner", "Lead"),
+    "owner_title": ("Responsible post or team", "Responsible post", "Post", "Team", "Owner title"),
+    "due_on": ("Due date", "Due", "Due on", "Deadline", "Target date"),
+}
+REQUIRED = ("priority", "title", "due_on")
+FIELD_BY_COLUMN = {
+    key: name
+    for name, headings in HEADINGS.items()
+    for column in map(normalise_heading, headings)
+    for key in (column, column.replace("_", ""))
+}
+PRIORITY_NUMBER = re.compile(r"(?:priority |p)?(\d{1,4})(?:\.0+)?(?:[.:)]?|[.:)]? (?:[-–] )?(?P<title>.+))")
+SPREADSHEET_ERROR = re.compile(r"#(N/A|REF!|VALUE!|NAME\?|DIV/0!|NUM!|NULL!|#+)")
+
+
+@dataclass(frozen=True, slots=True)
+class ImportedAction:
+    """A valid row. `values` leaves out empty cells, so they do not clear an existing action's fields."""
+
+    line: int
+    priority: Priority
+    values: dict[str, Any]
+    existing: PlanAction | None
+
+    @property
+    def changes(self) -> dict[str, Any]:
+        return {name: value for name, value in self.values.items() if getattr(self.existing, name, None) != value}
+
+    @property
+    def outcome(self) -> str:
+        if self.existing is None:
+            return "new"
+        return "changed" if self.changes else "unchanged"
+
+    @property
+    def changed_headings(self) -> list[str]:
+        return [HEADINGS[name][0] for name in self.changes]
+
+
+@dataclass(slots=True)
+class Preview:
+    """The result of reading a file. Any error stops the whole import. Warnings name what was not read."""
+
+    actions: list[ImportedAction] = field(default_factory=list)
+    errors: list[str] = field(default_factory=list)
+    warnings: list[str] = field(default_factory=list)
+
+    @property
+    def summary(self) -> str:
+        outcomes = [action.outcome for action in self.actions]
+        return ", ".join(f"{outcomes.count(outcome)} {outcome}" for outcome in ("new", "changed", "unchanged"))
+
+
+def read_actions(file: IO[bytes], year: PlanYear) -> Preview:
+    """Match rows to existing actions by priority and title. Raises UnreadableInputError if no row can be trusted."""
+    with open_table(file, expected=FIELD_BY_COLUMN) as table:
+        reader = _RowReader(year, _find_columns(table))
+        ignored = [
+            f"“{heading}”" if heading else f"column {position + 1} (no heading)"
+            for position, heading in enumerate(table.headings)
+            if table.columns[position] not in FIELD_BY_COLUMN
+        ]
+        if ignored:
+            reader.preview.warnings.append(f"These columns are ignored: {', '.join(ignored)}.")
+        if table.skipped_lines:
+            lines = ", ".join(map(str, table.skipped_lines))
+            reader.preview.warnings.append(f"These lines are above the headings and are ignored: {lines}.")
+        for count, row in enumerate(table, start=1):
+            if count > limits.MAX_PLAN_IMPORT_ROWS:
+                raise UnreadableInputError(f"The file has more than {limits.MAX_PLAN_IMPORT_ROWS:,} rows. Split it.")
+            reader.read(row)
+    if not (reader.preview.actions or reader.preview.errors):
+        raise UnreadableInputError("The file has headings but no actions.")
+    return reader.preview
+
+
+def _find_columns(table: Table) -> dict[str, int]:
+    positions: dict[str, int] = {}
+    for position, column in enumerate(table.columns):
+        if name := FIELD_BY_COLUMN.get(column):
+            if name in positions:
+                raise UnreadableInputError(
+                    f"The columns “{table.headings[positions[name]]}” and “{table.headings[position]}” mean the same "
+                    "thing. Remove or rename one."
+                )
+            positions[name] = position
+    if missing := [f"“{HEADINGS[name][0]}”" for name in REQUIRED if name not in positions]:
+        raise UnreadableInputError(f"These columns are missing: {', '.join(missing)}. Use the template’s headings.")
+    return positions
+
+
+def _match_key(text: str) -> str:
+    """Ignore case, spacing and punctuation, which change when text is retyped or pasted."""
+    return normalise_heading(text) or text
+
+
+def _quote(text: str) -> str:
+    return f"“{Truncator(text).chars(60)}”"
+
+
+def _index_people(people: Iterable[Person]) -> dict[str, list[Person]]:
+    index = defaultdict(list)
+    for person in people:
+        index[_match_key(person.name)].append(person)
+        if person.user:
+            index[person.user.email.casefold()].append(person)
+    return index
+
+
+class _RowReader:
+    def __init__(self, year: PlanYear, positions: dict[str, int]) -> None:
+        self.year, self.positions, self.preview = year, positions, Preview()
+        self.priorities = list(selectors.priorities(year))
+        self.people = _index_people(Person.objects.select_related("user"))
+        self.existing: dict[tuple[int, str], list[PlanAction]] = defaultdict(list)
+        for action in selectors.actions().filter(priority__year=year).select_related("owner"):
+            self.existing[action.priority_id, _match_key(action.title)].append(action)
+        self.first_lines: dict[tuple[int, str], int] = {}
+
+    def read(self, row: Row) -> None:
+        values, errors = {}, []
+        for name, position in self.positions.items():
+            try:
+                if (value := self._parse(name, row.cells[position], row.line)) is not None:
+                    values[name] = value
+            except ValueError as error:
+                errors.append(f"Line {row.line}, {HEADINGS[name][0]}: {error}")
+        if errors:
+            self.preview.errors += errors
+            return
+        priority = values.pop("priority")
+        key = priority.pk, _match_key(values["title"])
+        if (first := self.first_lines.setdefault(key, row.line)) != row.line:
+            self.preview.errors.append(f"Line {row.line} repeats the action on line {first}.")
+        elif len(self.existing[key]) > 1:
+            self.preview.errors.append(f"Line {row.line} matches more than one action in the plan. Rename one of them.")
+        else:
+            existing = next(iter(self.existing[key]), None)
+            self.preview.actions.append(ImportedAction(row.line, priority, values, existing))
+
+    def _parse(self, name: str, cell: str, line: int) -> Any:
+        """Return the cell's value, or None to leave the field alone. Raises ValueError."""
+        text = "\n".join(cell.splitlines()) if name == "description" else " ".join(cell.split())
+        if not text:
+            if name in REQUIRED:
+                raise ValueError("Enter a value.")
+            return None
+        if SPREADSHEET_ERROR.fullmatch(text):
+            raise ValueError(f"{_quote(text)} is a spreadsheet error. Enter the value.")
+        match name:
+            case "priority":
+                return self._find_priority(text)
+            case "owner":
+                return self._find_owner(text, line)
+            case "due_on":
+                due_on = parse_uk_date(text)
+                if errors := validators.validate_due_date(due_on, self.year):
+                    raise ValueError(f"{_quote(text)} is outside the plan’s year. {errors[0]}")
+                return due_on
+        max_length = getattr(PlanAction._meta.get_field(name), "max_length", None)
+        if max_length and len(text) > max_length:
+            raise ValueError(f"Use {max_length} characters or fewer.")
+        return text
+
+    def _find_priority(self, text: str) -> Priority:
+        numbered = PRIORITY_NUMBER.fullmatch(text.casefold())
+        for priority in self.priorities:
+            title = _match_key(priority.title)
+            if numbered and int(numbered[1]) == priority.number and _match_key(numbered["title"] or title) == title:
+                return priority
+        titled = [priority for priority in self.priorities if _match_key(priority.title) == _match_key(text)]
+        if len(titled) == 1:
+            return titled[0]
+        numbers = ", ".join(str(priority.number) for priority in self.priorities)
+        advice = f"Use one of these numbers: {numbers}." if numbers else "Add the priorities first."
+        raise ValueError(f"{_quote(text)} is not a priority in this plan. {advice}")
+
+    def _find_owner(self, text: str, line: int) -> Person | None:
+        matches = self.people.get(text.casefold() if "@" in text else _match_key(text), [])
+        if len(matches) == 1:
+            return matches[0]
+        problem = "matches more than one person" if matches else "is not in the list of people"
+        self.preview.warnings.append(f"Line {line}: the owner {_quote(text)} {problem}, and is ignored.")
+        return None

@@ -1,0 +1,122 @@
+from datetime import date
+from io import BytesIO
+
+import pytest
+from django.core.files.uploadedfile import SimpleUploadedFile
+from django.urls import reverse
+from openpyxl import Workbook
+
+from governance.documents.actions import editions
+from governance.exceptions import Refused
+from governance.models import Document, LedgerEntry, PlanAction
+from governance.plan.actions import content, imports, years
+from governance.plan.importer import read_actions
+from signpost.inputs.exceptions import UnreadableInputError
+from tests.factories import governance as making
+from tests.governance.support import officers
+
+HEADINGS = "Priority,Action,Due date,Owner,Description\n"
+
+
+@pytest.fixture(scope="module")
+def standing(once_a_module):
+    send = making.board()
+    document = editions.create_document(
+        title="Plan", slug="plan", kind=Document.Kind.ACTION_PLAN, overseen_by=send.body, by=making.BY
+    )
+    edition = editions.create_edition(document=document, slug="2026-27", title="Plan", by=making.BY)
+    year = years.create_year(edition=edition, start_year=2026, by=send.lead)
+    for title in ("School readiness", "Workforce strategy"):
+        content.add_priority(year=year, title=title, by=send.lead)
+    return {"send": send, "year": year}
+
+
+@pytest.fixture
+def year(beginning):
+    return beginning["year"]
+
+
+def csv_file(rows, headings=HEADINGS):
+    return BytesIO((headings + rows).encode())
+
+
+@pytest.mark.parametrize("cell", ["2", "Priority 2", "workforce strategy", "2. Workforce strategy"])
+def test_finds_a_priority_by_number_or_title(year, cell):
+    [action] = read_actions(csv_file(f"{cell},Train staff,01/02/2027"), year).actions
+    assert (action.priority.number, action.values["due_on"]) == (2, date(2027, 2, 1))
+
+
+@pytest.mark.parametrize(
+    ("row", "error"),
+    [
+        ("7,Train staff,01/02/2027", "Line 3, Priority"),
+        ("2.1,Train staff,01/02/2027", "Line 3, Priority"),
+        ("1. Workforce strategy,Train staff,01/02/2027", "Line 3, Priority"),
+        ("2,,01/02/2027", "Line 3, Action"),
+        ("2,#REF!,01/02/2027", "Line 3, Action"),
+        pytest.param(f"2,{'x' * 256},01/02/2027", "Line 3, Action", id="long"),
+        ("2,Train staff,02/13/2027", "Line 3, Due date"),
+        ("2,Train staff,01/09/2027", "Line 3, Due date"),
+        ("1,open a HUB,01/03/2027", "Line 3 repeats the action on line 2"),
+    ],
+)
+def test_a_bad_row_stops_the_import(send, year, row, error):
+    with pytest.raises(Refused, match=error):
+        imports.import_actions(year=year, file=csv_file(f"1,Open a hub,01/02/2027\n{row}"), by=send.lead)
+    assert not PlanAction.objects.exists()
+
+
+@pytest.mark.parametrize(
+    ("headings", "message"),
+    [
+        ("Priority,Action\n", "missing: “Due date”"),
+        ("Priority,Action,Due,Deadline\n", "same"),
+        (HEADINGS, "no actions"),
+    ],
+)
+def test_rejects_a_file_with_the_wrong_shape(year, headings, message):
+    with pytest.raises(UnreadableInputError, match=message):
+        read_actions(csv_file("", headings), year)
+
+
+def test_names_what_it_ignores(year):
+    file = csv_file("1,Open a hub,01/02/2027,Nobody Known,Green", "Our plan\nPriority,Action,Deadline,Owner,RAG\n")
+    columns, lines, owner = read_actions(file, year).warnings
+    assert "“RAG”" in columns
+    assert lines.endswith(": 1.")
+    assert "“Nobody Known”" in owner
+
+
+def test_a_second_import_changes_only_what_differs(send, year):
+    def run(row):
+        return imports.import_actions(year=year, file=csv_file(row), by=send.lead).actions[0].outcome
+
+    first = f"1,Open a hub,01/02/2027,{send.clerk.user.email},In the north"
+    assert run(first) == "new"
+    entries = LedgerEntry.objects.count()
+    assert (run(first), LedgerEntry.objects.count()) == ("unchanged", entries)
+
+    assert run("1,Open a hub,01/03/2027,,") == "changed"
+    action = PlanAction.objects.get()
+    assert (action.due_on, action.owner, action.description) == (date(2027, 3, 1), send.clerk, "In the north")
+
+
+def test_only_the_lead_officer_imports(send, year):
+    with pytest.raises(Refused, match="lead officer"):
+        imports.import_actions(year=year, file=csv_file("1,Open a hub,01/02/2027"), by=send.clerk)
+
+
+def test_a_workbook_with_the_templates_headings_is_previewed_and_then_imported(send, year):
+    lead, url = officers.signed_in(send.lead, role="Lead officer"), reverse("plan_import_admin:upload", args=[year.pk])
+    workbook, file = Workbook(), BytesIO()
+    workbook.active.append(lead.get(reverse("plan_import_admin:template")).content.decode("utf-8-sig").split(","))
+    workbook.active.append([2, "Train staff", "", send.chair.name, "Head of SEND", date(2027, 2, 1)])
+    workbook.save(file)
+
+    preview = lead.post(url, {"file": SimpleUploadedFile("actions.xlsx", file.getvalue())})
+    assert "1 February 2027" in preview.text
+    assert not PlanAction.objects.exists()
+
+    lead.post(url, {"confirm": "yes", **preview.context["confirm"].initial})
+    action = PlanAction.objects.get()
+    assert (action.reference, action.owner, action.owner_title) == ("2.1", send.chair, "Head of SEND")
