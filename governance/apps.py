@@ -13,14 +13,17 @@ class GovernanceConfig(AppConfig):
 
     def ready(self) -> None:
         from governance.checks import guards_stand
+        from governance.evidence.signal_handlers import copy_citations
         from governance.ledger import erasure_triggers
         from governance.ledger.actors import tell_sqlite
+        from governance.signals import priority_copied
         from signpost import reserved_urls
 
         checks.register(guards_stand, checks.Tags.database)
         reserved_urls.register()
         connection_created.connect(tell_sqlite)
         connection_created.connect(erasure_triggers.tell_sqlite)
+        priority_copied.connect(copy_citations)
         post_migrate.connect(_guard_the_record, sender=self)
         pre_delete.connect(_outlive_the_account, sender=settings.AUTH_USER_MODEL)
 

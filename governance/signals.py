@@ -5,3 +5,6 @@ from django.dispatch import Signal
 # Sent when a decision or an edition changes. `sender` is the model class and `pk` is the row's primary key.
 # Receivers run inside the transaction that makes the change, so their writes commit or roll back with it.
 record_changed = Signal()
+
+# Sent, in the same transaction, when a new plan year copies a priority. The arguments are `source`, `copy` and `by`.
+priority_copied = Signal()

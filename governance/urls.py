@@ -3,7 +3,7 @@ take the place of what the record says."""
 
 from django.urls import path, register_converter
 
-from governance.public.views import confirmations, decisions, documents, exports, meetings, workshops
+from governance.public.views import confirmations, decisions, documents, exports, meetings, scrutiny, workshops
 
 
 class Sha256:
@@ -40,6 +40,7 @@ urlpatterns = [
     path("decisions/<int:pk>/changes/", decisions.changes, name="decision-changes"),
     path("decisions/confirm/<int:number>/", confirmations.confirm, name="decision-confirm"),
     path("workshops/<int:pk>/", workshops.workshop, name="workshop"),
+    path("scrutiny/", scrutiny.index, name="scrutiny"),
     path("bodies/", meetings.bodies, name="bodies"),
     path("bodies/<slug:slug>/", meetings.body, name="body"),
     path("meetings/", meetings.meetings, name="meetings"),

@@ -48,6 +48,9 @@ def governance_urls() -> list[URLResolver]:
     return [
         path("governance/", include(admin_urls)),
         path("board-reports/", include("governance.admin.reports.urls")),
+        path("evidence/", include("governance.admin.evidence.urls")),
+        path("plan-import/", include("governance.admin.plan_import.urls")),
+        path("scrutiny/", include("governance.admin.scrutiny.urls")),
         path("workshops/", include("governance.admin.workshops.urls")),
     ]
 

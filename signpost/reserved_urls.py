@@ -25,7 +25,17 @@ logger = logging.getLogger(__name__)
 
 # The first path segment of every route in governance/urls.py.
 RESERVED_SEGMENTS = frozenset(
-    {"strategies", "decisions", "decisions.json", "decisions.csv", "bodies", "meetings", "forward-plan", "workshops"}
+    {
+        "strategies",
+        "decisions",
+        "decisions.json",
+        "decisions.csv",
+        "bodies",
+        "meetings",
+        "scrutiny",
+        "forward-plan",
+        "workshops",
+    }
 )
 
 

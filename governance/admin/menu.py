@@ -25,7 +25,11 @@ SCREENS = (
 )
 
 
-DELIVERY: tuple[tuple[str, str, str], ...] = (("Reports", "governance_reports:index", "doc-full"),)
+DELIVERY: tuple[tuple[str, str, str], ...] = (
+    ("Evidence", "evidence_admin:index", "doc-full"),
+    ("Scrutiny", "scrutiny_admin:index", "help"),
+    ("Reports", "governance_reports:index", "doc-full"),
+)
 COPRODUCTION: tuple[tuple[str, str, str], ...] = (("Workshops", "workshops_admin:index", "group"),)
 
 

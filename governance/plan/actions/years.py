@@ -10,6 +10,7 @@ from governance.models import Document, Edition, Person, PlanYear
 from governance.plan import selectors
 from governance.plan.actions import content
 from governance.plan.permissions import validate_plan_editor
+from governance.signals import priority_copied
 from governance.states import EditionState
 
 ABANDONED = (EditionState.WITHDRAWN, EditionState.REJECTED)
@@ -89,6 +90,7 @@ def _copy_plan(previous: PlanYear, year: PlanYear, by: Actor) -> None:
         priority = content.add_priority(
             year=year, number=old.number, title=old.title, description=old.description, origin=old.origin, by=by
         )
+        priority_copied.send(type(priority), source=old, copy=priority, by=by)
         for measure in selectors.measures(old):
             content.add_measure(
                 priority=priority, indicator=measure.indicator, baseline=measure.baseline, target=measure.target, by=by

@@ -8,9 +8,11 @@ from django.utils import timezone
 from governance.data_protection import retention
 from governance.exports import registry as export_registry
 from governance.meetings import papers
-from governance.models import AgendaItem, Attendance, Body, Decision, Meeting, Paper, Rectification
+from governance.models import CLOSED, AgendaItem, Attendance, Body, CallIn, Decision, Meeting, Paper, Rectification
 from governance.rules import attendance as attendance_rules
 from governance.rules import exempt_information
+from governance.scrutiny import selectors as scrutiny_selectors
+from governance.scrutiny.selectors import ScrutinyItem
 from governance.states import CALLED_OFF, HAS_MET, TO_COME, MeetingState
 
 # The agenda is public once its papers are. That of a meeting which took place is so in any case; that of one which was called
@@ -37,6 +39,7 @@ class PublicItem:
     is_withdrawn: bool
     # What was decided in private, with the part of it that anyone may read.
     in_part: tuple[Decision, ...]
+    scrutiny: tuple[ScrutinyItem, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,6 +50,7 @@ class MeetingPage:
     printed: tuple[tuple[str, str], ...]
     notes: tuple[Rectification, ...]
     removed_attendance: str
+    call_ins: tuple[CallIn, ...] = ()
 
     @property
     def is_to_come(self) -> bool:
@@ -78,7 +82,17 @@ def read(meeting: Meeting) -> MeetingPage:
         printed=tuple((kind, export_registry.KINDS[kind].title) for kind in export_registry.public(meeting)),
         notes=tuple(meeting.rectifications.for_the_public()),
         removed_attendance=retention.removed_attendance(meeting) if meeting.state in HAS_MET else "",
+        call_ins=_call_ins_heard(meeting) if meeting.state in HAS_MET else (),
     )
+
+
+def _call_ins_heard(meeting: Meeting) -> tuple[CallIn, ...]:
+    """Return the call-ins of public decisions that the meeting heard. None if any of its agenda was exempt.
+
+    A call-in is not linked to an agenda item, so it may have been the exempt one.
+    """
+    heard = meeting.call_ins.filter(decision__in=Decision.objects.open()).exclude(heard_at__items__access__in=CLOSED)
+    return tuple(heard.select_related("decision").for_the_public())
 
 
 def _items(meeting: Meeting) -> list[PublicItem]:
@@ -90,10 +104,17 @@ def _items(meeting: Meeting) -> list[PublicItem]:
     )
     if any(map(exempt_information.is_private, agenda)):
         decided += Decision.objects.open_in_part().filter(agenda_item__meeting=meeting)
-    return [_item(item, readable, promised, decided) for item in agenda]
+    scrutiny = scrutiny_selectors.list_meeting_items(meeting) if meeting.state in HAS_MET else []
+    return [_item(item, readable, promised, decided, scrutiny) for item in agenda]
 
 
-def _item(item: AgendaItem, readable: list[Paper], promised: list[Paper], decided: list[Decision]) -> PublicItem:
+def _item(
+    item: AgendaItem,
+    readable: list[Paper],
+    promised: list[Paper],
+    decided: list[Decision],
+    scrutiny: list[ScrutinyItem],
+) -> PublicItem:
     private = exempt_information.is_private(item)
     made = tuple(each for each in decided if each.agenda_item_id == item.pk)
     to_follow = [each.title for each in promised if each.agenda_item_id == item.pk and papers.is_to_follow(each)]
@@ -111,6 +132,7 @@ def _item(item: AgendaItem, readable: list[Paper], promised: list[Paper], decide
         exclusion=item.exclusion_resolution if private else "",
         is_withdrawn=item.is_withdrawn,
         in_part=made if private else (),
+        scrutiny=tuple(each for each in scrutiny if each.action.agenda_item_id == item.pk),
     )
 
 

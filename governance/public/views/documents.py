@@ -7,6 +7,7 @@ from django.views.decorators.http import require_safe
 from governance.approvals import selectors as approval_selectors
 from governance.documents import approval_status
 from governance.documents import selectors as document_selectors
+from governance.evidence import selectors as evidence_selectors
 from governance.files import storage
 from governance.ledger import visibility
 from governance.models import Document, Edition, KeptFile, PinnedFile
@@ -46,7 +47,14 @@ def edition(request: HttpRequest, document: str, edition: str) -> HttpResponse:
     if found is None:
         raise Http404
     route = public_selectors.route_of(found.edition, found)
-    return render(request, "governance/documents/edition.html", {"public": found, "route": route})
+    kind = None if found.edition.is_withheld else found.edition.document.kind
+    context = {
+        "public": found,
+        "route": route,
+        "findings": evidence_selectors.list_findings(found.edition) if kind == Document.Kind.JSNA else (),
+        "judgements": evidence_selectors.list_judgements(found.edition) if kind == Document.Kind.SEF else (),
+    }
+    return render(request, "governance/documents/edition.html", context)
 
 
 @require_safe

@@ -41,6 +41,7 @@ PUBLIC = [
     "/decisions/4/",
     "/decisions/4/text/",
     "/meetings/",
+    "/scrutiny/",
 ]
 
 # Pages laid out like one of those, which have other things to say: where there is room for more than a phone shows, they
@@ -65,6 +66,7 @@ ALIKE = [
     "/local-offer/services/straight-answers-free-independent-advice-about-send/",
     "/local-offer/services/applepip-childminding/",
     "/strategies/action-plan/",
+    "/strategies/jsna/2024/",
     "/strategies/sef/2024/",
     "/decisions/1/",
 ]

@@ -1,0 +1,1 @@
+"""Admin views for findings, judgements, inspection criteria, national documents and citations."""

@@ -1,0 +1,112 @@
+"""Forms for recording evidence and linking it to a priority."""
+
+from typing import Any
+
+from django import forms
+from django.db.models import Q
+from django.utils import timezone
+
+from governance.admin.forms.base import ActForm, AsItStandsForm
+from governance.admin.forms.fields import lines, offer
+from governance.evidence import actions
+from governance.models import Edition, Finding, Indicator, InspectionCriterion, Judgement, NationalDocument, Priority
+from governance.models.redaction.reader import keeps_back, kept_back
+from governance.states import EditionState
+
+ENDED = (EditionState.SUPERSEDED, EditionState.LAPSED, EditionState.WITHDRAWN, EditionState.REJECTED)
+
+
+class FindingForm(ActForm):
+    title = forms.CharField(max_length=255, widget=lines(2), label="Finding", help_text="One sentence.")
+    detail = forms.CharField(required=False, widget=lines(4))
+    indicators = forms.ModelMultipleChoiceField(
+        Indicator.objects.all(), required=False, widget=forms.CheckboxSelectMultiple, label="Indicators that show this"
+    )
+
+    def choose(self, about: Finding | None) -> None:
+        if about:
+            cited = list(about.indicator_links.filter(is_removed=False).values_list("indicator", flat=True))
+            self.initial.update(title=about.title, detail=about.detail, indicators=cited)
+
+
+class JudgementForm(AsItStandsForm):
+    rating = forms.ChoiceField(choices=Judgement.Rating, widget=forms.RadioSelect, label="Judgement")
+    reasons = forms.CharField(widget=lines(5))
+
+
+class CriterionForm(AsItStandsForm):
+    number = forms.IntegerField(min_value=1, max_value=999)
+    title = forms.CharField(
+        max_length=255,
+        widget=lines(2),
+        label="Criterion",
+        help_text="The wording also appears beside earlier judgements. If the meaning changes, add a new criterion.",
+    )
+
+    def clean_number(self) -> int:
+        number: int = self.cleaned_data["number"]
+        criterion: InspectionCriterion | None = self.about if self.about.pk else None
+        if errors := actions.validate_criterion_number(number=number, criterion=criterion):
+            raise forms.ValidationError(errors[0], code="duplicate")
+        return number
+
+
+class NationalDocumentForm(AsItStandsForm):
+    title = forms.CharField(max_length=255)
+    publisher = forms.CharField(max_length=200)
+    published_year = forms.IntegerField(min_value=1900, label="Year published")
+    source_url = forms.URLField(max_length=500, required=False, assume_scheme="https", label="Link")
+    superseded_by = forms.ModelChoiceField(
+        NationalDocument.objects.none(), required=False, empty_label="Not superseded"
+    )
+
+    def choose(self, about: NationalDocument) -> None:
+        super().choose(about)
+        offer(self, "superseded_by", NationalDocument.objects.filter(is_removed=False).exclude(pk=about.pk or 0))
+
+    def clean_published_year(self) -> int:
+        year: int = self.cleaned_data["published_year"]
+        if year > timezone.localdate().year:
+            raise forms.ValidationError("The year cannot be in the future.", code="future")
+        return year
+
+
+class RemoveForm(ActForm):
+    def choose(self, about: Any) -> None:
+        effect = (
+            "Judgements already made against it will still be shown."
+            if isinstance(about, InspectionCriterion)
+            else "It will also be removed from any priority that cites it."
+        )
+        self.says = f"{effect} The audit trail keeps a copy."
+
+
+class EvidenceField(forms.ModelMultipleChoiceField):
+    widget = forms.CheckboxSelectMultiple
+
+    def label_from_instance(self, item: Any) -> str:
+        if isinstance(item, NationalDocument):
+            return f"{item} ({item.published_year}{', superseded' if item.superseded_by_id else ''})"
+        state = "" if item.edition.state == EditionState.IN_FORCE else f", {item.edition.get_state_display().lower()}"
+        return keeps_back(f"edition:{item.edition_id}") or f"{item} ({item.edition}{state})"
+
+
+class CitationsForm(ActForm):
+    says = "Evidence from a draft appears on the public page once that edition is in force."
+
+    finding = EvidenceField(Finding.objects.none(), required=False, label="JSNA findings")
+    judgement = EvidenceField(Judgement.objects.none(), required=False, label="Self-evaluation judgements")
+    national_document = EvidenceField(NationalDocument.objects.none(), required=False, label="National documents")
+
+    def choose(self, about: Priority) -> None:
+        citations = list(about.citations.filter(is_removed=False).values(*self.fields))
+        self.initial = {name: [each[name] for each in citations if each[name]] for name in self.fields}
+        current = Q(edition__in=Edition.objects.exclude(state__in=ENDED).exclude(kept_back("edition")))
+        for name, model in (("finding", Finding), ("judgement", Judgement)):
+            # Superseded evidence is offered only while it is cited, so that saving does not drop it unseen.
+            choices = model.objects.filter(current | Q(pk__in=self.initial[name]), is_removed=False)
+            offer(self, name, choices.select_related())
+        offer(self, "national_document", NationalDocument.objects.filter(is_removed=False))
+
+    def clean(self) -> dict[str, Any]:
+        return {"evidence": [item for chosen in self.cleaned_data.values() for item in chosen]}

@@ -1,0 +1,1 @@
+"""Admin views for scrutiny questions and recommendations."""

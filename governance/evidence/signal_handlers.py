@@ -1,0 +1,12 @@
+"""Carry a priority's evidence into the next year's plan."""
+
+from typing import Any
+
+from governance.evidence import actions
+from governance.ledger.actors import Actor
+from governance.models import Priority
+
+
+def copy_citations(*, source: Priority, copy: Priority, by: Actor, **kwargs: Any) -> None:
+    cited = (citation.cited for citation in source.citations.filter(is_removed=False))
+    actions.set_citations(priority=copy, evidence=[item for item in cited if item], by=by)

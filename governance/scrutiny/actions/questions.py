@@ -1,0 +1,109 @@
+"""Record scrutiny's questions and the responses, and link a question or recommendation to a plan action."""
+
+from datetime import date
+
+from django.utils import timezone
+
+from governance import permissions
+from governance.exceptions import refuse_for
+from governance.ledger import chain
+from governance.models import AgendaItem, Body, LegalKind, MeetingAction, Person, PlanAction, Post, ScrutinyDetail
+from governance.rules import agenda, double_submit, terms_of_reference
+from governance.scrutiny import selectors
+from governance.states import HAS_MET
+from signpost.dates import format_date
+
+
+def record_question(
+    *, agenda_item: AgendaItem, text: str, put_to: str, by: Person, due_on: date | None = None, response: str = ""
+) -> MeetingAction:
+    """Record a question put to a post or organisation.
+
+    A question answered at the meeting is closed at once. Any other stays in the board's action log until it closes it.
+    """
+    with chain.writing():
+        meeting = agenda_item.meeting
+        errors = validate_question(agenda_item=agenda_item, by=by)
+        errors += validate_deadline(agenda_item=agenda_item, due_on=due_on, response=response)
+        if not (text.strip() and put_to.strip()):
+            errors.append("Enter the question and who it was put to.")
+        refuse_for(errors)
+        question = MeetingAction(
+            body=meeting.body, agenda_item=agenda_item, text=text, owner_title=put_to, due_on=due_on
+        )
+        if response.strip():
+            question.answer, question.answered_on = response, timezone.localdate(meeting.starts_at)
+            question.state, question.closed_at_meeting = MeetingAction.State.DONE, meeting
+        refuse_for(double_submit.refusals(question))
+        chain.keep(question, action="action.asked", by=by)
+        chain.keep(ScrutinyDetail(meeting_action=question, is_question=True), action="scrutinydetail.created", by=by)
+        return question
+
+
+def validate_question(*, agenda_item: AgendaItem, by: Person) -> list[str]:
+    meeting = agenda_item.meeting
+    terms = terms_of_reference.in_force(meeting.body, timezone.localdate(meeting.starts_at))
+    if terms is None or terms.legal_kind != LegalKind.SCRUTINY:
+        return [f"The {meeting.body} is not a scrutiny board."]
+    errors = _validate_board_officer(meeting.body, by) + agenda.refusals(agenda_item)
+    if meeting.state not in HAS_MET:
+        errors.append("Mark the meeting as held before you record its questions.")
+    return errors
+
+
+def validate_deadline(*, agenda_item: AgendaItem, due_on: date | None, response: str) -> list[str]:
+    met_on = timezone.localdate(agenda_item.meeting.starts_at)
+    if due_on is None:
+        return [] if response.strip() else ["Enter a deadline, or the response that was given at the meeting."]
+    return [f"The deadline must be on or after {format_date(met_on)}."] if due_on < met_on else []
+
+
+def record_response(*, question: MeetingAction, answer: str, answered_on: date, by: Person) -> MeetingAction:
+    """Record or correct the response to a question."""
+    with chain.writing():
+        question = MeetingAction.objects.get(pk=question.pk)
+        refuse_for(
+            validate_response(question=question, by=by)
+            or validate_response_date(question=question, answered_on=answered_on)
+            or ([] if answer.strip() else ["Enter the response."])
+        )
+        question.answer, question.answered_on = answer, answered_on
+        return chain.keep(question, action="action.answered", by=by)
+
+
+def validate_response(*, question: MeetingAction, by: Person) -> list[str]:
+    if not ScrutinyDetail.objects.filter(meeting_action=question, is_question=True).exists():
+        return ["This is not a scrutiny question."]
+    return _validate_board_officer(question.body, by)
+
+
+def validate_response_date(*, question: MeetingAction, answered_on: date) -> list[str]:
+    asked_on = timezone.localdate(question.agenda_item.meeting.starts_at) if question.agenda_item else date.min
+    if asked_on <= answered_on <= timezone.localdate():
+        return []
+    return [f"The date must be between {format_date(asked_on)} and today."]
+
+
+def link_plan_action(*, action: MeetingAction, plan_action: PlanAction | None, by: Person) -> ScrutinyDetail:
+    """Set or clear the plan action that followed from a question or recommendation."""
+    with chain.writing():
+        errors = validate_link(action=action, by=by)
+        if plan_action and plan_action.is_removed:
+            errors.append("That action has been removed from the plan.")
+        refuse_for(errors)
+        detail = ScrutinyDetail.objects.filter(meeting_action=action).first() or ScrutinyDetail(meeting_action=action)
+        detail.plan_action = plan_action
+        return chain.keep(detail, action="scrutinydetail.linked", by=by)
+
+
+def validate_link(*, action: MeetingAction, by: Person) -> list[str]:
+    if not MeetingAction.objects.filter(selectors.FROM_SCRUTINY, pk=action.pk).exists():
+        return ["This is not a scrutiny question or recommendation."]
+    return permissions.validate_partnership_officer(by)
+
+
+def _validate_board_officer(body: Body, by: Person) -> list[str]:
+    today = timezone.localdate()
+    if any(permissions.holds(by, post=post, body=body, on=today) for post in (Post.CLERK, Post.SCRUTINY_OFFICER)):
+        return []
+    return [f"Only the clerk or scrutiny officer of the {body} can do this."]

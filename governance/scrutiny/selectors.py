@@ -1,0 +1,65 @@
+"""Read scrutiny's questions and recommendations, with their responses and the plan actions that followed."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+
+from django.db.models import Q, QuerySet
+from django.utils import timezone
+
+from governance.models import Meeting, MeetingAction, PlanAction
+from governance.plan.selectors import approved_years
+
+FROM_SCRUTINY = Q(asked_of__isnull=False) | Q(scrutiny__is_question=True)
+
+
+@dataclass(frozen=True, slots=True)
+class ScrutinyItem:
+    """A question or a recommendation."""
+
+    action: MeetingAction
+    plan_action: PlanAction | None
+
+    @property
+    def is_question(self) -> bool:
+        return self.action.asked_of_id is None
+
+    @property
+    def kind(self) -> str:
+        return "Question" if self.is_question else "Recommendation"
+
+    @property
+    def status(self) -> str:
+        action = self.action
+        if action.answered_on:
+            return "Answered"
+        if action.state != MeetingAction.State.OPEN:
+            return "Closed without a response"
+        return "Overdue" if action.due_on and action.due_on < timezone.localdate() else "Awaiting response"
+
+
+def list_actions(*, public: bool) -> QuerySet[MeetingAction]:
+    """Return the questions and recommendations, latest meeting first. `public` leaves out those from exempt items."""
+    actions = MeetingAction.objects.public() if public else MeetingAction.objects.all()
+    return (
+        actions.filter(FROM_SCRUTINY)
+        .select_related("agenda_item__meeting__body", "scrutiny__plan_action__priority__year")
+        .order_by("-agenda_item__meeting__starts_at", "agenda_item__number", "pk")
+    )
+
+
+def list_meeting_items(meeting: Meeting) -> list[ScrutinyItem]:
+    return build_items(list_actions(public=True).filter(agenda_item__meeting=meeting), public=True)
+
+
+def build_items(actions: Iterable[MeetingAction], *, public: bool) -> list[ScrutinyItem]:
+    """Pair each action with its plan action. `public` leaves out a plan action whose plan is not public."""
+    pairs = [(action, _get_plan_action(action)) for action in actions]
+    if public and any(linked for _, linked in pairs):
+        years = {year.pk for year in approved_years()}
+        pairs = [(action, linked if linked and linked.priority.year_id in years else None) for action, linked in pairs]
+    return [ScrutinyItem(action, linked) for action, linked in pairs]
+
+
+def _get_plan_action(action: MeetingAction) -> PlanAction | None:
+    linked = action.scrutiny.plan_action if hasattr(action, "scrutiny") else None
+    return linked if linked and not linked.is_removed else None

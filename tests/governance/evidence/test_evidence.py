@@ -1,0 +1,179 @@
+from datetime import date
+
+import pytest
+from django.urls import reverse
+
+from governance.documents.actions import editions
+from governance.evidence import actions, selectors
+from governance.exceptions import Refused
+from governance.imports.actions import historic
+from governance.models import Document, Indicator, InspectionCriterion, Judgement, Withholding
+from governance.plan.actions import content, years
+from governance.redaction import actions as redaction_actions
+from governance.states import EditionState
+from tests.factories import governance as making
+from tests.governance.support import officers
+
+BY = making.BY
+
+
+def create_document(board, kind):
+    return editions.create_document(title=kind.label, slug=kind.value, kind=kind, overseen_by=board.body, by=BY)
+
+
+def import_edition(document, slug, state=EditionState.IN_FORCE, **details):
+    return historic.import_edition(
+        document=document, slug=slug, title=f"{document.slug} {slug}", state=state, source="A paper", by=BY, **details
+    )
+
+
+@pytest.fixture(scope="module")
+def standing(once_a_module):
+    send = making.board()
+    needs = create_document(send, Document.Kind.JSNA)
+    plan = import_edition(create_document(send, Document.Kind.ACTION_PLAN), "2024-25")
+    year = years.create_year(edition=plan, start_year=2024, by=BY)
+    return {
+        "send": send,
+        "old_jsna": import_edition(needs, "2022", EditionState.SUPERSEDED, effective_on=date(2022, 6, 1)),
+        "jsna": import_edition(needs, "2024", effective_on=date(2024, 6, 1)),
+        "sef": import_edition(create_document(send, Document.Kind.SEF), "2024"),
+        "priority": content.add_priority(year=year, title="Workforce", by=BY),
+        "criterion": actions.save_criterion(number=99, title="Help arrives on time", by=BY),
+    }
+
+
+@pytest.fixture
+def jsna(beginning):
+    return beginning["jsna"]
+
+
+@pytest.fixture
+def priority(beginning):
+    return beginning["priority"]
+
+
+@pytest.fixture
+def finding(jsna, priority):
+    saved = actions.save_finding(edition=jsna, title="Demand is rising", by=BY)
+    actions.set_citations(priority=priority, evidence=[saved], by=BY)
+    return saved
+
+
+@pytest.fixture
+def lead(send):
+    return officers.signed_in(send.lead, role="Lead officer")
+
+
+def test_default_criteria_do_not_overwrite_a_sites_list(beginning):
+    before = list(InspectionCriterion.objects.all())
+    actions.create_default_criteria(by=BY)
+    assert list(InspectionCriterion.objects.all()) == before
+
+
+def test_only_the_lead_officer_adds_findings_and_only_to_a_jsna(send, jsna, beginning):
+    with pytest.raises(Refused, match="lead officer"):
+        actions.save_finding(edition=jsna, title="Demand is rising", by=send.clerk)
+    with pytest.raises(Refused, match="JSNA"):
+        actions.save_finding(edition=beginning["sef"], title="Demand is rising", by=send.lead)
+
+
+def test_a_finding_is_published_with_its_public_indicators(lead, client, jsna):
+    shown, hidden, dropped = (
+        making.slip_in(Indicator(slug=slug, title=slug, is_public=slug != "private-series"))
+        for slug in ("public-series", "private-series", "dropped-series")
+    )
+    data = {"title": "Demand <is> rising", "indicators": [shown.pk, hidden.pk, dropped.pk]}
+    lead.post(reverse("evidence_admin:finding_add", args=[jsna.pk]), data)
+    edit_url = reverse("evidence_admin:finding_edit", args=[jsna.pk, jsna.findings.get().pk])
+    assert (
+        "Demand &lt;is&gt; rising"
+        in lead.post(edit_url, data | {"indicators": [shown.pk, hidden.pk]}, follow=True).text
+    )
+
+    page = client.get(jsna.get_absolute_url()).text
+    assert "Demand &lt;is&gt; rising" in page
+    assert shown.get_absolute_url() in page
+    assert "private-series" not in page
+    assert "dropped-series" not in page
+
+
+def test_a_second_judgement_replaces_the_first(lead, client, beginning):
+    sef = beginning["sef"]
+    url = reverse("evidence_admin:judgement", args=[sef.pk, beginning["criterion"].pk])
+    lead.post(url, {"rating": Judgement.Rating.STRENGTH, "reasons": "Waits are short."})
+    assert lead.post(
+        url, {"rating": Judgement.Rating.IMPROVE, "reasons": "Waits are long."}, follow=True
+    ).redirect_chain
+
+    page = client.get(sef.get_absolute_url()).text
+    assert "Area for improvement" in page
+    assert "Waits are short." not in page
+    assert sef.judgements.get().history.count() == 2
+
+
+def test_an_officer_links_evidence_and_the_priority_page_says_what_is_superseded(
+    lead, client, beginning, priority, finding
+):
+    old = actions.save_finding(edition=beginning["old_jsna"], title="Demand is flat", by=BY)
+    actions.set_citations(priority=priority, evidence=[old], by=BY)
+    url = reverse("evidence_admin:citations", args=[priority.pk])
+
+    assert "Cites superseded evidence" in lead.post(url, {"finding": [old.pk, finding.pk]}, follow=True).text
+    page = client.get(priority.get_absolute_url()).text
+    assert finding.get_absolute_url() in page
+    assert page.count("This evidence has been replaced by") == 1
+
+    lead.post(url, {})
+    assert selectors.get_priority_evidence(priority) == []
+
+
+def test_evidence_is_superseded_only_from_the_day_of_the_next_edition(beginning, jsna, priority):
+    old = actions.save_finding(edition=beginning["old_jsna"], title="Demand is flat", by=BY)
+    actions.set_citations(priority=priority, evidence=[old], by=BY)
+
+    [before] = selectors.get_priority_evidence(priority, date(2024, 5, 31))
+    [after] = selectors.get_priority_evidence(priority, date(2024, 6, 1))
+    assert (before.is_superseded, after.is_superseded, after.replacement_title) == (False, True, jsna.title)
+
+
+def test_a_national_document_can_be_superseded_by_a_later_one(lead, priority):
+    details = {"publisher": "Department for Education", "by": BY}
+    review = actions.save_national_document(title="Review", published_year=2022, **details)
+    plan = actions.save_national_document(title="Plan", published_year=2023, **details)
+    actions.set_citations(priority=priority, evidence=[review], by=BY)
+    url = reverse("evidence_admin:national_document_edit", args=[review.pk])
+    data = {"title": "Review", "publisher": "DfE", "published_year": 2022, "superseded_by": plan.pk}
+
+    assert lead.post(url, data | {"published_year": 2024}).status_code == 422
+    lead.post(url, data)
+    assert selectors.get_priority_evidence(priority)[0].replacement_title == "Plan"
+
+
+def test_evidence_from_a_draft_is_not_public(send, jsna, priority):
+    draft = editions.create_edition(document=jsna.document, slug="2026", title="Draft", by=send.lead)
+    unpublished = actions.save_finding(edition=draft, title="Not agreed yet", by=BY)
+    actions.set_citations(priority=priority, evidence=[unpublished], by=BY)
+    assert selectors.get_priority_evidence(priority) == []
+
+
+def test_withholding_an_edition_hides_its_findings(client, monitoring, jsna, priority, finding):
+    redaction_actions.withhold(subject=jsna, ground=Withholding.Ground.PERSONAL, by=monitoring)
+    assert selectors.get_priority_evidence(priority) == []
+    assert finding.title not in client.get(jsna.get_absolute_url()).text
+
+
+def test_removing_a_finding_removes_its_citations(lead, jsna, priority, finding):
+    lead.post(reverse("evidence_admin:remove_finding", args=[finding.pk]))
+    assert not selectors.list_findings(jsna)
+    assert selectors.get_priority_evidence(priority) == []
+
+
+def test_a_new_year_keeps_the_evidence(send, priority, finding):
+    year = years.start_year(document=priority.year.edition.document, start_year=2025, by=send.lead)
+    assert year.priorities.get().citations.get().finding == finding
+
+
+def test_a_criterion_number_is_used_once(lead):
+    response = lead.post(reverse("evidence_admin:criterion_add"), {"number": 99, "title": "Another"})
+    assert response.context["form"].has_error("number", "duplicate")
