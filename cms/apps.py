@@ -8,7 +8,7 @@ class CmsConfig(AppConfig):
     def ready(self) -> None:
         from cms.accounts import signal_handlers as account_signal_handlers
         from cms.admin import csp_choosers, spreadsheet_exports
-        from cms.integrations import council_area, decision_search, letterhead, report_approval
+        from cms.integrations import council_area, decision_search, letterhead, plan_listings, report_approval
         from signpost import sqlite_lookups
 
         csp_choosers.replace()
@@ -17,5 +17,6 @@ class CmsConfig(AppConfig):
         council_area.register()
         decision_search.register()
         letterhead.register_site()
+        plan_listings.register()
         report_approval.register()
         account_signal_handlers.connect()

@@ -2,8 +2,9 @@
 take the place of what the record says."""
 
 from django.urls import path, register_converter
+from django.urls.converters import StringConverter
 
-from governance.public.views import confirmations, decisions, documents, exports, meetings, scrutiny, workshops
+from governance.public.views import confirmations, decisions, documents, exports, meetings, plan, scrutiny, workshops
 
 
 class Sha256:
@@ -18,7 +19,12 @@ class Sha256:
         return value
 
 
+class AcademicYear(StringConverter):
+    regex = "[0-9]{4}-[0-9]{2}"
+
+
 register_converter(Sha256, "sha256")
+register_converter(AcademicYear, "academic_year")
 
 app_name = "governance"
 urlpatterns = [
@@ -41,6 +47,9 @@ urlpatterns = [
     path("decisions/confirm/<int:number>/", confirmations.confirm, name="decision-confirm"),
     path("workshops/<int:pk>/", workshops.workshop, name="workshop"),
     path("scrutiny/", scrutiny.index, name="scrutiny"),
+    path("plan/", plan.current, name="plan"),
+    path("plan/<academic_year:year>/", plan.year, name="plan_year"),
+    path("plan/<academic_year:year>/<int:number>/", plan.priority, name="plan_priority"),
     path("bodies/", meetings.bodies, name="bodies"),
     path("bodies/<slug:slug>/", meetings.body, name="body"),
     path("meetings/", meetings.meetings, name="meetings"),

@@ -14,6 +14,7 @@ from wagtail_modeladmin.options import modeladmin_register
 
 from governance.admin import menu
 from governance.admin import urls as admin_urls
+from governance.admin.plan import owner_views
 from governance.admin.views import dashboard
 from governance.admin.viewsets import BodyAdmin, DecisionAdmin, PersonAdmin, RouteAdmin, RouteStageAdmin
 from governance.documents import attachments, permissions
@@ -27,6 +28,7 @@ for register in (BodyAdmin, PersonAdmin, DecisionAdmin, RouteAdmin, RouteStageAd
     modeladmin_register(register)
 
 hooks.register("construct_homepage_panels", dashboard.add_due_panel)
+hooks.register("construct_homepage_panels", owner_views.add_my_actions_panel)
 hooks.register("before_serve_document", attachments.keep_from_others)
 hooks.register("register_page_header_buttons", menu.edition_button)
 hooks.register("register_admin_menu_item", menu.delivery_menu)
@@ -51,6 +53,7 @@ def governance_urls() -> list[URLResolver]:
         path("evidence/", include("governance.admin.evidence.urls")),
         path("plan-import/", include("governance.admin.plan_import.urls")),
         path("scrutiny/", include("governance.admin.scrutiny.urls")),
+        path("plan/", include("governance.admin.plan.urls")),
         path("workshops/", include("governance.admin.workshops.urls")),
     ]
 

@@ -1,12 +1,16 @@
 """The kinds of document that boards decide on: one page an edition, all written in the same way."""
 
+from typing import Any
+
 from django.db import models
+from django.utils.safestring import SafeString
 from wagtail.admin.panels import FieldPanel
 from wagtail.fields import StreamField
 
 from cms.blocks import GOVERNED_TEXT
 from governance.documents.pages import GovernedPage
 from governance.models import Document
+from governance.plan import snapshot
 
 
 class EditionPage(GovernedPage):
@@ -51,10 +55,23 @@ class SelfEvaluationPage(EditionPage):
 
 
 class ActionPlanPage(EditionPage):
+    """The page's text, followed by the priorities, actions and targets of its plan year if it has one."""
+
     document_kind = Document.Kind.ACTION_PLAN
+    pinned_schema = 2
 
     class Meta:
         verbose_name = "action plan"
+
+    def pinned_content(self) -> dict[str, Any]:
+        plan = snapshot.plan_content(self.pk)
+        return super().pinned_content() | ({"plan": plan} if plan else {})
+
+    def readable_html(self) -> SafeString:
+        return super().readable_html() + snapshot.plan_html(self.pk)
+
+    def faults(self) -> list[str]:
+        return snapshot.validate_plan(self.pk) or super().faults()
 
 
 class LocalOfferReportPage(EditionPage):

@@ -97,7 +97,8 @@ def show(
 ) -> HttpResponse:
     """One screen, with the way back above it. The desk is where every way begins."""
     desk = reverse("governance_admin:desk")
-    way = [("Governance", "")] if request.path == desk else [("Governance", desk), *crumbs, (title, "")]
+    root = ("Governance", desk) if may_see(request.user) else ("Home", reverse("wagtailadmin_home"))
+    way = [("Governance", "")] if request.path == desk else [root, *crumbs, (title, "")]
     items = [{"label": label, "url": url} for label, url in way]
     context |= {"header_title": title, "breadcrumbs_items": items, "header_icon": "clipboard-list"}
     return render(request, f"governance/admin/{template}.html", context, status=status)

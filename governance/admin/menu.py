@@ -10,6 +10,7 @@ from wagtail.admin.widgets import Button
 from wagtail.models import Page
 
 from governance.admin.base import may_see
+from governance.admin.plan import owner_views
 from governance.admin.views import my_papers
 from governance.models import Edition
 
@@ -26,6 +27,7 @@ SCREENS = (
 
 
 DELIVERY: tuple[tuple[str, str, str], ...] = (
+    ("Action plan", "plan_admin:index", "tasks"),
     ("Evidence", "evidence_admin:index", "doc-full"),
     ("Scrutiny", "scrutiny_admin:index", "help"),
     ("Reports", "governance_reports:index", "doc-full"),
@@ -45,6 +47,11 @@ class GovernanceMenuItem(MenuItem):
         return may_see(request.user)
 
 
+class MyPlanActionsMenuItem(MenuItem):
+    def is_shown(self, request: HttpRequest) -> bool:
+        return owner_views.may_own_actions(request.user)
+
+
 def governance_menu() -> SubmenuMenuItem:
     items = _items(SCREENS)
     own = reverse("governance_admin:own-papers")
@@ -53,7 +60,10 @@ def governance_menu() -> SubmenuMenuItem:
 
 
 def delivery_menu() -> SubmenuMenuItem:
-    return SubmenuMenuItem("Delivery", Menu(items=_items(DELIVERY)), name="delivery", icon_name="tasks", order=151)
+    mine = MyPlanActionsMenuItem(owner_views.TITLE, reverse("plan_admin:my-actions"), icon_name="user")
+    return SubmenuMenuItem(
+        "Delivery", Menu(items=[*_items(DELIVERY), mine]), name="delivery", icon_name="tasks", order=151
+    )
 
 
 def coproduction_menu() -> SubmenuMenuItem:

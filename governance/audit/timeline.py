@@ -417,6 +417,11 @@ def of_record(row: Model) -> list[Line]:
     return _of(row) if type(row) in ledger_registry.entered() else record_history.lines(row)
 
 
+def of_rows(*rows: Model) -> list[Line]:
+    """Return the combined history of several rows, oldest first."""
+    return _of(*rows)
+
+
 def _of(*rows: Model) -> list[Line]:
     return sentences(_about(*rows).order_by("seq"))
 

@@ -8,6 +8,7 @@ from django.db.models import Exists, Max, Model, OuterRef, Q, QuerySet, Subquery
 
 from governance.models import (
     AgendaItem,
+    Ambition,
     CallIn,
     Condition,
     Consultation,
@@ -24,7 +25,9 @@ from governance.models import (
     Judgement,
     KeptFile,
     LedgerEntry,
+    Measure,
     MeetingAction,
+    Milestone,
     Minutes,
     Override,
     OverrideProposal,
@@ -32,6 +35,10 @@ from governance.models import (
     Passage,
     Pin,
     PinnedFile,
+    PlanAction,
+    PlanYear,
+    Priority,
+    ProgressUpdate,
     Rectification,
     ScrutinyDetail,
     Submission,
@@ -96,6 +103,13 @@ PRIVATE_TEXTS: dict[type[Model], tuple[str, str]] = {
     Engagement: ("edition__passages__submissions", ""),
     FeedbackTheme: ("edition__passages__submissions", ""),
     EngagementGap: ("edition__passages__submissions", ""),
+    PlanYear: ("edition__passages__submissions", ""),
+    Ambition: ("year__edition__passages__submissions", ""),
+    Priority: ("year__edition__passages__submissions", ""),
+    PlanAction: ("priority__year__edition__passages__submissions", ""),
+    Measure: ("priority__year__edition__passages__submissions", ""),
+    Milestone: ("action__priority__year__edition__passages__submissions", ""),
+    ProgressUpdate: ("action__priority__year__edition__passages__submissions", ""),
     Document: ("editions__passages__submissions", ""),
 }
 # What says a text as a body changed it, or as it meets a condition, with the way to that text. No body has it before it.

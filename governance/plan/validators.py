@@ -1,16 +1,16 @@
 """Rules for single values, shared by the actions and by the forms that show them beside a field."""
 
 from datetime import date
+from decimal import Decimal
 
 from django.core.exceptions import ValidationError
 from django.db.models import Model
 from django.utils import timezone
 from django.utils.text import capfirst
 
+from governance.indicators.values import MAX_VALUE, validate_value
 from governance.models import Indicator, PlanYear
 from signpost.dates import format_date
-
-MAX_PERCENTAGE = 100
 
 
 def validate_due_date(due_on: date, year: PlanYear) -> list[str]:
@@ -29,11 +29,9 @@ def validate_update_date(dated: date, year: PlanYear) -> list[str]:
 
 
 def validate_measure_value(value: float, indicator: Indicator) -> list[str]:
-    if indicator.unit == Indicator.Unit.PERCENT and not 0 <= value <= MAX_PERCENTAGE:
-        return ["A percentage must be between 0 and 100."]
-    if indicator.unit == Indicator.Unit.COUNT and (value < 0 or not float(value).is_integer()):
-        return ["A count must be a whole number, 0 or more."]
-    return []
+    if not abs(value) < MAX_VALUE:
+        return ["This number is too large."]
+    return validate_value(Decimal(str(value)), indicator.unit)
 
 
 def validate_priority_number(number: int, year: PlanYear, *, exclude_pk: int | None = None) -> list[str]:

@@ -67,6 +67,18 @@ BODIES: dict[str, tuple[str, ...]] = {
     "scrutinydetail": ("meeting_action__body", "meeting_action__asked_of"),
     "implication": ("edition__document__overseen_by", "edition__passages__submissions__body"),
     "workshop": ("edition__document__overseen_by", "edition__passages__submissions__body"),
+    **{
+        kind: (f"{year}edition__document__overseen_by", f"{year}edition__passages__submissions__body")
+        for kind, year in (
+            ("planyear", ""),
+            ("ambition", "year__"),
+            ("priority", "year__"),
+            ("planaction", "priority__year__"),
+            ("measure", "priority__year__"),
+            ("milestone", "action__priority__year__"),
+            ("progressupdate", "action__priority__year__"),
+        )
+    },
     "interest": _AT_THE_ITEM,
     "keptfile": ("papers__meeting__body", *(f"papers__{way}" for way in _AT_THE_ITEM)),
     "meeting": ("body",),

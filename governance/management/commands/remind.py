@@ -1,4 +1,4 @@
-"""`manage.py remind`: for a daily run. Reminds the owners of overdue actions and of conditions that fall due."""
+"""`manage.py remind`: for a daily run. Reminds the owners of meeting actions, conditions and plan actions."""
 
 from typing import Any
 
@@ -6,10 +6,16 @@ from django.core.management.base import BaseCommand
 
 from governance.decisions.actions import reminders
 from governance.ledger.actors import Command as Actor
+from governance.plan.actions import reminders as plan_reminders
 
 
 class Command(BaseCommand):
-    help = "Mails who owes an overdue action or a condition that falls due; at most once a week for each."
+    help = (
+        "Email the owners of overdue actions, conditions that fall due and plan updates that are due, at most weekly."
+    )
 
     def handle(self, *args: Any, **options: Any) -> None:
-        self.stdout.write(str(reminders.remind(by=Actor("remind"))))
+        summary = str(reminders.remind(by=Actor("remind")))
+        if owners := plan_reminders.remind_owners(by=Actor("remind")):
+            summary += f", {owners} reminded of a plan update"
+        self.stdout.write(summary)

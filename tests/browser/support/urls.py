@@ -37,6 +37,8 @@ PUBLIC = [
     "/strategies/strategy/",
     "/strategies/action-plan/2026-27/",
     "/workshops/1/",
+    "/plan/",
+    "/plan/2024-25/6/",
     "/decisions/",
     "/decisions/4/",
     "/decisions/4/text/",
@@ -67,6 +69,7 @@ ALIKE = [
     "/local-offer/services/applepip-childminding/",
     "/strategies/action-plan/",
     "/strategies/jsna/2024/",
+    "/plan/2024-25/",
     "/strategies/sef/2024/",
     "/decisions/1/",
 ]

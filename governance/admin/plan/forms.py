@@ -1,0 +1,201 @@
+"""Forms for the action plan. They only collect input: `governance.plan.actions` saves it."""
+
+from typing import Any
+
+from django import forms
+from django.utils import timezone
+
+from governance.admin.forms.fields import DayInput, lines, offer, offer_choices, people
+from governance.models import (
+    Ambition,
+    Document,
+    Measure,
+    Milestone,
+    PlanAction,
+    PlanYear,
+    Priority,
+    ProgressUpdate,
+)
+from governance.models.delivery.plan import academic_year_of
+from governance.plan import listings, selectors, validators
+from governance.plan.actions import content, years
+
+
+def _add_errors(form: forms.BaseForm, field: str, errors: list[str], code: str) -> None:
+    for error in errors:
+        form.add_error(field, forms.ValidationError(error, code=code))
+
+
+class StartYearForm(forms.Form):
+    says = "This creates a draft edition. The public sees the plan once the boards have approved it."
+
+    document = forms.ModelChoiceField(Document.objects.filter(kind=Document.Kind.ACTION_PLAN), empty_label=None)
+    start_year = forms.TypedChoiceField(label="Academic year", coerce=int)
+    copy_previous = forms.BooleanField(
+        label="Start from the previous plan",
+        required=False,
+        initial=True,
+        help_text="Copies its ambitions, priorities, measures and unfinished actions. Due dates move to the new year.",
+    )
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        this_year = academic_year_of(timezone.localdate())
+        offered = range(this_year - 1, this_year + 4)
+        offer_choices(self, "start_year", [(str(year), PlanYear(start_year=year).label) for year in offered])
+        self.initial["start_year"] = next((year for year in offered[1:] if not years.validate_start_year(year)), None)
+        if latest := PlanYear.objects.select_related("edition").first():
+            self.initial["document"] = latest.edition.document_id
+
+    def clean(self) -> dict[str, Any]:
+        if start_year := self.cleaned_data.get("start_year"):
+            _add_errors(self, "start_year", years.validate_start_year(start_year), "duplicate_year")
+        return self.cleaned_data
+
+
+class YearForm(forms.Form):
+    summary = forms.CharField(required=False, widget=lines(3), help_text="Shown at the top of the public plan page.")
+    update_interval_days = forms.IntegerField(
+        label="Days between progress updates",
+        min_value=7,
+        max_value=366,
+        help_text="Owners are reminded when an update is due.",
+    )
+
+
+class ItemForm(forms.ModelForm):
+    """Add or edit an item of the plan. `instance` is required, and knows its parent even when it is new."""
+
+    def clean(self) -> dict[str, Any]:
+        # ModelForm.clean() is skipped: its uniqueness check cannot see the parent, which is not a form field.
+        if due_on := self.cleaned_data.get("due_on"):
+            errors = validators.validate_due_date(due_on, content.year_of(self.instance))
+            _add_errors(self, "due_on", errors, "outside_year")
+        return self.cleaned_data
+
+
+class AmbitionForm(ItemForm):
+    class Meta:
+        model = Ambition
+        fields = content.EDITABLE_FIELDS[Ambition]
+        widgets = {"text": lines(2)}
+
+
+class PriorityForm(ItemForm):
+    class Meta:
+        model = Priority
+        fields = content.EDITABLE_FIELDS[Priority]
+        widgets = {"description": lines(3), "origin": lines(2)}
+        help_texts = {"origin": "For example, “Identified by young people and families”."}
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        if self.instance.pk is None:
+            self.initial["number"] = content.next_number(self.instance.year.priorities.all())
+
+    def clean(self) -> dict[str, Any]:
+        if (number := self.cleaned_data.get("number")) is not None:
+            errors = validators.validate_priority_number(number, self.instance.year, exclude_pk=self.instance.pk)
+            _add_errors(self, "number", errors, "invalid_number")
+        return super().clean()
+
+
+OWNER_HELP_TEXT = "Reports progress. They need an account, such as one with the Action owner role."
+
+
+class ActionForm(ItemForm):
+    class Meta:
+        model = PlanAction
+        fields = content.EDITABLE_FIELDS[PlanAction]
+        widgets = {"description": lines(3), "due_on": DayInput()}
+        help_texts = {"owner": OWNER_HELP_TEXT}
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        offer(self, "owner", people())
+
+
+class MilestoneForm(ItemForm):
+    class Meta:
+        model = Milestone
+        fields = content.EDITABLE_FIELDS[Milestone]
+        widgets = {"due_on": DayInput()}
+
+
+class MeasureForm(ItemForm):
+    class Meta:
+        model = Measure
+        fields = content.EDITABLE_FIELDS[Measure]
+        help_texts = {
+            "indicator": "The plan shows this indicator’s latest figure beside the target.",
+            "baseline": "The figure at the start of the year.",
+            "target": "The figure to reach by the end of the year.",
+        }
+
+    def clean(self) -> dict[str, Any]:
+        indicator = self.cleaned_data.get("indicator")
+        for name in ("baseline", "target"):
+            if indicator and (value := self.cleaned_data.get(name)) is not None:
+                _add_errors(self, name, validators.validate_measure_value(value, indicator), "out_of_range")
+        return super().clean()
+
+
+class MilestoneChoiceField(forms.ModelMultipleChoiceField):
+    widget = forms.CheckboxSelectMultiple
+
+    def label_from_instance(self, milestone: Milestone) -> str:
+        return f"{milestone.title} (due {milestone.due_on:%-d %B %Y})"
+
+
+class ProgressUpdateForm(forms.Form):
+    status = forms.ChoiceField(choices=ProgressUpdate.Status.choices, widget=forms.RadioSelect)
+    text = forms.CharField(
+        label="Progress since the last update",
+        widget=lines(4),
+        max_length=2000,
+        help_text="This is published straight away. Do not name or describe a child or family.",
+    )
+    completed_milestones = MilestoneChoiceField(Milestone.objects.none(), required=False)
+    dated = forms.DateField(label="Date", widget=DayInput(), initial=timezone.localdate)
+
+    def __init__(self, *args: Any, progress: selectors.ActionProgress, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.year = progress.action.priority.year
+        self.initial["status"] = progress.status
+        if progress.milestones:
+            offer(self, "completed_milestones", progress.action.milestones.filter(is_removed=False))
+            self.initial["completed_milestones"] = [each for each in progress.milestones if each.completed_on]
+        else:
+            del self.fields["completed_milestones"]
+
+    def clean(self) -> dict[str, Any]:
+        if dated := self.cleaned_data.get("dated"):
+            _add_errors(self, "dated", validators.validate_update_date(dated, self.year), "out_of_range")
+        return self.cleaned_data
+
+
+class OwnerForm(forms.Form):
+    owner = forms.ModelChoiceField(people(), required=False, help_text=OWNER_HELP_TEXT)
+
+
+class ListingsForm(forms.Form):
+    listing_ids = forms.CharField(
+        label="Local Offer listings",
+        required=False,
+        widget=lines(5),
+        help_text="Paste the link to each listing that this action produced, one on each line.",
+    )
+
+    def clean_listing_ids(self) -> list[str]:
+        found = {url: listings.find_by_url(url) for url in self.cleaned_data["listing_ids"].split()}
+        if unknown := [url for url, listing in found.items() if listing is None]:
+            raise forms.ValidationError(f"There is no published listing at {', '.join(unknown)}", code="not_found")
+        return [listing.id for listing in found.values() if listing]
+
+
+class RemoveForm(forms.Form):
+    """Ask for confirmation."""
+
+    def __init__(self, *args: Any, says: str, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.says = says

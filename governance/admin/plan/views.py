@@ -1,0 +1,239 @@
+"""Officers' screens: the plan's years, priorities and actions, and the forms that edit a draft."""
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from functools import partial
+from typing import Any
+
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404
+
+from governance.admin.base import acting, form, screen, show, why_not
+from governance.admin.plan import forms
+from governance.admin.plan.base import crumbs_to, detail_url, handle_form, posted
+from governance.audit import timeline
+from governance.documents.actions import editions
+from governance.models import Ambition, Document, Measure, Milestone, Person, PlanAction, PlanYear, Priority
+from governance.permissions import validate_partnership_officer
+from governance.plan import listings, measures, selectors
+from governance.plan.actions import content, years
+from governance.plan.actions import progress as progress_actions
+from governance.plan.permissions import validate_plan_editor, validate_unlocked
+
+NO_DOCUMENT = "There is no action plan document yet. Add one under Governance, then Editions."
+
+
+@dataclass(frozen=True, slots=True)
+class ItemType:
+    model: type[content.PlanItem]
+    parent_model: type[PlanYear | Priority | PlanAction]
+    parent_field: str
+    form_class: type[forms.ItemForm]
+    add: Callable[..., content.PlanItem]
+
+
+ITEM_TYPES = {
+    "ambition": ItemType(Ambition, PlanYear, "year", forms.AmbitionForm, content.add_ambition),
+    "priority": ItemType(Priority, PlanYear, "year", forms.PriorityForm, content.add_priority),
+    "action": ItemType(PlanAction, Priority, "priority", forms.ActionForm, content.add_action),
+    "milestone": ItemType(Milestone, PlanAction, "action", forms.MilestoneForm, content.add_milestone),
+    "measure": ItemType(Measure, Priority, "priority", forms.MeasureForm, content.add_measure),
+}
+
+
+@screen
+def index(request: HttpRequest) -> HttpResponse:
+    return show(
+        request,
+        "plan/index",
+        "Action plan",
+        years=PlanYear.objects.select_related("edition"),
+        may_start=not why_not(editions.refusals_to_begin, by=acting(request)),
+    )
+
+
+@screen
+def year(request: HttpRequest, pk: int) -> HttpResponse:
+    found = get_object_or_404(PlanYear.objects.select_related("edition__document__overseen_by"), pk=pk)
+    plan = selectors.priorities_with_progress(found)
+    return show(
+        request,
+        "plan/year",
+        str(found),
+        *crumbs_to(),
+        ambitions=selectors.ambitions(found),
+        plan=plan,
+        overdue=selectors.overdue_actions(plan),
+        is_public=found in selectors.approved_years(),
+        history=timeline.of_rows(found, *found.ambitions.all(), *found.priorities.all()),
+        **_year_context(found, acting(request)),
+    )
+
+
+@screen
+def priority(request: HttpRequest, pk: int) -> HttpResponse:
+    found = get_object_or_404(Priority.objects.select_related("year__edition"), pk=pk, is_removed=False)
+    return show(
+        request,
+        "plan/priority",
+        str(found),
+        *crumbs_to(found.year),
+        priority=found,
+        progress=selectors.priority_progress(found),
+        measures=measures.for_priority(found, public=False),
+        history=timeline.of_rows(found, *found.measures.all(), *found.actions.filter(is_removed=True)),
+        **_year_context(found.year, acting(request)),
+    )
+
+
+@screen
+def action(request: HttpRequest, pk: int) -> HttpResponse:
+    found, by = get_object_or_404(selectors.actions().select_related("priority__year__edition"), pk=pk), acting(request)
+    return show(
+        request,
+        "plan/action",
+        f"Action {found.reference}: {found}",
+        *crumbs_to(found.priority),
+        action=found,
+        progress=selectors.action_progress(found),
+        listings=listings.find_by_ids(found.listing_ids).values(),
+        may_update=not why_not(progress_actions.validate_update, by=by, action=found),
+        is_officer=not why_not(validate_partnership_officer, by=by),
+        history=timeline.of_rows(found, *found.milestones.all(), *found.updates.all()),
+        **_year_context(found.priority.year, by),
+    )
+
+
+@form
+def start_year(request: HttpRequest, by: Person | None) -> HttpResponse:
+    has_document = Document.objects.filter(kind=Document.Kind.ACTION_PLAN).exists()
+    return handle_form(
+        request,
+        forms.StartYearForm(posted(request)),
+        partial(years.start_year, by=by),
+        title="Start a new year",
+        crumbs=crumbs_to(),
+        button="Create draft plan",
+        success="Draft plan created.",
+        next_url=detail_url,
+        blockers=why_not(editions.refusals_to_begin, by=by) or ([] if has_document else [NO_DOCUMENT]),
+    )
+
+
+@form
+def edit_year(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
+    found = get_object_or_404(PlanYear, pk=pk)
+    initial = {name: getattr(found, name) for name in forms.YearForm.base_fields}
+    return handle_form(
+        request,
+        forms.YearForm(posted(request), initial=initial),
+        partial(years.edit_year, year=found, by=by),
+        title="Edit plan details",
+        crumbs=crumbs_to(found),
+        button="Save details",
+        success="Details saved.",
+        next_url=detail_url,
+        blockers=why_not(validate_plan_editor, by=by, edition=found.edition),
+    )
+
+
+@form
+def add_item(request: HttpRequest, by: Person | None, item_type: str, pk: int) -> HttpResponse:
+    """Add an item under the parent with this `pk`."""
+    spec = _item_type(item_type)
+    parent: Any = get_object_or_404(spec.parent_model, pk=pk)
+    item = spec.model(**{spec.parent_field: parent})
+    return handle_form(
+        request,
+        spec.form_class(posted(request), instance=item),
+        partial(spec.add, by=by, **{spec.parent_field: parent}),
+        title=f"Add {item_type}",
+        crumbs=crumbs_to(parent),
+        button=f"Add {item_type}",
+        success=f"{item_type.capitalize()} added.",
+        next_url=detail_url,
+        blockers=why_not(content.validate_change, by=by, item=item),
+    )
+
+
+@form
+def edit_item(request: HttpRequest, by: Person, item_type: str, pk: int) -> HttpResponse:
+    spec = _item_type(item_type)
+    item: Any = get_object_or_404(spec.model, pk=pk, is_removed=False)
+    return handle_form(
+        request,
+        spec.form_class(posted(request), instance=item),
+        lambda **changes: content.edit_item(item=item, changes=changes, by=by),
+        title=f"Edit {item_type}",
+        crumbs=crumbs_to(content.parent_of(item)),
+        button=f"Save {item_type}",
+        success=f"{item_type.capitalize()} saved.",
+        next_url=detail_url,
+        blockers=why_not(content.validate_change, by=by, item=item),
+    )
+
+
+@form
+def remove_item(request: HttpRequest, by: Person | None, item_type: str, pk: int) -> HttpResponse:
+    item: Any = get_object_or_404(_item_type(item_type).model, pk=pk, is_removed=False)
+    parent = content.parent_of(item)
+    with_children = {"priority": ", with its actions and measures", "action": ", with its milestones"}
+    says = f"“{item}” will be removed from the plan{with_children.get(item_type, '')}."
+    return handle_form(
+        request,
+        forms.RemoveForm(posted(request), says=says),
+        partial(content.remove_item, item=item, by=by),
+        title=f"Remove {item_type}",
+        crumbs=crumbs_to(parent),
+        button=f"Remove {item_type}",
+        success=f"{item_type.capitalize()} removed.",
+        next_url=detail_url(parent),
+        blockers=why_not(content.validate_change, by=by, item=item),
+    )
+
+
+@form
+def assign_owner(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
+    found = get_object_or_404(selectors.actions(), pk=pk)
+    return handle_form(
+        request,
+        forms.OwnerForm(posted(request), initial={"owner": found.owner_id}),
+        partial(progress_actions.assign_owner, action=found, by=by),
+        title="Change owner",
+        crumbs=crumbs_to(found),
+        button="Save owner",
+        success="Owner saved.",
+        next_url=detail_url,
+        blockers=why_not(validate_partnership_officer, by=by),
+    )
+
+
+@form
+def link_listings(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
+    found = get_object_or_404(selectors.actions(), pk=pk)
+    urls = (request.build_absolute_uri(each.url) for each in listings.find_by_ids(found.listing_ids).values())
+    return handle_form(
+        request,
+        forms.ListingsForm(posted(request), initial={"listing_ids": "\n".join(urls)}),
+        partial(progress_actions.link_listings, action=found, by=by),
+        title="Link Local Offer listings",
+        crumbs=crumbs_to(found),
+        button="Save listings",
+        success="Listings saved.",
+        next_url=detail_url,
+        blockers=why_not(validate_partnership_officer, by=by),
+    )
+
+
+def _item_type(name: str) -> ItemType:
+    if name not in ITEM_TYPES:
+        raise Http404
+    return ITEM_TYPES[name]
+
+
+def _year_context(year: PlanYear, by: Person | None) -> dict[str, Any]:
+    return {
+        "year": year,
+        "locked_because": validate_unlocked(year.edition),
+        "may_edit": not why_not(validate_plan_editor, by=by, edition=year.edition),
+    }

@@ -1,0 +1,76 @@
+"""The plan's part of an edition's snapshot: everything that the boards approve, and nothing that can change afterwards.
+
+Rows are read with `values()`, so that the result is the same whoever is signed in.
+"""
+
+from collections import defaultdict
+from datetime import date
+from typing import Any
+
+from django.db.models import QuerySet
+from django.template.loader import render_to_string
+from django.utils.safestring import SafeString, mark_safe
+
+from governance.models import Ambition, Measure, Milestone, PlanAction, PlanYear, Priority
+from governance.plan.measures import format_figure
+
+Row = dict[str, Any]
+
+
+def plan_content(page_id: int | None) -> Row | None:
+    """Return the plan of the edition on this page as JSON values, or None if the edition has no plan."""
+    return _read(page_id, for_display=False)
+
+
+def plan_html(page_id: int | None) -> SafeString:
+    plan = _read(page_id, for_display=True)
+    return render_to_string("governance/snapshots/plan.html", plan) if plan else mark_safe("")
+
+
+def validate_plan(page_id: int | None) -> list[str]:
+    """Check that the edition's plan, if it has one, is ready to submit."""
+    year = PlanYear.objects.filter(edition__page=page_id).first() if page_id else None
+    if year and not year.priorities.filter(is_removed=False).exists():
+        return ["The plan has no priorities. Add them under Delivery, then Action plan."]
+    return []
+
+
+def _read(page_id: int | None, *, for_display: bool) -> Row | None:
+    years = PlanYear.objects.filter(edition__page=page_id)
+    plan: Row | None = years.values("pk", "start_year", "summary").first() if page_id else None  # type: ignore[assignment]
+    if plan is None:
+        return None
+    year = plan.pop("pk")
+    milestones = _group(Milestone.objects.filter(action__priority__year=year), "action", "title", "due_on")
+    actions = _group(
+        PlanAction.objects.filter(priority__year=year),
+        "priority",
+        *("pk", "number", "title", "description", "owner_title", "due_on"),
+    )
+    # An indicator can be renamed after approval, so only its slug is compared.
+    indicator_fields = ("indicator__title", "indicator__unit") if for_display else ("indicator__slug",)
+    measures = _group(Measure.objects.filter(priority__year=year), "priority", "baseline", "target", *indicator_fields)
+    priorities = _group(Priority.objects.filter(year=year), "year", "pk", "number", "title", "description", "origin")[
+        year
+    ]
+    for priority in priorities:
+        pk = priority.pop("pk")
+        priority["actions"], priority["measures"] = actions[pk], measures[pk]
+        for action in actions[pk]:
+            action["milestones"] = milestones[action.pop("pk")]
+        for measure in measures[pk] if for_display else ():
+            for name in ("baseline", "target"):
+                measure[name] = format_figure(measure[name], measure["indicator__unit"])
+    if not for_display:
+        for rows in (*actions.values(), *milestones.values()):
+            for row in rows:
+                row["due_on"] = date.isoformat(row["due_on"])
+    ambitions = Ambition.objects.filter(year=year, is_removed=False).values_list("text", flat=True)
+    return plan | {"ambitions": list(ambitions), "priorities": priorities}
+
+
+def _group(queryset: QuerySet, parent: str, *fields: str) -> dict[int, list[Row]]:
+    grouped = defaultdict(list)
+    for row in queryset.filter(is_removed=False).values(parent, *fields):
+        grouped[row.pop(parent)].append(row)
+    return grouped

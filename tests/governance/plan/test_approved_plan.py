@@ -1,0 +1,230 @@
+"""Progress, reminders and the public pages of an approved plan."""
+
+from datetime import timedelta
+from io import StringIO
+
+import pytest
+from django.core.management import call_command
+from django.db import connection
+from django.test.utils import CaptureQueriesContext
+from django.urls import reverse
+from django.utils import timezone
+
+from cms.demo.dates import as_of
+from governance.documents import draft_diff
+from governance.exceptions import Refused
+from governance.plan import selectors
+from governance.plan.actions import content, progress, reminders, years
+from localoffer.models import Service
+from tests.governance.support import approval_rounds, officers, plans
+
+
+@pytest.fixture(scope="module")
+def standing(once_a_module):
+    cast = approval_rounds.boards()
+    plan = plans.draft_plan(cast)
+    second = content.add_action(priority=plan.priority, title="Travel training", due_on=plan.year.ends_on, by=cast.lead)
+    approval_rounds.adopt(cast, plan.year.edition)
+    return {"cast": cast, "plan": plan, "second": second}
+
+
+@pytest.fixture
+def plan(beginning):
+    return beginning["plan"]
+
+
+@pytest.fixture
+def second(beginning):
+    return beginning["second"]
+
+
+def report(action, status, by, **more):
+    return progress.add_update(action=action, status=status, text=f"It is {status}.", by=by, **more)
+
+
+def later(days):
+    return as_of(timezone.now() + timedelta(days=days))
+
+
+def next_year(cast, plan):
+    return years.start_year(document=plan.year.edition.document, start_year=plan.year.start_year + 1, by=cast.lead)
+
+
+def test_approved_content_cannot_be_changed(cast, plan):
+    with pytest.raises(Refused, match="approved"):
+        content.add_priority(year=plan.year, title="Transport", by=cast.lead)
+    with pytest.raises(Refused, match="approved"):
+        content.edit_item(item=plan.milestone, changes={"title": "Other"}, by=approval_rounds.BY)
+    with pytest.raises(Refused, match="approved"):
+        content.remove_item(item=plan.action, by=cast.lead)
+
+
+def test_progress_and_a_new_owner_leave_the_approved_version_unchanged(cast, plan):
+    report(plan.action, "green", plan.owner, completed_milestones=[plan.milestone])
+    progress.assign_owner(action=plan.action, owner=cast.chair, by=cast.lead)
+
+    assert plan.action.milestones.get().completed_on == timezone.localdate()
+    assert draft_diff.compare(plan.year.edition).is_same
+
+
+def test_an_update_needs_the_owner_or_an_officer_and_a_past_date(cast, plan, second):
+    with pytest.raises(Refused, match="owner"):
+        report(second, "green", plan.owner)
+    with pytest.raises(Refused, match="today or in the past"):
+        report(second, "green", cast.clerk, dated=timezone.localdate() + timedelta(1))
+
+
+@pytest.mark.parametrize(
+    ("first", "other", "expected"),
+    [("green", "red", "red"), ("complete", "amber", "amber"), ("complete", None, "no_update"), ("complete",) * 3],
+)
+def test_a_priority_has_the_worst_status_of_its_actions(cast, plan, second, first, other, expected):
+    report(plan.action, first, plan.owner)
+    if other:
+        report(second, other, cast.lead)
+
+    assert selectors.priority_progress(plan.priority).status == expected
+
+
+def test_status_changes_and_overdue_actions_are_read_as_at_a_date(plan, second):
+    today = timezone.localdate()
+    report(plan.action, "amber", plan.owner)
+    with later(3):
+        report(plan.action, "complete", plan.owner)
+    now = selectors.priorities_with_progress(plan.year, today)
+    after = selectors.priorities_with_progress(plan.year, plan.year.ends_on + timedelta(5))
+
+    assert (now[0].status, selectors.overdue_actions(now)) == ("amber", [])
+    assert [each.action for each in selectors.overdue_actions(after)] == [second]
+    [change] = selectors.status_changes(after, since=today)
+    assert (change.previous_status, change.progress.status) == ("amber", "complete")
+
+
+def test_removing_an_update_restores_the_earlier_status(plan):
+    report(plan.action, "green", plan.owner)
+    progress.remove_update(update=report(plan.action, "red", plan.owner), by=plan.owner)
+
+    assert selectors.action_progress(plan.action).status == "green"
+
+
+def test_a_new_year_copies_the_unfinished_parts_of_the_last(cast, plan, second):
+    report(plan.action, "amber", plan.owner)
+    report(second, "complete", cast.lead)
+
+    year = next_year(cast, plan)
+
+    [priority] = selectors.priorities_with_progress(year)
+    [copy] = priority.actions
+    assert (copy.action.title, copy.action.owner, copy.status) == (plan.action.title, plan.owner, "no_update")
+    assert copy.action.due_on == copy.milestones[0].due_on == year.ends_on
+    assert [each.text for each in selectors.ambitions(year)] == ["Meaningful employment"]
+    assert year.edition.predecessor == plan.year.edition
+
+
+@pytest.mark.slow
+def test_the_current_year_is_preferred_then_the_latest_approved(cast, plan):
+    following = next_year(cast, plan)
+    assert selectors.current_year(following.starts_on) == plan.year
+
+    approval_rounds.adopt(cast, following.edition)
+
+    assert selectors.current_year() == plan.year
+    assert selectors.current_year(following.ends_on + timedelta(1)) == following
+
+
+def test_an_update_is_due_after_the_interval_until_the_action_is_complete(plan):
+    update = report(plan.action, "green", plan.owner)
+    found = selectors.action_progress(plan.action)
+    found.action.due_on = update.dated + timedelta(200)
+    assert found.next_update_on == update.dated + timedelta(plan.year.update_interval_days)
+
+    report(plan.action, "complete", plan.owner)
+    assert selectors.action_progress(plan.action).next_update_on is None
+
+
+def test_remind_emails_the_owner_once_a_week(plan, mailoutbox, django_capture_on_commit_callbacks):
+    output = StringIO()
+    with later((plan.year.ends_on - timezone.localdate()).days), django_capture_on_commit_callbacks(execute=True):
+        call_command("remind", stdout=output)
+        assert reminders.remind_owners(by=approval_rounds.BY) == 0
+
+    [email] = mailoutbox
+    assert email.to == ["owner@example.org"]
+    assert reverse("plan_admin:update", args=[plan.action.pk]) in email.body
+    assert "1 reminded of a plan update" in output.getvalue()
+
+
+def test_the_public_pages_show_progress_in_words_without_the_owners_name(client, plan):
+    report(plan.action, "amber", plan.owner)
+
+    for url in ("/plan/", plan.year.get_absolute_url(), plan.priority.get_absolute_url()):
+        page = officers.text(client.get(url))
+        assert all(text in page for text in ("Adulthood", "Raised by families", "Amber: at risk", "It is amber."))
+        assert plan.owner.name not in page
+    assert client.get(f"{plan.year.get_absolute_url()}9/").status_code == 404
+
+
+@pytest.mark.slow
+def test_an_owner_updates_their_own_action_from_the_dashboard(plan, second):
+    owner = officers.signed_in(plan.owner, role="Action owner")
+    url = reverse("plan_admin:update", args=[plan.action.pk])
+    dashboard = officers.text(owner.get("/admin/"))
+    assert url in dashboard
+    assert reverse("plan_admin:my-actions") in dashboard
+
+    data = {"status": "red", "text": "No employers.", "completed_milestones": plan.milestone.pk}
+    refused = owner.post(url, data | {"dated": "2999-01-01"})
+    saved = owner.post(url, data | {"dated": timezone.localdate()}, follow=True)
+
+    assert refused.context["form"].has_error("dated", "out_of_range")
+    assert "No employers." in officers.text(refused)
+    assert "Red: off track" in officers.text(saved)
+    assert plan.action.milestones.get().completed_on
+    for denied in (reverse("plan_admin:update", args=[second.pk]), reverse("plan_admin:year", args=[plan.year.pk])):
+        assert owner.get(denied).url == "/admin/"
+
+
+@pytest.mark.slow
+def test_an_officer_links_a_listing_by_its_url(client, lead, plan):
+    listing = Service.objects.create(name="A year in work")
+    url = reverse("plan_admin:listings", args=[plan.action.pk])
+
+    refused = lead.post(url, {"listing_ids": "https://example.org/nothing/"})
+    lead.post(url, {"listing_ids": f"https://example.org{listing.get_absolute_url()}"})
+
+    assert refused.context["form"].has_error("listing_ids", "not_found")
+    assert listing.get_absolute_url() in officers.text(client.get(plan.priority.get_absolute_url()))
+    listing.suspended_on = timezone.localdate()
+    listing.save()
+    assert listing.name not in officers.text(client.get(plan.priority.get_absolute_url()))
+
+
+@pytest.mark.slow
+def test_pages_use_the_same_number_of_queries_for_a_larger_plan(cast, client, lead, plan):
+    larger = next_year(cast, plan)
+    priority = larger.priorities.get()
+    for number in range(12):
+        parent = priority if number % 2 else content.add_priority(year=larger, title="Another", by=cast.lead)
+        action = content.add_action(
+            priority=parent, title="More", due_on=larger.ends_on, owner=cast.chair, by=cast.lead
+        )
+        content.add_milestone(action=action, title="Step", due_on=larger.ends_on, by=cast.lead)
+    approval_rounds.adopt(cast, larger.edition)
+    for action in selectors.actions():
+        report(action, "green", cast.lead)
+
+    def count(browser, url):
+        assert browser.get(url).status_code == 200
+        with CaptureQueriesContext(connection) as queries:
+            browser.get(url)
+        return len(queries)
+
+    def counts(year, priority):
+        return [
+            count(client, year.get_absolute_url()),
+            count(client, priority.get_absolute_url()),
+            count(lead, reverse("plan_admin:year", args=[year.pk])),
+            count(lead, reverse("plan_admin:priority", args=[priority.pk])),
+        ]
+
+    assert counts(larger, priority) == counts(plan.year, plan.priority)

@@ -1,0 +1,163 @@
+"""Editing and submitting a draft plan."""
+
+import json
+from datetime import timedelta
+
+import pytest
+from django.urls import reverse
+
+from governance.approvals.actions import submit
+from governance.documents import draft_diff
+from governance.documents.actions import editions, snapshots
+from governance.exceptions import Refused
+from governance.indicators import actions as indicator_actions
+from governance.ledger import visibility
+from governance.models import Access, Indicator, PlanAction
+from governance.plan import selectors
+from governance.plan.actions import content, progress, years
+from governance.rules.types import Privacy
+from tests.governance.support import approval_rounds, officers, plans
+
+
+@pytest.fixture(scope="module")
+def standing(once_a_module):
+    cast = approval_rounds.boards()
+    return {"cast": cast, "plan": plans.draft_plan(cast)}
+
+
+@pytest.fixture
+def plan(beginning):
+    return beginning["plan"]
+
+
+@pytest.fixture
+def rate(db):
+    indicator = Indicator(slug="rate", title="Plans on time", unit=Indicator.Unit.PERCENT)
+    return indicator_actions.save_indicator(indicator=indicator, by=approval_rounds.BY)
+
+
+def test_only_the_lead_officer_can_change_a_draft(cast, plan):
+    with pytest.raises(Refused, match="lead officer"):
+        content.add_priority(year=plan.year, title="Transport", by=cast.clerk)
+
+
+def test_invalid_values_are_refused(cast, plan, rate):
+    with pytest.raises(Refused, match="due date must be between"):
+        content.add_milestone(action=plan.action, title="Late", due_on=plan.year.ends_on + timedelta(1), by=cast.lead)
+    with pytest.raises(Refused, match="between 0 and 100"):
+        content.add_measure(priority=plan.priority, indicator=rate, baseline=50, target=140, by=cast.lead)
+    with pytest.raises(Refused, match="already has a priority 1"):
+        content.add_priority(year=plan.year, number=1, title="Transport", by=cast.lead)
+    with pytest.raises(Refused, match="Title"):
+        content.add_action(priority=plan.priority, title="x" * 256, due_on=plan.year.ends_on, by=cast.lead)
+    with pytest.raises(Refused, match="already a plan"):
+        years.start_year(document=plan.year.edition.document, start_year=plan.year.start_year, by=cast.lead)
+
+
+def test_removing_a_priority_removes_its_actions_and_frees_its_number(cast, plan):
+    content.remove_item(item=plan.priority, by=cast.lead)
+
+    assert not selectors.actions().exists()
+    assert "no priorities" in snapshots.refusals(edition=plan.year.edition)[0]
+    assert content.add_priority(year=plan.year, title="Transport", by=cast.lead).number == 1
+
+
+def test_progress_cannot_be_recorded_before_approval(plan):
+    with pytest.raises(Refused, match="once the plan has been approved"):
+        progress.add_update(action=plan.action, status="green", text="Started.", by=plan.owner)
+
+
+def test_submitting_snapshots_the_plan_and_locks_it(cast, plan, rate):
+    content.add_measure(priority=plan.priority, indicator=rate, baseline=35.7, target=60, by=cast.lead)
+    content.add_ambition(year=plan.year, text="<script>x</script>", by=cast.lead)
+
+    pin = approval_rounds.submit(cast, plan.year.edition).pin
+
+    [priority] = json.loads(pin.content)["plan"]["priorities"]
+    assert priority["measures"] == [{"baseline": 35.7, "target": 60, "indicator__slug": "rate"}]
+    assert priority["actions"][0]["milestones"] == [{"title": "Sign up employers", "due_on": str(plan.year.ends_on)}]
+    assert "Action 1.1: Grow supported internships" in pin.html
+    assert "baseline 35.7%, target 60%" in pin.html
+    assert "<script>" not in pin.html
+    assert plan.owner.name not in pin.html + pin.content
+    with pytest.raises(Refused, match="submitted"):
+        content.edit_item(item=plan.action, changes={"title": "Something else"}, by=cast.lead)
+
+
+def test_a_changed_action_shows_as_a_change_to_the_draft(cast, plan):
+    snapshots.pin_edition(edition=plan.year.edition, by=cast.lead)
+
+    content.edit_item(item=plan.action, changes={"title": "Double internships"}, by=cast.lead)
+
+    assert draft_diff.compare(plan.year.edition).added == ("Action 1.1: Double internships",)
+
+
+def test_an_edition_without_a_plan_year_snapshots_its_page_alone(cast, plan):
+    edition = editions.begin_edition(document=plan.year.edition.document, title="Old", period="2020", by=cast.lead)
+
+    assert set(edition.page.specific.pinned_content()) == {"title", "summary", "body"}
+
+
+def test_a_withdrawn_year_continues_in_a_new_edition(cast, plan):
+    withdrawn = plan.year.edition
+    approval_rounds.submit(cast, withdrawn)
+    submit.withdraw_edition(edition=withdrawn, reason="Starting again.", by=cast.lead)
+
+    year = years.start_year(document=withdrawn.document, start_year=plan.year.start_year, by=cast.lead)
+
+    assert (year.pk, year.edition.state) == (plan.year.pk, "drafting")
+
+
+def test_an_exempt_plan_is_withheld_from_the_ledger_export(cast, plan):
+    privacy = Privacy(Access.NOT_FOR_PUBLICATION, reason="It names providers.")
+    submit.submit_edition(
+        edition=plan.year.edition, route=cast.route, privacy=privacy, public_title="A plan", by=cast.lead
+    )
+
+    assert {f"planaction:{plan.action.pk}", f"milestone:{plan.milestone.pk}"} <= visibility.grounds().keys()
+
+
+def test_a_draft_is_not_public(client, plan):
+    assert "Adulthood" not in officers.text(client.get("/plan/"))
+    assert client.get(plan.year.get_absolute_url()).status_code == 404
+    assert client.get(plan.priority.get_absolute_url()).status_code == 404
+
+
+@pytest.mark.slow
+def test_the_lead_adds_edits_and_removes_an_action(lead, plan):
+    add = reverse("plan_admin:add", args=["action", plan.priority.pk])
+    assert add in officers.text(lead.get(reverse("plan_admin:priority", args=[plan.priority.pk])))
+
+    refused = lead.post(add, {"title": "Travel training", "due_on": "2001-01-01"})
+    assert refused.context["form"].has_error("due_on", "outside_year")
+    assert "Travel training" in officers.text(refused)
+
+    added = lead.post(add, {"title": "Travel training", "due_on": plan.year.ends_on}, follow=True)
+    assert "Action 1.2: Travel training" in officers.text(added)
+    assert "added a plan action" in officers.text(added)
+
+    action = PlanAction.objects.get(number=2)
+    lead.post(reverse("plan_admin:edit", args=["action", action.pk]), {"title": "Buses", "due_on": plan.year.ends_on})
+    assert selectors.actions().get(pk=action.pk).title == "Buses"
+
+    lead.post(reverse("plan_admin:remove", args=["action", action.pk]))
+    assert list(selectors.actions()) == [plan.action]
+
+
+@pytest.mark.slow
+def test_the_lead_starts_a_year_and_fills_it_in(lead, plan, rate):
+    form = lead.get(reverse("plan_admin:start-year")).context["form"]
+    year = lead.post(reverse("plan_admin:start-year"), form.initial, follow=True).context["year"]
+    assert year.start_year == plan.year.start_year + 1
+
+    lead.post(reverse("plan_admin:edit-year", args=[year.pk]), {"summary": "Next steps", "update_interval_days": 30})
+    lead.post(reverse("plan_admin:add", args=["ambition", year.pk]), {"text": "Inclusive city"})
+    lead.post(reverse("plan_admin:add", args=["priority", year.pk]), {"number": 1, "title": "Transport"})
+    add_measure = reverse("plan_admin:add", args=["measure", year.priorities.get().pk])
+    refused = lead.post(add_measure, {"indicator": rate.pk, "baseline": 50, "target": 140})
+    added = lead.post(add_measure, {"indicator": rate.pk, "baseline": 50, "target": 70}, follow=True)
+
+    assert refused.context["form"].has_error("target", "out_of_range")
+    assert "Baseline 50%, target 70%" in officers.text(added)
+    page = officers.text(lead.get(reverse("plan_admin:year", args=[year.pk])))
+    assert all(text in page for text in ("Next steps", "every 30 days", "Inclusive city", "Priority 1: Transport"))

@@ -1,0 +1,49 @@
+"""A small action plan for the current academic year."""
+
+from dataclasses import dataclass
+
+from django.utils import timezone
+
+from governance.bodies.actions import registers
+from governance.documents.actions import editions
+from governance.models import Document, Milestone, Person, PlanAction, PlanYear, Priority
+from governance.models.delivery.plan import academic_year_of
+from governance.plan.actions import content, years
+from tests.governance.support import approval_rounds, officers
+from tests.governance.support.approval_rounds import BY, Boards
+
+
+@dataclass
+class Plan:
+    year: PlanYear
+    priority: Priority
+    action: PlanAction
+    milestone: Milestone
+    owner: Person
+
+
+def draft_plan(cast: Boards) -> Plan:
+    approval_rounds.shelf()
+    document = editions.create_document(
+        title="SEND action plan", slug="action-plan", kind=Document.Kind.ACTION_PLAN, overseen_by=cast.board, by=BY
+    )
+    owner = registers.enter(row=Person(name="Olu Owner", user=officers.account("owner")), by=BY)
+    year = years.start_year(document=document, start_year=academic_year_of(timezone.localdate()), by=cast.lead)
+    content.add_ambition(year=year, text="Meaningful employment", by=cast.lead)
+    priority = content.add_priority(year=year, title="Adulthood", origin="Raised by families", by=cast.lead)
+    action = content.add_action(
+        priority=priority,
+        title="Grow supported internships",
+        owner=owner,
+        owner_title="Head of Skills",
+        due_on=year.ends_on,
+        by=cast.lead,
+    )
+    milestone = content.add_milestone(action=action, title="Sign up employers", due_on=year.ends_on, by=cast.lead)
+    return Plan(year, priority, action, milestone, owner)
+
+
+def approved_plan(cast: Boards) -> Plan:
+    plan = draft_plan(cast)
+    approval_rounds.adopt(cast, plan.year.edition)
+    return plan
