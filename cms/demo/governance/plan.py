@@ -1,0 +1,253 @@
+"""Demo action plans for 2024/25 and the current year.
+
+The priorities, their origins, the ambitions and the subjects of the 2024/25 actions come from the briefing note of
+13 March 2025 (paragraphs 1.2 and 4.1 to 4.6). Dates, targets, progress and the whole of the current year are invented.
+"""
+
+from dataclasses import dataclass
+from datetime import date, timedelta
+
+from governance.ledger.actors import Actor, Command
+from governance.models import Edition, Indicator, Person, PlanAction, PlanYear, Priority, ProgressUpdate
+from governance.plan import selectors
+from governance.plan.actions import content, progress, years
+from localoffer.models import Service
+
+BY = Command("demo")
+Status = ProgressUpdate.Status
+
+DEMAND = "This priority responds to growing demand and to the effect of the pandemic on children’s development."
+PRIORITIES = (
+    ("School readiness - focus on child development in the pre-school years", DEMAND),
+    ("Workforce strategy", DEMAND),
+    ("Extending inclusive mainstream environments", DEMAND),
+    ("Sufficiency of local high quality publicly funded specialist placements", DEMAND),
+    (
+        "Extending the Local Offer – promoting inclusive communities",
+        "This priority was identified by young people and families.",
+    ),
+    (
+        "Expanding transition pathways into adulthood – focus supported internships",
+        "This priority was retained to keep a spotlight on Coventry’s exemplary development of supported internships, so "
+        "that the offer continues to grow at pace.",
+    ),
+)
+AMBITIONS = (
+    "Expand capacity for early identification and intervention",
+    "Secure a skilled and confident workforce across the partnership with a clear focus on early years settings and schools",
+    "Expand the range of inclusive mainstream school provision",
+    "Deliver a sufficiency of local publicly funded specialist provision",
+    "Promote opportunities to expand the concept of an inclusive City which offers places to go and things to do",
+    "Deliver positive outcomes in adulthood including meaningful employment",
+)
+POSTS = (
+    "Head of Early Years",
+    "Principal Educational Psychologist",
+    "Head of SEND",
+    "Joint Commissioning Manager",
+    "Local Offer Manager",
+    "Preparing for Adulthood Lead",
+)
+# The start of the name of the listing that each priority's first action produced.
+LISTINGS = {
+    1: ("Speech and language therapy for children",),
+    3: ("Dyers’ Croft enhanced resource centre", "Bridge outreach"),
+    6: ("A Year in Work",),
+}
+
+
+@dataclass(frozen=True, slots=True)
+class DemoAction:
+    """An action with one milestone, an earlier update that was green, and its latest update."""
+
+    priority: int
+    title: str
+    milestone: str
+    first_update: str
+    status: str
+    latest_update: str
+
+
+ACTIONS_2024 = (
+    DemoAction(
+        1,
+        "Develop an integrated speech and language offer with Speech and Language UK",
+        "Agree one referral route",
+        "The partners are working with Speech and Language UK on an integrated offer.",
+        Status.COMPLETE,
+        "Nurseries and families now use one referral route.",
+    ),
+    DemoAction(
+        2,
+        "Implement the integrated workforce strategy, with training for teachers and teaching assistants",
+        "Publish the training programme",
+        "The strategy has been well received by schools and early years settings.",
+        Status.COMPLETE,
+        "The first year of training is complete.",
+    ),
+    DemoAction(
+        3,
+        "Develop enhanced resource centres in mainstream schools, with outreach from special schools",
+        "Choose the host schools",
+        "Specialist bases are being developed in mainstream schools.",
+        Status.AMBER,
+        "Two centres are open. Building work has delayed the third.",
+    ),
+    DemoAction(
+        4,
+        "Agree joint commissioning arrangements for specialist places",
+        "Complete a forecast of demand",
+        "The council and the NHS are using the needs assessment to plan together.",
+        Status.RED,
+        "Demand grew faster than new places. This work continues next year.",
+    ),
+    DemoAction(
+        5,
+        "Add more places to go and things to do to the Local Offer",
+        "Ask young people what is missing",
+        "Young people and families have told us what they would like to see.",
+        Status.COMPLETE,
+        "New weekend and holiday activities are listed in the Local Offer.",
+    ),
+    DemoAction(
+        6,
+        "Grow the supported internship offer",
+        "Sign up new employers",
+        "The supported internship offer is continuing to grow.",
+        Status.COMPLETE,
+        "Three more employers now host interns.",
+    ),
+)
+CURRENT_ACTIONS = (
+    DemoAction(
+        1,
+        "Extend the speech and language offer to every nursery",
+        "Train a communication lead in each nursery",
+        "Training dates are booked.",
+        Status.GREEN,
+        "Most nurseries now have a trained communication lead.",
+    ),
+    DemoAction(
+        2,
+        "Train two members of staff in every school through the workforce strategy",
+        "Run the first autism and anxiety courses",
+        "Schools have nominated their staff.",
+        Status.AMBER,
+        "Some secondary schools cannot release staff. We are adding after-school sessions.",
+    ),
+    DemoAction(
+        3,
+        "Open four enhanced resource centres, with outreach from special schools",
+        "Sign agreements with the host schools",
+        "Four schools have offered to host a centre.",
+        Status.GREEN,
+        "Agreements are signed and outreach visits have started.",
+    ),
+    DemoAction(
+        4,
+        "Agree a joint commissioning plan for specialist places",
+        "Update the forecast of demand",
+        "The council and the NHS have started work on the forecast.",
+        Status.RED,
+        "Funding has not been agreed. The Partnership Board will consider options at its next meeting.",
+    ),
+    DemoAction(
+        5,
+        "Fund more weekend and holiday clubs, chosen by young people",
+        "Open the small grants scheme",
+        "Young people have agreed how bids will be scored.",
+        Status.GREEN,
+        "The grants scheme is open and the first bids have arrived.",
+    ),
+    DemoAction(
+        6,
+        "Offer ten more supported internships",
+        "Sign up two new employers",
+        "We are talking to the hospital and two local businesses.",
+        Status.GREEN,
+        "",
+    ),
+)
+# Priority, indicator, then the baseline and target for 2024/25 and for the current year.
+MEASURES = (
+    (2, "ehc-plans-within-20-weeks", (35.7, 60), (63.4, 75)),
+    (4, "specialist-places", (1240, 1380), (1320, 1450)),
+    (6, "supported-internships", (48, 55), (58, 68)),
+)
+
+
+def load_2024(edition: Edition) -> None:
+    """Transcribe the plan that the note reports, into its imported edition."""
+    summary = (
+        "The priorities and ambitions come from the council’s briefing note of 13 March 2025. The actions are based on "
+        "that note. Their dates, targets and progress are invented for the demonstration."
+    )
+    year = years.create_year(edition=edition, start_year=2024, summary=summary, by=BY)
+    priorities = _add_priorities(year, BY)
+    for number, slug, figures, _ in MEASURES:
+        _add_measure(priorities[number], slug, figures, BY)
+    for each in ACTIONS_2024:
+        action = _add_action(each, priorities[each.priority], date(2025, 7, 31), date(2025, 1, 31), None, BY)
+        _report(action, Status.GREEN, each.first_update, date(2025, 1, 24), BY, completes_milestone=True)
+        _report(action, each.status, each.latest_update, date(2025, 7, 18), BY)
+
+
+def draft_current_year(edition: Edition, start_year: int, today: date, people: dict[str, Person]) -> None:
+    """Fill in the current year's draft, before it is submitted."""
+    lead = people["lead"]
+    year = years.create_year(edition=edition, start_year=start_year, by=lead)
+    years.edit_year(year=year, summary="This plan is invented for the demonstration.", update_interval_days=42, by=lead)
+    priorities = _add_priorities(year, lead)
+    for number, slug, _, figures in MEASURES:
+        _add_measure(priorities[number], slug, figures, lead)
+    recently = max(year.starts_on, today - timedelta(weeks=2))
+    for each in CURRENT_ACTIONS:
+        due_on = recently if each.status == Status.RED else year.ends_on
+        milestone_due_on = recently if each.latest_update else min(year.ends_on, today + timedelta(weeks=4))
+        owner = people["owner" if each.priority in (2, 6) else "lead"]
+        _add_action(each, priorities[each.priority], due_on, milestone_due_on, owner, lead)
+
+
+def report_current_year(edition: Edition, today: date) -> None:
+    """Add progress to the approved plan. The demo's action owner is left with one update due."""
+    actions = selectors.actions().filter(priority__year__edition=edition).select_related("owner")
+    for each, action in zip(CURRENT_ACTIONS, actions, strict=True):
+        by = action.owner or BY
+        _report(action, Status.GREEN, each.first_update, today - timedelta(weeks=8), by)
+        if each.latest_update:
+            is_on_track = each.status == Status.GREEN
+            _report(action, each.status, each.latest_update, today - timedelta(weeks=1), by, completes_milestone=is_on_track)
+
+
+def _add_priorities(year: PlanYear, by: Actor) -> dict[int, Priority]:
+    for text in AMBITIONS:
+        content.add_ambition(year=year, text=text, by=by)
+    return {
+        number: content.add_priority(year=year, number=number, title=title, origin=origin, by=by)
+        for number, (title, origin) in enumerate(PRIORITIES, start=1)
+    }
+
+
+def _add_measure(priority: Priority, slug: str, figures: tuple[float, float], by: Actor) -> None:
+    indicator = Indicator.objects.get(slug=slug)
+    content.add_measure(priority=priority, indicator=indicator, baseline=figures[0], target=figures[1], by=by)
+
+
+def _add_action(
+    source: DemoAction, priority: Priority, due_on: date, milestone_due_on: date, owner: Person | None, by: Actor
+) -> PlanAction:
+    action = content.add_action(
+        priority=priority, title=source.title, owner=owner, owner_title=POSTS[priority.number - 1], due_on=due_on, by=by
+    )
+    content.add_milestone(action=action, title=source.milestone, due_on=milestone_due_on, by=by)
+    if names := LISTINGS.get(priority.number):
+        ids = [str(Service.objects.get(name__startswith=name).pk) for name in names]
+        progress.link_listings(action=action, listing_ids=ids, by=by)
+    return action
+
+
+def _report(
+    action: PlanAction, status: str, text: str, dated: date, by: Actor, *, completes_milestone: bool = False
+) -> None:
+    completed = list(action.milestones.all()) if completes_milestone else None
+    progress.add_update(action=action, status=status, text=text, dated=dated, completed_milestones=completed, by=by)
