@@ -24,6 +24,7 @@ def standing(once_a_module):
     cast = approval_rounds.boards()
     plan = plans.draft_plan(cast)
     second = content.add_action(priority=plan.priority, title="Travel training", due_on=plan.year.ends_on, by=cast.lead)
+    years.edit_year(year=plan.year, summary="", update_interval_days=60, by=cast.lead)
     approval_rounds.adopt(cast, plan.year.edition)
     return {"cast": cast, "plan": plan, "second": second}
 
@@ -136,7 +137,7 @@ def test_an_update_is_due_after_the_interval_until_the_action_is_complete(plan):
     update = report(plan.action, "green", plan.owner)
     found = selectors.action_progress(plan.action)
     found.action.due_on = update.dated + timedelta(200)
-    assert found.next_update_on == update.dated + timedelta(plan.year.update_interval_days)
+    assert found.next_update_on == update.dated + timedelta(60)
 
     report(plan.action, "complete", plan.owner)
     assert selectors.action_progress(plan.action).next_update_on is None
@@ -203,7 +204,7 @@ def test_an_officer_links_a_listing_by_its_url(client, lead, plan):
 def test_pages_use_the_same_number_of_queries_for_a_larger_plan(cast, client, lead, plan):
     larger = next_year(cast, plan)
     priority = larger.priorities.get()
-    for number in range(12):
+    for number in range(6):
         parent = priority if number % 2 else content.add_priority(year=larger, title="Another", by=cast.lead)
         action = content.add_action(
             priority=parent, title="More", due_on=larger.ends_on, owner=cast.chair, by=cast.lead

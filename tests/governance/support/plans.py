@@ -41,9 +41,3 @@ def draft_plan(cast: Boards) -> Plan:
     )
     milestone = content.add_milestone(action=action, title="Sign up employers", due_on=year.ends_on, by=cast.lead)
     return Plan(year, priority, action, milestone, owner)
-
-
-def approved_plan(cast: Boards) -> Plan:
-    plan = draft_plan(cast)
-    approval_rounds.adopt(cast, plan.year.edition)
-    return plan
