@@ -216,7 +216,9 @@ def report_current_year(edition: Edition, today: date) -> None:
         _report(action, Status.GREEN, each.first_update, today - timedelta(weeks=8), by)
         if each.latest_update:
             is_on_track = each.status == Status.GREEN
-            _report(action, each.status, each.latest_update, today - timedelta(weeks=1), by, completes_milestone=is_on_track)
+            _report(
+                action, each.status, each.latest_update, today - timedelta(weeks=1), by, completes_milestone=is_on_track
+            )
 
 
 def _add_priorities(year: PlanYear, by: Actor) -> dict[int, Priority]:

@@ -10,8 +10,7 @@ from governance.approvals.actions import submit
 from governance.documents import draft_diff
 from governance.documents.actions import editions, snapshots
 from governance.exceptions import Refused
-from governance.indicators import actions as indicator_actions
-from governance.ledger import visibility
+from governance.ledger import chain, visibility
 from governance.models import Access, Indicator, PlanAction
 from governance.plan import selectors
 from governance.plan.actions import content, progress, years
@@ -33,7 +32,8 @@ def plan(beginning):
 @pytest.fixture
 def rate(db):
     indicator = Indicator(slug="rate", title="Plans on time", unit=Indicator.Unit.PERCENT)
-    return indicator_actions.save_indicator(indicator=indicator, by=approval_rounds.BY)
+    with chain.writing():
+        return chain.keep(indicator, action="indicator.created", by=approval_rounds.BY)
 
 
 def test_only_the_lead_officer_can_change_a_draft(cast, plan):
