@@ -106,8 +106,8 @@ def _build_growth_panel(traces: list[Trace], periods: tuple[Period, ...]) -> tup
 @lru_cache(maxsize=128)
 def _draw(panels: tuple[Panel, ...], image_format: Format) -> bytes:
     # Imported here because it is slow to load and most processes never draw a chart.
-    import matplotlib as mpl
-    from matplotlib.figure import Figure
+    import matplotlib as mpl  # noqa: PLC0415
+    from matplotlib.figure import Figure  # noqa: PLC0415
 
     heights = [
         PANEL_INCHES

@@ -44,6 +44,10 @@ class Projection:
     points: tuple[Point, ...]
     method: str
 
+    @property
+    def rows(self) -> list[list[str]]:
+        return [[point.period.label, point.text] for point in self.points]
+
 
 @dataclass(frozen=True, slots=True)
 class Table:

@@ -1,0 +1,248 @@
+"""Create and edit indicators, and import or enter their readings. Each change is recorded against the indicator."""
+
+from collections import Counter
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, field
+from decimal import Decimal
+from itertools import islice
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.template.defaultfilters import pluralize
+
+from governance.exceptions import refuse_for
+from governance.indicators.areas import Area
+from governance.indicators.dfe import MAX_ERRORS, Extract
+from governance.indicators.periods import Period
+from governance.indicators.values import format_value, is_small_count, validate_value
+from governance.ledger import chain
+from governance.ledger.actors import Actor
+from governance.models import Indicator, Reading
+from governance.permissions import validate_partnership_officer
+
+DFE = "Department for Education"
+LOCAL_RELEASE = "Local figures"
+BATCH_SIZE = 500
+MAX_LISTED_REVISIONS = 50
+IMPORTED_FIELDS = ["level", "area_name", "region_code", "value", "symbol", "release", "release_period_start"]
+
+
+@dataclass(slots=True)
+class ImportResult:
+    new: int = 0
+    revised: int = 0
+    unchanged: int = 0
+    # Left alone because they came from a later release than this file.
+    kept: int = 0
+    revisions: list[str] = field(default_factory=list)
+    skipped: Counter[str] = field(default_factory=Counter)
+
+    def __str__(self) -> str:
+        parts = [f"{self.new:,} new", f"{self.revised:,} revised", f"{self.unchanged:,} unchanged"]
+        if self.kept:
+            parts.append(f"{self.kept:,} kept from a later release")
+        parts += [f"skipped {count:,} row{pluralize(count)} {reason}" for reason, count in self.skipped.items()]
+        return ", ".join(parts)
+
+
+def validate_indicator(*, indicator: Indicator, by: Actor) -> list[str]:
+    errors = validate_partnership_officer(by)
+    try:
+        indicator.full_clean()
+    except ValidationError as error:
+        errors += [f"{name}: {message}" for name, messages in error.message_dict.items() for message in messages]
+    return errors + validate_unit(indicator) + validate_comparison(indicator)
+
+
+def validate_unit(indicator: Indicator) -> list[str]:
+    """Check that the unit suits the existing readings, and the indicators that are compared with this one."""
+    if indicator.pk is None:
+        return []
+    if other := Indicator.objects.filter(compare_with=indicator).exclude(unit=indicator.unit).first():
+        return [f"“{other}” is compared with this indicator, so they must have the same unit."]
+    for value in indicator.readings.values_list("value", flat=True):
+        if errors := validate_value(value, indicator.unit):
+            return [f"This unit does not suit the existing readings. {errors[0]}"]
+    return []
+
+
+def validate_comparison(indicator: Indicator) -> list[str]:
+    other = indicator.compare_with
+    if other and (other.pk == indicator.pk or other.unit != indicator.unit):
+        return ["Choose a different indicator with the same unit."]
+    return []
+
+
+def save_indicator(*, indicator: Indicator, by: Actor) -> Indicator:
+    """Create or update an indicator."""
+    with chain.writing():
+        refuse_for(validate_indicator(indicator=indicator, by=by))
+        return chain.keep(indicator, action="indicator.updated" if indicator.pk else "indicator.created", by=by)
+
+
+def validate_periods(indicator: Indicator, periods: Iterable[Period]) -> list[str]:
+    """Check that an indicator would have one type of period: 2022 and 2021/22 can be the same count."""
+    stored = indicator.readings.order_by().values_list("period_start", "period").distinct() if indicator.pk else []
+    existing = {Period(start, label).kind for start, label in stored}
+    kinds = {period.kind for period in periods}
+    if len(kinds) > 1:
+        return [f"The table mixes {' and '.join(sorted(kinds))}. Filter on time_identifier."]
+    if existing and kinds - existing:
+        return [f"This indicator uses {existing.pop()}. Use a separate indicator for {kinds.pop()}."]
+    return []
+
+
+def validate_new_period(*, indicator: Indicator, area: Area, period: Period) -> list[str]:
+    if errors := validate_periods(indicator, [period]):
+        return errors
+    if indicator.readings.filter(area_code=area.code, period=period.label).exists():
+        return [f"{area.name} already has a reading for {period.label}. Edit that reading instead."]
+    return []
+
+
+def add_reading(*, indicator: Indicator, area: Area, period: Period, value: Decimal, by: Actor) -> Reading:
+    with chain.writing():
+        refuse_for(
+            validate_partnership_officer(by)
+            + validate_new_period(indicator=indicator, area=area, period=period)
+            + validate_value(value, indicator.unit)
+        )
+        reading = indicator.readings.create(
+            level=area.level,
+            area_code=area.code,
+            area_name=area.name,
+            region_code=area.region_code,
+            period=period.label,
+            period_start=period.start,
+            value=value,
+            release=LOCAL_RELEASE,
+        )
+        why = f"{reading}: {_describe(value, '', indicator)}"
+        chain.keep(_reload(indicator), action="indicator.reading_added", by=by, why=why)
+    return reading
+
+
+def correct_reading(*, reading: Reading, value: Decimal, by: Actor) -> Reading:
+    with chain.writing():
+        reading.refresh_from_db()
+        indicator = _reload(reading.indicator)
+        refuse_for(validate_partnership_officer(by) + validate_value(value, indicator.unit))
+        if value != reading.value:
+            before = _describe(reading.value, reading.symbol, indicator)
+            reading.previous_value, reading.value, reading.symbol = reading.value, value, ""
+            reading.release = LOCAL_RELEASE
+            reading.save()
+            why = f"{reading}: from {before} to {_describe(value, '', indicator)}"
+            chain.keep(indicator, action="indicator.reading_changed", by=by, why=why)
+    return reading
+
+
+def delete_reading(*, reading: Reading, by: Actor) -> None:
+    with chain.writing():
+        refuse_for(validate_partnership_officer(by))
+        why = f"{reading}: {_describe(reading.value, reading.symbol, reading.indicator)}"
+        reading.delete()
+        chain.keep(_reload(reading.indicator), action="indicator.reading_deleted", by=by, why=why)
+
+
+def validate_import(*, indicator: Indicator, extract: Extract, release: str, by: Actor) -> list[str]:
+    errors = validate_partnership_officer(by) if indicator.pk else validate_indicator(indicator=indicator, by=by)
+    if max(len(release), len(extract.column)) > 200:
+        errors.append("The release and the column name must each be 200 characters or fewer.")
+    errors += validate_periods(indicator, {each.period for each in extract.observations})
+    bad_values = (
+        f"Line {each.line}: {error}"
+        for each in extract.observations
+        for error in validate_value(each.value, indicator.unit)
+    )
+    if listed := list(islice(bad_values, MAX_ERRORS)):
+        errors += [*listed, "Check the column, and the unit of the indicator."]
+    return errors
+
+
+def import_readings(
+    *, indicator: Indicator, extract: Extract, by: Actor, release: str = "", dry_run: bool = False
+) -> ImportResult:
+    """Store all of an extract or none of it, creating `indicator` if it is unsaved. The later release wins."""
+    latest = max(each.period for each in extract.observations)
+    result = ImportResult(skipped=extract.skipped)
+    with chain.writing():
+        indicator = _reload(indicator) if indicator.pk else indicator
+        refuse_for(validate_import(indicator=indicator, extract=extract, release=release, by=by))
+        if indicator.pk is None and not dry_run:
+            chain.keep(indicator, action="indicator.created", by=by)
+        readings = _merge(indicator, extract, release, latest, result)
+        written = 0
+        while batch := list(islice(readings, BATCH_SIZE)):
+            if not dry_run:
+                written += len(batch)
+                Reading.objects.bulk_create(
+                    batch,
+                    update_conflicts=True,
+                    unique_fields=["indicator", "area_code", "period"],
+                    update_fields=[*IMPORTED_FIELDS, "previous_value"],
+                )
+        if written:
+            indicator.import_column, indicator.import_filters = extract.column, extract.filters
+            why = f"{release or extract.column}: {result}"
+            chain.keep(indicator, action="indicator.imported", by=by, why=why)
+    return result
+
+
+def _merge(
+    indicator: Indicator, extract: Extract, release: str, latest: Period, result: ImportResult
+) -> Iterator[Reading]:
+    """Yield the readings to write, and count them in `result`. Stored readings are loaded a batch at a time."""
+    observations = sorted(extract.observations, key=lambda each: each.area_code)
+    for start in range(0, len(observations), BATCH_SIZE):
+        batch = observations[start : start + BATCH_SIZE]
+        matching = Reading.objects.filter(indicator_id=indicator.pk or 0, area_code__in={o.area_code for o in batch})
+        stored = {(reading.area_code, reading.period): reading for reading in matching}
+        for each in batch:
+            old = stored.get((each.area_code, each.period.label))
+            reading = Reading(
+                indicator_id=indicator.pk,
+                level=each.level,
+                area_code=each.area_code,
+                area_name=each.area_name,
+                region_code=each.region_code,
+                period=each.period.label,
+                period_start=each.period.start,
+                value=each.value,
+                symbol=each.symbol,
+                release=release or f"Data to {latest.label}",
+                release_period_start=latest.start,
+            )
+            if old is None:
+                result.new += 1
+            elif old.release_period_start and old.release_period_start > latest.start:
+                result.kept += 1
+                continue
+            elif (old.value, old.symbol) != (each.value, each.symbol):
+                result.revised += 1
+                reading.previous_value = old.value
+                if len(result.revisions) < MAX_LISTED_REVISIONS:
+                    before, after = (format_value(r.value, indicator.unit, r.symbol) for r in (old, reading))
+                    result.revisions.append(f"{reading}: from {before} to {after}")
+            else:
+                result.unchanged += 1
+                reading.previous_value = old.previous_value
+                if _get_imported_values(old) == _get_imported_values(reading) or (
+                    not release and old.release_period_start == latest.start
+                ):
+                    continue
+            yield reading
+
+
+def _get_imported_values(reading: Reading) -> list[Any]:
+    return [getattr(reading, name) for name in IMPORTED_FIELDS]
+
+
+def _reload(indicator: Indicator) -> Indicator:
+    """Fetch the indicator inside the transaction, so that recording a reading cannot undo someone else's edit."""
+    return Indicator.objects.get(pk=indicator.pk)
+
+
+def _describe(value: Decimal | None, symbol: str, indicator: Indicator) -> str:
+    """Format a value for the ledger, which can be exported and so must not hold small counts."""
+    return "fewer than 5" if is_small_count(value, indicator.unit) else format_value(value, indicator.unit, symbol)

@@ -1,0 +1,278 @@
+"""Read one indicator from a Department for Education table (the Explore Education Statistics format).
+
+Only the time and place columns are fixed, so the caller names the value column and the filters. The file is streamed,
+and rows are never added up.
+"""
+
+import difflib
+import re
+import sys
+from collections import Counter, defaultdict
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import contextmanager
+from dataclasses import dataclass, field
+from decimal import Decimal
+from typing import IO
+
+from governance.indicators.periods import Period, parse_period
+from governance.indicators.values import NUMBER, Unit, is_symbol, parse_value
+from governance.models import Reading
+from signpost.inputs import limits
+from signpost.inputs.exceptions import UnreadableInputError
+from signpost.tables.headings import normalise_heading
+from signpost.tables.reader import Row, Table, open_table
+
+Level = Reading.Level
+Progress = Callable[[Iterable[Row]], Iterable[Row]]
+
+REQUIRED_COLUMNS = ("time_period", "time_identifier", "geographic_level")
+# For each level: its code columns in order of preference, and its name column.
+LEVELS = {
+    "national": (Level.NATIONAL, ("country_code",), "country_name"),
+    "regional": (Level.REGIONAL, ("region_code",), "region_name"),
+    "local authority": (Level.LOCAL_AUTHORITY, ("new_la_code", "old_la_code"), "la_name"),
+}
+TIME_AND_PLACE = {*REQUIRED_COLUMNS, *(column for _, codes, name in LEVELS.values() for column in (*codes, name))}
+MAX_ERRORS = 10
+MAX_CHOICES = 300
+MAX_EXAMPLES = 8
+TOTAL = re.compile(r"(total|all)\b", re.IGNORECASE)
+
+
+@dataclass(frozen=True, slots=True)
+class Observation:
+    line: int
+    level: str
+    area_code: str
+    area_name: str
+    region_code: str
+    period: Period
+    value: Decimal | None
+    symbol: str
+
+
+@dataclass(slots=True)
+class Extract:
+    """The rows of a table that match the filters: one for each area and period."""
+
+    column: str
+    filters: dict[str, str]
+    observations: list[Observation] = field(default_factory=list)
+    # Matching rows that are not imported, counted by reason.
+    skipped: Counter[str] = field(default_factory=Counter)
+    # The unit shown by a "%" or "£" in the cells.
+    marked_unit: str = ""
+
+    def guess_unit(self) -> str:
+        if self.marked_unit:
+            return self.marked_unit
+        if {"pc", "pct", "perc", "percent", "percentage", "%"} & set(normalise_heading(self.column).split("_")):
+            return Unit.PERCENT
+        values = (each.value for each in self.observations if each.value is not None)
+        return Unit.COUNT if all(value >= 0 and not value % 1 for value in values) else Unit.NUMBER
+
+
+@dataclass(frozen=True, slots=True)
+class Layout:
+    """A table's columns of figures, and its filter columns with their values."""
+
+    columns: list[str]
+    filters: dict[str, list[str]]
+
+
+def read_layout(file: IO[bytes]) -> Layout:
+    """Tell filters from figures by their cells, as the published files have no metadata. Raises UnreadableInputError."""
+    with _open(file) as table:
+        values = _collect_values(table, table)
+    filters = {heading: cells for heading, cells in values.items() if _is_filter(cells)}
+    columns = [heading for heading in values if heading not in filters]
+    if not columns or not any(values.values()):
+        raise UnreadableInputError("The table has no figures.")
+    return Layout(columns, filters)
+
+
+def read_extract(file: IO[bytes], *, column: str, filters: Mapping[str, str], progress: Progress = iter) -> Extract:
+    """Read `column` from the rows that match `filters`. Raises UnreadableInputError if any of them is wrong."""
+    with _open(file) as table:
+        positions = _find_column(table, column)
+        if table.columns[positions[0]] in TIME_AND_PLACE:
+            raise UnreadableInputError(f"“{column}” gives the time or place. Choose a column of figures.")
+        extract = Extract(table.headings[positions[0]], dict(filters))
+        duplicate = _read_rows(progress(_filter_rows(table, table, filters)), positions, extract)
+    if duplicate:
+        raise UnreadableInputError(_describe_duplicate(file, extract, *duplicate))
+    if not extract.observations:
+        raise UnreadableInputError(_describe_no_match(file, extract))
+    return extract
+
+
+def parse_filters(expressions: Iterable[str]) -> dict[str, str]:
+    """Parse COLUMN=VALUE expressions. Raises UnreadableInputError."""
+    filters: dict[str, str] = {}
+    for expression in expressions:
+        column, equals, value = (part.strip() for part in expression.partition("="))
+        if not (column and equals):
+            raise UnreadableInputError(f"Write the filter “{expression}” as COLUMN=VALUE.")
+        if filters.setdefault(column, value) != value:
+            raise UnreadableInputError(f"Give one value for “{column}”. Rows are never added up.")
+    return filters
+
+
+@contextmanager
+def _open(file: IO[bytes]) -> Iterator[Table]:
+    if file.seek(0, 2) > limits.MAX_INDICATOR_FILE_BYTES:
+        raise UnreadableInputError(f"The file is larger than {limits.format_size(limits.MAX_INDICATOR_FILE_BYTES)}.")
+    with open_table(file, expected=REQUIRED_COLUMNS) as table:
+        if missing := [column for column in REQUIRED_COLUMNS if column not in table.positions]:
+            raise UnreadableInputError(
+                f"This is not a Department for Education data table: it has no {' or '.join(missing)} column. "
+                "Use a file from the “data” folder of a release on Explore Education Statistics."
+            )
+        if repeated := sorted(table.repeated & TIME_AND_PLACE):
+            raise UnreadableInputError(f"The table has more than one {repeated[0]} column. Remove one.")
+        yield table
+
+
+def _find_column(table: Table, name: str) -> list[int]:
+    """Return the positions of a column. Published tables sometimes repeat a heading."""
+    key = normalise_heading(name)
+    positions = [index for index, heading in enumerate(table.headings) if heading == name] or [
+        index for index, column in enumerate(table.columns) if key and column == key
+    ]
+    if positions:
+        return positions
+    others = [column for column in table.positions if column not in TIME_AND_PLACE]
+    similar = difflib.get_close_matches(key, others, n=MAX_EXAMPLES)
+    names = _quote([table.headings[table.positions[column]] for column in similar or others])
+    raise UnreadableInputError(f"The table has no column “{name}”. {'Similar' if similar else 'Its'} columns: {names}.")
+
+
+def _filter_rows(table: Table, rows: Iterable[Row], filters: Mapping[str, str]) -> Iterator[Row]:
+    wanted = [(_find_column(table, column)[0], _fold(value)) for column, value in filters.items()]
+    return (row for row in rows if all(_fold(row.cells[position]) == value for position, value in wanted))
+
+
+def _read_rows(rows: Iterable[Row], positions: list[int], extract: Extract) -> tuple[Observation, Observation] | None:
+    """Fill `extract`, stopping to return the first two rows that share an area and period."""
+    found: dict[tuple[str, str], Observation] = {}
+    errors: list[str] = []
+    for row in rows:
+        try:
+            observation = _read_row(row, positions, extract)
+        except ValueError as error:
+            errors.append(f"Line {row.line}: {error}")
+            if len(errors) == MAX_ERRORS:
+                break
+            continue
+        if observation is None:
+            continue
+        first = found.setdefault((observation.area_code, observation.period.label), observation)
+        if first is not observation:
+            return first, observation
+        if len(found) > limits.MAX_INDICATOR_READINGS:
+            raise UnreadableInputError(f"More than {limits.MAX_INDICATOR_READINGS:,} rows match. Add a filter.")
+    if errors:
+        raise UnreadableInputError("\n".join(errors))
+    extract.observations = list(found.values())
+    return None
+
+
+def _read_row(row: Row, positions: list[int], extract: Extract) -> Observation | None:
+    cell = row.cells[positions[0]]
+    level_name = _fold(row.get("geographic_level"))
+    if level_name not in LEVELS:
+        if not level_name and cell:
+            raise ValueError("The geographic_level is empty.")
+        extract.skipped["not for England, a region or a local authority"] += 1
+        return None
+    level, _, name_column = LEVELS[level_name]
+    code = _get_area_code(row)
+    if not code:
+        extract.skipped["without an area code"] += 1
+        return None
+    name = " ".join(row.get(name_column).split()) or code
+    region = row.get("region_code").upper() if level == Level.LOCAL_AUTHORITY else ""
+    if not re.fullmatch(r"[A-Z0-9]{1,20}", code) or len(region) > 20 or len(name) > 200:
+        raise ValueError(f"“{code[:40]}” and “{name[:40]}” are not an area's code and name.")
+    if any(row.cells[position] != cell for position in positions[1:]):
+        raise ValueError(f"There are two “{extract.column}” columns with different values. Rename one.")
+    period = parse_period(row.get("time_period"), row.get("time_identifier"))
+    value = parse_value(cell)
+    if "%" in cell or "£" in cell:
+        extract.marked_unit = Unit.PERCENT if "%" in cell else Unit.POUNDS
+    # Interned, because each area comes once for every period.
+    code, name, region = map(sys.intern, (code, name, region))
+    return Observation(row.line, level, code, name, region, period, value, cell if value is None else "")
+
+
+def _get_area_code(row: Row) -> str:
+    """Return the code for the row's own level. A council's row also has the codes of its region and country."""
+    _, columns, _ = LEVELS.get(_fold(row.get("geographic_level")), ("", (), ""))
+    return next((row.get(column).upper() for column in columns if not is_symbol(row.get(column))), "")
+
+
+def _describe_duplicate(file: IO[bytes], extract: Extract, first: Observation, second: Observation) -> str:
+    def is_same_reading(row: Row) -> bool:
+        try:
+            return (
+                _get_area_code(row) == first.area_code
+                and parse_period(row.get("time_period"), row.get("time_identifier")).label == first.period.label
+            )
+        except ValueError:
+            return False
+
+    with _open(file) as table:
+        values = _collect_values(table, filter(is_same_reading, _filter_rows(table, table, extract.filters)))
+    differing = {heading: cells for heading, cells in values.items() if len(cells) > 1 and heading != extract.column}
+    filters = {heading: cells for heading, cells in differing.items() if _is_filter(cells)}
+    problem = (
+        f"More than one row matches {first.area_name} in {first.period.label} (lines {first.line} and {second.line}). "
+        "Rows are never added up."
+    )
+    if not differing:
+        return f"{problem} No other column tells them apart, so remove the repeated row."
+    listed = list((filters or differing).items())[:MAX_ERRORS]
+    return "\n".join(
+        [
+            f"{problem} Filter on the columns that tell them apart:",
+            *(f"{heading}: {_quote(cells)}" for heading, cells in listed),
+        ]
+    )
+
+
+def _describe_no_match(file: IO[bytes], extract: Extract) -> str:
+    if extract.skipped or not extract.filters:
+        return "The table has no rows with the code of England, a region or a local authority."
+    with _open(file) as table:
+        positions = {_find_column(table, column)[0] for column in extract.filters}
+        values = _collect_values(table, table, positions)
+    listed = (f"{heading}: {_quote(cells)}" for heading, cells in values.items())
+    return "\n".join(["No row matches all the filters. The table has these values:", *listed])
+
+
+def _collect_values(table: Table, rows: Iterable[Row], positions: Iterable[int] = ()) -> dict[str, list[str]]:
+    """Return the first distinct values of each column, totals first. By default, of all but the time and place."""
+    unfinished = list(positions) or [index for name, index in table.positions.items() if name not in TIME_AND_PLACE]
+    values: dict[int, dict[str, None]] = defaultdict(dict, {position: {} for position in unfinished})
+    for row in rows:
+        for position in unfinished:
+            values[position][row.cells[position][:200]] = None
+        unfinished = [position for position in unfinished if len(values[position]) < MAX_CHOICES]
+    return {
+        table.headings[position]: sorted(cells, key=lambda cell: not TOTAL.match(cell))
+        for position, cells in values.items()
+    }
+
+
+def _is_filter(cells: list[str]) -> bool:
+    text = [cell for cell in cells if not (is_symbol(cell) or NUMBER.fullmatch(cell))]
+    return bool(text) and (2 * len(text) >= len(cells) or bool(TOTAL.match(text[0])))
+
+
+def _fold(text: str) -> str:
+    return " ".join(text.casefold().split())
+
+
+def _quote(values: list[str]) -> str:
+    shown = ", ".join(f"“{value}”" for value in values[:MAX_EXAMPLES])
+    return f"{shown} and others" if len(values) > MAX_EXAMPLES else shown

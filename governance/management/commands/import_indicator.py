@@ -1,0 +1,71 @@
+"""Import an indicator's readings from a Department for Education table."""
+
+from functools import partial
+from pathlib import Path
+from typing import Any
+
+from django.core.management.base import BaseCommand, CommandParser
+from tqdm import tqdm
+
+from governance.exceptions import Refused
+from governance.indicators import actions, dfe
+from governance.ledger import actors
+from governance.models import Indicator
+from signpost.inputs.exceptions import UnreadableInputError
+
+
+class Command(BaseCommand):
+    help = "Imports one column of a Department for Education table. Creates a public indicator if the slug is new."
+
+    def add_arguments(self, parser: CommandParser) -> None:
+        parser.add_argument("file", type=Path, help="a CSV file or Excel workbook")
+        parser.add_argument("--indicator", required=True, metavar="SLUG")
+        parser.add_argument("--column", required=True, metavar="NAME", help="the column that holds the figures")
+        parser.add_argument(
+            "--where",
+            action="extend",
+            nargs="+",
+            default=[],
+            metavar="COLUMN=VALUE",
+            help="import only matching rows; repeat until one row is left for each area and period",
+        )
+        parser.add_argument("--title", default="", metavar="TEXT", help="the title of a new indicator")
+        parser.add_argument("--unit", choices=Indicator.Unit.values, help="the unit of a new indicator")
+        parser.add_argument("--release", default="", metavar="TEXT", help="the publication and release to credit")
+        parser.add_argument("--dry-run", action="store_true", help="show what would change, and change nothing")
+
+    def handle(self, *args: Any, file: Path, dry_run: bool, **options: Any) -> None:
+        try:
+            with file.open("rb") as source:
+                extract = dfe.read_extract(
+                    source,
+                    column=options["column"],
+                    filters=dfe.parse_filters(options["where"]),
+                    progress=partial(tqdm, unit=" rows", delay=1, disable=None, leave=False),
+                )
+            indicator = self._get_indicator(extract, options["indicator"], options["title"], options["unit"])
+            is_new = indicator.pk is None
+            result = actions.import_readings(
+                indicator=indicator,
+                extract=extract,
+                release=options["release"],
+                dry_run=dry_run,
+                by=actors.Command("import_indicator"),
+            )
+        except (OSError, UnreadableInputError, Refused) as error:
+            self.stderr.write(f"{file}: " + ("\n".join(error.reasons) if isinstance(error, Refused) else str(error)))
+            self.stdout.write("Nothing was imported.")
+            raise SystemExit(2) from None
+        for revision in result.revisions:
+            self.stdout.write(f"Revised {revision}")
+        target = f"new indicator {indicator.slug} (unit: {indicator.unit})" if is_new else indicator.slug
+        self.stdout.write(f"{'Would import' if dry_run else 'Imported'} readings for {target}: {result}.")
+
+    def _get_indicator(self, extract: dfe.Extract, slug: str, title: str, unit: str | None) -> Indicator:
+        indicator = Indicator.objects.filter(slug=slug).first()
+        if indicator is None:
+            title = title or slug.replace("-", " ").replace("_", " ").capitalize()
+            return Indicator(slug=slug, title=title, unit=unit or extract.guess_unit(), source=actions.DFE)
+        if title not in ("", indicator.title) or unit not in (None, indicator.unit):
+            self.stderr.write(f"{slug} already exists, so it keeps its title and unit. Change them in the admin.")
+        return indicator
