@@ -54,6 +54,7 @@ def governance_urls() -> list[URLResolver]:
         path("plan-import/", include("governance.admin.plan_import.urls")),
         path("scrutiny/", include("governance.admin.scrutiny.urls")),
         path("plan/", include("governance.admin.plan.urls")),
+        path("indicators/", include("governance.admin.indicators.urls")),
         path("workshops/", include("governance.admin.workshops.urls")),
     ]
 

@@ -31,6 +31,7 @@ DELIVERY: tuple[tuple[str, str, str], ...] = (
     ("Evidence", "evidence_admin:index", "doc-full"),
     ("Scrutiny", "scrutiny_admin:index", "help"),
     ("Reports", "governance_reports:index", "doc-full"),
+    ("Indicators", "indicators_admin:index", "table"),
 )
 COPRODUCTION: tuple[tuple[str, str, str], ...] = (("Workshops", "workshops_admin:index", "group"),)
 

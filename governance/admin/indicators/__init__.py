@@ -1,0 +1,1 @@
+"""Admin views for indicators, their readings and imports."""

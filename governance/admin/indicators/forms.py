@@ -1,0 +1,183 @@
+"""Forms for indicators, readings and imports."""
+
+from decimal import Decimal
+from typing import Any
+
+from django import forms
+
+from governance.indicators import actions, dfe, values
+from governance.indicators.areas import Area
+from governance.indicators.periods import Period, parse_period
+from governance.models import Indicator
+from signpost.inputs import limits
+from signpost.inputs.exceptions import UnreadableInputError
+from signpost.inputs.uploads import FileSizeValidator
+
+YEAR_TYPES = ("Academic year", "Financial year", "Calendar year")
+MAX_PROJECTION_YEARS = 5
+ANY = ""
+
+
+class IndicatorForm(forms.ModelForm):
+    source_url = forms.URLField(label="Link to source", required=False, max_length=500, assume_scheme="https")
+    projection_years = forms.IntegerField(
+        label="Years to project",
+        min_value=0,
+        max_value=MAX_PROJECTION_YEARS,
+        initial=0,
+        help_text="Extends the council’s recent trend in a straight line. Enter 0 for no projection.",
+    )
+
+    class Meta:
+        model = Indicator
+        fields = [
+            "title",
+            "slug",
+            "definition",
+            "unit",
+            "source",
+            "source_url",
+            "caveats",
+            "compare_with",
+            "projection_years",
+            "is_public",
+            "is_invented",
+        ]
+        widgets = {"definition": forms.Textarea({"rows": 3}), "caveats": forms.Textarea({"rows": 3})}
+        help_texts = {
+            "slug": "Used in the URL, for example ehc-plans. It cannot be changed later.",
+            "unit": "Counts of 1 to 4 are suppressed in public. Other units are never suppressed.",
+            "caveats": "Shown to the public, for example a change in how the data is collected.",
+            "compare_with": "Shown on the same chart, for example demand beside places.",
+        }
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        if self.instance.pk:
+            del self.fields["slug"]
+
+    def clean(self) -> dict[str, Any]:
+        data = self.cleaned_data
+        if "unit" in data:
+            proposed = Indicator(pk=self.instance.pk, unit=data["unit"], compare_with=data.get("compare_with"))
+            for error in actions.validate_unit(proposed):
+                self.add_error("unit", error)
+            for error in actions.validate_comparison(proposed):
+                self.add_error("compare_with", error)
+        return super().clean() or data
+
+
+class ValueForm(forms.Form):
+    value = forms.CharField(max_length=30)
+
+    def __init__(self, *args: Any, indicator: Indicator, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.indicator = indicator
+        self.fields["value"].help_text = f"Unit: {indicator.get_unit_display()}"
+
+    def clean_value(self) -> Decimal:
+        try:
+            value = values.parse_value(self.cleaned_data["value"])
+        except ValueError:
+            value = None
+        if value is None:
+            raise forms.ValidationError("Enter a number, such as 3477 or 63.4.", code="invalid")
+        if errors := values.validate_value(value, self.indicator.unit):
+            raise forms.ValidationError(errors[0], code="out_of_range")
+        return value
+
+
+class ReadingForm(ValueForm):
+    area = forms.ChoiceField()
+    year_type = forms.ChoiceField(label="Type of year", choices=[(name, name) for name in YEAR_TYPES])
+    period = forms.CharField(label="Year", max_length=20, help_text="For example 2024/25, or 2024 for a calendar year.")
+    field_order = ["area", "year_type", "period", "value"]
+
+    def __init__(self, *args: Any, areas: list[Area], **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.areas = {area.code: area for area in areas}
+        self.fields["area"] = forms.ChoiceField(choices=[(area.code, area.name) for area in areas])
+        if last := self.indicator.readings.last():
+            self.initial["year_type"] = Period(last.period_start, last.period).kind.capitalize().removesuffix("s")
+
+    def clean_area(self) -> Area:
+        return self.areas[self.cleaned_data["area"]]
+
+    def clean(self) -> dict[str, Any]:
+        data = self.cleaned_data
+        if {"area", "year_type", "period"} <= data.keys():
+            try:
+                data["period"] = parse_period(data["period"], data.pop("year_type"))
+                errors = actions.validate_new_period(indicator=self.indicator, area=data["area"], period=data["period"])
+            except ValueError as error:
+                errors = [str(error)]
+            for message in errors:
+                self.add_error("period", message)
+        return data
+
+
+class DeleteReadingForm(forms.Form):
+    says = "The reading will be removed from charts, downloads and new reports. The history will record this."
+
+
+class UploadForm(forms.Form):
+    says = "Upload a table from Explore Education Statistics as published. You will see a preview before importing."
+
+    file = forms.FileField(
+        help_text=f"CSV or Excel, up to {limits.format_size(limits.MAX_INDICATOR_UPLOAD_BYTES)}.",
+        validators=[
+            FileSizeValidator(limits.MAX_INDICATOR_UPLOAD_BYTES, "Ask an administrator to use import_indicator.")
+        ],
+    )
+
+    def clean_file(self) -> Any:
+        file = self.cleaned_data["file"]
+        try:
+            self.layout = dfe.read_layout(file)
+        except UnreadableInputError as error:
+            raise forms.ValidationError(str(error), code="unreadable") from error
+        return file
+
+
+class ImportForm(forms.Form):
+    """Choose the column and filters, starting from those of the last import, or else the table's totals."""
+
+    def __init__(self, *args: Any, layout: dfe.Layout, indicator: Indicator, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.filter_fields = {f"filter_{index}": heading for index, heading in enumerate(layout.filters)}
+        self.fields["column"] = forms.ChoiceField(
+            label="Column of figures",
+            choices=[("", "Choose a column"), *((name, name) for name in layout.columns)],
+            initial=indicator.import_column,
+        )
+        for name, heading in self.filter_fields.items():
+            choices = [value for value in layout.filters[heading] if value]
+            remembered = indicator.import_filters.get(heading)
+            self.fields[name] = forms.ChoiceField(
+                label=f"Filter: {heading}",
+                required=False,
+                choices=[(ANY, "Any"), *((value, value) for value in choices)],
+                initial=remembered if remembered in choices else next(filter(dfe.TOTAL.match, choices), ANY),
+            )
+        self.fields["other_filter"] = forms.CharField(
+            required=False,
+            help_text="For a column or value that is not listed above, for example year_group=7.",
+            initial=next((f"{k}={v}" for k, v in indicator.import_filters.items() if k in layout.columns), ""),
+        )
+        self.fields["release"] = forms.CharField(
+            required=False,
+            max_length=200,
+            help_text="Shown with the figures, for example “Education, health and care plans, reporting year 2025”.",
+        )
+
+    def clean_other_filter(self) -> dict[str, str]:
+        try:
+            return dfe.parse_filters(filter(None, [self.cleaned_data["other_filter"]]))
+        except UnreadableInputError as error:
+            raise forms.ValidationError(str(error), code="invalid") from error
+
+    def get_filters(self) -> dict[str, str]:
+        data = self.cleaned_data
+        return {heading: data[name] for name, heading in self.filter_fields.items() if data[name]} | data[
+            "other_filter"
+        ]

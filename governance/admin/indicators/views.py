@@ -1,0 +1,166 @@
+"""List and edit indicators and their readings."""
+
+from collections.abc import Callable
+from http import HTTPStatus
+from typing import Any
+
+from django.forms import BaseForm
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404, redirect
+from django.urls import reverse
+from wagtail.admin import messages
+
+from governance.admin.base import READS_ONLY, Crumb, acting, form, screen, show
+from governance.admin.indicators.forms import DeleteReadingForm, IndicatorForm, ReadingForm, ValueForm
+from governance.audit import timeline
+from governance.exceptions import Refused
+from governance.indicators import actions, areas, selectors
+from governance.indicators.values import format_value, to_number
+from governance.models import Indicator, Person, Reading
+from governance.permissions import validate_partnership_officer
+
+NO_COUNCIL = (
+    "The council’s area code is not set, so local figures cannot be shown or entered. "
+    "Ask an administrator to add it under Settings."
+)
+
+
+@screen
+def index(request: HttpRequest) -> HttpResponse:
+    return show(
+        request,
+        "indicators/index",
+        "Indicators",
+        all_series=selectors.load_series(Indicator.objects.all(), public=False).values(),
+        can_edit=not check_permission(acting(request)),
+    )
+
+
+@screen
+def detail(request: HttpRequest, pk: int) -> HttpResponse:
+    indicator = get_object_or_404(Indicator, pk=pk)
+    council = areas.get_council()
+    readings = indicator.readings.filter(selectors.filter_own_areas(council)).order_by("-period_start", "area_code")
+    return show(
+        request,
+        "indicators/detail",
+        indicator.title,
+        *get_crumbs(),
+        indicator=indicator,
+        readings=[(reading, format_value(reading.value, indicator.unit, reading.symbol)) for reading in readings],
+        other_readings=indicator.readings.count() - len(readings),
+        warning="" if council else NO_COUNCIL,
+        can_edit=not check_permission(acting(request)),
+        history=timeline.of_record(indicator),
+    )
+
+
+@form
+def edit(request: HttpRequest, by: Person | None, pk: int | None = None) -> HttpResponse:
+    indicator = get_object_or_404(Indicator, pk=pk) if pk else Indicator()
+    return _handle_form(
+        request,
+        by,
+        IndicatorForm(get_post(request), instance=indicator),
+        lambda actor, _: actions.save_indicator(indicator=indicator, by=actor),
+        indicator,
+        title="Edit indicator" if pk else "Add indicator",
+        button="Save indicator",
+        success="Indicator saved.",
+    )
+
+
+@form
+def add_reading(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
+    indicator = get_object_or_404(Indicator, pk=pk)
+    own_areas = areas.list_own_areas()
+    return _handle_form(
+        request,
+        by,
+        ReadingForm(get_post(request), indicator=indicator, areas=own_areas),
+        lambda actor, data: actions.add_reading(indicator=indicator, by=actor, **data),
+        indicator,
+        title="Add reading",
+        button="Save reading",
+        success="Reading added.",
+        blocker="" if own_areas else NO_COUNCIL,
+    )
+
+
+@form
+def edit_reading(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
+    reading = get_object_or_404(Reading, pk=pk)
+    initial = {"value": "" if reading.value is None else to_number(reading.value)}
+    return _handle_form(
+        request,
+        by,
+        ValueForm(get_post(request), indicator=reading.indicator, initial=initial),
+        lambda actor, data: actions.correct_reading(reading=reading, value=data["value"], by=actor),
+        reading.indicator,
+        title=f"Edit reading: {reading}",
+        button="Save reading",
+        success="Reading saved.",
+    )
+
+
+@form
+def delete_reading(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
+    reading = get_object_or_404(Reading, pk=pk)
+    return _handle_form(
+        request,
+        by,
+        DeleteReadingForm(get_post(request)),
+        lambda actor, _: actions.delete_reading(reading=reading, by=actor),
+        reading.indicator,
+        title=f"Delete reading: {reading}",
+        button="Delete reading",
+        success="Reading deleted.",
+    )
+
+
+def check_permission(by: Person | None) -> list[str]:
+    return validate_partnership_officer(by) if by else [READS_ONLY]
+
+
+def get_post(request: HttpRequest) -> Any:
+    return request.POST if request.method == "POST" else None
+
+
+def get_crumbs(indicator: Indicator | None = None) -> list[Crumb]:
+    crumbs = [("Indicators", reverse("indicators_admin:index"))]
+    if indicator and indicator.pk:
+        crumbs.append((indicator.title, reverse("indicators_admin:detail", args=[indicator.pk])))
+    return crumbs
+
+
+def get_status(request: HttpRequest, bound_form: BaseForm, refusals: list[str]) -> HTTPStatus:
+    if refusals and request.method == "POST":
+        return HTTPStatus.FORBIDDEN
+    return HTTPStatus.UNPROCESSABLE_ENTITY if bound_form.errors else HTTPStatus.OK
+
+
+def _handle_form(
+    request: HttpRequest,
+    by: Person | None,
+    bound_form: BaseForm,
+    save: Callable[[Person, dict[str, Any]], object],
+    indicator: Indicator,
+    *,
+    title: str,
+    button: str,
+    success: str,
+    blocker: str = "",
+) -> HttpResponse:
+    crumbs = get_crumbs(indicator)
+    refusals = check_permission(by) or ([blocker] if blocker else [])
+    if by and not refusals and bound_form.is_valid():
+        try:
+            save(by, bound_form.cleaned_data)
+        except Refused as refused:
+            for reason in refused.reasons:
+                bound_form.add_error(None, reason)
+        else:
+            messages.success(request, success)
+            return redirect("indicators_admin:detail", indicator.pk)
+    status = get_status(request, bound_form, refusals)
+    return show(request, "form", title, *crumbs, status=status, form=bound_form, button=button, refusals=refusals)
