@@ -31,6 +31,8 @@ class Registers(Sitemap):
 
     def items(self) -> list[str]:
         names = ("documents", "decisions", "bodies", "meetings", "forward-plan", "plan", "scrutiny")
+        names = ("documents", "decisions", "bodies", "meetings", "forward-plan", "scrutiny")
+        names = ("documents", "decisions", "bodies", "meetings", "forward-plan", "indicators")
         return [f"governance:{name}" for name in names]
 
     def location(self, item: str) -> str:

@@ -4,7 +4,17 @@ take the place of what the record says."""
 from django.urls import path, register_converter
 from django.urls.converters import StringConverter
 
-from governance.public.views import confirmations, decisions, documents, exports, meetings, plan, scrutiny, workshops
+from governance.public.views import (
+    confirmations,
+    decisions,
+    documents,
+    exports,
+    indicators,
+    meetings,
+    plan,
+    scrutiny,
+    workshops,
+)
 
 
 class Sha256:
@@ -50,6 +60,11 @@ urlpatterns = [
     path("plan/", plan.current, name="plan"),
     path("plan/<academic_year:year>/", plan.year, name="plan_year"),
     path("plan/<academic_year:year>/<int:number>/", plan.priority, name="plan_priority"),
+    path("plan/indicators/", indicators.index, name="indicators"),
+    path("plan/indicators/<slug:slug>/", indicators.detail, name="indicator"),
+    path("plan/indicators/<slug:slug>.json", indicators.download_json, name="indicator-json"),
+    path("plan/indicators/<slug:slug>.csv", indicators.download_csv, name="indicator-csv"),
+    path("plan/indicators/<slug:slug>.svg", indicators.chart, name="indicator-chart"),
     path("bodies/", meetings.bodies, name="bodies"),
     path("bodies/<slug:slug>/", meetings.body, name="body"),
     path("meetings/", meetings.meetings, name="meetings"),

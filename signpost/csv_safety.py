@@ -6,4 +6,4 @@ FORMULA_PREFIXES = ("=", "+", "-", "@", "\t", "\r", "\n")
 def escape_formula(cell: object) -> str:
     """Return the cell as text, with a leading apostrophe if a spreadsheet would run it as a formula."""
     text = "" if cell is None else str(cell)
-    return f"'{text}" if text.startswith(FORMULA_PREFIXES) else text
+    return f"'{text}" if text.startswith(FORMULA_PREFIXES) and not isinstance(cell, int | float) else text

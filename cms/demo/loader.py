@@ -13,7 +13,7 @@ from wagtail.models import Site
 import search.indexing.actions
 from cms.demo import accounts
 from cms.demo.dates import resolve, resolve_text
-from cms.demo.governance import boards, executive, meetings, oversight
+from cms.demo.governance import boards, executive, indicators, meetings, oversight
 from cms.demo.governance import reports as board_reports
 from cms.demo.localoffer import (
     feedback,
@@ -86,6 +86,8 @@ def _load_records(report: Callable[[str], None]) -> None:
     print_packs.load(today())
     report("what families could not find")
     unmet_needs.load(today())
+    report("indicators")
+    indicators.load()
     report("boards, meetings and decisions")
     on_the_clock = timezone.localdate()  # the record knows no other day, whatever TODAY says
     with mute_notifications():

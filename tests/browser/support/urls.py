@@ -44,6 +44,8 @@ PUBLIC = [
     "/decisions/4/text/",
     "/meetings/",
     "/scrutiny/",
+    "/plan/indicators/",
+    "/plan/indicators/ehc-plans/",
 ]
 
 # Pages laid out like one of those, which have other things to say: where there is room for more than a phone shows, they
@@ -72,6 +74,7 @@ ALIKE = [
     "/plan/2024-25/",
     "/strategies/sef/2024/",
     "/decisions/1/",
+    "/plan/indicators/high-needs-spending/",
 ]
 
 # Pages that say that something is not right, with the status they must have.

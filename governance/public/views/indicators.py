@@ -1,0 +1,71 @@
+"""Public indicator pages, with their charts and downloads."""
+
+from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
+from django.shortcuts import get_object_or_404, render
+from django.views.decorators.cache import cache_control
+from django.views.decorators.http import conditional_page, require_safe
+
+from governance.indicators import charts, selectors
+from governance.indicators.values import to_number
+from governance.lib import csv_export
+from governance.models import Indicator
+
+CSV_COLUMNS = ["area_code", "area_name", "period", "value", "symbol", "unit", "source", "release"]
+
+
+@require_safe
+def index(request: HttpRequest) -> HttpResponse:
+    all_series = selectors.load_series(Indicator.objects.public()).values()
+    return render(request, "governance/indicators/index.html", {"all_series": list(all_series)})
+
+
+@require_safe
+def detail(request: HttpRequest, slug: str) -> HttpResponse:
+    indicator = _get_indicator(slug)
+    context = {"indicator": indicator, "series": selectors.get_series(indicator)}
+    return render(request, "governance/indicators/indicator.html", context)
+
+
+@require_safe
+@cache_control(no_cache=True)
+@conditional_page
+def chart(request: HttpRequest, slug: str) -> HttpResponse:
+    series = selectors.get_series(_get_indicator(slug))
+    if not series.has_chart:
+        raise Http404
+    return HttpResponse(charts.render_chart(series), content_type="image/svg+xml")
+
+
+@require_safe
+def download_json(request: HttpRequest, slug: str) -> JsonResponse:
+    indicator = _get_indicator(slug)
+    readings = [
+        {"area": reading.area_code, "period": reading.period}
+        | ({"value": None, "symbol": reading.symbol} if reading.value is None else {"value": to_number(reading.value)})
+        for reading in selectors.iter_public_readings(indicator)
+    ]
+    about = {"slug": slug, "title": indicator.title, "unit": indicator.unit, "source": _describe_source(indicator)}
+    return JsonResponse(about | {"readings": readings})
+
+
+@require_safe
+def download_csv(request: HttpRequest, slug: str) -> HttpResponse:
+    indicator = _get_indicator(slug)
+    source = _describe_source(indicator)
+    rows = (
+        [code, name, period, None if value is None else to_number(value), symbol, indicator.unit, source, release]
+        for code, name, period, value, symbol, release in selectors.iter_public_readings(indicator)
+    )
+    response = HttpResponse(csv_export.written(CSV_COLUMNS, rows), content_type="text/csv; charset=utf-8")
+    response["Content-Disposition"] = f'attachment; filename="{slug}.csv"'
+    return response
+
+
+def _get_indicator(slug: str) -> Indicator:
+    return get_object_or_404(Indicator.objects.public(), slug=slug)
+
+
+def _describe_source(indicator: Indicator) -> str:
+    if indicator.is_invented and "invented" not in indicator.source.lower():
+        return f"{indicator.source} (invented example data)".strip()
+    return indicator.source
