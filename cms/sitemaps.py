@@ -30,9 +30,7 @@ class Registers(Sitemap):
     """The lists that lead on to the rest."""
 
     def items(self) -> list[str]:
-        names = ("documents", "decisions", "bodies", "meetings", "forward-plan", "plan", "scrutiny")
-        names = ("documents", "decisions", "bodies", "meetings", "forward-plan", "scrutiny")
-        names = ("documents", "decisions", "bodies", "meetings", "forward-plan", "indicators")
+        names = ("documents", "decisions", "bodies", "meetings", "forward-plan", "plan", "indicators", "scrutiny")
         return [f"governance:{name}" for name in names]
 
     def location(self, item: str) -> str:
