@@ -13,7 +13,7 @@ from governance.coproduction import selectors as coproduction_selectors
 from governance.documents import selectors as document_selectors
 from governance.exports.outline import Bullets, Heading, Outline, Paragraph, Part, Table, written
 from governance.indicators.series import Line, Series
-from governance.models import BoardReport, Document, Edition, PlanYear, StakeholderGroup, Workshop
+from governance.models import BoardReport, Citation, Document, Edition, PlanYear, StakeholderGroup, Workshop
 from governance.models.redaction.reader import as_the_public
 from governance.plan import selectors as plan_selectors
 from governance.plan.selectors import PriorityProgress
@@ -94,11 +94,15 @@ def _evidence(as_at: date) -> Iterator[Part]:
     for kind, name in EVIDENCE.items():
         for document in Document.objects.filter(kind=kind):
             if edition := document_selectors.shelf(document, as_at).in_force:
+                findings = tuple(each.title for each in edition.findings.filter(is_removed=False, is_invented=False))
                 yield _paragraph(
                     f"The current {name} is the {edition.title}.",
                     sections.approvals(edition, as_at),
                     _review_cycle(document),
+                    "It found that:" if findings else "",
                 )
+                if findings:
+                    yield Bullets(findings)
 
 
 def _review_cycle(document: Document) -> str:
@@ -115,6 +119,7 @@ def _plan(year: PlanYear, plan: Sequence[PriorityProgress], as_at: date) -> Iter
         f"The action plan for the academic year {year.label} has {apnumber(len(plan))} "
         f"priorit{pluralize(len(plan), 'y,ies')}.",
         sections.approvals(year.edition, as_at),
+        _basis(year),
     )
     if priorities:
         rows = tuple((f"Priority {each.number}", each.title) for each in priorities)
@@ -135,6 +140,16 @@ def _plan(year: PlanYear, plan: Sequence[PriorityProgress], as_at: date) -> Iter
         )
     if ambitions:
         yield Bullets(ambitions)
+
+
+def _basis(year: PlanYear) -> str:
+    cited = Citation.objects.filter(priority__year=year, priority__is_removed=False, is_removed=False)
+    sources = {
+        "the JSNA": cited.filter(finding__is_removed=False),
+        "the SEF": cited.filter(judgement__is_removed=False),
+    }
+    names = sections.join(name for name, citations in sources.items() if citations.exists())
+    return f"The priorities are drawn from {names}." if names else ""
 
 
 def _strategies(as_at: date) -> Iterator[Part]:

@@ -28,7 +28,9 @@ NARRATIVE = {
     "local_context": (
         "The SEND and AP Partnership Board monitors demand across the city. Partners have responded with a shared "
         "speech and language offer, developed with Speech and Language UK, and training for teachers and teaching "
-        "assistants. Mainstream schools are opening enhanced resource centres, with outreach from special schools."
+        "assistants. Mainstream schools are opening enhanced resource centres, with outreach from special schools. "
+        "This work rests on a needs assessment co-led by public health, and on a self-evaluation that was co-produced "
+        "with children and families and follows the framework for the coming local area inspection."
     ),
     "progress": (
         "Much of this year’s effort has gone into the workforce strategy, which helps mainstream schools meet a wider "
