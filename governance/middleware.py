@@ -39,7 +39,9 @@ class KeptMiddleware:
 def is_sent_here(request: HttpRequest) -> bool:
     """Whether it is a form of the Governance section."""
     match = request.resolver_match
-    return request.method == "POST" and match is not None and SECTION in match.namespaces
+    if request.method != "POST" or match is None or not match.namespaces:
+        return False
+    return SECTION in match.namespaces or match.func.__module__.startswith("governance.admin.")
 
 
 def is_ours(request: HttpRequest) -> bool:

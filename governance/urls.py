@@ -6,6 +6,7 @@ from django.urls.converters import StringConverter
 
 from governance.public.views import (
     confirmations,
+    coproduction,
     decisions,
     documents,
     exports,
@@ -46,6 +47,7 @@ urlpatterns = [
         documents.file,
         name="edition-file",
     ),
+    path("strategies/<slug:document>/<slug:edition>/co-production/", coproduction.record, name="coproduction"),
     path("decisions/", decisions.register, name="decisions"),
     path("decisions.json", decisions.register_json, name="decisions-json"),
     path("decisions.csv", decisions.register_csv, name="decisions-csv"),

@@ -55,6 +55,8 @@ def governance_urls() -> list[URLResolver]:
         path("scrutiny/", include("governance.admin.scrutiny.urls")),
         path("plan/", include("governance.admin.plan.urls")),
         path("indicators/", include("governance.admin.indicators.urls")),
+        path("coproduction/", include("governance.admin.coproduction.urls")),
+        path("tracker/", include("governance.admin.tracker.urls")),
         path("workshops/", include("governance.admin.workshops.urls")),
     ]
 

@@ -13,7 +13,7 @@ from wagtail.models import Site
 import search.indexing.actions
 from cms.demo import accounts
 from cms.demo.dates import resolve, resolve_text
-from cms.demo.governance import boards, executive, indicators, meetings, oversight
+from cms.demo.governance import boards, engagement, executive, indicators, meetings, oversight
 from cms.demo.governance import reports as board_reports
 from cms.demo.localoffer import (
     feedback,
@@ -95,6 +95,8 @@ def _load_records(report: Callable[[str], None]) -> None:
         executive.load(on_the_clock)
         oversight.load(on_the_clock)
         meetings.load(on_the_clock)
+    report("co-production")
+    engagement.load()
     board_reports.load(on_the_clock)
     report("short breaks, and last school year’s report")
     short_breaks.load(today())

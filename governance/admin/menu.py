@@ -27,13 +27,18 @@ SCREENS = (
 
 
 DELIVERY: tuple[tuple[str, str, str], ...] = (
+    ("Tracker", "tracker_admin:index", "list-ol"),
     ("Action plan", "plan_admin:index", "tasks"),
     ("Evidence", "evidence_admin:index", "doc-full"),
     ("Scrutiny", "scrutiny_admin:index", "help"),
     ("Reports", "governance_reports:index", "doc-full"),
     ("Indicators", "indicators_admin:index", "table"),
 )
-COPRODUCTION: tuple[tuple[str, str, str], ...] = (("Workshops", "workshops_admin:index", "group"),)
+COPRODUCTION: tuple[tuple[str, str, str], ...] = (
+    ("Workshops", "workshops_admin:index", "group"),
+    ("Engagement and feedback", "coproduction_admin:index", "comment"),
+    ("Stakeholder groups", "coproduction_admin:groups", "group"),
+)
 
 
 class OwnPapersMenuItem(MenuItem):

@@ -35,6 +35,7 @@ from governance.models import (
     Rectification,
     Route,
     Submission,
+    ThemeSource,
 )
 from governance.models.redaction.columns import ERASED
 from governance.models.redaction.reader import keeps_back
@@ -342,6 +343,12 @@ def of_edition(edition: Edition) -> list[Line]:
         *(each.confirmation for each in decisions.filter(confirmation__isnull=False).select_related("confirmation")),
     )
     return in_order(_with_their_texts(edition, entered), draft_history.lines(edition))
+
+
+def of_coproduction(edition: Edition) -> list[Line]:
+    """Return the changes to an edition's engagements and feedback themes, oldest first."""
+    sources = ThemeSource.objects.filter(theme__edition=edition)
+    return _of(*edition.engagements.all(), *edition.feedback_themes.all(), *sources, *edition.engagement_gaps.all())
 
 
 def _with_their_texts(edition: Edition, lines: list[Line]) -> list[Line]:

@@ -4,17 +4,21 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date
 
+from bs4 import BeautifulSoup
 from django.db.models import Prefetch, Q, QuerySet
+from django.utils import timezone
 
-from governance.documents.approval_status import BEGUN
+from governance.documents import approval_status
 from governance.models import (
     CLOSED,
+    Consultation,
     Document,
     Edition,
     Engagement,
     EngagementGap,
     FeedbackTheme,
     StakeholderGroup,
+    Submission,
     ThemeSource,
     Workshop,
 )
@@ -73,12 +77,13 @@ def get_themes(edition: Edition) -> QuerySet[FeedbackTheme]:
 def public_editions() -> QuerySet[Edition]:
     """Return the editions whose record anyone may read.
 
-    The public must already know of the edition, from a workshop, a submission or its adoption, and no board may have
-    taken it in private.
+    The public must already know of the edition, from a workshop, consultation, submission or approval, and no board
+    may have taken it in private.
     """
     is_known = (
-        Q(state__in=BEGUN)
+        Q(state__in=approval_status.BEGUN)
         | Q(passages__isnull=False)
+        | Q(pk__in=Consultation.objects.public().values("edition"))
         | Q(workshops__state__in=(Workshop.State.PLANNED, Workshop.State.COMPLETED))
     )
     known = Edition.objects.filter(is_known).values("pk")
@@ -93,6 +98,10 @@ def editions_with_public_record() -> QuerySet[Edition]:
         | Q(pk__in=EngagementGap.objects.values("edition"))
     )
     return public_editions().filter(has_record).select_related("document")
+
+
+def has_public_record(edition: Edition) -> bool:
+    return editions_with_public_record().filter(pk=edition.pk).exists()
 
 
 def groups_not_engaged(edition: Edition) -> list[StakeholderGroup]:
@@ -112,7 +121,19 @@ def groups_not_engaged_by_edition(editions: Iterable[Edition]) -> dict[int, list
     }
 
 
-def get_public_gap(edition: Edition, *, as_at: date) -> EngagementGap | None:
-    """Return the latest reason for groups not engaged that had been given by a date, as the public may read it."""
-    gaps = EngagementGap.objects.filter(edition=edition, recorded_on__lte=as_at)
-    return gaps.for_the_public().last()
+def get_gap(submission: Submission) -> EngagementGap | None:
+    """Return the reason for groups not engaged that was given when this version of the draft was submitted."""
+    gaps = list(EngagementGap.objects.filter(edition=submission.passage.edition_id).order_by("-pk").for_the_public())
+    if not gaps:
+        return None
+    submitted_at = min(passage.started_at for passage in approval_status.with_those_it_continues(submission.passage))
+    return next((gap for gap in gaps if gap.recorded_on == timezone.localdate(submitted_at)), None)
+
+
+def get_section_headings(edition: Edition) -> list[str]:
+    """Return the headings in the latest revision of the edition's page."""
+    revision = edition.page.latest_revision if edition.page else None
+    if revision is None:
+        return []
+    headings = BeautifulSoup(revision.as_object().readable_html(), "html.parser").find_all(["h2", "h3"])
+    return list(dict.fromkeys(filter(None, (" ".join(heading.get_text().split()) for heading in headings))))

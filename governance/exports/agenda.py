@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from governance.coproduction import selectors as coproduction_selectors
 from governance.documents import implications
 from governance.exports import formatting
 from governance.exports.outline import Bullets, Heading, Outline, Paragraph, Part, PinnedText, Table, paragraphs
@@ -77,6 +78,8 @@ def _item(item: AgendaItem, its_papers: list[Paper]) -> Iterator[Part]:
     if item.submission:
         for each in implications.before_meeting(item.meeting, item.submission.passage.edition):
             yield Paragraph(f"{each.text} {each.signed_off}".strip(), f"What it means for: {each.name}")
+        if gap := coproduction_selectors.get_gap(item.submission):
+            yield Paragraph(f"{gap.summary} Reason: {gap.reason}", "Stakeholder groups")
 
 
 def _papers(meeting: Meeting) -> Iterator[Part]:

@@ -14,7 +14,7 @@ from django.utils import timezone
 
 from cms.demo.accounts import CAST
 from cms.demo.dates import as_of
-from cms.demo.governance import workshops
+from cms.demo.governance import engagement, workshops
 from cms.demo.governance.texts import (
     ACTION_PLAN,
     DRAFT_STRATEGY,
@@ -406,7 +406,10 @@ def _a_strategy_on_its_route(
             by=people["clerk"],
         )
         workshops.load(edition, people["lead"])
-        submission = submit.submit_edition(edition=edition, route=route, by=people["lead"])
+        engagement.log_engagements(edition, people["lead"], timezone.localdate())
+        submission = submit.submit_edition(
+            edition=edition, route=route, by=people["lead"], engagement_reason=engagement.GAP_REASON
+        )
     item = _meeting_with(
         submission,
         bodies["board"],

@@ -8,6 +8,7 @@ from django.utils import timezone
 
 from governance.admin.forms.base import ActForm, AsItStandsForm
 from governance.admin.forms.fields import DayInput, MeetingOfTheBody, lines, offer
+from governance.coproduction import selectors as coproduction_selectors
 from governance.documents import implications
 from governance.models import Body, Document, Edition, ImplicationType, Meeting, Route
 
@@ -68,9 +69,24 @@ class RouteForm(forms.Form):
 
     route = forms.ModelChoiceField(Route.objects.none(), empty_label=None)
 
-    def __init__(self, *args: Any, routes: QuerySet[Route], **kwargs: Any) -> None:
+    def __init__(self, *args: Any, routes: QuerySet[Route], edition: Edition | None = None, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         offer(self, "route", routes)
+        if edition:
+            ask_about_groups_not_engaged(self, edition)
+
+
+def ask_about_groups_not_engaged(form: forms.BaseForm, edition: Edition) -> None:
+    """Add a required reason to a submit form if the draft has yet to engage some stakeholder groups."""
+    if groups := coproduction_selectors.groups_not_engaged(edition):
+        form.fields["engagement_reason"] = forms.CharField(
+            max_length=2000,
+            widget=lines(3),
+            label="Reason for submitting before every group has been engaged",
+            help_text=f"Not yet engaged: {'; '.join(group.name for group in groups)}. "
+            "The board will see your reason. It is published unless the draft is submitted in private.",
+            error_messages={"required": "Enter the reason for submitting before these groups have been engaged."},
+        )
 
 
 class AgendaOfForm(forms.Form):

@@ -8,6 +8,7 @@ from django import forms
 from django.utils import timezone
 
 from governance.admin.forms.base import ActForm, AsItStandsForm, ReplacingForm, WhyForm
+from governance.admin.forms.editions import ask_about_groups_not_engaged
 from governance.admin.forms.fields import (
     OUTCOMES,
     ClockInput,
@@ -159,6 +160,7 @@ class SubmitPrivatelyForm(PrivateForm):
     field_order = ("route", "access", "exempt_paragraph", "public_title", "closed_reason")
 
     def choose(self, about: Edition) -> None:
+        ask_about_groups_not_engaged(self, about)
         offer(self, "route", Route.objects.order_by("name"))
         self.initial["route"] = approval_selectors.default_route(about)
 

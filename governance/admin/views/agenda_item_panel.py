@@ -11,13 +11,24 @@ from django.utils import timezone
 
 from governance.admin.base import Possibility, why_not
 from governance.admin.forms import ItemForms
+from governance.coproduction import selectors as coproduction_selectors
 from governance.decisions import confirmation_summary, follow_up
 from governance.decisions.actions import confirm
 from governance.decisions.actions import record as record_actions
 from governance.documents import text_diff
 from governance.exceptions import Refused, refuse_for
 from governance.meetings.actions import attendance
-from governance.models import AgendaItem, Decision, Interest, Meeting, MeetingAction, Membership, Paper, Person
+from governance.models import (
+    AgendaItem,
+    Decision,
+    EngagementGap,
+    Interest,
+    Meeting,
+    MeetingAction,
+    Membership,
+    Paper,
+    Person,
+)
 from governance.rules import approval_routes, exempt_information, quorum
 from governance.rules import attendance as attendance_rules
 
@@ -103,6 +114,10 @@ class ItemPanel:
         pin = self.item.submission.pin if self.item.submission else None
         own = Decision.objects.settled().filter(body=self.item.meeting.body_id).exclude(agenda_item=self.item)
         return text_diff.since_last(own, pin) if pin else None
+
+    @property
+    def engagement_gap(self) -> EngagementGap | None:
+        return coproduction_selectors.get_gap(self.item.submission) if self.item.submission else None
 
     @property
     def since(self) -> list[str]:

@@ -88,6 +88,7 @@ def _submit(edition: Edition, by: Person | None, *, label: str = "Submit it for 
         [],
         reverse("governance_admin:edition-submit", args=[edition.pk]),
         RouteForm(
+            edition=edition,
             routes=Route.objects.filter(pk__in=[route.pk for route in is_open]).order_by("name"),
             initial={"route": default},
         ),

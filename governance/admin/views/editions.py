@@ -19,6 +19,7 @@ from governance.admin.views.available_actions import meetings_for, possibilities
 from governance.approvals import selectors as approval_selectors
 from governance.approvals.actions import submit as submit_actions
 from governance.audit import timeline
+from governance.coproduction import selectors as coproduction_selectors
 from governance.decisions.actions import amend
 from governance.documents import draft_diff, implications, text_diff
 from governance.documents.actions import editions as edition_actions
@@ -84,6 +85,7 @@ def edition(request: HttpRequest, pk: int) -> HttpResponse:
         decisions=[(each, action_registry.possible("decision", each, by)) for each in _decisions(found)],
         conditions=[(each, action_registry.possible("condition", each, by)) for each in _conditions(found)],
         implications=implications.of_edition(found),
+        coproduction=coproduction_selectors.get_record(found),
         history=timeline.of_edition(found),
     )
 
@@ -116,9 +118,17 @@ def _conditions(edition: Edition) -> QuerySet[Condition]:
 @act
 def submit(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
     """Pins the text and starts its passage."""
-    found, typed = _edition(pk), RouteForm(request.POST, routes=Route.objects.all())
+    found = _edition(pk)
+    typed = RouteForm(request.POST, routes=Route.objects.all(), edition=found)
     writes = partial(submit_actions.submit_edition, edition=found, by=by)
-    return _done(request, found, typed, writes, "Submitted. Its text is pinned as it stands.")
+    success = "Submitted. Its text is pinned as it stands."
+    if "engagement_reason" not in typed.fields or submit_actions.refusals(edition=found, by=by):
+        return _done(request, found, typed, writes, success)
+    if typed.is_valid() and change(request, success, partial(writes, **typed.cleaned_data)):
+        return redirect("governance_admin:edition", found.pk)
+    # Show the form again, so that the reason is not lost.
+    crumb = str(found), reverse("governance_admin:edition", args=[found.pk])
+    return show(request, "form", "Submit for approval", _crumb(), crumb, form=typed, button="Submit for approval")
 
 
 @act

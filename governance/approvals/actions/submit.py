@@ -8,6 +8,7 @@ from django.db.models import Q
 from django.utils import timezone
 
 from governance import permissions
+from governance.coproduction import actions as coproduction_actions
 from governance.documents import workflow
 from governance.documents.actions import snapshots
 from governance.exceptions import refuse_for
@@ -28,13 +29,18 @@ def submit_edition(
     change_reason: str = "",
     privacy: Privacy = OPEN,
     public_title: str = "",
+    engagement_reason: str | None = None,
 ) -> Submission:
     """Starts a passage of `edition` along `route`; returns its first submission. After an earlier passage what
     changed is material, and every body looks again; `decisions.actions.amend` has what is minor. With a closed `privacy` nobody but
-    those entitled reads that it is before its bodies, from the beginning on; its item has the `public_title`."""
+    those entitled reads that it is before its bodies, from the beginning on; its item has the `public_title`.
+
+    `engagement_reason` explains any stakeholder groups that a strategy has not engaged. None skips that check."""
     with chain.writing():
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
         refuse_for(refusals(edition=edition, route=route, by=by, privacy=privacy, public_title=public_title))
+        if engagement_reason is not None:
+            coproduction_actions.explain_gap(edition=edition, reason=engagement_reason, by=by)
         pin = snapshots.pin_edition(edition=edition, by=by)
         number = edition.passages.count() + 1
         passage = Passage(

@@ -5,6 +5,7 @@ from django.shortcuts import render
 from django.views.decorators.http import require_safe
 
 from governance.approvals import selectors as approval_selectors
+from governance.coproduction import selectors as coproduction_selectors
 from governance.documents import approval_status
 from governance.documents import selectors as document_selectors
 from governance.evidence import selectors as evidence_selectors
@@ -37,7 +38,12 @@ def document(request: HttpRequest, document: str) -> HttpResponse:
         edition__document=found.document, edition__state=EditionState.DRAFTING, edition__passages=None
     )
     drafts = [(each.edition, public_selectors.route_of(each.edition)) for each in workshops]
-    return render(request, "governance/documents/document.html", {"shelf": found, "drafts": drafts, "routes": routes})
+    coproduced = coproduction_selectors.editions_with_public_record().filter(document=found.document).order_by("-pk")
+    return render(
+        request,
+        "governance/documents/document.html",
+        {"shelf": found, "coproduced": coproduced, "drafts": drafts, "routes": routes},
+    )
 
 
 @require_safe
@@ -51,6 +57,7 @@ def edition(request: HttpRequest, document: str, edition: str) -> HttpResponse:
     context = {
         "public": found,
         "route": route,
+        "has_coproduction": coproduction_selectors.has_public_record(found.edition),
         "findings": evidence_selectors.list_findings(found.edition) if kind == Document.Kind.JSNA else (),
         "judgements": evidence_selectors.list_judgements(found.edition) if kind == Document.Kind.SEF else (),
     }

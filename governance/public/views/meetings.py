@@ -4,6 +4,7 @@ from django.http import FileResponse, Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.http import require_safe
 
+from governance.coproduction import selectors as coproduction_selectors
 from governance.documents import implications
 from governance.forward_plan import selectors as forward_plan_selectors
 from governance.meetings import papers
@@ -45,6 +46,7 @@ def paper(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     """A paper as it was published, with what it is for and what became of it."""
     found = _public(pk, number)
     means = implications.before_meeting(found.meeting, found.pin.edition) if found.pin else []
+    submission = found.agenda_item.submission if found.pin and found.agenda_item else None
     decisions = decision_list.public_decisions().filter(agenda_item=found.agenda_item_id)
     # What is confirmed comes before a draft.
     decision = min(decisions, key=lambda each: not each.is_settled, default=None)
@@ -52,6 +54,8 @@ def paper(request: HttpRequest, pk: int, number: int) -> HttpResponse:
         "paper": found,
         "file": papers.file_of(found),
         "implications": means,
+        "engagement_gap": coproduction_selectors.get_gap(submission) if submission else None,
+        "has_coproduction": found.pin and coproduction_selectors.has_public_record(found.pin.edition),
         "difference": papers.difference(found),
         "standing": papers.how_it_stands(found) if decision is None else "",
         "decision": decision,

@@ -53,6 +53,15 @@ def test_a_screen_can_be_used_by_anyone(clerk, screen):
     checks.no_sideways_scroll(clerk, width=360)
 
 
+@pytest.mark.parametrize("screen", ["tracker/", "coproduction/editions/6/"])
+def test_the_tracker_and_coproduction_record_are_accessible_on_a_phone(clerk, screen):
+    assert clerk.request.get(f"/admin/{screen}").ok
+    clerk.goto(f"/admin/{screen}")
+
+    checks.accessible_once_still(clerk)
+    checks.no_sideways_scroll(clerk, width=360)
+
+
 @pytest.mark.parametrize("register", REGISTERS)
 def test_a_register_breaks_no_rule(auditor, register):
     auditor.goto(f"/admin/governance/{register}")

@@ -35,6 +35,7 @@ PUBLIC = [
     "/local-offer/guides/ask-for-an-ehc-needs-assessment/",
     "/strategies/",
     "/strategies/strategy/",
+    "/strategies/strategy/refresh/co-production/",
     "/strategies/action-plan/2026-27/",
     "/workshops/1/",
     "/plan/",

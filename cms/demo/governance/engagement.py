@@ -1,0 +1,86 @@
+"""Invented engagement and feedback for the demo's draft strategy. One group is left out, so that a reason is shown."""
+
+from datetime import date, timedelta
+
+from cms.demo.dates import as_of
+from governance.coproduction import actions
+from governance.models import Edition, Engagement, FeedbackTheme, Person, StakeholderGroup
+from governance.plan import selectors as plan_selectors
+
+Method, Response = Engagement.Method, FeedbackTheme.ResponseType
+
+GAP_REASON = "The session with care providers was postponed. It will be held before the strategy is published."
+# Group, method, weeks before the draft was submitted, number reached and summary.
+ENGAGEMENTS = (
+    ("Children and young people", Method.FOCUS_GROUP, 14, 18, "Run by the young people’s forum."),
+    ("Families", Method.SURVEY, 12, 412, "Online and on paper, shared by the parent carer forum."),
+    ("Education", Method.MEETING, 10, 74, "Special educational needs coordinators from schools and nurseries."),
+    ("Health", Method.WORKSHOP, 8, 26, "Therapists, health visitors and children’s doctors."),
+    ("Voluntary sector", Method.DROP_IN, 6, 21, "Groups that run clubs and short breaks."),
+)
+# Title, feedback, the groups that raised it, and the response with the section that it changed.
+THEMES = (
+    (
+        "Help before a diagnosis",
+        "Support often starts only after a diagnosis, and the wait for one is long.",
+        ("Families", "Health"),
+        (Response.DID, "We made meeting needs early the first aim of the strategy.", "What we want to change"),
+    ),
+    (
+        "Confidence in mainstream schools",
+        "Teachers and teaching assistants want practical training on autism, speech and language.",
+        ("Education", "Families"),
+        (Response.DID, "We added training for school staff to the action plan.", ""),
+    ),
+    (
+        "Things to do after 16",
+        "There is too little to do in the evenings and at weekends once you leave school.",
+        ("Children and young people", "Voluntary sector"),
+        (Response.WILL, "We will ask young people to help design new evening clubs.", "What families told us"),
+    ),
+    (
+        "A new special school",
+        "The council should build another special school.",
+        ("Families",),
+        (Response.WILL_NOT, "Specialist bases in mainstream schools add places sooner and closer to home.", "Money"),
+    ),
+    ("Travel training", "Young people want help to travel on their own.", ("Children and young people",), None),
+)
+WORKFORCE_PRIORITY = 2
+
+
+def log_engagements(edition: Edition, lead: Person, submitted_on: date) -> None:
+    """Log the engagements. Call this before the draft is submitted."""
+    for name, method, weeks_before, number_reached, summary in ENGAGEMENTS:
+        day = submitted_on - timedelta(weeks=weeks_before)
+        actions.save_engagement(
+            edition=edition,
+            group=StakeholderGroup.objects.get(name=name),
+            method=method,
+            held_on=day - timedelta(days=max(0, day.weekday() - 4)),
+            number_reached=number_reached,
+            summary=summary,
+            by=lead,
+        )
+
+
+def load() -> None:
+    """Add the themes and responses. Call this after the action plan is loaded."""
+    edition = Edition.objects.get(slug="refresh")
+    lead = Person.objects.get(user__email="lead@example.org")
+    year = plan_selectors.current_year()
+    training = plan_selectors.actions().filter(priority__year=year, priority__number=WORKFORCE_PRIORITY).first()
+    with as_of(edition.passages.get().started_at):
+        for title, you_said, groups, answer in THEMES:
+            sources = edition.engagements.filter(group__name__in=groups)
+            theme = actions.save_theme(edition=edition, title=title, you_said=you_said, engagements=sources, by=lead)
+            if answer:
+                response_type, response, section = answer
+                actions.respond_to_theme(
+                    theme=theme,
+                    response_type=response_type,
+                    response=response,
+                    section=section or "What we want to change",
+                    action=None if section else training,
+                    by=lead,
+                )

@@ -1,0 +1,1 @@
+"""Admin screens for stakeholder groups and each draft’s co-production record."""

@@ -1,0 +1,195 @@
+"""List, add and edit stakeholder groups, engagements and feedback themes."""
+
+from collections.abc import Callable
+from functools import partial
+from typing import Any
+
+from django.db.models import Count, Q, QuerySet
+from django.forms import Form
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404, redirect
+from django.urls import reverse
+
+from governance import permissions
+from governance.admin.base import Crumb, acting, change, form, screen, show, why_not
+from governance.admin.coproduction import forms
+from governance.audit import timeline
+from governance.coproduction import actions, selectors
+from governance.models import Edition, Engagement, FeedbackTheme, Person, StakeholderGroup
+from governance.redaction.permissions import private_pages
+from governance.states import EditionState
+
+OPEN_STATES = (EditionState.DRAFTING, EditionState.IN_GOVERNANCE)
+
+
+@screen
+def index(request: HttpRequest) -> HttpResponse:
+    """List current drafts, and any other edition that has a record."""
+    themes = Q(feedback_themes__is_removed=False)
+    counted = _editions(request).annotate(
+        engagement_count=Count("engagements", filter=Q(engagements__is_removed=False), distinct=True),
+        theme_count=Count("feedback_themes", filter=themes, distinct=True),
+        unanswered_count=Count("feedback_themes", filter=themes & Q(feedback_themes__response_type=""), distinct=True),
+    )
+    editions = counted.filter(Q(state__in=OPEN_STATES) | Q(engagement_count__gt=0) | Q(theme_count__gt=0))
+    return show(request, "coproduction/index", "Engagement and feedback", editions=editions.order_by("-pk"))
+
+
+@screen
+def record(request: HttpRequest, pk: int) -> HttpResponse:
+    edition = get_object_or_404(_editions(request), pk=pk)
+    return show(
+        request,
+        "coproduction/record",
+        f"Co-production: {edition}",
+        _index_crumb(),
+        edition=edition,
+        record=selectors.get_record(edition),
+        not_engaged=selectors.groups_not_engaged(edition),
+        can_edit=not why_not(actions.validate_lead_officer, edition=edition, by=acting(request)),
+        is_public=selectors.has_public_record(edition),
+        history=timeline.of_coproduction(edition),
+    )
+
+
+@form
+def add_engagement(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
+    edition = get_object_or_404(_editions(request), pk=pk)
+    data = forms.EngagementForm(_posted(request), initial={"group": request.GET.get("group")})
+    save = partial(actions.save_engagement, edition=edition)
+    return _edit_record(request, by, edition, data, save, title="Log engagement", success="Engagement logged.")
+
+
+@form
+def edit_engagement(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
+    engagement = _engagement(request, pk)
+    data = forms.EngagementForm(_posted(request), engagement=engagement)
+    save = partial(actions.save_engagement, edition=engagement.edition, engagement=engagement)
+    return _edit_record(request, by, engagement.edition, data, save, title="Edit engagement")
+
+
+@form
+def remove_engagement(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
+    engagement = _engagement(request, pk)
+    return _edit_record(
+        request,
+        by,
+        engagement.edition,
+        forms.RemovalForm(_posted(request)),
+        partial(actions.remove_engagement, engagement=engagement),
+        title=f"Remove engagement with {engagement}",
+        button="Remove engagement",
+        success="Engagement removed.",
+    )
+
+
+@form
+def add_theme(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
+    edition = get_object_or_404(_editions(request), pk=pk)
+    data = forms.ThemeForm(_posted(request), edition=edition)
+    save = partial(actions.save_theme, edition=edition)
+    return _edit_record(request, by, edition, data, save, title="Add theme", success="Theme added.")
+
+
+@form
+def edit_theme(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
+    theme = _theme(request, pk)
+    data = forms.ThemeForm(_posted(request), edition=theme.edition, theme=theme)
+    save = partial(actions.save_theme, edition=theme.edition, theme=theme)
+    return _edit_record(request, by, theme.edition, data, save, title="Edit theme")
+
+
+@form
+def respond_to_theme(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
+    theme = _theme(request, pk)
+    data = forms.ResponseForm(_posted(request), theme=theme, hidden_pages=private_pages(request.user))
+    save = partial(actions.respond_to_theme, theme=theme)
+    return _edit_record(request, by, theme.edition, data, save, title=f"Respond to theme: {theme}")
+
+
+@form
+def remove_theme(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
+    theme = _theme(request, pk)
+    return _edit_record(
+        request,
+        by,
+        theme.edition,
+        forms.RemovalForm(_posted(request)),
+        partial(actions.remove_theme, theme=theme),
+        title=f"Remove theme: {theme}",
+        button="Remove theme",
+        success="Theme removed.",
+    )
+
+
+@screen
+def groups(request: HttpRequest) -> HttpResponse:
+    return show(
+        request,
+        "coproduction/groups",
+        "Stakeholder groups",
+        groups=StakeholderGroup.objects.all(),
+        can_edit=not why_not(permissions.validate_partnership_officer, by=acting(request)),
+    )
+
+
+@form
+def edit_group(request: HttpRequest, by: Person | None, pk: int | None = None) -> HttpResponse:
+    """Add a group, or edit the one given."""
+    group = None if pk is None else get_object_or_404(StakeholderGroup, pk=pk)
+    data = forms.GroupForm(_posted(request), group=group)
+    list_url = reverse("coproduction_admin:groups")
+    if by and data.is_valid():
+        save = partial(actions.save_group, group=group, by=by, **data.cleaned_data)
+        if change(request, "Group saved.", save):
+            return redirect(list_url)
+    return show(
+        request,
+        "form",
+        "Edit stakeholder group" if group else "Add stakeholder group",
+        ("Stakeholder groups", list_url),
+        form=data,
+        refusals=why_not(permissions.validate_partnership_officer, by=by),
+        button="Save",
+    )
+
+
+def _edit_record(
+    request: HttpRequest,
+    by: Person | None,
+    edition: Edition,
+    data: Form,
+    action: Callable[..., Any],
+    *,
+    title: str,
+    button: str = "Save",
+    success: str = "Changes saved.",
+) -> HttpResponse:
+    """Pass a valid form's fields to `action` and return to the record, or show the form."""
+    record_url = reverse("coproduction_admin:record", args=[edition.pk])
+    if by and data.is_valid() and change(request, success, partial(action, by=by, **data.cleaned_data)):
+        return redirect(record_url)
+    errors = why_not(actions.validate_lead_officer, edition=edition, by=by)
+    crumbs = _index_crumb(), (str(edition), record_url)
+    return show(request, "form", title, *crumbs, form=data, refusals=errors, button=button)
+
+
+def _posted(request: HttpRequest) -> Any:
+    return request.POST if request.method == "POST" else None
+
+
+def _editions(request: HttpRequest) -> QuerySet[Edition]:
+    """Return the editions that are not private to this user."""
+    return Edition.objects.exclude(page__in=private_pages(request.user)).select_related("document__overseen_by")
+
+
+def _engagement(request: HttpRequest, pk: int) -> Engagement:
+    return get_object_or_404(Engagement, pk=pk, is_removed=False, edition__in=_editions(request))
+
+
+def _theme(request: HttpRequest, pk: int) -> FeedbackTheme:
+    return get_object_or_404(FeedbackTheme, pk=pk, is_removed=False, edition__in=_editions(request))
+
+
+def _index_crumb() -> Crumb:
+    return "Engagement and feedback", reverse("coproduction_admin:index")

@@ -1,0 +1,1 @@
+"""The tracker: every draft by stage, and the status of this year’s priorities."""

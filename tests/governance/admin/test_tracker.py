@@ -1,0 +1,116 @@
+"""The tracker's columns, dates, blockers and priorities."""
+
+from datetime import timedelta
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from governance.admin import menu
+from governance.admin.tracker import presenters
+from governance.admin.tracker.presenters import KeyDate
+from governance.approvals.actions import default_route, submit, workshops
+from governance.bodies.actions import registers
+from governance.coproduction import actions as coproduction_actions
+from governance.meetings.actions import agenda, schedule
+from governance.models import Access, Body
+from governance.plan.actions import progress
+from governance.redaction.permissions import rights_of
+from governance.rules.types import Privacy
+from governance.states import Outcome
+from tests.governance.support import approval_rounds, officers, plans
+
+
+@pytest.fixture(scope="module")
+def standing(once_a_module):
+    cast = approval_rounds.boards()
+    return {"cast": cast, "edition": approval_rounds.draft(cast)}
+
+
+@pytest.fixture
+def edition(beginning):
+    return beginning["edition"]
+
+
+def find_card(bodies=None):
+    """Return the only card and its column's title, as seen by the officers of `bodies` (None for all)."""
+    cards = [(column.title, card) for column in presenters.get_columns(rights_of(bodies)) for card in column.cards]
+    assert len(cards) <= 1
+    return cards[0] if cards else None
+
+
+def test_a_draft_moves_from_drafting_through_its_workshop_to_the_first_board(cast, edition):
+    today, due = timezone.localdate(), timezone.localdate() + timedelta(weeks=8)
+    body = registers.enter(row=Body(name="Strategy workshop", slug="workshop"), by=approval_rounds.BY)
+    default_route.create_default_route(
+        workshop_body=body, partnership_board=cast.board, health_board=cast.wellbeing, by=approval_rounds.BY
+    )
+    coproduction_actions.save_group(name="Families", by=cast.lead)
+    titles = [column.title for column in presenters.get_columns(rights_of(None))]
+    assert titles == ["Drafting", "Workshop", "SEND Board", "Health and Wellbeing Board", "In force"]
+    assert find_card()[0] == "Drafting"
+
+    workshops.plan_workshop(edition=edition, held_on=today, by=cast.lead)
+    column, card = find_card()
+    assert (column, card.next_date) == ("Workshop", KeyDate("Workshop", today))
+
+    workshops.complete_workshop(
+        edition=edition, held_on=today, draft_due_on=due, organisations="NHS", shared_priorities="Waits", by=cast.lead
+    )
+    column, card = find_card()
+    assert (column, card.next_date) == ("SEND Board", KeyDate("Draft due", due))
+    assert card.blockers == ["Not yet engaged: Families."]
+
+
+def test_a_submitted_draft_is_blocked_until_it_is_on_an_agenda(cast, edition):
+    submission = approval_rounds.submit(cast, edition)
+    meeting = schedule.schedule_meeting(body=cast.board, starts_at=timezone.now() + timedelta(weeks=3), by=cast.clerk)
+    day = timezone.localdate(meeting.starts_at)
+    column, card = find_card()
+    assert (column, card.next_date, len(card.blockers)) == ("SEND Board", KeyDate("Next meeting", day), 1)
+
+    agenda.list_item(meeting=meeting, submission=submission, by=cast.clerk)
+
+    card = find_card()[1]
+    assert (card.next_date, card.blockers) == (KeyDate("Meeting", day), [])
+
+
+@pytest.mark.slow
+def test_each_approval_moves_the_card_on(cast, edition):
+    approval_rounds.submit(cast, edition)
+    approval_rounds.decide(cast, edition)
+    assert find_card()[0] == "Health and Wellbeing Board"
+
+    approval_rounds.decide(cast, edition)
+    assert find_card()[0] == "In force"
+
+
+def test_a_draft_that_is_referred_back_returns_to_drafting(cast, edition):
+    approval_rounds.submit(cast, edition)
+    approval_rounds.decide(cast, edition, Outcome.REFERRED_BACK)
+
+    column, card = find_card()
+    assert (column, card.status) == ("Drafting", "Referred back by the SEND Board")
+
+
+def test_a_private_draft_is_shown_only_to_its_own_boards(cast, edition):
+    privacy = Privacy(access=Access.NOT_FOR_PUBLICATION, closed_reason="Commercial terms.")
+    submit.submit_edition(edition=edition, route=cast.route, by=cast.lead, privacy=privacy, public_title="A plan")
+
+    assert find_card(frozenset([cast.board.pk]))[1].edition == edition
+    assert find_card(frozenset()) is None
+
+
+@pytest.mark.slow
+def test_a_chair_reaches_the_tracker_from_the_dashboard_and_sees_each_priority_s_status(cast):
+    action = plans.draft_plan(cast).action
+    approval_rounds.adopt(cast, action.priority.year.edition)
+    progress.add_update(action=action, status="amber", text="A trainer left.", by=cast.lead)
+    chair, url = officers.signed_in(cast.chair), reverse("tracker_admin:index")
+
+    assert reverse(menu.DELIVERY[0][1]) == url
+    assert f'<a href="{url}">' in chair.get(reverse("governance_admin:desk")).text
+    shown = officers.words(chair.get(url))
+    assert "Drafting (1) Strategy 2026" in shown
+    assert "Priority 1: Adulthood Amber: at risk" in shown
+    assert officers.of_role("Editor").get(url).status_code == 302

@@ -1,0 +1,86 @@
+"""The public co-production page, and what it must not show."""
+
+import pytest
+from django.urls import reverse
+
+from governance.approvals.actions import submit
+from governance.coproduction import actions, selectors
+from governance.ledger import chain
+from governance.models import Access
+from governance.public.presenters import coproduction as presenters
+from governance.rules.types import Privacy
+from tests.factories import governance as making
+from tests.governance.support import approval_rounds, officers, plans
+
+PRIVATE = Privacy(access=Access.NOT_FOR_PUBLICATION, closed_reason="Commercial terms.")
+
+
+def public_url(edition):
+    return reverse("governance:coproduction", args=[edition.document.slug, edition.slug])
+
+
+def respond(cast, theme, **link):
+    actions.respond_to_theme(theme=theme, response_type="did", response="We set a target.", by=cast.lead, **link)
+
+
+def test_an_unsubmitted_draft_has_no_public_record(client, edition, theme):
+    assert client.get(public_url(edition)).status_code == 404
+
+
+def test_a_submitted_draft_shows_engagements_and_answered_themes_only(client, cast, edition, theme):
+    respond(cast, theme, section="What we will do")
+    actions.save_theme(edition=edition, title="Unanswered", you_said="Not yet.", by=cast.lead)
+    approval_rounds.submit(cast, edition)
+
+    shown = officers.words(client.get(public_url(edition)))
+
+    assert "You said Waits are &lt;too&gt; long. Raised by Families We did We set a target." in shown
+    assert "Families Survey" in shown
+    assert "Unanswered" not in shown
+    assert public_url(edition) in client.get(edition.document.get_absolute_url()).text
+
+
+@pytest.mark.slow
+def test_an_approved_edition_and_its_record_link_to_each_other(client, cast, edition, theme):
+    respond(cast, theme, section="What we will do")
+    approval_rounds.adopt(cast, edition)
+
+    assert f'href="{edition.get_absolute_url()}#:~:text=What%20we%20will%20do"' in client.get(public_url(edition)).text
+    assert public_url(edition) in client.get(edition.get_absolute_url()).text
+
+
+@pytest.mark.slow
+def test_a_plan_action_is_linked_only_once_its_plan_is_approved(cast, edition, theme):
+    action = plans.draft_plan(cast).action
+    respond(cast, theme, action=action)
+    assert presenters.get_responses(edition)[0].action is None
+
+    approval_rounds.adopt(cast, action.priority.year.edition)
+
+    assert presenters.get_responses(edition)[0].action == action
+
+
+@pytest.mark.slow
+def test_a_private_drafts_record_is_hidden_from_the_public_other_officers_and_the_ledger_export(
+    client, cast, lead, edition, theme, tmp_path
+):
+    submit.submit_edition(
+        edition=edition,
+        route=cast.route,
+        by=cast.lead,
+        privacy=PRIVATE,
+        public_title="A plan",
+        engagement_reason="Urgent.",
+    )
+    outsider = officers.signed_in(making.board("Schools Forum").clerk, role="Governance officer")
+    record_url = reverse("coproduction_admin:record", args=[edition.pk])
+    chain.export(tmp_path / "ledger.jsonl")
+
+    assert client.get(public_url(edition)).status_code == 404
+    assert not selectors.public_editions().exists()
+    assert lead.get(record_url).status_code == 200
+    assert outsider.get(record_url).status_code == 404
+    assert "Waits are" not in outsider.get(reverse("governance_admin:record", args=["feedbacktheme", theme.pk])).text
+    exported = (tmp_path / "ledger.jsonl").read_text()
+    assert "Waits are" not in exported
+    assert "Urgent." not in exported

@@ -1,0 +1,84 @@
+"""Submitting a strategy asks about the stakeholder groups that it has not engaged."""
+
+from datetime import timedelta
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from governance.admin.forms import RouteForm
+from governance.admin.forms.meeting_actions import SubmitPrivatelyForm
+from governance.admin.views import agenda_item_panel
+from governance.approvals.actions import submit
+from governance.coproduction import actions, selectors
+from governance.documents.actions import editions
+from governance.exceptions import Refused
+from governance.meetings.actions import agenda, papers, schedule
+from governance.models import Route
+from governance.states import EditionState
+from tests.factories import governance as making
+from tests.governance.support import approval_rounds, officers
+
+REASON = "The care session was postponed."
+
+
+def test_both_submit_forms_name_the_groups_and_require_a_reason(edition, engage):
+    for name in actions.DEFAULT_GROUPS[:4]:
+        engage(name)
+
+    for form in (RouteForm({}, routes=Route.objects.all(), edition=edition), SubmitPrivatelyForm({}, about=edition)):
+        assert "Not yet engaged: Care; Voluntary sector." in form.fields["engagement_reason"].help_text
+        assert form.has_error("engagement_reason", "required")
+
+
+def test_no_reason_is_asked_for_once_every_group_is_engaged(cast, edition, engage):
+    for name in actions.DEFAULT_GROUPS:
+        engage(name)
+
+    assert RouteForm({"route": cast.route.pk}, routes=Route.objects.all(), edition=edition).is_valid()
+
+
+def test_only_strategies_must_engage_every_group(cast):
+    document = editions.create_document(title="JSNA", slug="jsna", kind="jsna", overseen_by=cast.board, by=cast.lead)
+    assessment = editions.create_edition(document=document, slug="2026", title="JSNA 2026", by=cast.lead)
+
+    assert selectors.groups_not_engaged(assessment) == []
+
+
+def test_the_action_refuses_a_blank_reason_but_callers_that_pass_none_still_work(cast, edition):
+    with pytest.raises(Refused):
+        submit.submit_edition(edition=edition, route=cast.route, by=cast.lead, engagement_reason=" ")
+
+    assert selectors.get_gap(approval_rounds.submit(cast, edition)) is None
+
+
+def test_a_reason_is_not_shown_with_a_later_submission(cast, edition):
+    with making.clock(timezone.now() - timedelta(days=2)):
+        first = submit.submit_edition(edition=edition, route=cast.route, by=cast.lead, engagement_reason=REASON)
+    submit.take_back_edition(edition=edition, reason="Too early.", by=cast.lead)
+
+    assert selectors.get_gap(approval_rounds.submit(cast, edition)) is None
+    assert selectors.get_gap(first).reason == REASON
+
+
+@pytest.mark.slow
+def test_the_reason_typed_at_submission_reaches_the_board(cast, lead, clerk, client, edition):
+    url = reverse("governance_admin:edition-submit", args=[edition.pk])
+    assert "Not yet engaged: Children" in lead.get(reverse("governance_admin:edition", args=[edition.pk])).text
+    assert lead.post(url, {"route": cast.route.pk}).context["form"].has_error("engagement_reason")
+    assert REASON in lead.post(url, {"route": 0, "engagement_reason": REASON}).text
+    edition.refresh_from_db()
+    assert edition.state == EditionState.DRAFTING
+
+    lead.post(url, {"route": cast.route.pk, "engagement_reason": REASON})
+    meeting = schedule.schedule_meeting(body=cast.board, starts_at=timezone.now() + timedelta(weeks=3), by=cast.clerk)
+    item = agenda.list_item(meeting=meeting, submission=making.waiting(edition), by=cast.clerk)
+    papers.publish_papers(meeting=meeting, by=cast.clerk)
+
+    for response in (
+        clerk.get(agenda_item_panel.address(item)),
+        client.get(reverse("governance:paper", args=[meeting.pk, 1])),
+        client.get(reverse("governance:printed", args=[meeting.pk, "agenda"])),
+    ):
+        assert REASON in officers.words(response)
+        assert "Care; Voluntary sector" in officers.words(response)
