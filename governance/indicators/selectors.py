@@ -84,7 +84,7 @@ def _load_lines(
     if as_at:
         readings = readings.filter(period_start__lte=as_at)
     points: dict[tuple[int, str], dict[str, Point]] = defaultdict(dict)
-    names = {Level.LOCAL_AUTHORITY.value: council.name} if council else {}
+    names = {area.level: area.name for area in (council, ENGLAND) if area}
     for reading in readings:
         by_period = points[reading.indicator_id, reading.level]
         names.setdefault(reading.level, reading.area_name)

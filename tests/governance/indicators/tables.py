@@ -1,0 +1,32 @@
+"""Small model-written tables in the Department for Education's format."""
+
+import io
+
+from governance.indicators import actions, dfe
+from governance.ledger.actors import Command
+from governance.models import Indicator
+from signpost.resources import package_path
+
+BY = Command("test")
+PUBLISHED = package_path("cms.demo", "data") / "dfe"
+HEADER = "time_period,time_identifier,geographic_level,country_code,region_code,region_name,new_la_code,la_name"
+COVENTRY = "Local authority,E92000001,E12000005,West Midlands,E08000026,Coventry"
+BRISTOL = 'Local authority,E92000001,E12000009,South West,E06000023,"Bristol, City of"'
+REGION = "Regional,E92000001,E12000005,West Midlands,,"
+ENGLAND = "National,E92000001,,,,"
+
+
+def row(year, cells, area=COVENTRY, identifier="Calendar year"):
+    return f"{year},{identifier},{area},{cells}"
+
+
+def table(*rows, columns="plans"):
+    return io.BytesIO("\n".join([f"{HEADER},{columns}", *rows]).encode())
+
+
+def load(*rows, slug="plans", release="", **fields):
+    """Import rows into an indicator, creating it if needed. Returns the indicator and the result."""
+    indicator = Indicator.objects.filter(slug=slug).first() or Indicator(slug=slug, title=slug.title(), **fields)
+    extract = dfe.read_extract(table(*rows), column="plans", filters={})
+    result = actions.import_readings(indicator=indicator, extract=extract, release=release, by=BY)
+    return Indicator.objects.get(slug=slug), result
