@@ -1,6 +1,7 @@
 """Read plan actions from a CSV file or Excel workbook and compare them with a year's plan. Nothing is saved here."""
 
 import re
+import unicodedata
 from collections import defaultdict
 from collections.abc import Iterable
 from dataclasses import dataclass, field
@@ -33,6 +34,7 @@ FIELD_BY_COLUMN = {
     for key in (column, column.replace("_", ""))
 }
 PRIORITY_NUMBER = re.compile(r"(?:priority |p)?(\d{1,4})(?:\.0+)?(?:[.:)]?|[.:)]? (?:[-–] )?(?P<title>.+))")
+CONTROL_CHARACTER = re.compile(r"[\x00-\x08\x0e-\x1f\x7f-\x9f]")
 SPREADSHEET_ERROR = re.compile(r"#(N/A|REF!|VALUE!|NAME\?|DIV/0!|NUM!|NULL!|#+)")
 
 
@@ -163,13 +165,16 @@ class _RowReader:
 
     def _parse(self, name: str, cell: str, line: int) -> Any:
         """Return the cell's value, or None to leave the field alone. Raises ValueError."""
-        text = "\n".join(cell.splitlines()) if name == "description" else " ".join(cell.split())
+        lines = [" ".join(each.split()) for each in unicodedata.normalize("NFC", cell).splitlines()]
+        text = "\n".join(lines) if name == "description" else " ".join(filter(None, lines))
         if not text:
             if name in REQUIRED:
                 raise ValueError("Enter a value.")
             return None
         if SPREADSHEET_ERROR.fullmatch(text):
             raise ValueError(f"{_quote(text)} is a spreadsheet error. Enter the value.")
+        if CONTROL_CHARACTER.search(text):
+            raise ValueError("The cell contains control characters. Type it again.")
         match name:
             case "priority":
                 return self._find_priority(text)

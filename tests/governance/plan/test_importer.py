@@ -53,6 +53,7 @@ def test_finds_a_priority_by_number_or_title(year, cell):
         ("2.1,Train staff,01/02/2027", "Line 3, Priority"),
         ("1. Workforce strategy,Train staff,01/02/2027", "Line 3, Priority"),
         ("2,,01/02/2027", "Line 3, Action"),
+        ("2,\x1b[32mTrain staff,01/02/2027", "Line 3, Action"),
         ("2,#REF!,01/02/2027", "Line 3, Action"),
         pytest.param(f"2,{'x' * 256},01/02/2027", "Line 3, Action", id="long"),
         ("2,Train staff,02/13/2027", "Line 3, Due date"),
@@ -99,6 +100,12 @@ def test_a_second_import_changes_only_what_differs(send, year):
     assert run("1,Open a hub,01/03/2027,,") == "changed"
     action = PlanAction.objects.get()
     assert (action.due_on, action.owner, action.description) == (date(2027, 3, 1), send.clerk, "In the north")
+
+
+def test_matches_an_accented_name_however_it_is_encoded(year):
+    owner = making.person("Zo\u00eb Neill")
+    [action] = read_actions(csv_file("1,Open a hub,01/02/2027,Zoe\u0308\u00a0Neill"), year).actions
+    assert action.values["owner"] == owner
 
 
 def test_only_the_lead_officer_imports(send, year):
