@@ -87,6 +87,7 @@ def complete_workshop(lead: Page) -> None:
 
 
 def submit(lead: Page) -> None:
+    type_into(lead.get_by_label("Reason for submitting before every group"), "Sessions are booked for next month.")
     press(lead.get_by_role("button", name="Submit it for approval").first)
     lead.get_by_text("Its text is pinned as it stands.").wait_for()
     lead.get_by_text("Waits for a meeting").wait_for()
