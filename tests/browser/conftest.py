@@ -94,9 +94,13 @@ def served() -> Iterator[str]:
     thread.join(timeout=5)
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="module")
 def browser() -> Iterator[Browser]:
-    """Chromium, one a test run."""
+    """Start Chromium for one module.
+
+    Django uses a separate set of database connections while Playwright's event loop is running. If the loop outlived
+    the browser tests, a later test that forks would get a stale connection in its child process.
+    """
     chromium = next(filter(None, map(shutil.which, CHROMIUM)), None)
     if chromium is None:
         say = pytest.fail if os.environ.get("CI") else pytest.skip
