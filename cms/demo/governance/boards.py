@@ -14,7 +14,7 @@ from django.utils import timezone
 
 from cms.demo.accounts import CAST
 from cms.demo.dates import as_of
-from cms.demo.governance import engagement, workshops
+from cms.demo.governance import engagement, plan, workshops
 from cms.demo.governance.texts import (
     ACTION_PLAN,
     DRAFT_STRATEGY,
@@ -331,7 +331,7 @@ def _what_the_paper_says(bodies: dict[str, Body], documents: dict[str, Document]
             source=PAPER,
             by=COMMAND,
         )
-    historic.import_edition(
+    plan_2024 = historic.import_edition(
         document=documents["action-plan"],
         slug="2024-25",
         title="Local area SEND and AP action plan for the academic year 2024/25",
@@ -342,6 +342,7 @@ def _what_the_paper_says(bodies: dict[str, Body], documents: dict[str, Document]
         source=PAPER,
         by=COMMAND,
     )
+    plan.load_2024(plan_2024)
     scrutiny = schedule.report_meeting(
         body=bodies["scrutiny"], starts_at=moment(date(2025, 3, 13)), source=PAPER, by=people["clerk"]
     )
@@ -370,6 +371,7 @@ def _a_plan_in_force(
             period_ends=date(year + 1, 8, 31),
             author=people["lead"],
         )
+        plan.draft_current_year(edition, year, today, people)
         submit.submit_edition(edition=edition, route=route, by=people["lead"])
     for body, chair, day in (("board", "chair", first), ("health", "hwb-chair", first + timedelta(weeks=3))):
         submission = edition.passages.get().submissions.latest("stage")
@@ -377,6 +379,7 @@ def _a_plan_in_force(
         _decide(
             item, people["clerk"], people[chair], wording=f"That the {edition.title} be approved.", late_member=True
         )
+    plan.report_current_year(edition, today)
 
 
 def _a_strategy_on_its_route(

@@ -68,6 +68,13 @@ def load() -> None:
         definition="Publicly funded places in local special schools and enhanced resource centres, compared with demand.",
         compare_with=demand,
     )
+    _invent(
+        [22, 25, 33, 41, 48, 58],
+        "Academic year",
+        slug="supported-internships",
+        title="Young people on a supported internship",
+        definition="Young people aged 16 to 24 with an EHC plan who start a supported internship in each academic year.",
+    )
     budget = _invent(
         [38_000_000, 43_500_000, 49_000_000, 56_000_000, 62_500_000, 66_000_000],
         "Financial year",

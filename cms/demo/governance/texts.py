@@ -65,37 +65,6 @@ ACTION_PLAN = Text(
             "outside a mainstream school (alternative provision).</p><p>It keeps the six priorities of 2024/25. Each now "
             "says what will be different for families by next July.</p>"
         ),
-        _heading("The six priorities"),
-        _priorities(
-            (
-                "Ready for school",
-                "Every child who needs it gets a home visit from Portage or a health visitor before nursery. By July, 9 in "
-                "10 children with SEND will have a plan for starting school, written with their family.",
-            ),
-            (
-                "A skilled and confident workforce",
-                "Training on autism, speech and language and anxiety for teachers and teaching assistants in every school. "
-                "By July, each school will have two trained members of staff.",
-            ),
-            (
-                "Mainstream schools that include",
-                "Four new resource bases in mainstream schools, with help from special schools. By July, 32 more children "
-                "will learn close to home.",
-            ),
-            (
-                "Enough special school places",
-                "A place in the city for each child whose plan names a special school. By July, no new child will have to "
-                "travel over 45 minutes.",
-            ),
-            (
-                "Places to go and things to do",
-                "A fuller Local Offer: more weekend and holiday clubs, and listings that say truly what a place is like.",
-            ),
-            (
-                "Ways into adulthood",
-                "Ten more supported internships (a year of learning in a real workplace), and help to travel alone.",
-            ),
-        ),
         _heading("How we will check"),
         _paragraph(
             "<p>The SEND and AP Partnership Board looks at progress every term. The Scrutiny Board looks at it once a year. "

@@ -109,7 +109,7 @@ def test_a_withdrawn_year_continues_in_a_new_edition(cast, plan):
 
 
 def test_an_exempt_plan_is_withheld_from_the_ledger_export(cast, plan):
-    privacy = Privacy(Access.NOT_FOR_PUBLICATION, closed_reason="It names providers.")
+    privacy = Privacy(access=Access.NOT_FOR_PUBLICATION, closed_reason="It names providers.")
     submit.submit_edition(
         edition=plan.year.edition, route=cast.route, privacy=privacy, public_title="A plan", by=cast.lead
     )
