@@ -51,7 +51,7 @@ def load(today: date) -> None:
         title="SEND and Alternative Provision Strategy Refresh",
         as_at=NOTE_DATE,
         author_post=AUTHOR,
-        indicator_ids=_ids("ehc-plans"),
+        indicator_ids=_ids("ehc-plans", "ehc-requests"),
         **NARRATIVE,
     )
     highlight = BoardReport(
