@@ -4,6 +4,7 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, render
 from django.views.decorators.http import require_safe
 
+from governance.evidence.selectors import get_priority_evidence
 from governance.models import PlanYear
 from governance.plan import listings, measures, selectors
 
@@ -30,6 +31,7 @@ def priority(request: HttpRequest, year: str, number: int) -> HttpResponse:
         "year": plan_year,
         "priority": found,
         "progress": progress,
+        "evidence": get_priority_evidence(found),
         "measures": measures.for_priority(found),
         "listings": listings.find_by_ids({pk for each in progress.actions for pk in each.action.listing_ids}),
     }
