@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
-from itertools import count, groupby
+from itertools import count
 
 from django.contrib.humanize.templatetags.humanize import apnumber
 from django.template.defaultfilters import pluralize
@@ -122,20 +122,13 @@ def _plan(year: PlanYear, plan: Sequence[PriorityProgress], as_at: date) -> Iter
         _basis(year),
     )
     if priorities:
-        rows = tuple((f"Priority {each.number}", each.title) for each in priorities)
-        yield Table(f"Priorities for {year.label}", ("Number", "Priority"), rows)
-    origins = []
-    for origin, group in groupby(priorities, key=lambda each: each.origin):
-        numbers = [str(each.number) for each in group]
-        if origin:
-            origins.append(f"Priorit{pluralize(len(numbers), 'y,ies')} {sections.join(numbers)}: {origin}")
-    if origins:
-        yield Bullets(tuple(origins))
+        rows = tuple((f"Priority {each.number}. {each.title}", each.origin) for each in priorities)
+        yield Table(f"Priorities for {year.label}", ("Priority", "Why it is a priority"), rows)
     cited = sections.join(f"{each.title} ({each.published_year})" for each in selectors.national_documents(year, as_at))
     ambitions = tuple(each.text for each in plan_selectors.ambitions(year))
     if cited or ambitions:
         yield _paragraph(
-            f"The plan draws on national policy: {cited}." if cited else "",
+            f"The plan takes account of national policy: {cited}." if cited else "",
             "The partnership’s ambitions are to:" if ambitions else "",
         )
     if ambitions:
@@ -149,7 +142,7 @@ def _basis(year: PlanYear) -> str:
         "the SEF": cited.filter(judgement__is_removed=False),
     }
     names = sections.join(name for name, citations in sources.items() if citations.exists())
-    return f"The priorities are drawn from {names}." if names else ""
+    return f"The plan is drawn from {names}." if names else ""
 
 
 def _strategies(as_at: date) -> Iterator[Part]:

@@ -80,9 +80,9 @@ def actions_table(caption: str, actions: Iterable[ActionProgress]) -> Table:
 def charts(all_series: Iterable[Series]) -> Iterator[Part]:
     for series in all_series:
         indicator = series.indicator
+        source = f"Source: {indicator.source.rstrip('.')}." if indicator.source else ""
         notes = (
-            "Invented example data." if indicator.is_invented else "",
-            f"Source: {indicator.source.rstrip('.')}." if indicator.source else "",
+            "Invented example data." if indicator.is_invented else source,
             f"Projection: {series.projection.method}" if series.projection else "",
         )
         yield Image(render_chart(series, "png"), series.description, " ".join(filter(None, notes)))

@@ -24,6 +24,7 @@ def upcoming_item(send):
     return agenda.list_item(meeting=meeting, title="Strategy refresh", by=send.clerk)
 
 
+@pytest.mark.slow
 def test_an_officer_writes_edits_and_removes_a_note(send):
     client = officers.signed_in(send.lead, role="Lead officer")
     typed = {
