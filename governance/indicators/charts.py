@@ -84,7 +84,8 @@ def build_panels(series: Series) -> tuple[Panel, ...]:
         projected = _make_trace(Line("Projection (straight-line trend)", series.projection.points), PROJECTION_STYLE)
         traces.append(projected)
         periods = tuple(sorted({*periods, *(point.period for point in series.projection.points)}))
-    return (Panel(series.indicator.title, unit, periods, tuple(traces)), *growth)
+    title = series.indicator.title + (" (invented data)" if series.indicator.is_invented else "")
+    return (Panel(title, unit, periods, tuple(traces)), *growth)
 
 
 def _make_trace(line: Line, style: int) -> Trace:

@@ -26,7 +26,7 @@ from signpost.inputs.exceptions import UnreadableInputError
 
 SESSION_KEY = "indicator_upload"
 KEEP_UPLOAD_SECONDS = 24 * 60 * 60
-PREVIEW_ROWS = 60
+PREVIEW_ROWS = 12
 
 
 @form

@@ -95,6 +95,14 @@ def test_a_private_indicator_is_nowhere_in_public(client):
         assert "9,876" not in words(client.get(url))
 
 
+def test_invented_data_is_marked_wherever_it_appears(client):
+    indicator, _ = load(row(2024, 20), is_invented=True)
+
+    assert "invented" in charts.build_panels(selectors.get_series(indicator))[0].title
+    for ending in ("/", ".json", ".csv"):
+        assert b"invented" in client.get(f"/plan/indicators/plans{ending}").content
+
+
 def test_a_projection_is_labelled_with_its_method(client):
     load(row(2021, 10), row(2023, 30), row(2024, 40), projection_years=2)
 
