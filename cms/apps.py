@@ -8,13 +8,21 @@ class CmsConfig(AppConfig):
     def ready(self) -> None:
         from cms.accounts import signal_handlers as account_signal_handlers
         from cms.admin import csp_choosers, spreadsheet_exports
-        from cms.integrations import council_area, decision_search, letterhead, plan_listings, report_approval
+        from cms.integrations import (
+            consultation_comments,
+            council_area,
+            decision_search,
+            letterhead,
+            plan_listings,
+            report_approval,
+        )
         from signpost import sqlite_lookups
 
         csp_choosers.replace()
         spreadsheet_exports.install()
         sqlite_lookups.install()
         council_area.register()
+        consultation_comments.register()
         decision_search.register()
         letterhead.register_site()
         plan_listings.register()

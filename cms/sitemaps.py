@@ -30,7 +30,17 @@ class Registers(Sitemap):
     """The lists that lead on to the rest."""
 
     def items(self) -> list[str]:
-        names = ("documents", "decisions", "bodies", "meetings", "forward-plan", "plan", "indicators", "scrutiny")
+        names = (
+            "documents",
+            "decisions",
+            "bodies",
+            "meetings",
+            "forward-plan",
+            "consultations",
+            "plan",
+            "indicators",
+            "scrutiny",
+        )
         return [f"governance:{name}" for name in names]
 
     def location(self, item: str) -> str:

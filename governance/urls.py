@@ -6,6 +6,7 @@ from django.urls.converters import StringConverter
 
 from governance.public.views import (
     confirmations,
+    consultations,
     coproduction,
     decisions,
     documents,
@@ -75,5 +76,11 @@ urlpatterns = [
     path("meetings/<int:pk>/papers/<int:number>/<str:name>", meetings.paper_file, name="paper-file"),
     path("meetings/<int:pk>/<slug:kind>/", exports.page, name="printed"),
     path("meetings/<int:pk>/<slug:kind>.<slug:form>", exports.file, name="printed-file"),
+    path("have-your-say/", consultations.index, name="consultations"),
+    path("have-your-say/<int:pk>/", consultations.detail, name="consultation"),
+    path("have-your-say/<int:pk>/comment/", consultations.comment, name="consultation-comment"),
+    path("have-your-say/<int:pk>/results/", consultations.results, name="consultation-results"),
+    path("have-your-say/<int:pk>/files/<sha256:sha256>/<str:name>", consultations.file, name="consultation-file"),
+    path("have-your-say/your-comment/<slug:token>/", consultations.own_comment, name="consultation-own-comment"),
     path("forward-plan/", meetings.plan, name="forward-plan"),
 ]

@@ -8,6 +8,7 @@ from django.urls import URLResolver, include, path
 from wagtail import hooks
 from wagtail.admin.menu import MenuItem
 from wagtail.documents import get_document_model
+from wagtail.log_actions import LogActionRegistry
 from wagtail.models import Page
 from wagtail.permissions import register_permission_policy
 from wagtail_modeladmin.options import modeladmin_register
@@ -17,6 +18,7 @@ from governance.admin import urls as admin_urls
 from governance.admin.plan import owner_views
 from governance.admin.views import dashboard
 from governance.admin.viewsets import BodyAdmin, DecisionAdmin, PersonAdmin, RouteAdmin, RouteStageAdmin
+from governance.consultations.actions.comments import RELEASE_LOG_ACTION
 from governance.documents import attachments, permissions
 from governance.redaction import permissions as redaction_permissions
 
@@ -45,6 +47,11 @@ def documents_for_choosing(router: Any) -> None:
     router.register_endpoint("documents", attachments.DocumentsForChoosing)
 
 
+@hooks.register("register_log_actions")
+def register_log_actions(actions: LogActionRegistry) -> None:
+    actions.register_action(RELEASE_LOG_ACTION, "Release consultation comment", "Released for moderation")
+
+
 @hooks.register("register_admin_urls")
 def governance_urls() -> list[URLResolver]:
     return [
@@ -58,6 +65,7 @@ def governance_urls() -> list[URLResolver]:
         path("coproduction/", include("governance.admin.coproduction.urls")),
         path("tracker/", include("governance.admin.tracker.urls")),
         path("workshops/", include("governance.admin.workshops.urls")),
+        path("consultations/", include("governance.admin.consultations.urls")),
     ]
 
 

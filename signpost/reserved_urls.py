@@ -34,6 +34,7 @@ RESERVED_SEGMENTS = frozenset(
         "meetings",
         "scrutiny",
         "forward-plan",
+        "have-your-say",
         "plan",
         "workshops",
     }

@@ -13,7 +13,7 @@ from wagtail.models import Site
 import search.indexing.actions
 from cms.demo import accounts
 from cms.demo.dates import resolve, resolve_text
-from cms.demo.governance import boards, engagement, executive, indicators, meetings, oversight
+from cms.demo.governance import boards, consultations, engagement, executive, indicators, meetings, oversight
 from cms.demo.governance import reports as board_reports
 from cms.demo.localoffer import (
     feedback,
@@ -97,6 +97,7 @@ def _load_records(report: Callable[[str], None]) -> None:
         meetings.load(on_the_clock)
     report("co-production")
     engagement.load()
+    consultations.load(on_the_clock)
     board_reports.load(on_the_clock)
     report("short breaks, and last school year’s report")
     short_breaks.load(today())

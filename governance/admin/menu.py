@@ -10,6 +10,7 @@ from wagtail.admin.widgets import Button
 from wagtail.models import Page
 
 from governance.admin.base import may_see
+from governance.admin.consultations.held_comments import HeldCommentsMenuItem
 from governance.admin.plan import owner_views
 from governance.admin.views import my_papers
 from governance.models import Edition
@@ -36,6 +37,7 @@ DELIVERY: tuple[tuple[str, str, str], ...] = (
 )
 COPRODUCTION: tuple[tuple[str, str, str], ...] = (
     ("Workshops", "workshops_admin:index", "group"),
+    ("Consultations", "consultations_admin:index", "comment"),
     ("Engagement and feedback", "coproduction_admin:index", "comment"),
     ("Stakeholder groups", "coproduction_admin:groups", "group"),
 )
@@ -73,7 +75,8 @@ def delivery_menu() -> SubmenuMenuItem:
 
 
 def coproduction_menu() -> SubmenuMenuItem:
-    menu = Menu(items=_items(COPRODUCTION))
+    held = HeldCommentsMenuItem("Held comments", reverse("consultations_admin:held"), icon_name="warning")
+    menu = Menu(items=[*_items(COPRODUCTION), held])
     return SubmenuMenuItem("Co-production", menu, name="coproduction", icon_name="group", order=152)
 
 

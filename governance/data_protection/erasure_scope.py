@@ -124,6 +124,7 @@ def disposed_with(row: Model) -> list[Model]:
         return []
     submissions = Submission.objects.filter(passage__edition=row)
     coproduction = [*row.engagements.all(), *row.feedback_themes.all(), *row.engagement_gaps.all()]
+    coproduction += row.consultations.all()
     return [*row.pins.all(), *row.implications.all(), *row.passages.all(), *submissions, *coproduction]
 
 

@@ -29,7 +29,7 @@ class Draft:
 def compare(edition: Edition, *, is_read: bool = True) -> Draft:
     """The page's latest draft against the edition's last pin, for who may read it (`is_read`). Without a page or a pin there
     is nothing to compare."""
-    pin = edition.pins.order_by("-pinned_at").first()
+    pin = edition.pins.filter(consultation=None).order_by("-pinned_at").first()
     if not is_read:
         return Draft(pin, is_read=False)
     revision = edition.page.latest_revision if edition.page else None

@@ -34,20 +34,21 @@ def screen_text(text: str) -> Concern | None:
 
 
 def screen_submission(*, text: str, source: str, contact: str) -> Concern | None:
-    """Screen the free text of a form other than a comment, and raise an alert for the moderators if it matches.
-
-    Sending the same text again while its alert is unread raises no second alert."""
+    """Screen the free text of a form other than a comment, and raise an alert for the moderators if it matches."""
     concern = screen_text(text)
-    if concern is None:
-        return None
-    is_phrase_match = concern == Concern.PHRASE
+    if concern is not None:
+        raise_alert(text=text, source=source, contact=contact, is_phrase_match=concern == Concern.PHRASE)
+    return concern
+
+
+def raise_alert(*, text: str, source: str, contact: str, is_phrase_match: bool) -> None:
+    """Save an alert and email the team. The same text raises no second alert while the first is unread."""
     alert = {"text": text, "source": Truncator(source).chars(SafeguardingAlert.SOURCE_LENGTH), "contact": contact}
     if not SafeguardingAlert.objects.filter(**alert).exists():
         SafeguardingAlert.objects.create(**alert, is_phrase_match=is_phrase_match)
         rules = OfferSettings.load()
         for address in [rules.safeguarding_email] if is_phrase_match and rules.safeguarding_email else _team():
             _email_alert(address, f"Read it within {rules.hours_to_acknowledge} hours and mark it as read:")
-    return concern
 
 
 @transaction.atomic
@@ -95,7 +96,7 @@ def chase(*, now: datetime) -> int:
 
 
 def _email_alert(address: str, instruction: str) -> None:
-    message = f"A message sent through the Local Offer may be a safeguarding concern. {instruction}"
+    message = f"A message sent through the website may be a safeguarding concern. {instruction}"
     tell(address, "Urgent: please read a safeguarding alert", message, reverse("safeguarding-alerts"))
 
 

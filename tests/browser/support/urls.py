@@ -47,6 +47,10 @@ PUBLIC = [
     "/scrutiny/",
     "/plan/indicators/",
     "/plan/indicators/ehc-plans/",
+    "/have-your-say/",
+    "/have-your-say/1/results/",
+    "/have-your-say/2/",
+    "/have-your-say/2/comment/?section=1",
 ]
 
 # Pages laid out like one of those, which have other things to say: where there is room for more than a phone shows, they
@@ -76,6 +80,7 @@ ALIKE = [
     "/strategies/sef/2024/",
     "/decisions/1/",
     "/plan/indicators/high-needs-spending/",
+    "/have-your-say/1/",
 ]
 
 # Pages that say that something is not right, with the status they must have.

@@ -1,0 +1,113 @@
+"""Two invented consultations: a closed one on the draft strategy, with results, and an open one on a travel plan."""
+
+import secrets
+from datetime import date, timedelta
+
+from cms.demo.dates import as_of
+from cms.demo.governance.boards import COMMAND, INVENTED, moment
+from cms.models import ActionPlanPage, StrategiesPage
+from governance.consultations.actions import comments, consultations
+from governance.documents.actions import editions
+from governance.models import Consultation, ConsultationComment, Document, Edition, Person
+
+# Section number, model-written text, and the title of the theme that it is tagged to.
+STRATEGY_COMMENTS = (
+    (0, "The draft is much easier to read than the last strategy. Please publish an easy read version too.", ""),
+    (2, "Support should start while families wait for an assessment, not after it.", "Help before a diagnosis"),
+    (2, "Please add more evening and weekend clubs for young adults.", "Things to do after 16"),
+    (3, "Noticing needs early is the right first aim. Nurseries need advice they can use.", "Help before a diagnosis"),
+    (3, "Teaching assistants should get the same training as teachers.", "Confidence in mainstream schools"),
+    (4, "The strategy should say how many new special school places it will pay for.", "A new special school"),
+)
+INDIVIDUAL_CASE = "Please can you tell me the date of my son’s annual review?"
+RESULTS = (
+    "Most comments supported the aims of the draft. People asked for help to start before a diagnosis, more training "
+    "for school staff and more things to do after 16.\n"
+    "The Health and Wellbeing Board will read these results before it decides on the strategy."
+)
+TRAVEL_PLAN = (
+    ("Why we need a plan", "More children and young people need help to get to school or college, and some journeys take over an hour."),
+    ("Independent travel training", "We will offer travel training to every young person from Year 9 who could learn to travel alone."),
+    ("Personal travel budgets", "Families who prefer to arrange their own travel will be able to ask for a monthly payment instead."),
+    ("Shorter journeys", "We will review every route that takes more than 45 minutes for a primary school child."),
+)  # fmt: skip
+TRAVEL_COMMENTS = (
+    (2, "Travel training should be offered in the summer holidays, before college starts."),
+    (3, "Please explain how the monthly payment will be worked out."),
+)
+
+
+def load(today: date) -> None:
+    """Call this after the draft strategy's feedback themes are loaded."""
+    lead = Person.objects.get(user__email="lead@example.org")
+    strategy = Edition.objects.get(slug="refresh")
+    _load_closed(strategy, lead, today)
+    _load_open(strategy.document, lead, today)
+
+
+def _load_closed(edition: Edition, lead: Person, today: date) -> None:
+    opens_on, closes_on = today - timedelta(weeks=5), today - timedelta(weeks=1)
+    with as_of(moment(opens_on)):
+        consultation = consultations.create_consultation(
+            edition=edition,
+            title="Our new SEND and alternative provision strategy",
+            introduction="We want your views on the draft strategy before the Health and Wellbeing Board decides on it.",
+            opens_on=opens_on,
+            closes_on=closes_on,
+            by=lead,
+        )
+    with as_of(moment(opens_on + timedelta(weeks=1))):
+        for section, text, theme in STRATEGY_COMMENTS:
+            comment = _submit(consultation, section, text)
+            comments.approve_comment(comment=comment, public_text=text, by=lead)
+            comments.tag_comment(
+                comment=comment, themes=[edition.feedback_themes.get(title=theme)] if theme else [], by=lead
+            )
+        reason = ConsultationComment.RejectionReason.INDIVIDUAL_CASE
+        comments.reject_comment(comment=_submit(consultation, 0, INDIVIDUAL_CASE), reason=reason, by=lead)
+    with as_of(moment(today - timedelta(days=2))):
+        consultations.publish_results(consultation=consultation, results=RESULTS, by=lead)
+
+
+def _load_open(strategy: Document, lead: Person, today: date) -> None:
+    opens_on, title = today - timedelta(weeks=1), "Travel to school and college plan"
+    body = [
+        block
+        for heading, text in TRAVEL_PLAN
+        for block in ({"type": "heading", "value": heading}, {"type": "paragraph", "value": f"<p>{text}</p>"})
+    ]
+    with as_of(moment(opens_on)):
+        document = editions.create_document(
+            title=title,
+            slug="travel-plan",
+            kind=Document.Kind.ACTION_PLAN,
+            overseen_by=strategy.overseen_by,
+            by=COMMAND,
+        )
+        summary = "How we will help children and young people with SEND to travel to school or college."
+        page = ActionPlanPage(title=title, slug="travel-plan", summary=summary, body=body, live=False, owner=lead.user)
+        StrategiesPage.objects.get().add_child(instance=page)
+        page.save_revision(user=lead.user)
+        edition = editions.create_edition(
+            document=document,
+            slug="first-edition",
+            title=title,
+            page=page,
+            provenance=Edition.Provenance.INVENTED,
+            source=INVENTED,
+            by=COMMAND,
+        )
+        consultation = consultations.create_consultation(
+            edition=edition,
+            title="Travel to school and college",
+            introduction="We plan to change how we help with travel. Tell us what would work for you and your family.",
+            opens_on=opens_on,
+            closes_on=today + timedelta(weeks=5),
+            by=lead,
+        )
+    for section, text in TRAVEL_COMMENTS:
+        _submit(consultation, section, text)
+
+
+def _submit(consultation: Consultation, section: int, text: str) -> ConsultationComment:
+    return comments.submit_comment(consultation=consultation, section=section, text=text, token=secrets.token_hex(24))

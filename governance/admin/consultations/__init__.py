@@ -1,0 +1,1 @@
+"""Admin views for public consultations and their comments."""

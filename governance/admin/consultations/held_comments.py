@@ -1,0 +1,50 @@
+"""The moderators' view of comments held for safeguarding. It needs no governance permission."""
+
+from typing import Any
+
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404, redirect, render
+from django.views.decorators.http import require_POST, require_safe
+from wagtail.admin import messages
+from wagtail.admin.auth import user_passes_test
+from wagtail.admin.menu import MenuItem
+
+from governance.consultations.actions import comments
+from governance.consultations.screening import get_screening
+from governance.exceptions import Refused
+from governance.models import ConsultationComment
+
+TITLE = "Held consultation comments"
+
+
+def _is_moderator(user: Any) -> bool:
+    return get_screening().is_safeguarding_reader(user)
+
+
+class HeldCommentsMenuItem(MenuItem):
+    def is_shown(self, request: HttpRequest) -> bool:
+        return _is_moderator(request.user)
+
+
+@user_passes_test(_is_moderator)
+@require_safe
+def index(request: HttpRequest) -> HttpResponse:
+    context = {
+        "comments": ConsultationComment.objects.held().select_related("consultation"),
+        "header_title": TITLE,
+        "header_icon": "warning",
+        "breadcrumbs_items": [{"label": TITLE, "url": ""}],
+    }
+    return render(request, "governance/admin/consultations/held.html", context)
+
+
+@user_passes_test(_is_moderator)
+@require_POST
+def release(request: HttpRequest, pk: int) -> HttpResponse:
+    try:
+        comments.release_comment(comment=get_object_or_404(ConsultationComment, pk=pk), by=request.user)
+    except Refused as refused:
+        messages.error(request, str(refused))
+    else:
+        messages.success(request, f"Comment {pk} has been released for moderation.")
+    return redirect("consultations_admin:held")

@@ -1,0 +1,231 @@
+"""Officers' views: run a consultation, and moderate, tag and export its comments."""
+
+from collections.abc import Callable
+from functools import partial
+from typing import Any
+
+from django.core.paginator import Paginator
+from django.db import transaction
+from django.db.models import Count, Q, QuerySet
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404, redirect
+from django.urls import reverse
+from django.utils import timezone
+from django.utils.http import content_disposition_header
+from wagtail.admin import messages
+
+from governance.admin.base import READS_ONLY, Crumb, acting, form, screen, show, why_not
+from governance.admin.consultations import forms
+from governance.admin.form_pages import process_form
+from governance.audit import timeline
+from governance.consultations import selectors
+from governance.consultations.actions import comments, consultations
+from governance.consultations.sections import section_headings
+from governance.exceptions import Refused
+from governance.models import Appointment, Consultation, ConsultationComment, Edition, Person, Post
+from governance.redaction import permissions as redaction_permissions
+
+Status = ConsultationComment.Status
+COMMENTS_PER_PAGE = 50
+HISTORY_LENGTH = 30
+
+
+@screen
+def index(request: HttpRequest) -> HttpResponse:
+    found = _readable(request).annotate(
+        received=Count("comments", filter=~Q(comments__status=Status.WITHDRAWN)),
+        pending=Count("comments", filter=Q(comments__status=Status.PENDING)),
+    )
+    return show(
+        request,
+        "consultations/index",
+        "Consultations",
+        consultations=found.order_by("-closes_on", "-pk"),
+        can_create=_drafts_led_by(acting(request)).exists(),
+    )
+
+
+@form
+def create(request: HttpRequest, by: Person) -> HttpResponse:
+    drafts = _drafts_led_by(by)
+    initial = {"opens_on": timezone.localdate()}
+    bound = forms.NewConsultationForm(_posted(request), editions=drafts, initial=initial)
+    no_drafts = "You are not the lead officer for any draft." if by else READS_ONLY
+    return process_form(
+        request,
+        bound,
+        title="New consultation",
+        crumbs=[_index_crumb()],
+        blocking_errors=[] if drafts.exists() else [no_drafts],
+        run=partial(consultations.create_consultation, by=by),
+        success="The consultation has been created.",
+        button="Create consultation",
+    )
+
+
+@screen
+def detail(request: HttpRequest, pk: int) -> HttpResponse:
+    consultation, by = get_object_or_404(_readable(request), pk=pk), acting(request)
+    listed, status = selectors.comments_for_officers(consultation), request.GET.get("status", "")
+    if status in Status.values:
+        listed = listed.filter(status=status)
+    page = Paginator(listed, COMMENTS_PER_PAGE).get_page(request.GET.get("p"))
+    headings = section_headings(consultation.pin)
+    return show(
+        request,
+        "consultations/detail",
+        consultation.title,
+        _index_crumb(),
+        consultation=consultation,
+        is_public=Consultation.objects.public().filter(pk=pk).exists(),
+        can_edit=not why_not(consultations.validate_update, by=by, consultation=consultation),
+        results_errors=why_not(consultations.validate_publish_results, by=by, consultation=consultation),
+        counts=selectors.count_comments(consultation),
+        themes=selectors.tagged_themes(consultation),
+        status_filter=status,
+        page=page,
+        comments=[(each, headings.get(each.section, "")) for each in page],
+        history=timeline.sentences(timeline.entries(subject=f"consultation:{pk}")[:HISTORY_LENGTH]),
+    )
+
+
+@form
+def edit(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
+    consultation = get_object_or_404(_readable(request), pk=pk)
+    return process_form(
+        request,
+        forms.ConsultationForm(_posted(request), consultation=consultation),
+        crumbs=_crumbs(consultation),
+        run=partial(consultations.update_consultation, consultation=consultation, by=by),
+        blocking_errors=_blocking_errors(request, consultations.validate_update, by=by, consultation=consultation),
+        title="Edit consultation",
+        button="Save changes",
+        success="The consultation has been updated.",
+    )
+
+
+@form
+def cancel(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
+    consultation = get_object_or_404(_readable(request), pk=pk)
+    return process_form(
+        request,
+        forms.CancelForm(_posted(request)),
+        crumbs=_crumbs(consultation),
+        run=partial(consultations.cancel_consultation, consultation=consultation, by=by),
+        blocking_errors=_blocking_errors(request, consultations.validate_update, by=by, consultation=consultation),
+        title="Cancel consultation",
+        button="Cancel consultation",
+        success="The consultation has been cancelled.",
+    )
+
+
+@form
+def results(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
+    consultation = get_object_or_404(_readable(request), pk=pk)
+    return process_form(
+        request,
+        forms.ResultsForm(_posted(request), initial={"results": consultation.results}),
+        crumbs=_crumbs(consultation),
+        run=partial(consultations.publish_results, consultation=consultation, by=by),
+        blocking_errors=_blocking_errors(
+            request, consultations.validate_publish_results, by=by, consultation=consultation
+        ),
+        title="Publish results",
+        button="Publish results",
+        success="The results have been published.",
+    )
+
+
+@screen
+def export(request: HttpRequest, pk: int) -> HttpResponse:
+    consultation = get_object_or_404(_readable(request), pk=pk)
+    headers = {"Content-Disposition": content_disposition_header(True, f"consultation-{pk}-comments.csv")}
+    return HttpResponse(selectors.export_comments(consultation), "text/csv; charset=utf-8", headers=headers)
+
+
+@form
+def moderate(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
+    comment = _get_comment(request, pk)
+    consultation = comment.consultation
+    bound = forms.ModerationForm(_posted(request), comment=comment)
+    if bound.is_valid():
+        try:
+            _moderate(comment, by, **bound.cleaned_data)
+        except Refused as refused:
+            bound.add_error(None, str(refused))
+        else:
+            messages.success(request, f"Comment {pk} has been saved.")
+            if comment.status == Status.PENDING and (following := consultation.comments.pending().first()):
+                return redirect("consultations_admin:moderate", following.pk)
+            return redirect("consultations_admin:detail", consultation.pk)
+    return show(
+        request,
+        "consultations/comment",
+        f"Comment {pk}",
+        *_crumbs(consultation),
+        comment=comment,
+        section=section_headings(consultation.pin).get(comment.section, ""),
+        form=bound,
+        refusals=_blocking_errors(request, comments.validate_moderate, by=by, comment=comment),
+        button="Save comment",
+    )
+
+
+@form
+def refer(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
+    comment = _get_comment(request, pk)
+    return process_form(
+        request,
+        forms.ReferForm(_posted(request)),
+        crumbs=_crumbs(comment.consultation),
+        run=partial(comments.refer_comment, comment=comment, by=by),
+        blocking_errors=_blocking_errors(request, comments.validate_moderate, by=by, comment=comment),
+        title=f"Refer comment {pk} to safeguarding",
+        button="Refer to safeguarding",
+        success="The comment has been referred to the safeguarding team.",
+    )
+
+
+@transaction.atomic
+def _moderate(
+    comment: ConsultationComment, by: Person, *, status: str, public_text: str, rejection_reason: str, themes: Any
+) -> None:
+    if status == Status.APPROVED and public_text != comment.public_text:
+        comments.approve_comment(comment=comment, public_text=public_text, by=by)
+    elif status == Status.REJECTED and rejection_reason != comment.rejection_reason:
+        comments.reject_comment(comment=comment, reason=rejection_reason, by=by)
+    comments.tag_comment(comment=comment, themes=themes, by=by)
+
+
+def _blocking_errors(request: HttpRequest, validate: Callable[..., list[str]], **values: Any) -> list[str]:
+    """Return errors to show instead of a form. A posted form gets them from its action, and keeps its text."""
+    return [] if request.method == "POST" else why_not(validate, **values)
+
+
+def _posted(request: HttpRequest) -> Any:
+    return request.POST if request.method == "POST" else None
+
+
+def _readable(request: HttpRequest) -> QuerySet[Consultation]:
+    """Return all consultations, except those on exempt drafts that this user may not read."""
+    hidden_pages = redaction_permissions.of(request.user).rights.pages
+    return Consultation.objects.exclude(edition__page__in=hidden_pages).select_related("edition")
+
+
+def _get_comment(request: HttpRequest, pk: int) -> ConsultationComment:
+    return get_object_or_404(ConsultationComment.objects.for_officers(), pk=pk, consultation__in=_readable(request))
+
+
+def _drafts_led_by(person: Person | None) -> QuerySet[Edition]:
+    posts = Appointment.objects.on(timezone.localdate()).filter(person=person, post=Post.LEAD_OFFICER)
+    return Edition.objects.filter(
+        state__in=consultations.DRAFT_STATES, page__isnull=False, document__overseen_by__in=posts.values("body")
+    )
+
+
+def _index_crumb() -> Crumb:
+    return "Consultations", reverse("consultations_admin:index")
+
+
+def _crumbs(consultation: Consultation) -> list[Crumb]:
+    return [_index_crumb(), (consultation.title, reverse("consultations_admin:detail", args=[consultation.pk]))]

@@ -1,0 +1,1 @@
+"""Functions that change consultations and their comments."""

@@ -1,0 +1,133 @@
+"""Receive, withdraw and moderate comments. Each action raises Refused if it is not valid.
+
+The ledger records who moderated which comment against the consultation. It never holds a comment's text."""
+
+from collections.abc import Collection
+from typing import Any
+
+from django.db import transaction
+from wagtail.log_actions import log
+
+from governance import permissions
+from governance.consultations.screening import get_screening
+from governance.consultations.sections import section_headings
+from governance.exceptions import refuse_for
+from governance.ledger import chain
+from governance.ledger.actors import Actor, System
+from governance.models import Consultation, ConsultationComment, FeedbackTheme, Person
+
+Status = ConsultationComment.Status
+NOT_OPEN = "This consultation is not open, so we cannot accept your comment."
+RELEASE_LOG_ACTION = "governance.consultation_comment.release"
+
+
+def submit_comment(*, consultation: Consultation, section: int, text: str, token: str) -> ConsultationComment:
+    """Save a comment for moderation, or hold it and raise an alert if it suggests danger. Idempotent for a `token`."""
+    refuse_for(validate_open(consultation=consultation))
+    if section not in section_headings(consultation.pin):
+        refuse_for(["Select the part of the draft that your comment is about."])
+    screening = get_screening()
+    is_concern = screening.suggests_danger(text)  # before the transaction, so classifiers do not hold the write lock
+    values = {"section": section, "text": text, "status": Status.HELD if is_concern else Status.PENDING}
+    with transaction.atomic():
+        comment, is_new = consultation.comments.get_or_create(token=token, defaults=values)
+        if is_new and is_concern:
+            screening.raise_alert(text=text, source=str(comment))
+    return comment
+
+
+@transaction.atomic
+def withdraw_comment(*, comment: ConsultationComment) -> None:
+    """Delete the text at the writer's request. An unread safeguarding alert keeps its own copy until it is read."""
+    comment.status, comment.text = Status.WITHDRAWN, ""
+    comment.public_text = comment.rejection_reason = ""
+    comment.save()
+    comment.themes.clear()
+
+
+def approve_comment(*, comment: ConsultationComment, public_text: str, by: Person) -> None:
+    """Approve an anonymised version of the comment, to be published with the results."""
+    with chain.writing():
+        comment = _lock(comment)
+        refuse_for([*validate_moderate(comment=comment, by=by), *validate_public_text(public_text=public_text)])
+        comment.status, comment.public_text, comment.rejection_reason = Status.APPROVED, public_text, ""
+        _save(comment, "approved", by)
+
+
+def reject_comment(*, comment: ConsultationComment, reason: str, by: Person) -> None:
+    """Keep the comment off the public site. It still counts as a response."""
+    with chain.writing():
+        comment = _lock(comment)
+        is_known = reason in ConsultationComment.RejectionReason.values
+        refuse_for([*validate_moderate(comment=comment, by=by), *([] if is_known else ["Select a reason."])])
+        comment.status, comment.public_text, comment.rejection_reason = Status.REJECTED, "", reason
+        _save(comment, "rejected", by)
+
+
+def tag_comment(*, comment: ConsultationComment, themes: Collection[FeedbackTheme], by: Person) -> None:
+    """Replace the comment's themes."""
+    with chain.writing():
+        comment = _lock(comment)
+        refuse_for(validate_moderate(comment=comment, by=by))
+        if any(theme.edition_id != comment.consultation.edition_id or theme.is_removed for theme in themes):
+            refuse_for(["Select themes that belong to this draft."])
+        if set(themes) != set(comment.themes.all()):
+            comment.themes.set(themes)
+            _save(comment, "tagged", by)
+
+
+def refer_comment(*, comment: ConsultationComment, by: Person) -> None:
+    """Pass the comment to the safeguarding team. Officers and the public can no longer read it."""
+    with chain.writing():
+        comment = _lock(comment)
+        refuse_for(validate_moderate(comment=comment, by=by))
+        comment.status, comment.public_text, comment.rejection_reason = Status.HELD, "", ""
+        _save(comment, "referred", by)
+        get_screening().raise_alert(text=comment.text, source=str(comment))
+
+
+def release_comment(*, comment: ConsultationComment, by: Any) -> None:
+    """Return a held comment for moderation and close its alert.
+
+    `by` is a user account, because moderators need not be in the register of people. Wagtail's log names them."""
+    with chain.writing():
+        comment, screening = _lock(comment), get_screening()
+        if not screening.is_safeguarding_reader(by):
+            refuse_for(["Only a moderator can release a comment."])
+        if comment.status != Status.HELD:
+            refuse_for(["This comment has already been released or withdrawn."])
+        comment.status = Status.PENDING
+        _save(comment, "released", Person.objects.filter(user=by).first() or System("safeguarding"))
+        log(instance=comment, action=RELEASE_LOG_ACTION, user=by)
+        screening.acknowledge_alerts(source=str(comment), user=by)
+
+
+def validate_open(*, consultation: Consultation) -> list[str]:
+    if consultation.is_open:
+        return []
+    if consultation.status in (Consultation.Status.CLOSED, Consultation.Status.RESULTS):
+        return [f"This consultation closed on {consultation.closes_on:%-d %B %Y}, so we cannot accept your comment."]
+    return [NOT_OPEN]
+
+
+def validate_moderate(*, comment: ConsultationComment, by: Person) -> list[str]:
+    if comment.status == Status.HELD:
+        return ["This comment is with the safeguarding team."]
+    if comment.status == Status.WITHDRAWN:
+        return ["The writer has withdrawn this comment."]
+    return permissions.validate_partnership_officer(by)
+
+
+def validate_public_text(*, public_text: str) -> list[str]:
+    if not public_text.strip():
+        return ["Enter the text to publish."]
+    return [f"Remove {found} from the text to publish." for found in get_screening().find_personal_data(public_text)]
+
+
+def _lock(comment: ConsultationComment) -> ConsultationComment:
+    return ConsultationComment.objects.select_for_update().get(pk=comment.pk)
+
+
+def _save(comment: ConsultationComment, verb: str, by: Actor) -> None:
+    comment.save()
+    chain.keep(comment.consultation, action=f"consultation.comment_{verb}", by=by, why=f"Comment {comment.pk}")

@@ -1,0 +1,127 @@
+"""Create, edit and cancel a consultation, and publish its results. Each action raises Refused if it is not valid."""
+
+from datetime import date
+
+from django.utils import timezone
+
+from governance import permissions
+from governance.documents.actions import snapshots
+from governance.exceptions import refuse_for
+from governance.ledger import chain
+from governance.models import Consultation, Edition, Person, Post
+from governance.models.submissions import CLOSED
+from governance.states import EditionState
+
+Status = Consultation.Status
+DRAFT_STATES = (EditionState.DRAFTING, EditionState.IN_GOVERNANCE)
+
+
+def create_consultation(
+    *, edition: Edition, title: str, introduction: str, opens_on: date, closes_on: date, by: Person
+) -> Consultation:
+    """Take a snapshot of the draft as it is now. The snapshot is public from `opens_on`, and is not a submission."""
+    with chain.writing():
+        edition = Edition.objects.get(pk=edition.pk)
+        dates = validate_dates(edition=edition, opens_on=opens_on, closes_on=closes_on)
+        refuse_for([*validate_create(edition=edition, by=by), *dates.values()])
+        consultation = Consultation(
+            edition=edition,
+            pin=snapshots.pin_edition(edition=edition, by=by),
+            title=title,
+            introduction=introduction,
+            opens_on=opens_on,
+            closes_on=closes_on,
+        )
+        return chain.keep(consultation, action="consultation.created", by=by)
+
+
+def update_consultation(
+    *, consultation: Consultation, title: str, introduction: str, opens_on: date, closes_on: date, by: Person
+) -> Consultation:
+    """Change the title, introduction or dates. The snapshot never changes."""
+    with chain.writing():
+        current = Consultation.objects.get(pk=consultation.pk)
+        dates = validate_dates(edition=current.edition, opens_on=opens_on, closes_on=closes_on, consultation=current)
+        refuse_for([*validate_update(consultation=current, by=by), *dates.values()])
+        current.title, current.introduction = title, introduction
+        current.opens_on, current.closes_on = opens_on, closes_on
+        return chain.keep(current, action="consultation.updated", by=by)
+
+
+def cancel_consultation(*, consultation: Consultation, reason: str, by: Person) -> Consultation:
+    """Remove the consultation and its snapshot from the public site. Officers can still read the comments."""
+    with chain.writing():
+        current = Consultation.objects.get(pk=consultation.pk)
+        refuse_for(validate_update(consultation=current, by=by))
+        current.cancelled_on = timezone.localdate()
+        return chain.keep(current, action="consultation.cancelled", by=by, why=reason)
+
+
+def publish_results(*, consultation: Consultation, results: str, by: Person) -> Consultation:
+    """Publish the summary with the approved comments and the answered themes, or correct a published summary."""
+    with chain.writing():
+        current = Consultation.objects.get(pk=consultation.pk)
+        missing = [] if results.strip() else ["Enter a summary of the results."]
+        refuse_for([*validate_publish_results(consultation=current, by=by), *missing])
+        current.results = results
+        current.results_published_on = current.results_published_on or timezone.localdate()
+        return chain.keep(current, action="consultation.results_published", by=by)
+
+
+def validate_create(*, edition: Edition, by: Person) -> list[str]:
+    if errors := _validate_lead(edition, by):
+        return errors
+    if edition.state not in DRAFT_STATES:
+        return ["You can only consult on a draft that has not been approved, rejected or withdrawn."]
+    if edition.passages.filter(submissions__access__in=CLOSED).exists():
+        return ["This draft was submitted as an exempt or confidential item, so it cannot be published."]
+    return snapshots.refusals(edition=edition)
+
+
+def validate_update(*, consultation: Consultation, by: Person) -> list[str]:
+    if errors := _validate_lead(consultation.edition, by):
+        return errors
+    if consultation.status == Status.CANCELLED:
+        return ["This consultation has been cancelled."]
+    if consultation.status == Status.RESULTS:
+        return ["The results of this consultation have been published."]
+    return []
+
+
+def validate_publish_results(*, consultation: Consultation, by: Person) -> list[str]:
+    if errors := _validate_lead(consultation.edition, by):
+        return errors
+    if consultation.status == Status.CANCELLED:
+        return ["This consultation has been cancelled."]
+    if consultation.status in (Status.SCHEDULED, Status.OPEN):
+        return [f"You can publish the results after the consultation closes on {consultation.closes_on:%-d %B %Y}."]
+    if consultation.status == Status.CLOSED and (count := consultation.comments.pending().count()):
+        return [f"Moderate every comment before you publish the results. Awaiting moderation: {count}."]
+    return []
+
+
+def validate_dates(
+    *, edition: Edition, opens_on: date, closes_on: date, consultation: Consultation | None = None
+) -> dict[str, str]:
+    """Return errors by field name. Pass `consultation` when changing the dates of an existing one."""
+    today, errors = timezone.localdate(), {}
+    if consultation is None or opens_on != consultation.opens_on:
+        if consultation and consultation.opens_on <= today:
+            errors["opens_on"] = "You cannot change the opening date after the consultation has opened."
+        elif opens_on < today:
+            errors["opens_on"] = "The opening date must be today or in the future."
+    others = edition.consultations.filter(cancelled_on=None).exclude(pk=consultation.pk if consultation else None)
+    if closes_on < opens_on:
+        errors["closes_on"] = "The closing date must be the same as or after the opening date."
+    elif closes_on < today and (consultation is None or closes_on != consultation.closes_on):
+        errors["closes_on"] = "The closing date must be today or in the future."
+    elif others.filter(opens_on__lte=closes_on, closes_on__gte=opens_on).exists():
+        errors["closes_on"] = "These dates overlap another consultation on the same draft."
+    return errors
+
+
+def _validate_lead(edition: Edition, by: Person) -> list[str]:
+    body = edition.document.overseen_by
+    if permissions.holds(by, post=Post.LEAD_OFFICER, body=body, on=timezone.localdate()):
+        return []
+    return [f"Only the lead officer of the {body} can do this."]

@@ -1,0 +1,48 @@
+"""The spam, personal data and safeguarding checks for comments. The project registers an implementation."""
+
+from typing import Any, Protocol
+
+from django.core.exceptions import ImproperlyConfigured
+from django.http import HttpRequest
+
+
+class CommentScreening(Protocol):
+    def is_same_origin(self, request: HttpRequest) -> bool:
+        """Return whether the form was posted from this site. Public forms have no CSRF cookie."""
+
+    def new_spam_token(self, request: HttpRequest) -> str:
+        """Return the value for the form's hidden `seal` field."""
+
+    def spam_errors(self, request: HttpRequest) -> dict[str, list[str]]:
+        """Check the `seal` field, the `website` honeypot field and the rate limit. Returns errors by field name."""
+
+    def record_submission(self, request: HttpRequest, text: str) -> str:
+        """Count the request against the rate limit. Returns a secret token that is the same if it is sent twice."""
+
+    def find_personal_data(self, text: str) -> list[str]:
+        """Describe anything in the text that could identify someone, such as "a phone number"."""
+
+    def suggests_danger(self, text: str) -> bool: ...
+
+    def urgent_contacts(self, text: str) -> Any:
+        """Return an object with `title` and `contacts` if the text suggests danger, otherwise None."""
+
+    def raise_alert(self, *, text: str, source: str) -> None:
+        """Alert the safeguarding team, and keep reminding them until they have read it."""
+
+    def acknowledge_alerts(self, *, source: str, user: Any) -> None: ...
+
+    def is_safeguarding_reader(self, user: Any) -> bool: ...
+
+
+_registered: list[CommentScreening] = []
+
+
+def register(screening: CommentScreening) -> None:
+    _registered.append(screening)
+
+
+def get_screening() -> CommentScreening:
+    if not _registered:
+        raise ImproperlyConfigured("Consultations need a CommentScreening. Register one when the project starts.")
+    return _registered[-1]

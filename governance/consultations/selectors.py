@@ -1,0 +1,58 @@
+"""Queries for consultation results and the export of comments."""
+
+from dataclasses import dataclass
+
+from django.db.models import Count, Prefetch, QuerySet
+
+from governance.consultations.sections import section_headings
+from governance.lib import csv_export
+from governance.models import Consultation, ConsultationComment, FeedbackTheme
+
+CSV_COLUMNS = ("Comment", "Received", "Section", "Text", "Status", "Text to publish", "Reason not published", "Themes")
+
+
+@dataclass(frozen=True, slots=True)
+class CommentCounts:
+    """Numbers of comments. `received` leaves out withdrawn ones."""
+
+    received: int
+    pending: int
+    approved: int
+    rejected: int
+    held: int
+
+
+def count_comments(consultation: Consultation) -> CommentCounts:
+    counts = dict(consultation.comments.counted().order_by().values_list("status").annotate(Count("pk")))
+    statuses = ("pending", "approved", "rejected", "held")
+    return CommentCounts(received=sum(counts.values()), **{status: counts.get(status, 0) for status in statuses})
+
+
+def tagged_themes(consultation: Consultation) -> QuerySet[FeedbackTheme]:
+    """Return the themes that the comments are tagged to, each with a `comment_count`, the most common first."""
+    themes = FeedbackTheme.objects.filter(is_removed=False, comments__in=consultation.comments.for_officers())
+    return themes.annotate(comment_count=Count("comments")).order_by("-comment_count", "pk")
+
+
+def comments_for_officers(consultation: Consultation) -> QuerySet[ConsultationComment]:
+    themes = Prefetch("themes", FeedbackTheme.objects.filter(is_removed=False))
+    return consultation.comments.for_officers().prefetch_related(themes)
+
+
+def export_comments(consultation: Consultation) -> str:
+    """Return the comments that officers may read, as CSV that is safe to open in a spreadsheet."""
+    headings = section_headings(consultation.pin)
+    rows = (
+        (
+            comment.pk,
+            comment.received_on.isoformat(),
+            headings.get(comment.section, ""),
+            comment.text,
+            comment.get_status_display(),
+            comment.public_text,
+            comment.get_rejection_reason_display(),
+            "; ".join(theme.title for theme in comment.themes.all()),
+        )
+        for comment in comments_for_officers(consultation).iterator(chunk_size=500)
+    )
+    return csv_export.written(CSV_COLUMNS, rows)

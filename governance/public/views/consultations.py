@@ -1,0 +1,143 @@
+"""Have your say: consultations, the comment form and published results."""
+
+from http import HTTPStatus
+
+from django.core.exceptions import PermissionDenied
+from django.core.paginator import Paginator
+from django.http import FileResponse, Http404, HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404, redirect, render
+from django.views.decorators.cache import never_cache
+from django.views.decorators.csrf import csrf_exempt
+from django.views.decorators.http import require_http_methods, require_safe
+
+from governance.consultations import selectors
+from governance.consultations.actions import comments
+from governance.consultations.forms import CommentForm
+from governance.consultations.screening import get_screening
+from governance.consultations.sections import section_headings, split_sections
+from governance.models import Consultation, ConsultationComment
+from governance.public.views.documents import served
+
+COMMENTS_PER_PAGE = 50
+
+
+@require_safe
+def index(request: HttpRequest) -> HttpResponse:
+    consultations = list(Consultation.objects.public())
+    context = {
+        "open": [each for each in reversed(consultations) if each.is_open],
+        "closed": [each for each in consultations if not each.is_open],
+    }
+    return render(request, "governance/consultations/index.html", context)
+
+
+@require_safe
+def detail(request: HttpRequest, pk: int) -> HttpResponse:
+    consultation = _get_consultation(pk)
+    context = {"consultation": consultation, "sections": split_sections(consultation.pin)}
+    return render(request, "governance/consultations/consultation.html", context)
+
+
+@require_safe
+def file(request: HttpRequest, pk: int, sha256: str, name: str) -> FileResponse:
+    for each in _get_consultation(pk).pin.files.filter(sha256=sha256):
+        if each.name == name:
+            return served(each)
+    raise Http404
+
+
+@require_safe
+def results(request: HttpRequest, pk: int) -> HttpResponse:
+    consultation = _get_consultation(pk)
+    if not consultation.results_published_on:
+        raise Http404
+    approved = consultation.comments.approved().order_by("section", "pk").values("section", "public_text")
+    context = {
+        "consultation": consultation,
+        "counts": selectors.count_comments(consultation),
+        "themes": selectors.tagged_themes(consultation).exclude(response=""),
+        "comments": Paginator(approved, COMMENTS_PER_PAGE).get_page(request.GET.get("page")),
+        "page_url": "?page={}#comments".format,
+        "headings": section_headings(consultation.pin),
+    }
+    return render(request, "governance/consultations/results.html", context)
+
+
+@csrf_exempt
+@never_cache
+@require_http_methods(["GET", "HEAD", "POST"])
+def comment(request: HttpRequest, pk: int) -> HttpResponse:
+    screening = get_screening()
+    if request.method == "POST":
+        _require_same_origin(request)
+        if not (found := Consultation.objects.public().filter(pk=pk).first()) or not found.is_open:
+            return _return_late_comment(request, found)
+    consultation = _get_consultation(pk)
+    if not consultation.is_open:
+        return redirect(consultation)
+    headings = section_headings(consultation.pin)
+    form = CommentForm(request, headings)
+    if form.is_valid():
+        section, text = form.cleaned_data["section"], form.cleaned_data["text"]
+        token = screening.record_submission(request, f"{section}\n{text}")
+        saved = comments.submit_comment(consultation=consultation, section=section, text=text, token=token)
+        return redirect(saved.get_private_url())
+    text = request.POST.get("text", "")
+    context = {
+        "consultation": consultation,
+        "form": form,
+        "headings": headings,
+        "selected": request.POST.get("section", request.GET.get("section", "0")),
+        "text": text,
+        "seal": screening.new_spam_token(request),
+        "urgent": screening.urgent_contacts(text) if text else None,
+    }
+    return render(request, "governance/consultations/comment_form.html", context)
+
+
+@csrf_exempt
+@never_cache
+@require_http_methods(["GET", "HEAD", "POST"])
+def own_comment(request: HttpRequest, token: str) -> HttpResponse:
+    """Show the writer their comment. A POST withdraws it."""
+    found = get_object_or_404(ConsultationComment, token=token)
+    if request.method == "POST":
+        _require_same_origin(request)
+        comments.withdraw_comment(comment=found)
+        return redirect(found.get_private_url())
+    context = {
+        "comment": found,
+        "consultation": Consultation.objects.public().filter(pk=found.consultation_id).first(),
+        "urgent": get_screening().urgent_contacts(found.text) if found.text else None,
+    }
+    return render(request, "governance/consultations/own_comment.html", context)
+
+
+def _return_late_comment(request: HttpRequest, consultation: Consultation | None) -> HttpResponse:
+    """Give the text back. It cannot be sent again, so any safeguarding concern in it is raised now."""
+    screening = get_screening()
+    text = request.POST.get("text", "").replace("\x00", "")
+    urgent = screening.urgent_contacts(text) if text else None
+    is_reported = urgent is not None and not screening.spam_errors(request)
+    if is_reported:
+        screening.record_submission(request, text)
+        screening.raise_alert(text=text, source="Comment sent after a consultation closed")
+    errors = comments.validate_open(consultation=consultation) if consultation else [comments.NOT_OPEN]
+    context = {
+        "consultation": consultation,
+        "errors": errors,
+        "text": text,
+        "urgent": urgent,
+        "is_reported": is_reported,
+    }
+    status = HTTPStatus.OK if consultation else HTTPStatus.NOT_FOUND
+    return render(request, "governance/consultations/closed.html", context, status=status)
+
+
+def _get_consultation(pk: int) -> Consultation:
+    return get_object_or_404(Consultation.objects.public().select_related("pin", "edition"), pk=pk)
+
+
+def _require_same_origin(request: HttpRequest) -> None:
+    if not get_screening().is_same_origin(request):
+        raise PermissionDenied

@@ -1,0 +1,42 @@
+from datetime import timedelta
+
+import pytest
+from django.core.cache import cache
+from django.utils import timezone
+
+from governance.consultations.actions import consultations
+from tests.governance.support import approval_rounds
+
+
+@pytest.fixture(scope="module")
+def standing(once_a_module):
+    cast = approval_rounds.boards()
+    edition = approval_rounds.draft(cast, "Every child is heard.")
+    today = timezone.localdate()
+    consultation = consultations.create_consultation(
+        edition=edition,
+        title="Our new strategy",
+        introduction="Tell us what you think.",
+        opens_on=today,
+        closes_on=today + timedelta(days=7),
+        by=cast.lead,
+    )
+    return {"cast": cast, "edition": edition, "consultation": consultation}
+
+
+@pytest.fixture
+def edition(beginning):
+    return beginning["edition"]
+
+
+@pytest.fixture
+def consultation(beginning):
+    cache.clear()  # the rate limit
+    return beginning["consultation"]
+
+
+@pytest.fixture
+def days_later(monkeypatch):
+    """Return a function that moves the clock forward."""
+    real_now = timezone.now
+    return lambda days: monkeypatch.setattr(timezone, "now", lambda: real_now() + timedelta(days=days))

@@ -1,0 +1,144 @@
+"""The public comment form, with the Local Offer's spam protection and safeguarding. All text is model-written."""
+
+import time
+from datetime import timedelta
+
+import pytest
+from bs4 import BeautifulSoup
+from django.core import signing
+from django.urls import reverse
+from django.utils import timezone
+
+from governance.consultations.actions import comments, consultations
+from governance.models import ConsultationComment
+from localoffer.feedback import safeguarding
+from localoffer.lib import antispam
+from localoffer.models import SafeguardingAlert
+from tests.governance.support import officers
+
+TEXT = "Please add more weekend clubs."
+DANGER = "I want to kill myself"
+ORIGIN = {"Origin": "http://testserver"}
+
+
+def spam_token(age=60):
+    return signing.dumps({"nonce": "n", "at": int(time.time()) - age}, salt=antispam.SALT)
+
+
+def post(client, consultation, headers=ORIGIN, **fields):
+    data = {"section": "1", "text": TEXT, "seal": spam_token()} | fields
+    return client.post(f"{consultation.get_absolute_url()}comment/", data, headers=headers, follow=True)
+
+
+def select(response, selector):
+    return BeautifulSoup(response.content, "html.parser").select_one(selector)
+
+
+def test_anonymous_comment_is_saved_once_and_is_not_public(client, consultation):
+    form = client.get(f"{consultation.get_absolute_url()}comment/?section=1")
+    assert select(form, "[name=section][checked]")["value"] == "1"
+    token = spam_token()
+
+    post(client, consultation, seal=token)
+    response = post(client, consultation, seal=token)
+
+    comment = consultation.comments.get()
+    assert (comment.section, comment.text, comment.status) == (1, TEXT, "pending")
+    assert TEXT in response.text
+    assert not client.cookies
+    assert TEXT not in client.get(consultation.get_absolute_url()).text
+
+
+@pytest.mark.parametrize("fields", [{"website": "spam"}, {"seal": ""}, {"section": "9"}, {"text": "x " * 2600}])
+def test_spam_and_bad_input_get_an_error_and_the_text_back(client, consultation, fields):
+    response = post(client, consultation, **fields)
+
+    assert select(response, ".govuk-error-summary")
+    assert select(response, "textarea").text.strip() == fields.get("text", TEXT).strip()
+    assert not consultation.comments.exists()
+
+
+def test_rate_limit_applies(client, consultation, monkeypatch):
+    monkeypatch.setattr(antispam, "MOST_AN_HOUR", 1)
+    post(client, consultation)
+
+    assert antispam.TOO_MANY in post(client, consultation, text="Another comment").text
+
+
+def test_form_from_another_site_is_refused(client, consultation):
+    assert post(client, consultation, headers={"Origin": "https://elsewhere.example"}).status_code == 403
+
+
+def test_comment_is_accepted_on_the_closing_date_and_returned_after_it(client, consultation, days_later):
+    days_later(7)
+    post(client, consultation, text="Just in time.")
+    days_later(8)
+
+    response = post(client, consultation)
+
+    assert f"closed on {consultation.closes_on:%-d %B %Y}" in select(response, ".govuk-error-summary").text
+    assert select(response, "textarea").text.strip() == TEXT
+    assert consultation.comments.get().text == "Just in time."
+
+
+def test_comment_on_a_cancelled_consultation_is_returned(client, cast, consultation):
+    consultations.cancel_consultation(consultation=consultation, reason="Wrong draft", by=cast.lead)
+
+    assert select(post(client, consultation), "textarea").text.strip() == TEXT
+
+
+def test_danger_shows_urgent_contacts_and_raises_an_alert_that_is_chased(
+    client, consultation, mailoutbox, django_capture_on_commit_callbacks
+):
+    officers.of_role("Moderator")
+
+    with django_capture_on_commit_callbacks(execute=True):
+        response = post(client, consultation, text=DANGER)
+
+    assert select(response, ".urgent")
+    assert consultation.comments.get().status == "held"
+    assert SafeguardingAlert.objects.get().text == DANGER
+    assert [DANGER in message.body for message in mailoutbox] == [False]
+    assert safeguarding.chase(now=timezone.now() + timedelta(days=7)) == 1
+
+
+def test_danger_in_a_late_comment_still_raises_an_alert(client, consultation, days_later):
+    days_later(8)
+
+    assert select(post(client, consultation, text=DANGER), ".urgent")
+    assert SafeguardingAlert.objects.get().text == DANGER
+
+
+def test_danger_in_an_invalid_form_shows_urgent_contacts(client, consultation):
+    assert select(post(client, consultation, text=DANGER, section=""), ".urgent")
+
+
+@pytest.mark.slow
+def test_only_a_moderator_reads_and_releases_a_referred_comment(lead, cast, consultation):
+    comment = consultation.comments.create(token="t", section=0, text=TEXT)
+    comments.approve_comment(comment=comment, public_text=TEXT, by=cast.lead)
+    lead.post(f"/admin/consultations/comments/{comment.pk}/refer/")
+    release_url = f"/admin/consultations/held/{comment.pk}/release/"
+    lead.post(release_url)
+
+    assert ConsultationComment.objects.held().get().public_text == ""
+    assert SafeguardingAlert.objects.exists()
+    for path in (f"{consultation.pk}/", f"comments/{comment.pk}/", "held/"):
+        assert TEXT not in lead.get(f"/admin/consultations/{path}").text
+    assert lead.get(reverse("governance_admin:record", args=["consultationcomment", comment.pk])).status_code == 404
+
+    moderator = officers.of_role("Moderator")
+    assert TEXT in moderator.get("/admin/consultations/held/").text
+    moderator.post(release_url)
+    assert ConsultationComment.objects.pending().get() == comment
+    assert not SafeguardingAlert.objects.exists()
+
+
+def test_writer_can_withdraw_an_approved_comment(client, cast, consultation):
+    comment = consultation.comments.create(token="t", section=0, text=TEXT)
+    comments.approve_comment(comment=comment, public_text=TEXT, by=cast.lead)
+
+    client.post(comment.get_private_url(), headers=ORIGIN)
+
+    comment.refresh_from_db()
+    assert (comment.status, comment.text, comment.public_text) == ("withdrawn", "", "")
