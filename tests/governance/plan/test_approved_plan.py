@@ -155,6 +155,7 @@ def test_remind_emails_the_owner_once_a_week(plan, mailoutbox, django_capture_on
     assert "1 reminded of a plan update" in output.getvalue()
 
 
+@pytest.mark.slow
 def test_the_public_pages_show_progress_in_words_without_the_owners_name(client, plan):
     report(plan.action, "amber", plan.owner)
 

@@ -2,6 +2,7 @@
 
 import json
 from datetime import timedelta
+from decimal import Decimal
 
 import pytest
 from django.urls import reverse
@@ -10,9 +11,12 @@ from governance.approvals.actions import submit
 from governance.documents import draft_diff
 from governance.documents.actions import editions, snapshots
 from governance.exceptions import Refused
-from governance.ledger import chain, visibility
+from governance.indicators import actions as indicator_actions
+from governance.indicators.areas import Area
+from governance.indicators.periods import parse_period
+from governance.ledger import visibility
 from governance.models import Access, Indicator, PlanAction
-from governance.plan import selectors
+from governance.plan import measures, selectors
 from governance.plan.actions import content, progress, years
 from governance.rules.types import Privacy
 from tests.governance.support import approval_rounds, officers, plans
@@ -32,8 +36,7 @@ def plan(beginning):
 @pytest.fixture
 def rate(db):
     indicator = Indicator(slug="rate", title="Plans on time", unit=Indicator.Unit.PERCENT)
-    with chain.writing():
-        return chain.keep(indicator, action="indicator.created", by=approval_rounds.BY)
+    return indicator_actions.save_indicator(indicator=indicator, by=approval_rounds.BY)
 
 
 def test_only_the_lead_officer_can_change_a_draft(cast, plan):
@@ -117,6 +120,25 @@ def test_an_exempt_plan_is_withheld_from_the_ledger_export(cast, plan):
     assert {f"planaction:{plan.action.pk}", f"milestone:{plan.milestone.pk}"} <= visibility.grounds().keys()
 
 
+def test_a_measure_reads_its_indicator_and_suppresses_small_counts_in_public(cast, plan, monkeypatch):
+    council = Area("E08000026", "Coventry")
+    monkeypatch.setattr("governance.indicators.selectors.get_council", lambda: council)
+    interns = indicator_actions.save_indicator(indicator=Indicator(slug="interns", title="Interns"), by=cast.lead)
+    for year, value in (("2022", 12), ("2023", 4)):
+        period = parse_period(year, "Calendar year")
+        indicator_actions.add_reading(
+            indicator=interns, area=council, period=period, value=Decimal(value), by=cast.lead
+        )
+    content.add_measure(priority=plan.priority, indicator=interns, baseline=3, target=20, by=cast.lead)
+
+    [public] = measures.for_priority(plan.priority)
+    [internal] = measures.for_priority(plan.priority, public=False)
+
+    assert (public.baseline, public.target, public.latest) == ("Suppressed", "20", "Suppressed")
+    assert (internal.baseline, internal.latest, internal.period) == ("3", "4", "2023")
+
+
+@pytest.mark.slow
 def test_a_draft_is_not_public(client, plan):
     assert "Adulthood" not in officers.text(client.get("/plan/"))
     assert client.get(plan.year.get_absolute_url()).status_code == 404
