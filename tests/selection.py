@@ -20,6 +20,7 @@ RUN_ON_POSTGRESQL = (
     # Outside input: PostgreSQL enforces lengths and ranges, rejects NUL and aborts a transaction after an error.
     "tests/cms/test_hostile_urls.py",
     "tests/governance/imports/",
+    "tests/governance/indicators/",
     "tests/localoffer/feedback/",
     "tests/localoffer/guides/test_importer.py",
     "tests/localoffer/imports/",
