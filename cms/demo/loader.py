@@ -13,7 +13,17 @@ from wagtail.models import Site
 import search.indexing.actions
 from cms.demo import accounts
 from cms.demo.dates import resolve, resolve_text
-from cms.demo.governance import boards, consultations, engagement, executive, indicators, meetings, oversight
+from cms.demo.governance import (
+    boards,
+    consultations,
+    engagement,
+    evidence,
+    executive,
+    indicators,
+    meetings,
+    oversight,
+    scrutiny,
+)
 from cms.demo.governance import reports as board_reports
 from cms.demo.localoffer import (
     feedback,
@@ -95,6 +105,9 @@ def _load_records(report: Callable[[str], None]) -> None:
         executive.load(on_the_clock)
         oversight.load(on_the_clock)
         meetings.load(on_the_clock)
+        scrutiny.load(on_the_clock)
+    report("evidence")
+    evidence.load()
     report("co-production")
     engagement.load()
     consultations.load(on_the_clock)

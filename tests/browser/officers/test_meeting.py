@@ -46,7 +46,7 @@ def test_a_clerks_tuesday_night_by_keyboard_only(officer: Callable[..., Page], c
     agree_to_two_duties(monitoring, tonight)
     take_in_private(clerk, tonight)
 
-    assert MeetingAction.objects.exclude(asked_of=None).get().answer == "They are published from May."
+    assert MeetingAction.objects.exclude(asked_of=None).latest("received_on").answer == "They are published from May."
     assert Override.objects.get(agenda_item=tonight).agreed_by == Person.objects.get(
         user__email="monitoring@example.org"
     )

@@ -1,0 +1,75 @@
+"""Demo findings, judgements and national documents, linked to each year's priorities.
+
+The first finding and the national documents come from the briefing note of 13 March 2025 (paragraphs 3.1, 4.2 and 4.5).
+The other findings, the judgements and the choice of evidence for each priority are invented.
+"""
+
+from governance.evidence import actions
+from governance.ledger.actors import Command
+from governance.models import Edition, Indicator, InspectionCriterion, Judgement, NationalDocument, Priority
+
+BY = Command("demo")
+Rating = Judgement.Rating
+
+# Finding, the slugs of its indicators, and the priorities that cite it.
+INVENTED_FINDINGS = (
+    ("More children start school needing help with speech and language", (), (1,)),
+    ("Demand for EHC plans is growing faster than the child population", ("ehc-plans", "ehc-requests"), (2, 3, 4)),
+    ("Specialist places are not keeping up with demand", ("specialist-places",), (4,)),
+    ("Young people with SEND want more to do locally and more routes into work", (), (5, 6)),
+)
+# Criterion number, rating, reasons, and the priorities that cite it.
+JUDGEMENTS = (
+    (1, Rating.DEVELOPING, "Most needs are found before school, but waits for assessment are too long.", (1,)),
+    (3, Rating.IMPROVE, "Support in mainstream schools varies too much from one school to another.", (3,)),
+    (4, Rating.STRENGTH, "Most supported interns move into paid work.", (6,)),
+    (5, Rating.DEVELOPING, "There are good clubs, but too few at weekends and in the holidays.", (5,)),
+    (9, Rating.IMPROVE, "Too many children travel out of the city for a specialist place.", (4,)),
+    (11, Rating.DEVELOPING, "Joint training has started, but has not reached every school.", (2,)),
+)
+
+
+def load() -> None:
+    """Run after the indicators and plans have been loaded."""
+    jsna, sef = (Edition.objects.get(document__slug=slug, slug="2024") for slug in ("jsna", "sef"))
+    census = actions.save_finding(
+        edition=jsna,
+        title="Population growth and ethnicity have changed significantly, particularly among children",
+        detail="The assessment takes account of the 2021 census.",
+        by=BY,
+    )
+    cited: list[tuple[actions.Evidence, tuple[int, ...]]] = [(census, (4,))]
+    for title, slugs, numbers in INVENTED_FINDINGS:
+        indicators = Indicator.objects.filter(slug__in=slugs)
+        finding = actions.save_finding(edition=jsna, title=title, indicators=indicators, is_invented=True, by=BY)
+        cited.append((finding, numbers))
+    for number, rating, reasons, numbers in JUDGEMENTS:
+        criterion = InspectionCriterion.objects.get(number=number, is_removed=False)
+        judgement = actions.save_judgement(
+            edition=sef, criterion=criterion, rating=rating, reasons=reasons, is_invented=True, by=BY
+        )
+        cited.append((judgement, numbers))
+    review, improvement_plan = _add_national_documents()
+    cited += [(review, (3,)), (improvement_plan, (2, 3, 6))]
+    for priority in Priority.objects.filter(is_removed=False):
+        evidence = [item for item, numbers in cited if priority.number in numbers]
+        actions.set_citations(priority=priority, evidence=evidence, by=BY)
+
+
+def _add_national_documents() -> tuple[NationalDocument, NationalDocument]:
+    improvement_plan = actions.save_national_document(
+        title="SEND and alternative provision improvement plan",
+        publisher="HM Government",
+        published_year=2023,
+        source_url="https://www.gov.uk/government/publications/send-and-alternative-provision-improvement-plan",
+        by=BY,
+    )
+    review = actions.save_national_document(
+        title="SEND Review: right support, right place, right time",
+        publisher="HM Government",
+        published_year=2022,
+        source_url="https://www.gov.uk/government/consultations/send-review-right-support-right-place-right-time",
+        superseded_by=improvement_plan,
+        by=BY,
+    )
+    return review, improvement_plan

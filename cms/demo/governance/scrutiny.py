@@ -1,0 +1,66 @@
+"""An invented scrutiny meeting whose questions and recommendation led to actions in the current plan."""
+
+from datetime import date, timedelta
+
+from cms.demo.dates import as_of
+from cms.demo.governance.boards import INVENTED, moment
+from governance.meetings.actions import agenda, schedule
+from governance.models import Body, Person, Post
+from governance.plan import selectors as plan_selectors
+from governance.scrutiny.actions import questions, recommendations
+
+
+def load(today: date) -> None:
+    """Run after the plans have been loaded. The meeting is on a Thursday, before the current plan was drafted."""
+    board, cabinet = (Body.objects.get(slug=slug) for slug in ("scrutiny-board-2", "cabinet-member"))
+    clerk = Person.objects.get(appointments__post=Post.CLERK, appointments__body=board)
+    day = today - timedelta(weeks=22, days=today.weekday() - 3)
+    with as_of(moment(day, hour=17)):
+        meeting = schedule.schedule_meeting(
+            body=board,
+            starts_at=moment(day),
+            place="Council House, Committee Room 1",
+            source=INVENTED,
+            in_the_past=True,
+            by=clerk,
+        )
+        agenda.list_item(meeting=meeting, title="Specialist places and routes into work", by=clerk)
+        item = schedule.hold_meeting(meeting=meeting, by=clerk).agenda.get()
+        questions.record_question(
+            agenda_item=item,
+            text="How are families involved in planning new places?",
+            put_to="Head of SEND",
+            response="The parent carer forum has two seats on the planning group.",
+            by=clerk,
+        )
+        question = questions.record_question(
+            agenda_item=item,
+            text="Are there enough supported internships for every young person who wants one?",
+            put_to="Preparing for Adulthood Lead",
+            due_on=day + timedelta(weeks=4),
+            by=clerk,
+        )
+        recommendation = recommendations.recommend(
+            agenda_item=item,
+            to=cabinet,
+            text="That more enhanced resource centres be opened, so that fewer children travel out of the city.",
+            received_on=day,
+            by=clerk,
+        )
+    answered_on = day + timedelta(weeks=3)
+    with as_of(moment(answered_on)):
+        questions.record_response(
+            question=question,
+            answer="Not yet. We will ask more employers to take part.",
+            answered_on=answered_on,
+            by=clerk,
+        )
+        recommendations.answer(
+            action=recommendation,
+            answer="Accepted. New centres will be included in the next action plan.",
+            answered_on=answered_on,
+            by=clerk,
+        )
+    plan_actions = plan_selectors.actions().filter(priority__year=plan_selectors.current_year(today))
+    for action, number in ((recommendation, 3), (question, 6)):
+        questions.link_plan_action(action=action, plan_action=plan_actions.filter(priority__number=number)[0], by=clerk)
