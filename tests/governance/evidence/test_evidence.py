@@ -78,6 +78,7 @@ def test_only_the_lead_officer_adds_findings_and_only_to_a_jsna(send, jsna, begi
         actions.save_finding(edition=beginning["sef"], title="Demand is rising", by=send.lead)
 
 
+@pytest.mark.slow
 def test_a_finding_is_published_with_its_public_indicators(lead, client, jsna):
     shown, hidden, dropped = (
         making.slip_in(Indicator(slug=slug, title=slug, is_public=slug != "private-series"))
@@ -98,6 +99,7 @@ def test_a_finding_is_published_with_its_public_indicators(lead, client, jsna):
     assert "dropped-series" not in page
 
 
+@pytest.mark.slow
 def test_a_second_judgement_replaces_the_first(lead, client, beginning):
     sef = beginning["sef"]
     url = reverse("evidence_admin:judgement", args=[sef.pk, beginning["criterion"].pk])
@@ -112,6 +114,7 @@ def test_a_second_judgement_replaces_the_first(lead, client, beginning):
     assert sef.judgements.get().history.count() == 2
 
 
+@pytest.mark.slow
 def test_an_officer_links_evidence_and_the_priority_page_says_what_is_superseded(
     lead, client, beginning, priority, finding
 ):
@@ -137,6 +140,7 @@ def test_evidence_is_superseded_only_from_the_day_of_the_next_edition(beginning,
     assert (before.is_superseded, after.is_superseded, after.replacement_title) == (False, True, jsna.title)
 
 
+@pytest.mark.slow
 def test_a_national_document_can_be_superseded_by_a_later_one(lead, priority):
     details = {"publisher": "Department for Education", "by": BY}
     review = actions.save_national_document(title="Review", published_year=2022, **details)
@@ -174,6 +178,7 @@ def test_a_new_year_keeps_the_evidence(send, priority, finding):
     assert year.priorities.get().citations.get().finding == finding
 
 
+@pytest.mark.slow
 def test_a_criterion_number_is_used_once(lead):
     response = lead.post(reverse("evidence_admin:criterion_add"), {"number": 99, "title": "Another"})
     assert response.context["form"].has_error("number", "duplicate")

@@ -113,6 +113,7 @@ def test_only_the_lead_officer_imports(send, year):
         imports.import_actions(year=year, file=csv_file("1,Open a hub,01/02/2027"), by=send.clerk)
 
 
+@pytest.mark.slow
 def test_a_workbook_with_the_templates_headings_is_previewed_and_then_imported(send, year):
     lead, url = officers.signed_in(send.lead, role="Lead officer"), reverse("plan_import_admin:upload", args=[year.pk])
     workbook, file = Workbook(), BytesIO()
