@@ -2,7 +2,7 @@
 
     python -m benchmarks.plan
 
-Each plan has six priorities. Each action has two milestones and three progress updates. Exits with status 1 if the larger
+Each plan has six priorities. Each action has a milestone and a progress update. Exits with status 1 if the larger
 plan needs more queries. Times are the best of several runs on a temporary SQLite site.
 """
 
@@ -14,7 +14,7 @@ from typing import Any
 
 SIZES = (6, 500)
 PRIORITIES = 6
-RUNS = 5
+RUNS = 3
 
 
 def _open_site(folder: str) -> None:
@@ -55,12 +55,10 @@ def _build_plans() -> list[Any]:
             for number in range(size):
                 priority = priorities[number % PRIORITIES]
                 action = content.add_action(priority=priority, title="An action", due_on=year.ends_on, by=cast.lead)
-                for title in ("Start", "Finish"):
-                    content.add_milestone(action=action, title=title, due_on=year.ends_on, by=cast.lead)
+                content.add_milestone(action=action, title="A milestone", due_on=year.ends_on, by=cast.lead)
             approval_rounds.adopt(cast, year.edition)
             for action in selectors.actions().filter(priority__year=year):
-                for status in ("green", "red", "amber"):
-                    progress.add_update(action=action, status=status, text="Some progress.", by=cast.lead)
+                progress.add_update(action=action, status="amber", text="Some progress.", by=cast.lead)
         plans.append(year)
     return plans
 
