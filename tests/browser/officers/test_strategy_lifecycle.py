@@ -1,0 +1,212 @@
+"""A new strategy from its workshop, through consultation and both boards, to progress on the plan and a briefing note."""
+
+from datetime import timedelta
+
+from django.utils import timezone
+from playwright.sync_api import Page, expect
+
+from governance.models import Document, Edition, Meeting
+from governance.states import EditionState
+from localoffer.lib import antispam
+from signpost.dates import format_date
+from tests.browser.support import checks
+from tests.browser.support.navigation import follow
+from tests.factories.governance import clock
+
+TITLE = "Every child belongs"
+PRIORITY = "Shorter waits for speech therapy"
+CONSULTATION = "Consultation on the new strategy"
+COMMENT = "Please say more about help after college."
+REVISED_SUMMARY = "Every child is heard, and gets help after college."
+PROGRESS = "The hospital has agreed to host four more interns."
+BOARDS = (("SEND and AP Partnership Board", "chair"), ("Health and Wellbeing Board", "hwb-chair"))
+
+
+def test_a_strategy_goes_from_workshop_to_delivery(live_demonstration, officer, open_page, monkeypatch):
+    monkeypatch.setattr(antispam, "SECONDS_TO_WRITE", 0)
+    resident = open_page("phone", java_script_enabled=False, base_url=live_demonstration)
+
+    # Results can only be published after the closing date, so the consultation runs yesterday.
+    with clock(timezone.now() - timedelta(days=1)):
+        lead = officer("lead")
+        edition = start_draft(lead)
+        complete_workshop(lead, edition)
+        open_consultation(lead)
+        send_comment(resident)
+        lead.close()
+
+    lead = officer("lead")
+    publish_results(lead)
+    resident.goto("/have-your-say/")
+    follow(resident.get_by_role("link", name=f"Read the results of {CONSULTATION}"))
+    expect(resident.get_by_text(COMMENT)).to_be_visible()
+
+    write_summary(lead, edition, REVISED_SUMMARY)
+    submit(lead, edition)
+    clerk = officer("clerk")
+    for board, chair in BOARDS:
+        hold_meeting(clerk, edition, board)
+        record_approval(clerk)
+        confirm_decision(officer(chair))
+
+    edition.refresh_from_db()
+    assert edition.state == EditionState.IN_FORCE
+    resident.goto(edition.get_absolute_url())
+    expect(resident.get_by_text(REVISED_SUMMARY)).to_be_visible()
+    stages = ["SEND strategy workshop", *(board for board, _ in BOARDS), "In force"]
+    expect(resident.locator(".route__step--done .route__title")).to_have_text(stages)
+    follow(resident.get_by_role("link", name="SEND strategy workshop"))
+    expect(resident.get_by_text(PRIORITY)).to_be_visible()
+
+    update_progress(officer("owner", "phone"))
+    resident.goto("/plan/")
+    expect(resident.get_by_text(PROGRESS)).to_be_visible()
+
+    write_briefing_note(lead)
+    note, today = lead.locator("main"), format_date(timezone.localdate())
+    expect(note).to_contain_text(PROGRESS)
+    expect(note).to_contain_text(f"The current strategy is “{TITLE}”.")
+    expect(note).to_contain_text(f"then approved by the Health and Wellbeing Board on {today}")
+
+
+def click_link(page: Page, name: str) -> None:
+    follow(page.get_by_role("link", name=name).first)
+
+
+def click_button(page: Page, name: str) -> None:
+    follow(page.get_by_role("button", name=name).first)
+
+
+def open_edition(page: Page, edition: Edition) -> None:
+    page.goto(f"/admin/governance/editions/{edition.pk}/")
+
+
+def start_draft(lead: Page) -> Edition:
+    lead.goto("/admin/governance/editions/new/")
+    lead.get_by_label("Document").select_option(str(Document.objects.get(kind="strategy").pk))
+    lead.get_by_label("Title").fill(TITLE)
+    lead.locator("#id_period").fill("2040 to 2043")
+    click_button(lead, "Make its page")
+    edition = Edition.objects.get(title=TITLE)
+    write_summary(lead, edition, "Every child is heard.")
+    return edition
+
+
+def write_summary(lead: Page, edition: Edition, summary: str) -> None:
+    lead.goto(f"/admin/pages/{edition.page_id}/edit/")
+    lead.locator("#id_summary").fill(summary)
+    click_button(lead, "Save draft")
+
+
+def complete_workshop(lead: Page, edition: Edition) -> None:
+    open_edition(lead, edition)
+    expect(lead.locator("[aria-current=step]")).to_contain_text("SEND strategy workshop")
+    click_link(lead, "Complete workshop")
+    lead.get_by_label("Date of workshop").fill(timezone.localdate().isoformat())
+    lead.get_by_label("Organisations that attended").fill("Parent carer forum\nNHS integrated care board")
+    lead.get_by_label("Shared priorities agreed").fill(PRIORITY)
+    checks.accessible_once_still(lead)
+    checks.no_sideways_scroll(lead, width=360)
+    click_button(lead, "Complete workshop")
+    expect(lead.locator("[aria-current=step]")).to_contain_text("Partnership Board")
+
+
+def open_consultation(lead: Page) -> None:
+    lead.goto("/admin/consultations/")
+    click_link(lead, "New consultation")
+    lead.locator("#id_edition").select_option(label=TITLE)
+    lead.get_by_label("Title").fill(CONSULTATION)
+    lead.get_by_label("Introduction").fill("Tell us whether these are the right priorities.")
+    lead.get_by_label("Closing date").fill(timezone.localdate().isoformat())
+    click_button(lead, "Create consultation")
+    expect(lead.get_by_text("The consultation has been created.")).to_be_visible()
+
+
+def send_comment(resident: Page) -> None:
+    resident.goto("/have-your-say/")
+    click_link(resident, CONSULTATION)
+    click_button(resident, "Comment on the whole draft")
+    resident.get_by_role("radio").first.check()
+    resident.get_by_role("textbox", name="Your comment").fill(COMMENT)
+    click_button(resident, "Send your comment")
+    expect(resident.get_by_text("We have received your comment.")).to_be_visible()
+
+
+def publish_results(lead: Page) -> None:
+    lead.goto("/admin/consultations/")
+    click_link(lead, CONSULTATION)
+    follow(lead.get_by_role("listitem").filter(has_text=COMMENT).get_by_role("link"))
+    lead.get_by_label("Publish with the results").check()
+    click_button(lead, "Save comment")
+    click_link(lead, "Publish results")
+    lead.get_by_label("Summary of results").fill("You asked for more about adult life, so we will add it.")
+    click_button(lead, "Publish results")
+
+
+def submit(lead: Page, edition: Edition) -> None:
+    """Add the required implication, then submit on whichever route is selected by default."""
+    open_edition(lead, edition)
+    click_link(lead, "Set out what it means")
+    lead.locator("#id_kind").select_option(label="Health inequalities impact")
+    lead.locator("#id_text").fill("It will narrow the gap in waiting times between areas.")
+    lead.get_by_label("Signed off by").fill("Director of Public Health")
+    follow(lead.locator(".governance-form").get_by_role("button"))
+    lead.get_by_label("Reason for submitting before every group").fill("All groups were invited to the consultation.")
+    click_button(lead, "Submit it for approval")
+    expect(lead.locator("[aria-current=step]")).to_contain_text("Waits for a meeting")
+
+
+def hold_meeting(clerk: Page, edition: Edition, board: str) -> None:
+    clerk.goto("/admin/governance/meetings/new/")
+    clerk.get_by_label("Body").select_option(label=board)
+    clerk.get_by_label("Day").fill(timezone.localdate().isoformat())
+    clerk.get_by_label("Begins at").fill("00:00")
+    click_button(clerk, "Schedule")
+    meeting = Meeting.objects.filter(body__name=board).latest("pk")
+
+    open_edition(clerk, edition)
+    clerk.locator("#id_meeting").select_option(str(meeting.pk))
+    click_button(clerk, "Put it on an agenda")
+
+    clerk.goto(f"/admin/governance/meetings/{meeting.pk}/")
+    click_button(clerk, "Yes, it was held")
+    for present in clerk.locator("#attendance").get_by_label("Present").all():
+        present.check()
+    click_button(clerk, "Save attendance")
+
+
+def record_approval(clerk: Page) -> None:
+    item = clerk.locator("details.governance-item", has_text=TITLE)
+    item.get_by_label("Outcome").select_option("approved")
+    item.get_by_label("Taken at").fill("00:00")
+    item.get_by_label("Resolution, word for word").fill("That the strategy be approved.")
+    item.get_by_label("Reason for late or missing papers").fill("The papers went out by email.")
+    follow(item.get_by_role("button", name="Record", exact=True))
+    expect(clerk.get_by_text("The chair can confirm it now.")).to_be_visible()
+
+
+def confirm_decision(chair: Page) -> None:
+    chair.goto("/admin/")
+    click_link(chair, f"Confirm what was decided on {TITLE}")
+    click_button(chair, "Confirm")
+    expect(chair.get_by_text("Confirmed.", exact=True)).to_be_visible()
+
+
+def update_progress(owner: Page) -> None:
+    owner.goto("/admin/")
+    click_link(owner, "Update progress: Offer ten more supported internships")
+    owner.get_by_label("Green: on track").check()
+    owner.get_by_label("Progress since the last update").fill(PROGRESS)
+    click_button(owner, "Publish update")
+    expect(owner.get_by_text("Progress update published.")).to_be_visible()
+
+
+def write_briefing_note(lead: Page) -> None:
+    lead.goto("/admin/board-reports/")
+    click_link(lead, "Write briefing note")
+    lead.get_by_label("Subject").fill("The new strategy and progress on the plan")
+    lead.locator("#id_body").select_option(label="Education and Children’s Services Scrutiny Board (2)")
+    lead.get_by_label("Purpose of the note").fill("To report that the strategy has been approved.")
+    lead.get_by_label("Recommendations").fill("Note the progress made.")
+    lead.get_by_label("Health inequalities impact").fill("The strategy aims to reduce health inequalities.")
+    click_button(lead, "Save report")
