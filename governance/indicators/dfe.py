@@ -122,7 +122,7 @@ def parse_filters(expressions: Iterable[str]) -> dict[str, str]:
 def _open(file: IO[bytes]) -> Iterator[Table]:
     if file.seek(0, 2) > limits.MAX_INDICATOR_FILE_BYTES:
         raise UnreadableInputError(f"The file is larger than {limits.format_size(limits.MAX_INDICATOR_FILE_BYTES)}.")
-    with open_table(file, expected=REQUIRED_COLUMNS) as table:
+    with open_table(file, expected=REQUIRED_COLUMNS, full_rows=True) as table:
         if missing := [column for column in REQUIRED_COLUMNS if column not in table.positions]:
             raise UnreadableInputError(
                 f"This is not a Department for Education data table: it has no {' or '.join(missing)} column. "

@@ -38,7 +38,9 @@ class Table:
     first column. `repeated` holds the keys that appear more than once, for the caller to reject if it needs them.
     """
 
-    def __init__(self, rows: Iterator[tuple[int, list[str]]], expected: Collection[str], *, is_workbook: bool) -> None:
+    def __init__(
+        self, rows: Iterator[tuple[int, list[str]]], expected: Collection[str], *, is_workbook: bool, full_rows: bool
+    ) -> None:
         stripped = ((line, [cell.strip() for cell in cells]) for line, cells in rows)
         filled = ((line, cells) for line, cells in stripped if any(cells))
         first_rows = list(islice(filled, MAX_ROWS_BEFORE_HEADINGS))
@@ -57,6 +59,8 @@ class Table:
         self.repeated = {column for column in self.positions if self.columns.count(column) > 1}
         self._rows = chain(first_rows[start + 1 :], filled)
         self._is_workbook = is_workbook
+        # A workbook stores no empty cells at the end of a row.
+        self._full_rows = full_rows and not is_workbook
 
     def __iter__(self) -> Iterator[Row]:
         width = len(self.headings)
@@ -72,16 +76,21 @@ class Table:
                 raise UnreadableInputError(
                     f"Line {line} has {len(cells)} cells but there are {width} headings. {advice}"
                 )
+            elif len(cells) < width and self._full_rows:
+                raise UnreadableInputError(
+                    f"Line {line} has {len(cells)} cells but there are {width} headings. The file may be incomplete."
+                )
             else:
                 yield Row(line, cells[:width] + [""] * (width - len(cells)), self.positions)
 
 
 @contextmanager
-def open_table(file: IO[bytes], *, expected: Collection[str] = ()) -> Iterator[Table]:
+def open_table(file: IO[bytes], *, expected: Collection[str] = (), full_rows: bool = False) -> Iterator[Table]:
     """Read a seekable binary file as a table, and leave the file open. The format is detected from the content.
 
     `expected` names some headings that the caller is looking for. They are used to find the heading row below a title,
     and the right sheet in a workbook. The caller checks that the columns it needs are present.
+    A short row is padded with empty cells, unless `full_rows` is set: then it is an error, as in a truncated download.
 
     Raises UnreadableInputError, on opening or while iterating.
     """
@@ -95,6 +104,6 @@ def open_table(file: IO[bytes], *, expected: Collection[str] = ()) -> Iterator[T
     read_rows = read_excel_rows if is_workbook else read_csv_rows
     try:
         with closing(read_rows(file, expected)) as rows:
-            yield Table(rows, expected, is_workbook=is_workbook)
+            yield Table(rows, expected, is_workbook=is_workbook, full_rows=full_rows)
     except LimitError as error:
         raise UnreadableInputError(f"The file {error}.") from error

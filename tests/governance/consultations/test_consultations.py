@@ -80,7 +80,10 @@ def test_exempt_draft_is_removed_from_public_view(client, cast, edition, consult
     submit_actions.submit_edition(edition=edition, route=cast.route, privacy=privacy, public_title="X", by=cast.lead)
 
     assert client.get(consultation.get_absolute_url()).status_code == 404
-    assert officers.of_role("Scrutiny officer").get(f"/admin/consultations/{consultation.pk}/comments.csv").status_code == 404
+    assert (
+        officers.of_role("Scrutiny officer").get(f"/admin/consultations/{consultation.pk}/comments.csv").status_code
+        == 404
+    )
     with pytest.raises(Refused, match="exempt"):
         consultations.create_consultation(edition=edition, by=cast.lead, **details(8, 9))
 

@@ -102,6 +102,14 @@ def test_bad_tables_are_refused(file, column, filters, message):
         dfe.read_extract(file, column=column, filters=filters)
 
 
+def test_a_truncated_download_is_refused():
+    data = (PUBLISHED / "caseload.csv").read_bytes()
+    truncated = io.BytesIO(data[: data.index(b",3477,") + len(b",34")])
+
+    with pytest.raises(UnreadableInputError, match="may be incomplete"):
+        dfe.read_extract(truncated, column="ehcplans", filters={"breakdown": "All EHC plans"})
+
+
 @pytest.mark.parametrize("limit", ["MAX_INDICATOR_READINGS", "MAX_INDICATOR_FILE_BYTES"])
 def test_limits(monkeypatch, limit):
     monkeypatch.setattr(limits, limit, 1)
