@@ -16,6 +16,7 @@ from governance.consultations.forms import CommentForm
 from governance.consultations.screening import get_screening
 from governance.consultations.sections import section_headings, split_sections
 from governance.models import Consultation, ConsultationComment
+from governance.public.presenters.coproduction import get_responses
 from governance.public.views.documents import served
 
 COMMENTS_PER_PAGE = 50
@@ -55,7 +56,7 @@ def results(request: HttpRequest, pk: int) -> HttpResponse:
     context = {
         "consultation": consultation,
         "counts": selectors.count_comments(consultation),
-        "themes": selectors.tagged_themes(consultation).exclude(response=""),
+        "responses": get_responses(consultation.edition, selectors.tagged_themes(consultation)),
         "comments": Paginator(approved, COMMENTS_PER_PAGE).get_page(request.GET.get("page")),
         "page_url": "?page={}#comments".format,
         "headings": section_headings(consultation.pin),
