@@ -58,7 +58,7 @@ def index(request: HttpRequest) -> HttpResponse:
 def edition_detail(request: HttpRequest, pk: int) -> HttpResponse:
     edition = get_object_or_404(_editions(), pk=pk)
     kind = Document.Kind(edition.document.kind)
-    context = {
+    context: dict[str, Any] = {
         "edition": edition,
         "refusals": why_not(actions.validate_edition, edition=edition, kind=kind, by=acting(request)),
     }

@@ -1,7 +1,7 @@
 """Action owners' screens. They need no other access to governance."""
 
 from functools import partial
-from typing import Any
+from typing import Any, cast
 
 from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest, HttpResponse
@@ -60,7 +60,7 @@ def update(request: HttpRequest, pk: int) -> HttpResponse:
     return handle_form(
         request,
         forms.ProgressUpdateForm(posted(request), progress=progress),
-        partial(progress_actions.add_update, action=action, by=by),
+        partial(progress_actions.add_update, action=action, by=cast(Person, by)),
         title="Update progress",
         crumbs=crumbs,
         button="Publish update",
@@ -82,7 +82,7 @@ def remove_update(request: HttpRequest, pk: int) -> HttpResponse:
     return handle_form(
         request,
         forms.RemoveForm(posted(request), says=f"This update will be removed from the public plan: “{found.text}”"),
-        partial(progress_actions.remove_update, update=found, by=by),
+        partial(progress_actions.remove_update, update=found, by=cast(Person, by)),
         title="Remove update",
         crumbs=crumbs,
         button="Remove update",
@@ -98,7 +98,10 @@ def _owned(request: HttpRequest) -> list[selectors.ActionProgress]:
 
 
 def _reporter(request: HttpRequest, action: PlanAction) -> Person | None:
-    """Return the signed-in person. Raises PermissionDenied unless they own the action or may read governance."""
+    """Return the signed-in person. Raises PermissionDenied unless they own the action or may read governance.
+
+    The result is never None for a POST, which is the only time that an action function is called.
+    """
     by = acting(request)
     if not may_see(request.user) and (by is None or action.owner_id != by.pk):
         raise PermissionDenied

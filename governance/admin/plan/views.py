@@ -105,7 +105,7 @@ def action(request: HttpRequest, pk: int) -> HttpResponse:
 
 
 @form
-def start_year(request: HttpRequest, by: Person | None) -> HttpResponse:
+def start_year(request: HttpRequest, by: Person) -> HttpResponse:
     has_document = Document.objects.filter(kind=Document.Kind.ACTION_PLAN).exists()
     return handle_form(
         request,
@@ -121,7 +121,7 @@ def start_year(request: HttpRequest, by: Person | None) -> HttpResponse:
 
 
 @form
-def edit_year(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
+def edit_year(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
     found = get_object_or_404(PlanYear, pk=pk)
     initial = {name: getattr(found, name) for name in forms.YearForm.base_fields}
     return handle_form(
@@ -174,7 +174,7 @@ def edit_item(request: HttpRequest, by: Person, item_type: str, pk: int) -> Http
 
 
 @form
-def remove_item(request: HttpRequest, by: Person | None, item_type: str, pk: int) -> HttpResponse:
+def remove_item(request: HttpRequest, by: Person, item_type: str, pk: int) -> HttpResponse:
     item: Any = get_object_or_404(_item_type(item_type).model, pk=pk, is_removed=False)
     parent = content.parent_of(item)
     with_children = {"priority": ", with its actions and measures", "action": ", with its milestones"}
@@ -193,7 +193,7 @@ def remove_item(request: HttpRequest, by: Person | None, item_type: str, pk: int
 
 
 @form
-def assign_owner(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
+def assign_owner(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
     found = get_object_or_404(selectors.actions(), pk=pk)
     return handle_form(
         request,
@@ -209,7 +209,7 @@ def assign_owner(request: HttpRequest, by: Person | None, pk: int) -> HttpRespon
 
 
 @form
-def link_listings(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
+def link_listings(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
     found = get_object_or_404(selectors.actions(), pk=pk)
     urls = (request.build_absolute_uri(each.url) for each in listings.find_by_ids(found.listing_ids).values())
     return handle_form(

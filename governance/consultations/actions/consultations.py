@@ -110,7 +110,9 @@ def validate_dates(
             errors["opens_on"] = "You cannot change the opening date after the consultation has opened."
         elif opens_on < today:
             errors["opens_on"] = "The opening date must be today or in the future."
-    others = edition.consultations.filter(cancelled_on=None).exclude(pk=consultation.pk if consultation else None)
+    others = edition.consultations.filter(cancelled_on=None)
+    if consultation:
+        others = others.exclude(pk=consultation.pk)
     if closes_on < opens_on:
         errors["closes_on"] = "The closing date must be the same as or after the opening date."
     elif closes_on < today and (consultation is None or closes_on != consultation.closes_on):

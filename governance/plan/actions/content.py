@@ -16,7 +16,7 @@ from governance.plan.permissions import validate_plan_editor
 PlanItem = Ambition | Priority | PlanAction | Milestone | Measure
 Item = TypeVar("Item", bound=PlanItem)
 
-EDITABLE_FIELDS: dict[type[PlanItem], tuple[str, ...]] = {
+EDITABLE_FIELDS: dict[type, tuple[str, ...]] = {
     Ambition: ("text",),
     Priority: ("number", "title", "description", "origin"),
     PlanAction: ("title", "description", "owner", "owner_title", "due_on"),

@@ -40,8 +40,9 @@ def chart(request: HttpRequest, slug: str) -> HttpResponse:
 def download_json(request: HttpRequest, slug: str) -> JsonResponse:
     indicator = _get_indicator(slug)
     readings = [
-        {"area": reading.area_code, "period": reading.period}
-        | ({"value": None, "symbol": reading.symbol} if reading.value is None else {"value": to_number(reading.value)})
+        {"area": reading.area_code, "period": reading.period, "value": None, "symbol": reading.symbol}
+        if reading.value is None
+        else {"area": reading.area_code, "period": reading.period, "value": to_number(reading.value)}
         for reading in selectors.iter_public_readings(indicator)
     ]
     about = {"slug": slug, "title": indicator.title, "unit": indicator.unit, "source": _describe_source(indicator)}
