@@ -7,7 +7,7 @@ from wagtail.contrib.settings.models import BaseSiteSetting, register_setting
 
 DEMONSTRATION_WORDS = (
     "Demonstration, not Coventry City Council. Services, people, meetings, votes, decisions and figures are "
-    "invented except those dated in a public paper of 13 March 2025."
+    "invented, except those from the Department for Education or a public paper of 13 March 2025."
 )
 
 
