@@ -32,7 +32,6 @@ def pytest_collection_finish() -> None:
     """What is loaded by now stays. To look through all of it for garbage again and again took a sixth of the time."""
     gc.collect()
     gc.freeze()
-    gc.set_threshold(100_000, 50, 100)
 
 
 @pytest.fixture(scope="module", autouse=True)

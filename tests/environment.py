@@ -1,8 +1,12 @@
 """The settings of a test run, in place before Django reads them: every worker has a DATA_DIR of its
 own, nothing comes from a developer's `.env`, and nothing leaves the machine."""
 
+import gc
 import os
 import tempfile
+
+# Set before Django and the tests are imported, which creates many long-lived objects.
+gc.set_threshold(100_000, 50, 100)
 
 os.environ.update(
     DATA_DIR=tempfile.mkdtemp(prefix="signpost-tests-"),

@@ -18,6 +18,8 @@ from django.test import override_settings
 from tests import databases
 from tests.crawler import crawl
 
+pytestmark = pytest.mark.slow
+
 RELEASE_1 = Path(__file__).parent / "release_1"
 # Queues and derived tables, which set_up may drain or rebuild.
 REBUILT = ("search_note", "wagtailsearch_", "sqlite_")
@@ -106,7 +108,6 @@ def test_the_ledger_verifies(upgraded):
     assert " entries, whole. Head " in output.getvalue()
 
 
-@pytest.mark.slow
 def test_every_public_page_opens(upgraded, client):
     statuses = {path: response.status_code for path, response, _, _ in crawl(client)}
 
@@ -114,7 +115,6 @@ def test_every_public_page_opens(upgraded, client):
     assert len(statuses) > 150
 
 
-@pytest.mark.slow
 def test_every_route_without_parameters_answers(upgraded, client):
     paths = [route for route in (RELEASE_1 / "routes.txt").read_text().split() if not {"<", "^"} & set(route)]
     with databases.standing():
