@@ -14,14 +14,13 @@ from governance.exceptions import refuse_for
 from governance.indicators.areas import Area
 from governance.indicators.dfe import MAX_ERRORS, Extract
 from governance.indicators.periods import Period
-from governance.indicators.values import format_value, is_small_count, validate_value
+from governance.indicators.values import LOCAL_RELEASE, format_value, is_small_count, validate_value
 from governance.ledger import chain
 from governance.ledger.actors import Actor
 from governance.models import Indicator, Reading
 from governance.permissions import validate_partnership_officer
 
 DFE = "Department for Education"
-LOCAL_RELEASE = "Local figures"
 BATCH_SIZE = 500
 MAX_LISTED_REVISIONS = 50
 IMPORTED_FIELDS = ["level", "area_name", "region_code", "value", "symbol", "release", "release_period_start"]

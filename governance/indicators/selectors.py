@@ -11,7 +11,7 @@ from django.db.models import Q
 from governance.indicators.areas import ENGLAND, Area, get_council
 from governance.indicators.periods import Period
 from governance.indicators.series import Line, Point, Series, project
-from governance.indicators.values import format_value, suppress
+from governance.indicators.values import LOCAL_RELEASE, format_value, suppress
 from governance.models import Indicator, Reading
 
 Level = Reading.Level
@@ -90,14 +90,15 @@ def _load_lines(
         names.setdefault(reading.level, reading.area_name)
         # Where a period has both the old and the new code, use the one with a figure.
         if reading.period not in by_period or reading.value is not None:
-            by_period[reading.period] = _make_point(reading, indicators[reading.indicator_id].unit, public)
+            by_period[reading.period] = _make_point(reading, indicators[reading.indicator_id], public)
     lines: dict[int, dict[str, Line]] = defaultdict(dict)
     for (pk, level), by_period in points.items():
         lines[pk][level] = Line(names[level], tuple(by_period.values()))
     return lines
 
 
-def _make_point(reading: Reading, unit: str, public: bool) -> Point:
+def _make_point(reading: Reading, indicator: Indicator, public: bool) -> Point:
+    unit = indicator.unit
     value, symbol = reading.value, reading.symbol
     previous, previous_symbol = reading.previous_value, ""
     if public:
@@ -109,4 +110,5 @@ def _make_point(reading: Reading, unit: str, public: bool) -> Point:
         format_value(value, unit, symbol),
         reading.release,
         revised_from="" if reading.previous_value is None else format_value(previous, unit, previous_symbol),
+        is_local=bool(indicator.import_column) and reading.release == LOCAL_RELEASE,
     )

@@ -21,6 +21,12 @@ class Point:
     text: str
     release: str = ""
     revised_from: str = ""
+    # Entered by an officer on an indicator whose other readings were imported from its source.
+    is_local: bool = False
+
+    @property
+    def marked_text(self) -> str:
+        return f"{self.text} (local figure)" if self.is_local else self.text
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,6 +87,13 @@ class Series:
         return any(line.known for line in self.lines)
 
     @property
+    def local_note(self) -> str:
+        """A sentence to show beside the source if some figures are not from it, or else ""."""
+        periods = sorted({point.period for line in self.lines for point in line.points if point.is_local})
+        labels = ", ".join(period.label for period in periods)
+        return f"Local figures ({labels}) were entered by the council and are not from this source." if periods else ""
+
+    @property
     def releases(self) -> list[str]:
         return sorted({point.release for line in self.lines for point in line.points if point.release})
 
@@ -90,7 +103,9 @@ class Series:
         trends = []
         for line in self.lines:
             if points := [point for point in line.points if point.value is not None]:
-                ends = dict.fromkeys(f"{point.text} in {point.period.label}" for point in (points[0], points[-1]))
+                ends = dict.fromkeys(
+                    f"{point.marked_text} in {point.period.label}" for point in (points[0], points[-1])
+                )
                 trends.append(f"{line.label}: {' to '.join(ends)}.")
         return " ".join([f"Line chart: {self.indicator.title}.", *trends])
 
@@ -103,7 +118,7 @@ class Series:
             gaps = {period: own[period] - other[period] for period in own if period in other}
             points = (Point(period, gap, format_value(gap, self.indicator.unit)) for period, gap in gaps.items())
             lines.insert(2, Line("Difference", tuple(points)))
-        texts = [{point.period: point.text for point in line.points} for line in lines]
+        texts = [{point.period: point.marked_text for point in line.points} for line in lines]
         periods = sorted({period for column in texts for period in column}, reverse=True)
         return Table(
             ["Period", *(line.label for line in lines)],

@@ -11,6 +11,7 @@ SMALLEST_PUBLIC_COUNT = 5
 SUPPRESSED = "c"
 MAX_VALUE = 10**13
 PRECISION = Decimal("0.000001")
+LOCAL_RELEASE = "Local figures"
 NO_FIGURE = "No figure"
 # Publications disagree about which of x and z means "not available", so both are shown alike.
 SYMBOLS = {

@@ -33,7 +33,7 @@ def for_priority(priority: Priority, as_at: date | None = None, *, public: bool 
             measure,
             baseline=format_figure(measure.baseline, measure.indicator.unit, public=public),
             target=format_figure(measure.target, measure.indicator.unit, public=public),
-            latest=latest.text if (latest := series[measure.indicator_id].latest) else "",
+            latest=latest.marked_text if (latest := series[measure.indicator_id].latest) else "",
             period=latest.period.label if latest else "",
         )
         for measure in measures

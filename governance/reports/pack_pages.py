@@ -120,7 +120,7 @@ def _measures(measures: Sequence[Measure], as_at: date) -> Iterator[Part]:
                 _marked(measure.indicator.title, measure.indicator.is_invented),
                 _public_value(measure.baseline, unit),
                 _public_value(measure.target, unit),
-                f"{latest.text} ({latest.period.label})" if latest else NO_FIGURE,
+                f"{latest.marked_text} ({latest.period.label})" if latest else NO_FIGURE,
             )
         )
     yield Heading("Measures")

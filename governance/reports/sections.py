@@ -83,6 +83,7 @@ def charts(all_series: Iterable[Series]) -> Iterator[Part]:
         source = f"Source: {indicator.source.rstrip('.')}." if indicator.source else ""
         notes = (
             "Invented example data." if indicator.is_invented else source,
+            series.local_note,
             f"Projection: {series.projection.method}" if series.projection else "",
         )
         yield Image(render_chart(series, "png"), series.description, " ".join(filter(None, notes)))

@@ -6,7 +6,7 @@ from django.views.decorators.cache import cache_control
 from django.views.decorators.http import conditional_page, require_safe
 
 from governance.indicators import charts, selectors
-from governance.indicators.values import to_number
+from governance.indicators.values import LOCAL_RELEASE, to_number
 from governance.lib import csv_export
 from governance.models import Indicator
 
@@ -69,4 +69,6 @@ def _get_indicator(slug: str) -> Indicator:
 def _describe_source(indicator: Indicator) -> str:
     if indicator.is_invented and "invented" not in indicator.source.lower():
         return f"{indicator.source} (invented example data)".strip()
+    if indicator.import_column and indicator.readings.filter(release=LOCAL_RELEASE).exists():
+        return f"{indicator.source} (with local figures entered by the council)".strip()
     return indicator.source

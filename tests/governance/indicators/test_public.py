@@ -1,6 +1,7 @@
 """Series, charts, pages and downloads."""
 
 from datetime import date
+from decimal import Decimal
 
 import pytest
 from django.db import connection
@@ -8,8 +9,10 @@ from django.test.utils import CaptureQueriesContext
 from wagtail.models import Site
 
 from cms.models import SiteSettings
-from governance.indicators import charts, selectors
-from tests.governance.indicators.tables import BRISTOL, COVENTRY, ENGLAND, REGION, load, row
+from governance.indicators import actions, charts, selectors
+from governance.indicators.areas import Area
+from governance.indicators.periods import parse_period
+from tests.governance.indicators.tables import BRISTOL, BY, COVENTRY, ENGLAND, REGION, load, row
 from tests.governance.support.officers import words
 
 pytestmark = pytest.mark.django_db
@@ -150,3 +153,22 @@ def test_the_chart_is_an_svg_without_inline_styles_or_a_png(client):
     assert b"script" not in response.content
     assert client.get("/plan/indicators/plans.svg", headers={"If-None-Match": response["ETag"]}).status_code == 304
     assert charts.render_chart(selectors.get_series(indicator), "png").startswith(b"\x89PNG")
+
+
+def test_a_local_reading_is_not_credited_to_the_source_of_the_imported_ones(client):
+    indicator, _ = load(row(2024, 15), source="DfE")
+    assert "local figure" not in words(client.get("/plan/indicators/plans/")).lower()
+    period = parse_period("2025", "Calendar year")
+    actions.add_reading(
+        indicator=indicator, area=Area("E08000026", "Coventry"), period=period, value=Decimal(20), by=BY
+    )
+
+    page = words(client.get("/plan/indicators/plans/"))
+    download = client.get("/plan/indicators/plans.json").json()
+
+    assert "Coventry, 2025: 20 (local figure)" in page
+    assert "2025 20 (local figure) 2024 15 " in page
+    assert "Local figures (2025) were entered by the council" in page
+    assert "20 (local figure)" in words(client.get("/plan/indicators/"))
+    assert download["source"] == "DfE (with local figures entered by the council)"
+    assert download["readings"][-1] == {"area": "E08000026", "period": "2025", "value": 20}
