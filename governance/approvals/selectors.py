@@ -23,10 +23,10 @@ def workshop_for(edition: Edition) -> Workshop | None:
     return current_workshops().filter(edition=edition).first()
 
 
-def workshop_as_at(document: Document, day: date) -> Workshop | None:
-    """Return the document's latest public workshop that had been held or arranged by `day`."""
+def workshop_as_at(edition: Edition, day: date) -> Workshop | None:
+    """Return the draft's public workshop, if it had been held or arranged by `day`."""
     arranged = Workshop.history.filter(history_date__date__lte=day).values("id")
-    return public_workshops().filter(Q(held_on__lte=day) | Q(pk__in=arranged), edition__document=document).last()
+    return public_workshops().filter(Q(held_on__lte=day) | Q(pk__in=arranged), edition=edition).last()
 
 
 def workshop_routes() -> QuerySet[Route]:

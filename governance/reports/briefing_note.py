@@ -86,8 +86,8 @@ def _trend(series: Series) -> str:
 def _change(line: Line) -> str:
     points = [point for point in line.points if point.value is not None]
     first, last = points[0], points[-1]
-    earlier = f", from {first.text} in {first.period.label}" if first != last else ""
-    return f"{line.label} {last.text} in {last.period.label}{earlier}"
+    earlier = f", from {first.marked_text} in {first.period.label}" if first != last else ""
+    return f"{line.label} {last.marked_text} in {last.period.label}{earlier}"
 
 
 def _evidence(as_at: date) -> Iterator[Part]:
@@ -148,16 +148,17 @@ def _basis(year: PlanYear) -> str:
 def _strategies(as_at: date) -> Iterator[Part]:
     for document in Document.objects.filter(kind=Document.Kind.STRATEGY).select_related("overseen_by"):
         drafts = selectors.drafts(document, as_at)
-        workshop = workshop_as_at(document, as_at)
-        if workshop and workshop.edition not in drafts:
-            workshop = None
-        decided = [text for draft in drafts if (text := sections.approvals(draft, as_at, "The draft"))]
+        workshops = {draft: workshop for draft in drafts if (workshop := workshop_as_at(draft, as_at))}
         if current := document_selectors.shelf(document, as_at).in_force:
             is_submitted = any(draft.passages.filter(started_at__date__lte=as_at).exists() for draft in drafts)
-            yield _current_strategy(current, as_at, has_draft=bool(workshop) or is_submitted)
-        if workshop:
-            yield _workshop(workshop, as_at, is_decided=bool(decided))
-        yield from map(Paragraph, decided)
+            yield _current_strategy(current, as_at, has_draft=bool(workshops) or is_submitted)
+        for draft in sorted(drafts, key=lambda each: each.pk):
+            name = f"“{draft.title}”" if draft.title.startswith("Draft ") else f"draft “{draft.title}”"
+            decided = sections.approvals(draft, as_at, f"The {name}")
+            if draft in workshops:
+                yield _workshop(workshops[draft], name, as_at, is_decided=bool(decided))
+            if decided:
+                yield Paragraph(decided)
 
 
 def _current_strategy(edition: Edition, as_at: date, *, has_draft: bool) -> Paragraph:
@@ -171,7 +172,7 @@ def _current_strategy(edition: Edition, as_at: date, *, has_draft: bool) -> Para
     )
 
 
-def _workshop(workshop: Workshop, as_at: date, *, is_decided: bool) -> Paragraph:
+def _workshop(workshop: Workshop, draft_name: str, as_at: date, *, is_decided: bool) -> Paragraph:
     if workshop.held_on > as_at:
         tense = "will be held on"
     else:
@@ -181,7 +182,7 @@ def _workshop(workshop: Workshop, as_at: date, *, is_decided: bool) -> Paragraph
         verb = "is" if workshop.draft_due_on >= as_at else "was"
         due = f"The draft strategy {verb} due by {_deadline(workshop.draft_due_on)}."
     return _paragraph(
-        f"A partnership workshop to identify shared priorities {tense} {format_date(workshop.held_on)}.",
+        f"A partnership workshop to identify shared priorities for the {draft_name} {tense} {format_date(workshop.held_on)}.",
         _cascade(workshop.edition, as_at, is_decided=is_decided),
         due,
         "" if is_decided else "It will then be presented for approval." if due else "",

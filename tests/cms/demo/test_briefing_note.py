@@ -41,4 +41,4 @@ def test_the_facts_come_from_the_data_and_not_the_narrative(demonstration, tmp_p
     text = "".join(WordFile(tmp_path / "note.docx").element.xpath("//w:t/text()"))
     narrative = str(list(BoardReport.objects.values()))
     assert [fact for fact in FACTS if fact not in text or fact in narrative] == []
-    assert "The draft was approved" not in text
+    assert "(title not stated)” was approved" not in text

@@ -13,9 +13,11 @@ from governance.bodies.actions import registers
 from governance.documents import implications
 from governance.documents.actions.implications import set_out
 from governance.exceptions import Refused
+from governance.exports.outline import Paragraph
 from governance.ledger import visibility
-from governance.models import Access, Document, RouteStage, Workshop
+from governance.models import Access, BoardReport, Document, RouteStage, Workshop
 from governance.public.selectors import route_of
+from governance.reports import briefing_note
 from governance.rules import approval_routes
 from governance.rules.types import Privacy
 from governance.states import EditionState, Outcome
@@ -151,11 +153,11 @@ def test_one_health_inequalities_statement_answers_both_boards(cast, draft):
 def test_a_report_sees_a_workshop_from_when_it_was_held_or_arranged(cast, draft):
     today = timezone.localdate()
     workshop = workshops.plan_workshop(edition=draft, held_on=today + timedelta(days=7), by=cast.lead)
-    assert selectors.workshop_as_at(draft.document, today) == workshop
-    assert selectors.workshop_as_at(draft.document, HELD_ON) is None
+    assert selectors.workshop_as_at(draft, today) == workshop
+    assert selectors.workshop_as_at(draft, HELD_ON) is None
 
     complete(draft, cast)
-    assert selectors.workshop_as_at(draft.document, HELD_ON) == workshop
+    assert selectors.workshop_as_at(draft, HELD_ON) == workshop
 
 
 def test_the_public_sees_the_workshop_on_the_route(client, cast, draft, default):
@@ -173,7 +175,7 @@ def test_the_workshop_of_a_private_draft_is_private(client, cast, draft, default
     submit.submit_edition(edition=draft, route=default, privacy=privacy, public_title="A strategy", by=cast.lead)
 
     assert client.get(workshop.get_absolute_url()).status_code == 404
-    assert selectors.workshop_as_at(draft.document, HELD_ON) is None
+    assert selectors.workshop_as_at(draft, HELD_ON) is None
     assert visibility.grounds(f"workshop:{workshop.pk}")
 
 
@@ -223,3 +225,21 @@ def test_a_clerk_sets_up_the_default_route_in_the_admin(cast, default):
 
     assert "goes on when the workshop is completed" in page.text
     assert cast.board.implication_types.count() == 1
+
+
+def test_the_briefing_note_keeps_each_drafts_workshop_with_its_own_approvals(cast, draft, default):
+    complete(draft, cast)
+    approval_rounds.submit(cast, draft)
+    approval_rounds.decide(cast, draft)
+    later = approval_rounds.draft(cast, slug="2030")
+    complete(later, cast, held_on=date(2025, 9, 2), draft_due_on=date(2025, 12, 31))
+
+    parts = briefing_note.build(BoardReport(body=cast.board), timezone.localdate()).parts
+
+    first, approval, second = (
+        part.text for part in parts if isinstance(part, Paragraph) and part.number.startswith("5.")
+    )
+    assert "“Strategy 2026” was held on 11 March 2025" in first
+    assert "“Strategy 2026” was approved by the SEND Board" in approval
+    assert "“Strategy 2030” was held on 2 September 2025" in second
+    assert "due by the end of December 2025" in second
