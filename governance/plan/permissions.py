@@ -38,3 +38,7 @@ def validate_progress_reporter(*, action: PlanAction, by: Actor) -> list[str]:
     if is_owner or not permissions.validate_partnership_officer(by):
         return []
     return ["Only the action’s owner, a lead officer, a clerk or a scrutiny officer can update its progress."]
+
+
+def has_active_account(person: Person) -> bool:
+    return bool(person.user and person.user.is_active)

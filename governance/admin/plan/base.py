@@ -14,6 +14,12 @@ from governance.admin.base import Crumb, show
 from governance.exceptions import Refused
 from governance.models import PlanAction, PlanYear, Priority
 from governance.plan.actions import content
+from governance.plan.permissions import has_active_account
+
+NO_ACCOUNT = (
+    "{name} has no active account, so they cannot update this action or be reminded. "
+    "Ask an administrator to give them one, or choose another owner."
+)
 
 
 def detail_url(row: PlanYear | content.PlanItem) -> str:
@@ -65,6 +71,8 @@ def handle_form(
                 form.add_error(None, reason)
         else:
             messages.success(request, success)
+            if (owner := form.cleaned_data.get("owner")) and not has_active_account(owner):
+                messages.warning(request, NO_ACCOUNT.format(name=owner.name))
             return redirect(next_url(saved) if callable(next_url) else next_url)
     return show(
         request,

@@ -11,6 +11,7 @@ from governance.models import (
     Document,
     Measure,
     Milestone,
+    Person,
     PlanAction,
     PlanYear,
     Priority,
@@ -19,6 +20,7 @@ from governance.models import (
 from governance.models.delivery.plan import academic_year_of
 from governance.plan import listings, selectors, validators
 from governance.plan.actions import content, years
+from governance.plan.permissions import has_active_account
 
 
 def _add_errors(form: forms.BaseForm, field: str, errors: list[str], code: str) -> None:
@@ -29,13 +31,19 @@ def _add_errors(form: forms.BaseForm, field: str, errors: list[str], code: str) 
 class StartYearForm(forms.Form):
     says = "This creates a draft edition. The public sees the plan once the boards have approved it."
 
-    document = forms.ModelChoiceField(Document.objects.filter(kind=Document.Kind.ACTION_PLAN), empty_label=None)
+    document = forms.ModelChoiceField(
+        Document.objects.filter(kind=Document.Kind.ACTION_PLAN),
+        empty_label="Select a document",
+        help_text="The document that holds the SEND action plan. Each later year is an edition of it.",
+    )
     start_year = forms.TypedChoiceField(label="Academic year", coerce=int)
-    copy_previous = forms.BooleanField(
-        label="Start from the previous plan",
-        required=False,
-        initial=True,
-        help_text="Copies its ambitions, priorities, measures and unfinished actions. Due dates move to the new year.",
+    copy_previous = forms.TypedChoiceField(
+        label="How to start",
+        choices=[("yes", "Copy this document’s previous plan"), ("no", "Start with an empty plan")],
+        coerce=lambda answer: answer == "yes",
+        widget=forms.RadioSelect,
+        help_text="A copy has the ambitions, priorities, measures and unfinished actions. Due dates move to the new year.",
+        error_messages={"required": "Select whether to copy the previous plan."},
     )
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
@@ -44,8 +52,12 @@ class StartYearForm(forms.Form):
         offered = range(this_year - 1, this_year + 4)
         offer_choices(self, "start_year", [(str(year), PlanYear(start_year=year).label) for year in offered])
         self.initial["start_year"] = next((year for year in offered[1:] if not years.validate_start_year(year)), None)
-        if latest := PlanYear.objects.select_related("edition").first():
+        plans = PlanYear.objects.exclude(edition__state__in=years.ABANDONED)
+        if latest := plans.select_related("edition").first():
+            offer(self, "document", Document.objects.filter(pk__in=plans.values("edition__document")))
             self.initial["document"] = latest.edition.document_id
+        else:
+            del self.fields["copy_previous"]
 
     def clean(self) -> dict[str, Any]:
         if start_year := self.cleaned_data.get("start_year"):
@@ -103,16 +115,22 @@ class PriorityForm(ItemForm):
 OWNER_HELP_TEXT = "Reports progress. They need an account, such as one with the Action owner role."
 
 
+class OwnerChoiceField(forms.ModelChoiceField):
+    def label_from_instance(self, person: Person) -> str:
+        return person.name if has_active_account(person) else f"{person.name} (no account)"
+
+
 class ActionForm(ItemForm):
     class Meta:
         model = PlanAction
         fields = content.EDITABLE_FIELDS[PlanAction]
         widgets = {"description": lines(3), "due_on": DayInput()}
         help_texts = {"owner": OWNER_HELP_TEXT}
+        field_classes = {"owner": OwnerChoiceField}
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        offer(self, "owner", people())
+        offer(self, "owner", people().select_related("user"))
 
 
 class MilestoneForm(ItemForm):
@@ -175,7 +193,7 @@ class ProgressUpdateForm(forms.Form):
 
 
 class OwnerForm(forms.Form):
-    owner = forms.ModelChoiceField(people(), required=False, help_text=OWNER_HELP_TEXT)
+    owner = OwnerChoiceField(people().select_related("user"), required=False, help_text=OWNER_HELP_TEXT)
 
 
 class ListingsForm(forms.Form):

@@ -20,6 +20,7 @@ START_YEARS = range(2000, 2100)
 def start_year(*, document: Document, start_year: int, by: Person, copy_previous: bool = True) -> PlanYear:
     """Start a year's plan in the document's draft edition for that year, creating the edition if there is none.
 
+    Only an earlier plan of the same document is copied.
     If the year's earlier edition was withdrawn or rejected, its plan moves to the new edition and nothing is copied.
     """
     with chain.writing():
@@ -31,7 +32,7 @@ def start_year(*, document: Document, start_year: int, by: Person, copy_previous
             return chain.keep(abandoned, action="planyear.changed", by=by)
         year = create_year(edition=edition, start_year=start_year, by=by)
         earlier = PlanYear.objects.filter(start_year__lt=start_year).exclude(edition__state__in=ABANDONED)
-        if copy_previous and (previous := earlier.first()):
+        if copy_previous and (previous := earlier.filter(edition__document=document).first()):
             _copy_plan(previous, year, by)
         return year
 

@@ -7,7 +7,9 @@ from decimal import Decimal
 import pytest
 from django.urls import reverse
 
+from governance.admin.plan import forms
 from governance.approvals.actions import submit
+from governance.bodies.actions import registers
 from governance.documents import draft_diff
 from governance.documents.actions import editions, snapshots
 from governance.exceptions import Refused
@@ -15,7 +17,7 @@ from governance.indicators import actions as indicator_actions
 from governance.indicators.areas import Area
 from governance.indicators.periods import parse_period
 from governance.ledger import visibility
-from governance.models import Access, Indicator, PlanAction
+from governance.models import Access, Document, Indicator, Person, PlanAction
 from governance.plan import measures, selectors
 from governance.plan.actions import content, progress, years
 from governance.rules.types import Privacy
@@ -169,7 +171,9 @@ def test_the_lead_adds_edits_and_removes_an_action(lead, plan):
 @pytest.mark.slow
 def test_the_lead_starts_a_year_and_fills_it_in(lead, plan, rate):
     form = lead.get(reverse("plan_admin:start-year")).context["form"]
-    year = lead.post(reverse("plan_admin:start-year"), form.initial, follow=True).context["year"]
+    year = lead.post(reverse("plan_admin:start-year"), form.initial | {"copy_previous": "no"}, follow=True).context[
+        "year"
+    ]
     assert year.start_year == plan.year.start_year + 1
 
     lead.post(reverse("plan_admin:edit-year", args=[year.pk]), {"summary": "Next steps", "update_interval_days": 30})
@@ -183,3 +187,42 @@ def test_the_lead_starts_a_year_and_fills_it_in(lead, plan, rate):
     assert "Baseline 50%, target 70%" in officers.text(added)
     page = officers.text(lead.get(reverse("plan_admin:year", args=[year.pk])))
     assert all(text in page for text in ("Next steps", "every 30 days", "Inclusive city", "Priority 1: Transport"))
+
+
+@pytest.fixture
+def travel_plan(cast):
+    return editions.create_document(
+        title="Travel plan",
+        slug="travel",
+        kind=Document.Kind.ACTION_PLAN,
+        overseen_by=cast.board,
+        by=approval_rounds.BY,
+    )
+
+
+def test_a_new_year_offers_only_the_plans_document_and_asks_whether_to_copy(plan, travel_plan):
+    form = forms.StartYearForm()
+
+    assert list(form.fields["document"].queryset) == [plan.year.edition.document]
+    assert forms.StartYearForm(form.initial).has_error("copy_previous", "required")
+    copying = forms.StartYearForm(form.initial | {"copy_previous": "yes"})
+    assert copying.is_valid()
+    assert copying.cleaned_data["copy_previous"] is True
+
+
+def test_a_new_year_does_not_copy_another_documents_plan(cast, plan, travel_plan):
+    year = years.start_year(document=travel_plan, start_year=plan.year.start_year + 1, by=cast.lead)
+
+    assert not year.priorities.exists()
+
+
+def test_an_owner_with_no_account_is_marked_and_saved_with_a_warning(lead, plan):
+    person = registers.enter(row=Person(name="Nia Noaccount"), by=approval_rounds.BY)
+    for form in (forms.OwnerForm(), forms.ActionForm(instance=plan.action)):
+        assert {"Nia Noaccount (no account)", "Olu Owner"} <= {label for _, label in form.fields["owner"].choices}
+
+    url = reverse("plan_admin:edit", args=["action", plan.action.pk])
+    fields = {"title": "Internships", "due_on": plan.year.ends_on}
+    assert "no active account" not in lead.post(url, fields | {"owner": plan.owner.pk}, follow=True).text
+    assert "Nia Noaccount has no active account" in lead.post(url, fields | {"owner": person.pk}, follow=True).text
+    assert selectors.actions().get().owner == person
