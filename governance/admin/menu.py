@@ -32,7 +32,7 @@ DELIVERY: tuple[tuple[str, str, str], ...] = (
     ("Action plan", "plan_admin:index", "tasks"),
     ("Evidence", "evidence_admin:index", "doc-full"),
     ("Scrutiny", "scrutiny_admin:index", "help"),
-    ("Reports", "governance_reports:index", "doc-full"),
+    ("Board reports", "governance_reports:index", "doc-full"),
     ("Indicators", "indicators_admin:index", "table"),
 )
 COPRODUCTION: tuple[tuple[str, str, str], ...] = (

@@ -99,6 +99,8 @@ class ModerationForm(forms.Form):
         super().__init__(*args, **kwargs)
         themes = comment.consultation.edition.feedback_themes.filter(is_removed=False)
         self.fields["themes"].queryset = themes  # type: ignore[attr-defined]  # a ModelMultipleChoiceField
+        if not themes:
+            self.fields["themes"].widget = forms.MultipleHiddenInput()
         self.initial = {
             "status": comment.status,
             "public_text": comment.text if comment.status == Status.PENDING else comment.public_text,

@@ -30,7 +30,7 @@ INVALID_DATE = "Enter a real date, such as 2025-03-13."
 @base.screen
 def index(request: HttpRequest) -> HttpResponse:
     can_edit = not _permission_errors(base.acting(request))
-    return base.show(request, "reports/index", "Reports", reports=selectors.reports(), can_edit=can_edit)
+    return base.show(request, "reports/index", "Board reports", reports=selectors.reports(), can_edit=can_edit)
 
 
 @base.form
@@ -180,4 +180,4 @@ def _back_with_error(request: HttpRequest, error: str) -> HttpResponse:
 
 
 def _crumb() -> base.Crumb:
-    return "Reports", reverse("governance_reports:index")
+    return "Board reports", reverse("governance_reports:index")

@@ -50,6 +50,7 @@ class Card:
     status: str = ""
     next_date: KeyDate | None = None
     blockers: list[str] = field(default_factory=list)
+    note: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -103,18 +104,18 @@ def _draft_card(
     problems = blockers.of(edition)
     if workshop and not workshop.is_completed:
         return Card(edition, WORKSHOP, "Workshop planned", KeyDate("Workshop", workshop.held_on), problems)
-    if not_engaged:
-        problems.append(f"Not yet engaged: {'; '.join(group.name for group in not_engaged)}.")
+    names = "; ".join(group.name for group in not_engaged)
+    note = f"Not yet engaged: {names}. You can still submit if you give a reason." if names else ""
     next_date = _get_consultation_date(edition)
     if earlier:
         referral = amend.referral_of(edition)
         status = f"Referred back by the {referral.body}" if referral else "Returned to draft"
-        return Card(edition, DRAFTING, status, next_date, problems)
+        return Card(edition, DRAFTING, status, next_date, problems, note)
     boards = approval_routes.board_stages(workshop.route) if workshop else []
     if workshop and boards:
         due = KeyDate("Draft due", workshop.draft_due_on) if workshop.draft_due_on else None
-        return Card(edition, boards[0].body, "Workshop completed, not yet submitted", next_date or due, problems)
-    return Card(edition, DRAFTING, "Not yet submitted", next_date, problems)
+        return Card(edition, boards[0].body, "Workshop completed, not yet submitted", next_date or due, problems, note)
+    return Card(edition, DRAFTING, "Not yet submitted", next_date, problems, note)
 
 
 def _get_consultation_date(edition: Edition) -> KeyDate | None:

@@ -23,7 +23,7 @@ class Command(BaseCommand):
         note = selectors.reports().filter(kind=BoardReport.Kind.BRIEFING_NOTE).first()
         if note is None:
             raise CommandError(
-                "There is no briefing note. Write one in the admin, under Delivery, Reports.", returncode=2
+                "There is no briefing note. Write one in the admin, under Delivery, Board reports.", returncode=2
             )
         as_at = as_at or note.as_at
         try:

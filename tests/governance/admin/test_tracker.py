@@ -59,7 +59,8 @@ def test_a_draft_moves_from_drafting_through_its_workshop_to_the_first_board(cas
     )
     column, card = find_card()
     assert (column, card.next_date) == ("SEND Board", KeyDate("Draft due", due))
-    assert card.blockers == ["Not yet engaged: Families."]
+    assert card.blockers == []
+    assert card.note.startswith("Not yet engaged: Families.")
 
 
 def test_a_submitted_draft_is_blocked_until_it_is_on_an_agenda(cast, edition):
@@ -114,3 +115,7 @@ def test_a_chair_reaches_the_tracker_from_the_dashboard_and_sees_each_priority_s
     assert "Drafting (1) Strategy 2026" in shown
     assert "Priority 1: Adulthood Amber: at risk" in shown
     assert officers.of_role("Editor").get(url).status_code == 302
+
+
+def test_the_delivery_menu_does_not_repeat_wagtails_reports_label():
+    assert [label for label, *_ in menu.DELIVERY if "reports" in label.lower()] == ["Board reports"]

@@ -7,6 +7,7 @@ from datetime import timedelta
 import pytest
 from django.utils import timezone
 
+from governance.admin.consultations.forms import ModerationForm
 from governance.approvals.actions import submit as submit_actions
 from governance.audit import integrity, timeline
 from governance.consultations.actions import comments, consultations
@@ -14,7 +15,8 @@ from governance.consultations.sections import section_headings
 from governance.coproduction import actions as coproduction
 from governance.documents import draft_diff
 from governance.exceptions import Refused
-from governance.models import Access, Consultation, ConsultationComment, LedgerPayload, Pin, Submission
+from governance.ledger import chain
+from governance.models import Access, Consultation, ConsultationComment, Edition, LedgerPayload, Pin, Submission
 from governance.rules.types import Privacy
 from governance.states import EditionState
 from tests.governance.support import approval_rounds, officers
@@ -212,3 +214,21 @@ def test_lead_creates_moderates_tags_and_publishes_in_the_admin(lead, cast, edit
     lead.post(f"/admin/consultations/{consultation.pk}/results/", {"results": "People want clubs."})
     consultation.refresh_from_db()
     assert consultation.status == Consultation.Status.RESULTS
+
+
+def test_moderation_asks_for_themes_only_when_there_are_some(cast, edition, consultation):
+    comment = add_comment(consultation)
+    assert ModerationForm(comment=comment)["themes"].is_hidden
+
+    coproduction.save_theme(edition=edition, title="Clubs", you_said="More", engagements=[], by=cast.lead)
+    assert not ModerationForm(comment=comment)["themes"].is_hidden
+
+
+def test_an_invented_draft_is_marked_once(client, edition, consultation):
+    edition.provenance, edition.source = Edition.Provenance.INVENTED, "Invented for the demonstration"
+    chain.keep(edition, action="edition.marked", by=approval_rounds.BY)
+
+    page = officers.words(client.get(consultation.get_absolute_url()))
+
+    assert "Invented for the demonstration" in page
+    assert page.count("Invented") == 1
