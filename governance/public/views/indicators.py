@@ -39,7 +39,7 @@ def chart(request: HttpRequest, slug: str) -> HttpResponse:
 @require_safe
 def download_json(request: HttpRequest, slug: str) -> JsonResponse:
     indicator = _get_indicator(slug)
-    readings = [
+    readings: list[dict[str, object]] = [
         {"area": reading.area_code, "period": reading.period, "value": None, "symbol": reading.symbol}
         if reading.value is None
         else {"area": reading.area_code, "period": reading.period, "value": to_number(reading.value)}
