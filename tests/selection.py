@@ -19,6 +19,7 @@ RUN_ON_POSTGRESQL = (
     "tests/signpost/",
     # Outside input: PostgreSQL enforces lengths and ranges, rejects NUL and aborts a transaction after an error.
     "tests/cms/test_hostile_urls.py",
+    "tests/governance/consultations/",
     "tests/governance/imports/",
     "tests/governance/indicators/",
     "tests/localoffer/feedback/",
@@ -28,14 +29,14 @@ RUN_ON_POSTGRESQL = (
     # Queries that rely on text matching, ordering, JSON or aggregation.
     "tests/governance/redaction/test_actions.py",
     "tests/governance/redaction/test_text_matching.py",
-    "tests/localoffer/admin/",
-    "tests/localoffer/oruk/",
+    "tests/localoffer/oruk/test_api.py",
     "tests/localoffer/reviews/",
     "tests/localoffer/taxonomy/",
     "tests/localoffer/webhooks/",
     "tests/search/unmet_needs/",
-    # Sweeps that run the queries of every other page.
-    "tests/cms/accounts/",
+    # These, with tests/stress/test_large_directory.py, run the queries of every other page.
+    "tests/cms/accounts/test_management.py",
+    "tests/cms/demo/",
     "tests/cms/test_every_page.py",
 )
 
