@@ -11,6 +11,7 @@ import pytest
 from django.apps import apps
 from django.contrib.auth import get_user_model
 from django.contrib.auth.models import Group
+from django.contrib.contenttypes.models import ContentType
 from django.core.management import call_command
 from django.db import connection
 from django.test import override_settings
@@ -69,6 +70,7 @@ def upgraded(django_db_setup, django_db_blocker, tmp_path_factory):
     usual = connection.settings_dict["NAME"]
     with django_db_blocker.unblock(), override_settings(DATA_DIR=folder, STATIC_ROOT=folder / "static"):
         name = restore(folder)
+        ContentType.objects.clear_cache()  # release 1 numbered its content types differently
         try:
             # set_up withdraws these on purpose: whoever can edit a group can give themselves any permission.
             Group.permissions.through.objects.filter(
@@ -80,6 +82,7 @@ def upgraded(django_db_setup, django_db_blocker, tmp_path_factory):
         finally:
             databases.drop(name)
             databases.use(usual)
+            ContentType.objects.clear_cache()
 
 
 def test_every_row_is_unchanged(upgraded):

@@ -13,7 +13,18 @@ from django.utils.regex_helper import normalize
 
 from tests.cms.support.rendering import unrendered
 
-SAMPLE_ARGUMENTS = ("1", "a", "00000000-0000-0000-0000-000000000000", "a.a", "0" * 64, "2026", "images/a", "a/", "")
+SAMPLE_ARGUMENTS = (
+    "1",
+    "a",
+    "00000000-0000-0000-0000-000000000000",
+    "a.a",
+    "0" * 64,
+    "2026",
+    "2024-25",
+    "images/a",
+    "a/",
+    "",
+)
 
 
 def sample_urls(resolver, prefix="/"):
