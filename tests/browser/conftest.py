@@ -31,7 +31,7 @@ from waitress.server import create_server
 
 from tests.conftest import fresh_copy
 
-pytest.register_assert_rewrite("tests.browser.checks")  # so that a failure says what was found
+pytest.register_assert_rewrite("tests.browser.support.checks")  # so that a failure says what was found
 
 # The shell draws no window around each page, which takes a browser half of its time.
 CHROMIUM = ("chromium-headless-shell", "chromium", "chromium-browser")

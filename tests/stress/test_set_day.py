@@ -6,6 +6,7 @@ import pytest
 from django.utils import timezone
 
 from cms.demo.loader import load
+from governance import bootstrap
 from governance.models import Decision
 
 pytestmark = pytest.mark.slow
@@ -13,6 +14,7 @@ pytestmark = pytest.mark.slow
 
 @pytest.mark.parametrize("days", [-100, 200])
 def test_the_demonstration_loads_on_whatever_day_is_set(committed, settings, days):
+    bootstrap.set_up()
     settings.TODAY = timezone.localdate() + timedelta(days=days)
 
     assert load(lambda step: None)
