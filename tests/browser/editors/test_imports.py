@@ -8,10 +8,11 @@ from playwright.sync_api import Page, expect
 from localoffer.models import Service
 from tests.browser.support import checks
 from tests.browser.support.navigation import follow
+from tests.databases import ROOT
 
 
 def test_from_a_feed_to_undoing_it(editor: Page, tmp_path: Path) -> None:
-    feed = json.loads((Path(__file__).parents[2] / "cms/demo/data/neighbour.json").read_text())["now"]
+    feed = json.loads((ROOT / "cms/demo/data/neighbour.json").read_text())["now"]
     feed[1]["fees"] = "£1"
     file = tmp_path / "avonford.json"
     file.write_text(json.dumps(feed))
