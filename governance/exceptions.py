@@ -1,16 +1,21 @@
-"""A refusal is a sentence that says what stands in the way. Rules return lists of them; an empty
-list means yes, and the same list is what the screen shows before a button is pressed."""
+"""The error raised by governance actions.
+
+Validation functions return a list of `ErrorDetail` messages, which screens show before the user presses the button.
+"""
+
+from signpost.errors import error_codes
 
 
 class Refused(Exception):
-    """The record did not change; `reasons` says why, in sentences for a reader."""
+    """An action failed validation and changed nothing. `reasons` holds the messages and `codes` their codes."""
 
     def __init__(self, reasons: list[str]) -> None:
         super().__init__(" ".join(reasons))
         self.reasons = reasons
+        self.codes = error_codes(reasons)
 
 
 def refuse_for(reasons: list[str]) -> None:
-    """Raises Refused if there are any reasons."""
+    """Raise `Refused` if there are any errors."""
     if reasons:
         raise Refused(reasons)
