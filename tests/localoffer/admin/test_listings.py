@@ -10,7 +10,6 @@ from django.test import Client
 from django.urls import reverse
 
 from cms.models import User
-from localoffer.admin.viewsets import CONFIRM
 from localoffer.imports.actions.run import import_services
 from localoffer.models import (
     GuideIndexPage,
@@ -26,6 +25,7 @@ from localoffer.models import (
     Status,
     Term,
 )
+from localoffer.reviews.admin.confirm import CONFIRM
 from localoffer.search import documents
 from search.lib import dates
 from tests.localoffer.support.editors import form_of, signed_in, work
