@@ -239,6 +239,8 @@ CONTENT_SECURITY_POLICY = {
     "DIRECTIVES": {
         "default-src": ["'self'"],
         "img-src": ["'self'", "data:"],
+        # The video block's players, which load only when the reader presses play.
+        "frame-src": ["'self'", "https://www.youtube-nocookie.com", "https://player.vimeo.com"],
         "object-src": ["'none'"],
         "base-uri": ["'self'"],
         "form-action": ["'self'"],
@@ -264,6 +266,8 @@ WAGTAILIMAGES_MAX_IMAGE_PIXELS = limits.MAX_IMAGE_PIXELS
 WAGTAILADMIN_NOTIFICATION_INCLUDE_SUPERUSERS = False
 WAGTAIL_FINISH_WORKFLOW_ACTION = "governance.documents.publishing.publish_adopted"
 WAGTAILSEARCH_BACKENDS = {"default": {"BACKEND": "wagtail.search.backends.database"}}
+# Blocks that show an app's current data. They join the shared blocks (signpost/blocks) on every page type.
+LIVE_BLOCKS: dict[str, str] = {}
 SIMPLE_HISTORY_REVERT_DISABLED = True
 
 # What is written down: never a query string, which may hold a child's need and postcode

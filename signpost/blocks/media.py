@@ -1,0 +1,101 @@
+"""Image, document and video blocks."""
+
+import re
+from dataclasses import dataclass
+from typing import Any
+from urllib.parse import parse_qs, urlsplit
+
+from django.core.exceptions import ValidationError
+from wagtail import blocks
+from wagtail.documents.blocks import DocumentChooserBlock
+from wagtail.images.blocks import ImageChooserBlock
+from wagtail.images.shortcuts import get_renditions_or_not_found
+
+# A phone, the text column, and the text column on a high-density screen.
+IMAGE_RENDITIONS = [f"width-{width}|format-webp" for width in (480, 800, 1600)]
+
+YOUTUBE_HOSTS = {"youtube.com", "m.youtube.com", "youtube-nocookie.com", "youtu.be"}
+VIMEO_HOSTS = {"vimeo.com", "player.vimeo.com"}
+
+
+class ImageBlock(blocks.StructBlock):
+    image = ImageChooserBlock()
+    alt = blocks.CharBlock(label="Alt text", help_text="Describe the image for people who cannot see it.")
+    caption = blocks.CharBlock(required=False)
+
+    def get_context(self, value: Any, parent_context: Any = None) -> dict[str, Any]:
+        """Add one rendition for each distinct width: a small image is never enlarged."""
+        context: dict[str, Any] = super().get_context(value, parent_context)
+        renditions = get_renditions_or_not_found(value["image"], IMAGE_RENDITIONS) if value["image"] else {}
+        by_width = {rendition.width: rendition for rendition in renditions.values()}
+        return context | {"renditions": [by_width[width] for width in sorted(by_width)]}
+
+    class Meta:
+        icon = "image"
+        template = "blocks/image.html"
+        description = "A photo or illustration, with alt text."
+
+
+class DocumentBlock(DocumentChooserBlock):
+    def get_context(self, value: Any, parent_context: Any = None) -> dict[str, Any]:
+        context: dict[str, Any] = super().get_context(value, parent_context)
+        return context | {"size": value.get_file_size() if value else None}
+
+    class Meta:
+        label = "Document"
+        icon = "doc-full"
+        template = "blocks/document.html"
+        description = "A file to download, such as a PDF."
+
+
+@dataclass(frozen=True, slots=True)
+class Video:
+    provider: str
+    embed_url: str
+
+
+def parse_video_url(url: str) -> Video | None:
+    """Return the player for a YouTube or Vimeo link, or None for any other URL. Makes no request."""
+    try:
+        parts = urlsplit(url)
+    except ValueError:
+        return None
+    if parts.scheme not in ("http", "https"):
+        return None
+    host, query = (parts.hostname or "").removeprefix("www."), parse_qs(parts.query)
+    if host in YOUTUBE_HOSTS:
+        path = f"/embed/{query.get('v', [''])[0]}" if parts.path == "/watch" else parts.path
+        prefix = "/(?:embed/)?" if host == "youtu.be" else "/(?:embed|shorts|live)/"
+        if match := re.fullmatch(rf"{prefix}([\w-]{{11}})/?", path, re.ASCII):
+            return Video("YouTube", f"https://www.youtube-nocookie.com/embed/{match[1]}?autoplay=1&rel=0")
+    if host in VIMEO_HOSTS and (match := re.fullmatch(r"(?:/video)?/([0-9]+)(?:/([0-9a-f]+))?/?", parts.path)):
+        key = match[2] or query.get("h", [""])[0]  # an unlisted video plays only with its key
+        suffix = f"&h={key}" if re.fullmatch("[0-9a-f]+", key) else ""
+        return Video("Vimeo", f"https://player.vimeo.com/video/{match[1]}?autoplay=1&dnt=1{suffix}")
+    return None
+
+
+def validate_video_url(url: str) -> None:
+    if parse_video_url(url) is None:
+        raise ValidationError("Enter a link to one video on YouTube or Vimeo.", code="unsupported_video")
+
+
+class VideoBlock(blocks.StructBlock):
+    """A link to a video. `cms/static/cms/site.js` replaces it with the player when it is pressed."""
+
+    url = blocks.URLBlock(
+        label="Link",
+        validators=[validate_video_url],
+        search_index=False,
+        help_text="A YouTube or Vimeo link. Check that the video has captions.",
+    )
+    title = blocks.CharBlock()
+
+    def get_context(self, value: Any, parent_context: Any = None) -> dict[str, Any]:
+        context: dict[str, Any] = super().get_context(value, parent_context)
+        return context | {"video": parse_video_url(value["url"] or "")}
+
+    class Meta:
+        icon = "media"
+        template = "blocks/video.html"
+        description = "A YouTube or Vimeo video. It loads only when the reader presses play."

@@ -1,0 +1,94 @@
+"""The shared StreamBlock, its heading anchors and its contents list."""
+
+import re
+from dataclasses import dataclass
+from functools import cached_property
+from html import unescape
+from typing import Any
+
+from django.conf import settings
+from django.utils.html import format_html, strip_tags
+from django.utils.module_loading import import_string
+from django.utils.safestring import SafeString, mark_safe
+from django.utils.text import slugify
+from wagtail import blocks
+
+from signpost.blocks import media, text
+
+MIN_HEADINGS_FOR_CONTENTS = 3
+_SUBHEADING = re.compile(r'<h3(?: data-block-key="[^"]*")?>(.*?)</h3>', re.DOTALL)
+
+
+@dataclass(frozen=True, slots=True)
+class Heading:
+    text: str
+    anchor: str
+
+
+def _unique_anchor(title: str, taken: set[str]) -> str:
+    anchor = slug = slugify(title) or "section"
+    number = 1
+    while anchor in taken:
+        number += 1
+        anchor = f"{slug}-{number}"
+    taken.add(anchor)
+    return anchor
+
+
+def _headings(stream: blocks.StreamValue) -> dict[int, Heading]:
+    """Return the heading blocks by their position in the stream."""
+    taken: set[str] = set()
+    return {
+        position: Heading(child.value, _unique_anchor(child.value, taken))
+        for position, child in enumerate(stream)
+        if child.block_type == "heading" and child.value
+    }
+
+
+def contents(stream: blocks.StreamValue) -> list[Heading]:
+    """Return the entries of the contents list, or none if the page is too short to need one."""
+    headings = list(_headings(stream).values())
+    return headings if len(headings) >= MIN_HEADINGS_FOR_CONTENTS else []
+
+
+class ContentStreamBlock(blocks.StreamBlock):
+    """The blocks that editors build pages from. Subclass it to add or replace a block for one page type."""
+
+    heading = text.HeadingBlock()
+    paragraph = text.ParagraphBlock()
+    image = media.ImageBlock()
+    table = text.TableBlock()
+    callout = text.CalloutBlock()
+    steps = text.StepsBlock()
+    accordion = text.AccordionBlock()
+    quote = text.QuoteBlock()
+    attachment = media.DocumentBlock()
+    video = media.VideoBlock()
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self._declared_blocks = self.__dict__.pop("child_blocks")
+
+    @cached_property
+    def child_blocks(self) -> dict[str, blocks.Block]:
+        """Add the live blocks on first use: they import models, which are still loading when a field is declared."""
+        live = {name: import_string(path)() for name, path in settings.LIVE_BLOCKS.items()}
+        for name, block in live.items():
+            block.set_name(name)
+        return {**live, **self._declared_blocks}
+
+    def render_basic(self, value: blocks.StreamValue, context: Any = None) -> SafeString:
+        """Render the blocks in order, with an anchor on each heading and subheading."""
+        headings = _headings(value)
+        taken = {heading.anchor for heading in headings.values()}
+
+        def add_anchor(match: re.Match[str]) -> str:
+            return f'<h3 id="{_unique_anchor(unescape(strip_tags(match[1])), taken)}">{match[1]}</h3>'
+
+        parts = [
+            format_html('<h2 id="{}">{}</h2>', headings[position].anchor, child.value)
+            if position in headings
+            else _SUBHEADING.sub(add_anchor, child.render(context))
+            for position, child in enumerate(value)
+        ]
+        return mark_safe("\n".join(parts))  # noqa: S308 (each block escapes its own text)

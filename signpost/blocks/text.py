@@ -1,0 +1,105 @@
+"""Blocks that hold text."""
+
+from typing import Any
+
+from django.template.loader import render_to_string
+from django.utils.html import format_html
+from django.utils.safestring import SafeString, mark_safe
+from wagtail import blocks
+from wagtail.contrib.typed_table_block.blocks import TypedTable, TypedTableBlock
+
+# Images and documents have their own blocks, so that a governed document can snapshot them.
+PARAGRAPH_FEATURES = ["h3", "h4", "bold", "italic", "code", "ol", "ul", "link", "hr"]
+NESTED_FEATURES = ["bold", "italic", "code", "ol", "ul", "link"]
+CELL_FEATURES = ["bold", "italic", "code", "link"]
+
+
+class HeadingBlock(blocks.CharBlock):
+    """A section heading (h2)."""
+
+    def render_basic(self, value: str, context: Any = None) -> SafeString:
+        return format_html("<h2>{}</h2>", value) if value else SafeString()
+
+    class Meta:
+        icon = "title"
+        form_classname = "title"
+        description = "Starts a section. A page with 3 or more headings gets a contents list."
+
+
+class ParagraphBlock(blocks.RichTextBlock):
+    def __init__(self, features: list[str] = PARAGRAPH_FEATURES, **kwargs: Any) -> None:
+        super().__init__(features=features, **kwargs)
+
+    class Meta:
+        label = "Text"
+        description = "Paragraphs, subheadings, lists and links."
+
+
+class TableBlock(TypedTableBlock):
+    text = blocks.CharBlock(required=False, label="Plain text")
+    rich = blocks.RichTextBlock(required=False, features=CELL_FEATURES, label="Text with bold and links")
+
+    def render_basic(self, value: TypedTable, context: Any = None) -> SafeString:
+        if not value or not value.columns:
+            return SafeString()
+        return mark_safe(render_to_string("blocks/table.html", {"table": value}))  # noqa: S308 (autoescaped)
+
+    def get_searchable_content(self, value: TypedTable) -> list[str]:
+        cells = [text for row in value.rows for cell in row for text in cell.block.get_searchable_content(cell.value)]
+        return [text for text in (value.caption, *(column["heading"] for column in value.columns), *cells) if text]
+
+    class Meta:
+        icon = "table"
+        description = "Rows and columns, with a heading for each column."
+
+
+class CalloutBlock(blocks.StructBlock):
+    style = blocks.ChoiceBlock(
+        [("information", "Information"), ("warning", "Warning")], default="information", search_index=False
+    )
+    text = blocks.RichTextBlock(features=NESTED_FEATURES)
+
+    class Meta:
+        icon = "warning"
+        template = "blocks/callout.html"
+        description = "Makes a short piece of text stand out."
+
+
+class SectionBlock(blocks.StructBlock):
+    """One step, or one section of an accordion."""
+
+    title = blocks.CharBlock()
+    text = blocks.RichTextBlock(features=NESTED_FEATURES, required=False)
+
+    class Meta:
+        label_format = "{title}"
+
+
+class StepsBlock(blocks.ListBlock):
+    def __init__(self, **kwargs: Any) -> None:
+        super().__init__(SectionBlock(label="Step"), **kwargs)
+
+    class Meta:
+        icon = "list-ol"
+        template = "blocks/steps.html"
+        description = "Numbered steps to follow in order."
+
+
+class AccordionBlock(blocks.ListBlock):
+    def __init__(self, **kwargs: Any) -> None:
+        super().__init__(SectionBlock(label="Section"), **kwargs)
+
+    class Meta:
+        icon = "collapse-down"
+        template = "blocks/accordion.html"
+        description = "Sections that readers open one at a time, such as common questions."
+
+
+class QuoteBlock(blocks.StructBlock):
+    text = blocks.RichTextBlock(features=NESTED_FEATURES, label="Quote")
+    attribution = blocks.CharBlock(required=False, help_text="Who said it, for example “A parent”.")
+
+    class Meta:
+        icon = "openquote"
+        template = "blocks/quote.html"
+        description = "Someone’s own words."
