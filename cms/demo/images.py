@@ -1,0 +1,160 @@
+"""Illustrations for the demo site, drawn with Pillow when the demo loads."""
+
+from collections.abc import Callable
+from io import BytesIO
+from typing import Any
+
+from django.core.files.images import ImageFile
+from PIL import Image as PillowImage
+from PIL.ImageDraw import ImageDraw
+from wagtail.images.models import Image
+
+SIZE = (1600, 900)
+NAVY, TEAL, CORAL, GOLD, PLUM = "#23395b", "#1b8a8f", "#e4674f", "#f6c445", "#7b4b94"
+SKY, WHITE, GRASS, LEAF, WOOD = "#d6ecf7", "#ffffff", "#8cc084", "#4f9164", "#a9744f"
+SKIN = ("#f1c6a3", "#8d5a3b", "#c98e62")
+
+
+def _person(draw: ImageDraw, x: int, ground: int, height: int, colour: str, skin: int) -> None:
+    unit = height / 10
+    for leg in (x - 0.6 * unit, x + 0.6 * unit):
+        draw.rounded_rectangle((leg - 0.45 * unit, ground - 4.5 * unit, leg + 0.45 * unit, ground), unit / 3, NAVY)
+    draw.rounded_rectangle((x - 1.5 * unit, ground - 7.6 * unit, x + 1.5 * unit, ground - 3.4 * unit), unit, colour)
+    _head(draw, x, ground - 8.9 * unit, 1.15 * unit, skin)
+
+
+def _head(draw: ImageDraw, x: float, y: float, radius: float, skin: int) -> None:
+    draw.circle((x, y - radius / 5), radius * 1.08, "#3a2a24")
+    draw.circle((x, y + radius / 10), radius * 0.92, SKIN[skin])
+    for eye in (x - radius / 3, x + radius / 3):
+        draw.circle((eye, y), radius / 10, NAVY)
+    draw.arc((x - radius / 2.5, y, x + radius / 2.5, y + radius / 1.6), 25, 155, NAVY, 3)
+
+
+def _wheelchair_user(draw: ImageDraw, x: int, ground: int, colour: str) -> None:
+    draw.line([(x, ground - 105), (x + 95, ground - 105), (x + 115, ground - 30)], NAVY, 30, "curve")
+    draw.rounded_rectangle((x - 40, ground - 215, x + 40, ground - 90), 28, colour)
+    _head(draw, x, ground - 252, 34, 1)
+    draw.circle((x - 5, ground - 68), 68, outline="#44505c", width=12)
+    draw.circle((x - 5, ground - 68), 12, "#44505c")
+    draw.circle((x + 100, ground - 14), 14, "#44505c")
+
+
+def _tree(draw: ImageDraw, x: int, ground: int) -> None:
+    draw.rectangle((x - 18, ground - 220, x + 18, ground), WOOD)
+    for across, up, radius in ((-70, 250, 85), (70, 250, 85), (0, 330, 105)):
+        draw.circle((x + across, ground - up), radius, LEAF)
+
+
+def _outdoors(draw: ImageDraw) -> None:
+    draw.circle((1400, 150), 80, GOLD)
+    for x, y in ((220, 130), (960, 90)):
+        draw.rounded_rectangle((x, y, x + 260, y + 64), 32, WHITE)
+        draw.circle((x + 110, y + 6), 52, WHITE)
+    draw.ellipse((-400, 500, 900, 1100), "#b3d7a8")
+    draw.ellipse((600, 470, 2100, 1150), "#a2cd97")
+    draw.rectangle((0, 680, *SIZE), GRASS)
+
+
+def _park(draw: ImageDraw) -> None:
+    _outdoors(draw)
+    _tree(draw, 190, 730)
+    _tree(draw, 1420, 710)
+    draw.line((1020, 640, 1200, 330), NAVY, 3)
+    draw.polygon([(1230, 190), (1285, 275), (1200, 335), (1165, 245)], CORAL)
+    _person(draw, 500, 810, 410, TEAL, 1)
+    _wheelchair_user(draw, 690, 810, GOLD)
+    _person(draw, 990, 810, 270, PLUM, 0)
+
+
+def _swimming(draw: ImageDraw) -> None:
+    for index, x in enumerate(range(0, SIZE[0], 100)):
+        draw.polygon([(x + 8, 70), (x + 92, 70), (x + 50, 160)], (CORAL, GOLD, TEAL, PLUM)[index % 4])
+    draw.line((0, 70, SIZE[0], 70), NAVY, 4)
+    draw.rectangle((0, 400, *SIZE), "#6cc0e0")
+    for x, y, colour, skin in ((380, 560, CORAL, 1), (800, 500, GOLD, 0), (1220, 590, PLUM, 2)):
+        draw.ellipse((x - 190, y + 10, x + 190, y + 130), "#9ad6ec")
+        draw.ellipse((x - 145, y - 20, x + 145, y + 100), colour)
+        draw.rounded_rectangle((x - 62, y - 70, x + 62, y + 40), 40, NAVY)
+        _head(draw, x, y - 125, 62, skin)
+    draw.circle((1020, 340), 48, WHITE)
+    draw.pieslice((972, 292, 1068, 388), 200, 320, CORAL)
+    draw.pieslice((972, 292, 1068, 388), 20, 140, TEAL)
+    for x in range(-40, SIZE[0], 160):
+        draw.circle((x, 930), 120, "#4aa8d0")
+
+
+def _school(draw: ImageDraw) -> None:
+    _outdoors(draw)
+    draw.rectangle((420, 350, 1180, 700), "#f4dfc0")
+    draw.polygon([(370, 350), (800, 170), (1230, 350)], CORAL)
+    draw.circle((800, 280), 42, WHITE)
+    draw.line([(800, 250), (800, 280), (776, 280)], NAVY, 6)
+    for x in (470, 600, 910, 1040):
+        for y in (400, 540):
+            draw.rounded_rectangle((x, y, x + 90, y + 95), 8, "#6cc0e0")
+    draw.rounded_rectangle((735, 520, 865, 700), 10, TEAL)
+    draw.polygon([(735, 700), (865, 700), (980, 900), (620, 900)], "#e9e2d3")
+    _tree(draw, 180, 720)
+    _person(draw, 480, 850, 260, GOLD, 2)
+    _wheelchair_user(draw, 1130, 850, PLUM)
+    _person(draw, 1380, 850, 370, TEAL, 0)
+
+
+def _bus(draw: ImageDraw) -> None:
+    _outdoors(draw)
+    draw.rectangle((0, 720, *SIZE), "#66727e")
+    draw.rounded_rectangle((520, 350, 1440, 750), 60, GOLD)
+    draw.rectangle((520, 620, 1440, 650), CORAL)
+    for index, x in enumerate(range(580, 1300, 210)):
+        draw.rounded_rectangle((x, 400, x + 170, 570), 18, SKY)
+        draw.rectangle((x + 45, 535, x + 125, 570), (TEAL, PLUM)[index % 2])
+        _head(draw, x + 85, 495, 40, index % 3)
+    for x in (710, 1250):
+        draw.circle((x, 755), 76, NAVY)
+        draw.circle((x, 755), 32, WHITE)
+    _person(draw, 170, 720, 350, PLUM, 2)
+    _person(draw, 320, 720, 230, CORAL, 2)
+
+
+def _meeting(draw: ImageDraw) -> None:
+    draw.rectangle((0, 0, *SIZE), "#f8eedd")
+    draw.rectangle((0, 740, *SIZE), "#e2cfb0")
+    draw.rounded_rectangle((480, 70, 1120, 320), 16, WHITE, NAVY, 6)
+    for index in range(10):
+        x, y = 530 + index % 5 * 114, 105 + index // 5 * 100
+        draw.rectangle((x, y, x + 84, y + 78), (GOLD, GRASS, CORAL)[index % 3])
+    for index, colour in enumerate((TEAL, CORAL, PLUM, GOLD, LEAF)):
+        _person(draw, 340 + index * 230, 810, 440, colour, index % 3)
+    draw.rounded_rectangle((200, 630, 1400, 680), 20, WOOD)
+    for x in (230, 1340):
+        draw.rectangle((x, 680, x + 30, 840), WOOD)
+
+
+ILLUSTRATIONS: dict[str, tuple[Callable[[ImageDraw], None], str]] = {
+    "park": (_park, "A parent and two children in a park. One child uses a wheelchair and the other flies a kite."),
+    "swimming": (_swimming, "Three children float in rubber rings in a swimming pool."),
+    "school": (_school, "Two pupils and a teacher outside a school. One pupil uses a wheelchair."),
+    "bus": (_bus, "A parent and child wait beside a yellow school bus."),
+    "meeting": (_meeting, "Five people at a table, in front of a board of sticky notes."),
+}
+
+
+def illustration(name: str) -> Image:
+    """Return the illustration `name` (a key of `ILLUSTRATIONS`), adding it to the image library on first use."""
+    title = f"{name.capitalize()} illustration"
+    if existing := Image.objects.filter(title=title).first():
+        return existing
+    draw_scene, alt = ILLUSTRATIONS[name]
+    canvas = PillowImage.new("RGB", SIZE, SKY)
+    draw_scene(ImageDraw(canvas))
+    output = BytesIO()
+    # Pillow does not anti-alias shapes, so scale down to smooth their edges.
+    canvas.resize((1200, 675), PillowImage.Resampling.LANCZOS).save(output, "PNG")
+    return Image.objects.create(title=title, description=alt, file=ImageFile(output, name=f"{name}.png"))
+
+
+def image_block(name: str, caption: str = "") -> dict[str, Any]:
+    """Return the raw data of an image block that shows the illustration `name`."""
+    image = illustration(name)
+    return {"type": "image", "value": {"image": image.pk, "alt": image.description, "caption": caption}}
