@@ -35,5 +35,5 @@ def _is_there(row: dict[str, Any]) -> bool:
 
 def _what_they_did(row: dict[str, Any]) -> str:
     if row["state"] != Attendance.State.PRESENT:
-        return "was not there"
-    return "is there" if _is_there(row) else "left"
+        return "was absent"
+    return "was present" if _is_there(row) else "left"

@@ -17,7 +17,7 @@ from governance.models.base import Ledgered
 
 # From here on a text is shown by the words that went and came, not twice.
 LONG = 60
-NOTHING = "nothing"
+NOTHING = "blank"
 
 
 @dataclass(frozen=True, slots=True)
@@ -91,7 +91,7 @@ def said(field: Field, value: Any, names: Names) -> str:
     if value is None or value == "" or value == [] or value == {}:
         return NOTHING
     if isinstance(value, dict) and set(value) == {"salted"}:
-        return "what the register of people holds"
+        return "personal data (not stored in the audit trail)"
     if isinstance(field, ForeignKey):
         return names.of(field, value)
     if isinstance(value, bool):
@@ -101,7 +101,7 @@ def said(field: Field, value: Any, names: Names) -> str:
     if field.choices:
         return str(dict(field.flatchoices).get(value, value))
     if isinstance(value, dict) and set(value) == {"sha256"}:
-        return f"a text with the fingerprint {value['sha256'][:12]}"
+        return f"text with the hash {value['sha256'][:12]}"
     if isinstance(value, list) and all(isinstance(each, dict) for each in value):
         return "; ".join(", ".join(str(part) for part in each.values() if part) for each in value)
     return canonical(value).decode() if isinstance(value, list | dict) else str(value)

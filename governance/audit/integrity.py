@@ -84,9 +84,9 @@ def _guards_that_lack() -> Iterator[str]:
     """A table without its guards may have been changed, and put back, without a trace."""
     for each in triggers.lacking():
         yield (
-            f"{each.table} is not guarded, so it could be changed past the ledger: {', '.join(each.missing)} "
-            f"{'is' if len(each.missing) == 1 else 'are'} missing or changed. `manage.py migrate` puts guards back; "
-            "find out who took them away."
+            f"{each.table} is not protected against changes that bypass the audit trail: {', '.join(each.missing)} "
+            f"{'is' if len(each.missing) == 1 else 'are'} missing or changed. Run `manage.py migrate` to restore "
+            "the database triggers, and find out who removed them."
         )
 
 
@@ -95,7 +95,7 @@ def _differences(*, unless_unreadable: bool) -> tuple[str, ...]:
         return (*_pages_that_differ(), *_pages_live_without_adoption())
     except (AttributeError, LookupError, TypeError, ValueError):
         if unless_unreadable:
-            return ("The pages were not compared: rows of the record that this needs cannot be read.",)
+            return ("The pages were not compared: some of the records needed cannot be read.",)
         raise
 
 
@@ -105,7 +105,7 @@ def _read_chain(progress: Callable[[Iterator[LedgerEntry]], Iterable[LedgerEntry
     entries = LedgerEntry.objects.order_by("seq").select_related("payload")
     for entry in progress(entries.iterator(chunk_size=500)):
         if not isinstance(entry.seq, int):  # SQLite takes any text for a number
-            chain.problems.append(f"An entry has no number any more, but “{entry.seq}”.")
+            chain.problems.append(f"An entry has an invalid number: “{entry.seq}”.")
             continue
         if entry.seq != expected:
             chain.problems.append(f"{_missing(expected, entry.seq - 1)} from the ledger.")
@@ -125,19 +125,19 @@ def _read_entry(entry: LedgerEntry, chain: _Chain) -> tuple[dict[str, Any] | Non
     name = f"({entry.action} of {entry.subject})"
     faults = []
     if entry.version != VERSION:
-        faults.append("is of a version nobody knows.")
+        faults.append("has an unknown format version.")
     chain.tree.append(bytes.fromhex(entry.hash) if is_sha256(entry.hash) else b"")
     if not _hash_holds(entry):
-        faults.append(f"{name} was changed: its hash is not that of what it says.")
+        faults.append(f"{name} was changed: its hash does not match its contents.")
     if entry.previous != chain.head:
-        faults.append("does not follow on the entry before it.")
+        faults.append("does not link to the previous entry.")
     if not hasattr(entry, "payload"):
         if entry.seq > chain.erased.get(entry.subject, 0):
-            faults.append(f"{name} has lost what it recorded.")
+            faults.append(f"{name} is missing its recorded data.")
         return None, faults
     payload = _read_payload(entry.payload, entry.payload_digest)
     if payload is None:
-        faults.append(f"{name} no longer has beside it what it recorded.")
+        faults.append(f"{name} has recorded data that was altered.")
         return None, faults
     return payload.get("row"), faults
 
@@ -171,10 +171,10 @@ def _rows_that_differ(chain: _Chain) -> Iterator[str]:
                 elif subject not in chain.erased:
                     yield f"{subject} is not in the ledger."
         except (ValueError, TypeError) as error:  # SQLite takes any text for a date or for JSON
-            yield f"A row of {model._meta.db_table} cannot be read any more: {error}."
+            yield f"A row of {model._meta.db_table} cannot be read: {error}."
             gone = {subject: entry for subject, entry in gone.items() if not _is_about(model, subject)}
     for subject, (seq, _) in gone.items():
-        yield f"{subject}, which entry {seq} recorded, is gone."
+        yield f"{subject}, recorded in entry {seq}, is missing."
 
 
 def _histories_that_differ(chain: _Chain) -> Iterator[str]:
@@ -186,14 +186,14 @@ def _histories_that_differ(chain: _Chain) -> Iterator[str]:
         try:
             newest = dict(_newest_lines(model))
         except (ValueError, TypeError) as error:  # as above
-            yield f"The history of {model._meta.db_table} cannot be read any more: {error}."
+            yield f"The history of {model._meta.db_table} cannot be read: {error}."
             continue
         for subject, row in standing.items():
             if subject not in newest:
-                yield f"{subject} has lost its history."
+                yield f"{subject} is missing its history."
             elif changed := differences(newest[subject], row):
                 differing = ", ".join(changed)
-                yield f"{subject}: the newest line of its history is not what is recorded in the ledger: {differing}."
+                yield f"{subject}: its latest history entry does not match the ledger: {differing}."
 
 
 def _newest_lines(model: type[Model]) -> Iterator[tuple[str, dict[str, Any]]]:
@@ -210,13 +210,13 @@ def _is_about(model: type[Model], subject: str) -> bool:
 def _changes(subject: str, now: dict[str, Any], seq: int, then: dict[str, Any]) -> Iterator[str]:
     """The columns that differ."""
     if changed := differences(now, then):
-        yield f"{subject} is not what entry {seq} recorded: {', '.join(changed)}."
+        yield f"{subject} does not match entry {seq}: {', '.join(changed)}."
 
 
 def _pins_that_differ(chain: _Chain) -> Iterator[str]:
     for pin in Pin.objects.order_by("pk").iterator(chunk_size=50):
         if f"pin:{pin.pk}" not in chain.erased and not snapshots.is_whole(pin):
-            yield f"pin:{pin.pk} does not have the fingerprint of its text."
+            yield f"pin:{pin.pk} does not match its hash."
 
 
 def _files_that_differ() -> Iterator[str]:
@@ -227,7 +227,7 @@ def _files_that_differ() -> Iterator[str]:
         for file in files:
             if not intact[file.sha256]:
                 name = f"{model._meta.model_name}:{file.pk} ({file.name})"
-                yield f"{name}: the file is missing or its bytes were changed."
+                yield f"{name}: the file is missing or has been altered."
 
 
 def _pages_that_differ() -> Iterator[str]:
@@ -235,7 +235,7 @@ def _pages_that_differ() -> Iterator[str]:
     for edition in editions.order_by("pk"):
         pin = approval_status.adopted_pin(edition)
         if pin and edition.page and canonical(edition.page.specific.pinned_content()).decode() != pin.content:
-            yield f"Page {edition.page_id} is not the text that was adopted for {edition}; the public reads that text."
+            yield f"Page {edition.page_id} differs from the adopted version of {edition}. The public sees the adopted version."
 
 
 def _pages_live_without_adoption() -> Iterator[str]:

@@ -25,11 +25,8 @@ class Check:
         local = timezone.localtime(self.at)
         when = f"Checked on {local:%-d %B %Y} at {local:%H:%M}"
         if self.report.is_whole:
-            return (
-                f"{when}: all {self.report.entries} entries hold, each row is what was entered, "
-                "and every kept file is there."
-            )
-        return f"{when}: the record does not hold. Tell whoever runs the site, and change nothing."
+            return f"{when}: no problems found in {self.report.entries} entries, the records or the stored files."
+        return f"{when}: the integrity check failed. Do not make any changes. Contact your site administrator."
 
 
 def keep(report: integrity.Report) -> Check:

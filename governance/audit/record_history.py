@@ -8,9 +8,9 @@ from django.db.models import Model
 from governance.audit.field_changes import Line, Names, between
 from governance.ledger.serializers import subject_of
 
-SOMEONE = "A command, or someone without an account here,"
+SOMEONE = "The system or an unknown user"
 # By simple-history's letter.
-VERBS = {"+": "entered", "~": "changed", "-": "deleted"}
+VERBS = {"+": "added", "~": "edited", "-": "deleted"}
 
 
 def lines(row: Model) -> list[Line]:

@@ -12,13 +12,13 @@ def action_sheet(meeting: Meeting) -> Outline:
     rows = tuple(
         (
             each.text,
-            each.owner_title or "Nobody named",
-            format_date(each.due_on) if each.due_on else "No day set",
+            each.owner_title or "Not assigned",
+            format_date(each.due_on) if each.due_on else "No date set",
             _stands(each),
         )
         for each in work_programme.left_to_do(meeting).order_by("due_on", "pk")
     )
-    part: Part = Table("Actions", ("What", "Who", "By", "How it stands"), rows) if rows else Paragraph("No actions.")
+    part: Part = Table("Actions", ("Action", "Owner", "Due date", "Status"), rows) if rows else Paragraph("No actions.")
     return Outline("Action sheet", formatting.heading(meeting), (part,))
 
 
@@ -26,5 +26,5 @@ def _stands(action: MeetingAction) -> str:
     """How far it is; of a recommendation also what the executive answered."""
     said = [f"{action.get_state_display()}.", action.progress]
     if action.answered_on and action.answer:
-        said.append(f"Answered on {format_date(action.answered_on)}: {action.answer}")
+        said.append(f"Response of {format_date(action.answered_on)}: {action.answer}")
     return " ".join(filter(None, said))

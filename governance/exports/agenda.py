@@ -28,25 +28,27 @@ def pack(meeting: Meeting) -> Outline:
 def _standing(meeting: Meeting) -> str:
     if meeting.state in CALLED_OFF:
         goes_on = meeting.continued_as
-        instead = f" Its items are taken on {formatting.when(goes_on.starts_at)}." if goes_on else ""
-        return f"{meeting.get_state_display()}: nothing is decided at this meeting.{instead}"
+        instead = f" Its business will be considered on {formatting.when(goes_on.starts_at)}." if goes_on else ""
+        return f"{meeting.get_state_display()}: no business will be conducted at this meeting.{instead}"
     if meeting.papers_published_at:
         return f"Published on {formatting.when(meeting.papers_published_at)}"
-    return "Draft, not published yet"
+    return "Draft, not yet published"
 
 
 def _agenda(meeting: Meeting) -> Iterator[Part]:
-    yield Paragraph(formatting.when(meeting.starts_at), "When")
+    yield Paragraph(formatting.when(meeting.starts_at), "Date and time")
     if meeting.place:
-        yield Paragraph(meeting.place, "Where")
+        yield Paragraph(meeting.place, "Venue")
     if meeting.body.how_to_attend:
         yield Paragraph(meeting.body.how_to_attend, "How to attend")
     if meeting.short_notice_reason:
-        yield Paragraph(meeting.short_notice_reason, "Why papers came out late")
+        yield Paragraph(meeting.short_notice_reason, "Reason for late publication")
     if left_over := work_programme.brought_forward(meeting):
-        yield Heading("Actions from earlier meetings")
+        yield Heading("Matters arising")
         yield Table(
-            "Open actions", ("What", "Who", "By"), tuple((each.text, each.owner_title, _by(each)) for each in left_over)
+            "Outstanding actions",
+            ("Action", "Owner", "Due date"),
+            tuple((each.text, each.owner_title, _by(each)) for each in left_over),
         )
     standing = list(papers.standing(meeting).for_the_public())
     related = "submission__passage__edition__document", "work_item__decision"
@@ -56,28 +58,28 @@ def _agenda(meeting: Meeting) -> Iterator[Part]:
 
 
 def _by(action: MeetingAction) -> str:
-    return format_date(action.due_on) if action.due_on else "No day set"
+    return format_date(action.due_on) if action.due_on else "No date set"
 
 
 def _item(item: AgendaItem, its_papers: list[Paper]) -> Iterator[Part]:
     yield Heading(f"{item.number}. {exempt_information.title(item)}")
     yield Paragraph(item.get_purpose_display(), "Purpose")
     if urgent := exempt_information.why_urgent(item):
-        yield Paragraph(urgent, "Urgent: why the chair takes it without notice")
+        yield Paragraph(urgent, "Reason for urgency")
     if exempt_information.is_private(item):
         yield Paragraph(exempt_information.sentence(item))
         return
     if item.presented_by:
         yield Paragraph(item.presented_by, "Presented by")
     if item.is_withdrawn:
-        yield Paragraph("Withdrawn: it is not before this meeting any more.")
+        yield Paragraph("This item has been withdrawn.")
     else:
-        yield from paragraphs(item.recommendation, label="The body is asked to resolve")
+        yield from paragraphs(item.recommendation, label="Recommendation")
     if open_ones := [each for each in its_papers if not exempt_information.hides(each)]:
         yield Bullets(tuple(map(formatting.paper, open_ones)))
     if item.submission:
         for each in implications.before_meeting(item.meeting, item.submission.passage.edition):
-            yield Paragraph(f"{each.text} {each.signed_off}".strip(), f"What it means for: {each.name}")
+            yield Paragraph(f"{each.text} {each.signed_off}".strip(), f"Implications ({each.name})")
         if gap := coproduction_selectors.get_gap(item.submission):
             yield Paragraph(f"{gap.summary} Reason: {gap.reason}", "Stakeholder groups")
 
@@ -90,10 +92,10 @@ def _papers(meeting: Meeting) -> Iterator[Part]:
         if paper.pin:
             yield from _changes(paper, meeting.body_name)
             yield PinnedText(paper.pin.html)
-            yield Paragraph(paper.pin.fingerprint, "Fingerprint of this text")
+            yield Paragraph(paper.pin.fingerprint, "Document hash (SHA-256)")
         elif file := papers.file_of(paper):
             yield Paragraph(f"{file.name}, {file.size:,} bytes", "File")
-            yield Paragraph(file.sha256, "Fingerprint of this file (SHA-256)")
+            yield Paragraph(file.sha256, "File hash (SHA-256)")
         elif papers.is_to_follow(paper):
             yield Paragraph("This paper is to follow.")
 
@@ -104,7 +106,7 @@ def _changes(paper: Paper, body: str) -> Iterator[Part]:
     difference = papers.difference(paper)
     if difference is None:
         return
-    yield Paragraph(difference.sentence, f"Since the {body} decided on it before")
+    yield Paragraph(difference.sentence, f"Changes since the {body} last considered it")
     if 0 < 2 * len(difference.changed) <= len(difference.paragraphs):
-        rows = tuple((each.before or "(new)", each.after or "(taken out)") for each in difference.changed)
-        yield Table("What changed", ("It read", "It reads now"), rows)
+        rows = tuple((each.before or "(new)", each.after or "(deleted)") for each in difference.changed)
+        yield Table("Changes", ("Previous wording", "New wording"), rows)

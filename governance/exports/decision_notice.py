@@ -17,7 +17,9 @@ def notice(meeting: Meeting) -> Outline:
     related = "agenda_item__meeting__body", "confirmation", "mover__person", "seconder__person", "concerns__agenda_item"
     found = decisions.select_related(*related).prefetch_related("conditions").order_by("agenda_item__number", "pk")
     parts = [part for decision in found for part in _decision(decision)]
-    return Outline("Decision notice", formatting.heading(meeting), tuple(parts or [Paragraph("Nothing was decided.")]))
+    return Outline(
+        "Decision notice", formatting.heading(meeting), tuple(parts or [Paragraph("No decisions were taken.")])
+    )
 
 
 def _of_words(decision: Decision) -> str:
@@ -38,24 +40,24 @@ def details(decision: Decision) -> Iterator[Part]:
     is_private = exempt_information.covers(decision)
     yield Paragraph(decision.get_outcome_display(), "Outcome")
     if decision.taken_back:
-        yield Paragraph(decision.taken_back, "It no longer holds")
+        yield Paragraph(decision.taken_back, "No longer in effect")
     if item and is_private:
         yield Paragraph(exempt_information.sentence(item))
     yield from paragraphs(decision.public_wording if is_private else decision.wording, label=_of_words(decision))
     if not is_private:
         for condition in decision.conditions.all():
             yield Paragraph(formatting.condition(condition), f"Condition {condition.number}")
-        yield from paragraphs(decision.reasons, label="Reasons")
-        yield from paragraphs(decision.alternatives, label="Other choices that were considered")
+        yield from paragraphs(decision.reasons, label="Reasons for the decision")
+        yield from paragraphs(decision.alternatives, label="Alternative options considered")
         yield from paragraphs(decision.conflicts, label="Conflicts of interest")
         if how := voting.in_words(decision):
-            yield Paragraph(how, "How")
+            yield Paragraph(how, "Voting")
     yield from paragraphs(" ".join(shortfalls.describe(decision, is_private=is_private)), label="Procedural shortfall")
     if decision.is_key:
         yield Paragraph("This is a key decision.")
     if decision.urgency:
         yield Paragraph(f"{decision.get_urgency_display()}, agreed by {decision.urgency_agreed_by}", "Urgency")
     if decision.effective_on:
-        yield Paragraph(format_weekday_date(decision.effective_on), "Has effect from")
+        yield Paragraph(format_weekday_date(decision.effective_on), "Effective date")
     if not decision.is_settled:
         yield Paragraph("Draft, not yet confirmed.")

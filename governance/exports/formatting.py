@@ -28,11 +28,11 @@ def heading(meeting: Meeting) -> str:
 
 def condition(each: Condition) -> str:
     """What is to be done, by whom and by when."""
-    due = f" By {format_date(each.due_on)}." if each.due_on else ""
-    holds_up = " The edition waits until it is met." if each.suspensive else ""
+    due = f" Due by {format_date(each.due_on)}." if each.due_on else ""
+    holds_up = " Approval does not take effect until this condition is met." if each.suspensive else ""
     what = each.text.strip()
     what += "" if what.endswith((".", "!", "?")) else "."
-    who = f" {each.owner_title}." if each.owner_title else ""
+    who = f" Owner: {each.owner_title}." if each.owner_title else ""
     return f"{what}{who}{due}{holds_up}"
 
 

@@ -3,26 +3,23 @@ resolved and what is to be done."""
 
 from collections.abc import Iterator
 from contextlib import suppress
-from datetime import time
 
 from django.db.models import Prefetch, QuerySet
 
-from governance.data_protection import retention
 from governance.decisions import shortfalls
-from governance.exports import formatting
-from governance.exports.outline import Bullets, Heading, Outline, Paragraph, Part, Table, as_text, paragraphs
+from governance.exports import attendance_list, formatting
+from governance.exports.outline import Bullets, Heading, Outline, Paragraph, Part, as_text, paragraphs
 from governance.exports.outline import written as as_parts
 from governance.ledger import checkpoints
 from governance.meetings.actions import minutes as minutes_actions
-from governance.models import AgendaItem, Attendance, Condition, Decision, Interest, Meeting, MeetingAction, Minutes
+from governance.models import AgendaItem, Condition, Decision, Interest, Meeting, MeetingAction, Minutes
 from governance.rules import attendance as attendance_rules
 from governance.rules import exempt_information, quorum, voting
-from governance.rules.attendance import Stretch
 from governance.states import Outcome
 from signpost.dates import format_date
 
 _DRAFT, _CONFIRMED = "Draft, not yet confirmed", "Confirmed at the meeting of "
-_RECORD, _CHECKPOINT = "The record", "Checkpoint of the ledger"
+_RECORD, _CHECKPOINT = "Verification", "Audit trail checkpoint"
 
 
 def minutes(meeting: Meeting, *, with_checkpoint: bool = True) -> Outline:
@@ -55,13 +52,13 @@ def _standing(written: Minutes | None) -> str:
         return _DRAFT
     at = written.confirmed_at_meeting
     said = f"{_CONFIRMED}{formatting.heading(at).rpartition(', ')[2]}" if at else "Confirmed"
-    return f"{said}, and corrected since" if written.state == Minutes.State.CORRECTED else said
+    return f"{said}, and later corrected" if written.state == Minutes.State.CORRECTED else said
 
 
 def _heading(meeting: Meeting) -> Iterator[Part]:
-    yield Paragraph(formatting.when(meeting.starts_at), "When")
+    yield Paragraph(formatting.when(meeting.starts_at), "Date and time")
     if meeting.place:
-        yield Paragraph(meeting.place, "Where")
+        yield Paragraph(meeting.place, "Venue")
     if meeting.body.official_record == meeting.body.OfficialRecord.ELSEWHERE:
         yield Paragraph("The signed minutes are the official record; they are kept elsewhere.")
 
@@ -72,7 +69,7 @@ def _body(meeting: Meeting, written: Minutes | None) -> Iterator[Part]:
         if written.correction:
             yield Paragraph(written.correction, "Corrected")
         return
-    yield from _attendance(meeting)
+    yield from attendance_list.build_attendance(meeting)
     for item in _agenda(meeting):
         yield from _item(item)
 
@@ -93,59 +90,15 @@ def _agenda(meeting: Meeting) -> QuerySet[AgendaItem]:
     )
 
 
-def _attendance(meeting: Meeting) -> Iterator[Part]:
-    related = "membership__person", "in_place_of__person"
-    recorded = meeting.attendance.select_related(*related).order_by("membership__seat", "pk")
-    present = [each for each in recorded if each.state == Attendance.State.PRESENT]
-    yield Heading("Who came")
-    if present:
-        yield Table(
-            "Members present",
-            ("Member", "Was there"),
-            tuple((_came_as(each), _was_there(each)) for each in present),
-        )
-    if removed := retention.removed_attendance(meeting):
-        yield Paragraph(removed)
-    elif not present:
-        yield Paragraph("Who came is not recorded here.")
-    for state, label in ((Attendance.State.APOLOGIES, "Apologies"), (Attendance.State.ABSENT, "Absent")):
-        if named := [attendance_rules.named(each.membership) for each in recorded if each.state == state]:
-            yield Paragraph("; ".join(named), label)
-
-
-def _was_there(attendance: Attendance) -> str:
-    """From when to when, with every time they left and came back: “In the room, from the start to 2pm; online, from
-    2.30pm to the end”."""
-    said = "; ".join(map(_stretch, attendance_rules.stretches(attendance)))
-    return f"{said[0].upper()}{said[1:]}"
-
-
-def _stretch(stretch: Stretch) -> str:
-    mode = Attendance.Mode.ONLINE if stretch.online else Attendance.Mode.IN_ROOM
-    how = mode.label.lower()
-    if stretch.arrived is None and stretch.left is None:
-        return f"{how}, throughout"
-    return f"{how}, from {_time(stretch.arrived, 'start')} to {_time(stretch.left, 'end')}"
-
-
-def _time(at: time | None, otherwise: str) -> str:
-    return formatting.clock(at) if at else f"the {otherwise}"
-
-
-def _came_as(attendance: Attendance) -> str:
-    name = attendance_rules.named(attendance.membership)
-    return f"{name}, in the place of {attendance.in_place_of.public_name}" if attendance.in_place_of else name
-
-
 def _item(item: AgendaItem) -> Iterator[Part]:
     yield Heading(f"{item.number}. {exempt_information.title(item)}")
     if exempt_information.is_private(item):
         yield Paragraph(exempt_information.sentence(item))
-        yield from paragraphs(item.exclusion_resolution, label="Resolution to exclude the public")
-        yield from paragraphs(item.public_summary, label="Summary")
+        yield from paragraphs(item.exclusion_resolution, label="Exclusion of press and public")
+        yield from paragraphs(item.public_summary, label="Public summary")
     else:
         for each in item.interests.all():
-            yield Paragraph(attendance_rules.declared(each), "Interest")
+            yield Paragraph(attendance_rules.declared(each), "Declaration of interest")
     for decision in item.decisions.all():
         yield from _decision(decision, is_private=exempt_information.covers(decision))
     if not exempt_information.is_private(item) and (to_do := [_action(each) for each in item.actions.all()]):
@@ -157,7 +110,7 @@ def _decision(decision: Decision, *, is_private: bool) -> Iterator[Part]:
     if decision.minute_number:
         label = f"Minute {decision.minute_number}. {label}"
     if decision.is_for_information:
-        yield Paragraph("Noted for information: nothing was decided.")
+        yield Paragraph("Noted for information. No decision was required.")
     if decision.outcome == Outcome.REJECTED:
         label = f"{label}. {decision.heading_of_words}"
     yield from paragraphs(decision.public_wording if is_private else decision.wording, label=label)
@@ -169,7 +122,7 @@ def _decision(decision: Decision, *, is_private: bool) -> Iterator[Part]:
         if sentences:
             yield Paragraph(sentences, who)
     if votes := voting.in_words(decision):
-        yield Paragraph(votes, "How")
+        yield Paragraph(votes, "Voting")
     for condition in decision.conditions.all():
         yield Paragraph(formatting.condition(condition), f"Condition {condition.number}")
 

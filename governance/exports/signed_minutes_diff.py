@@ -17,6 +17,14 @@ from governance.files import storage
 from governance.models import Minutes
 from governance.models.redaction.reader import as_the_public
 
+# Minutes signed under release 1 carry these labels, which are not amendments.
+_FORMER_LABELS = {
+    "When": "Date and time",
+    "Where": "Venue",
+    "The record": "Verification",
+    "Checkpoint of the ledger": "Audit trail checkpoint",
+}
+
 
 def can_be_compared(minutes: Minutes) -> bool:
     """Whether words can be read from what was signed: a scan has none."""
@@ -37,7 +45,12 @@ def _said(word: bytes) -> list[str]:
     """The paragraphs of a Word file and the rows of its tables, without what changes with each print."""
     body = Document(BytesIO(word)).element.body
     lines = (" ".join(line.split()) for line in _lines(body.xpath("w:p | w:tbl | w:sdt/w:sdtContent/w:p")))
-    return [line for line in lines if line and not is_of_the_print(line)]
+    return [line for line in map(_with_current_label, lines) if line and not is_of_the_print(line)]
+
+
+def _with_current_label(line: str) -> str:
+    label, colon, rest = line.partition(": ")
+    return f"{_FORMER_LABELS.get(label, label)}{colon}{rest}"
 
 
 def _lines(blocks: Iterable[BaseOxmlElement]) -> Iterator[str]:

@@ -65,7 +65,7 @@ def document(shelf: Shelf) -> Outline:
     if edition.effective_on:
         parts.append(Paragraph(format_date(edition.effective_on), "In force from"))
     if shelf.text:
-        parts += [PinnedText(shelf.text.html), Paragraph(shelf.text.fingerprint, "Fingerprint of this text")]
+        parts += [PinnedText(shelf.text.html), Paragraph(shelf.text.fingerprint, "Document hash (SHA-256)")]
     else:
         parts.append(Paragraph("The full text is not held on this website."))
         parts += [*paragraphs(edition.excerpt, label="Extract"), *paragraphs(edition.source, label="Source")]

@@ -130,7 +130,13 @@ def board(
 
 def member(body: Body, seat: Seat, name: str, *, voting: bool = True, valid_from: date = LONG_AGO) -> Membership:
     return appointments.seat_member(
-        person=person(name), body=body, seat=seat, voting=voting, valid_from=valid_from, by=BY
+        person=person(name),
+        body=body,
+        seat=seat,
+        voting=voting,
+        public_form=Membership.PublicForm.SEAT,
+        valid_from=valid_from,
+        by=BY,
     )
 
 

@@ -65,6 +65,16 @@ NO_ROUTE_IN_THE_PAPER = (
 )
 LATE_PAPERS = "The young people’s forum needed more time to comment, and the chair agreed to wait."
 
+COUNCIL = "Coventry City Council (demonstration)"
+ORGANISATIONS = {
+    Seat.COUNCILLOR: COUNCIL,
+    Seat.COUNCIL_OFFICER: COUNCIL,
+    Seat.PUBLIC_HEALTH: COUNCIL,
+    Seat.NHS: "Integrated Care Board (demonstration)",
+    Seat.SCHOOL: "Schools Partnership (demonstration)",
+    Seat.VOLUNTARY: "Voluntary Sector Alliance (demonstration)",
+}
+
 # Who sits where: seat, post, and a name that belongs to nobody.
 BOARD_SEATS = (
     (Seat.COUNCIL_OFFICER, "Director of Children’s Services", "Amara Linfield"),
@@ -120,7 +130,7 @@ def _people() -> dict[str, Person]:
         account.email.split("@")[0]: registers.enter(
             row=Person(
                 name=f"{account.first_name} {account.last_name}",
-                organisation="Coventry City Council (demonstration)",
+                organisation=COUNCIL,
                 user=User.objects.get(email=account.email),
             ),
             by=COMMAND,
@@ -227,18 +237,8 @@ def _seat(body: Body, seats: tuple[tuple[Seat, str, str], ...], *, chair: Person
     seat_member = partial(appointments.seat_member, body=body, valid_from=SINCE, by=COMMAND)
     seat_member(person=chair, seat=Seat.COUNCILLOR, public_form=Membership.PublicForm.NAME)
     for seat, post_title, name in seats:
-        seat_member(
-            person=registers.enter(row=Person(name=name), by=COMMAND),
-            seat=seat,
-            post_title=post_title,
-            public_form=_public_form(seat, post_title),
-        )
-
-
-def _public_form(seat: Seat, post_title: str) -> Membership.PublicForm:
-    if seat == Seat.COUNCILLOR:
-        return Membership.PublicForm.NAME
-    return Membership.PublicForm.POST if post_title else Membership.PublicForm.SEAT
+        person = registers.enter(row=Person(name=name, organisation=ORGANISATIONS.get(seat, "")), by=COMMAND)
+        seat_member(person=person, seat=seat, post_title=post_title)
 
 
 def _documents(bodies: dict[str, Body]) -> dict[str, Document]:

@@ -154,7 +154,10 @@ class MembershipForm(forms.Form):
     voting = _voting()
     substitute = _substitute()
     public_form = forms.ChoiceField(
-        choices=Membership.PublicForm, initial=Membership.PublicForm.SEAT, label="Shown to the public as"
+        choices=[("", "Default"), *Membership.PublicForm.choices],
+        required=False,
+        label="Shown to the public as",
+        help_text="By default, minutes give a member’s name and organisation. Parent carers and young people stay anonymous.",
     )
     valid_from = forms.DateField(widget=DayInput(), label="From")
     valid_to = forms.DateField(required=False, widget=DayInput(), label="To", help_text="Empty: until further notice.")

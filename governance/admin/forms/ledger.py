@@ -1,26 +1,33 @@
-"""What is asked of the ledger."""
+"""The audit trail's filter form."""
 
 from collections.abc import Iterable
 from typing import Any
 
 from django import forms
+from django.utils.text import capfirst
 
 from governance.admin.forms.fields import DayInput, offer_choices
+from governance.ledger import registry as ledger_registry
 from governance.models import Person
 
 
 class LedgerFilter(forms.Form):
     """Which entries of the ledger are listed."""
 
-    kind = forms.ChoiceField(required=False, label="Kind of record")
+    kind = forms.ChoiceField(required=False, label="Category")
     record = forms.CharField(required=False, max_length=100, label="Reference", help_text="For example decision:7.")
-    person = forms.ModelChoiceField(Person.objects.all(), required=False, empty_label="Anyone")
+    person = forms.ModelChoiceField(Person.objects.all(), required=False, empty_label="Anyone", label="Changed by")
     since = forms.DateField(required=False, widget=DayInput(), label="From")
     until = forms.DateField(required=False, widget=DayInput(), label="To")
 
     def __init__(self, *args: Any, kinds: Iterable[tuple[str, str]], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        offer_choices(self, "kind", [("", "All"), *kinds])
+        choices = [("", "All"), *kinds]
+        # A saved link may filter by one model instead of a category.
+        for model in ledger_registry.entered():
+            if model._meta.model_name == self.data.get("kind"):
+                choices.append((self.data["kind"], capfirst(str(model._meta.verbose_name))))
+        offer_choices(self, "kind", choices)
 
     def wanted(self) -> dict[str, Any]:
         """What `audit.timeline.entries` takes; what was badly asked is left out."""

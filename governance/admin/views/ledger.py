@@ -25,7 +25,7 @@ def ledger(request: HttpRequest) -> HttpResponse:
     asked = LedgerFilter(request.GET, kinds=timeline.kinds())
     page = Paginator(timeline.entries(**asked.wanted()), A_PAGE).get_page(request.GET.get("p"))
     lines = timeline.sentences(page.object_list)
-    return show(request, "ledger/index", "Ledger", filter=asked, page=page, lines=lines, check=last_check.last())
+    return show(request, "ledger/index", "Audit trail", filter=asked, page=page, lines=lines, check=last_check.last())
 
 
 @screen
@@ -51,9 +51,9 @@ def verify(request: HttpRequest) -> HttpResponse:
     """Checks everything now. Changes nothing, so whoever reads the record may ask for it."""
     check = last_check.keep(integrity.verify())
     if check.report.is_whole:
-        messages.success(request, f"The ledger is whole: {check.report.entries} entries.")
+        messages.success(request, f"Integrity check passed: {check.report.entries} entries checked.")
     else:
-        messages.error(request, f"The ledger does not hold: {len(check.report.problems)} findings.")
+        messages.error(request, f"Integrity check failed. Problems found: {len(check.report.problems)}.")
     return redirect("governance_admin:ledger")
 
 

@@ -224,7 +224,7 @@ def seat_member(
     post_title: str = "",
     voting: bool = True,
     substitute: bool = False,
-    public_form: Membership.PublicForm = Membership.PublicForm.SEAT,
+    public_form: Membership.PublicForm | None = None,
 ) -> Membership:
     """Gives a person a seat on a body, or makes them a substitute for its members."""
     with chain.writing():
@@ -235,13 +235,26 @@ def seat_member(
             post_title=post_title,
             voting=voting,
             substitute=substitute,
-            public_form=public_form,
+            public_form=public_form or default_public_form(person, seat),
             valid_from=valid_from,
             valid_to=valid_to,
         )
         refuse_for(_faults(membership) + refusals_to_keep(by=by, body=body))
         refuse_for(refusals_of_seat(membership) + _seats_themselves(membership, by))
         return chain.keep(membership, action="membership.began", by=by)
+
+
+def default_public_form(person: Person, seat: Seat) -> Membership.PublicForm:
+    """Return how a new member is shown in public papers when the clerk makes no choice.
+
+    Parent carers, young people and anyone whose name is withheld stay anonymous. Other members are named, unless a
+    different choice is stored on their latest seat.
+    """
+    anonymous = (Seat.PARENT_CARER, Seat.YOUNG_PERSON)
+    if seat in anonymous or _withheld(person, Membership.PublicForm.NAME):
+        return Membership.PublicForm.SEAT
+    latest = person.memberships.order_by("pk").last()
+    return Membership.PublicForm(latest.public_form) if latest else Membership.PublicForm.NAME
 
 
 def _seats_themselves(membership: Membership, by: Actor) -> list[str]:

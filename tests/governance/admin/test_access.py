@@ -160,7 +160,7 @@ def test_the_auditor_may_ask_whether_the_ledger_holds(addresses):
 
     response = client.post(addresses[VERIFY], follow=True)
 
-    assert "The ledger is whole" in officers.text(response)
+    assert "Integrity check passed" in officers.text(response)
     assert officers.entries() == before
 
 

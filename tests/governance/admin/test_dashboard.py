@@ -103,12 +103,12 @@ def test_a_page_that_differs_from_what_was_adopted_is_on_the_desk_after_a_check(
     edition = approval_rounds.adopt(cast, approval_rounds.draft(cast))
     type(edition.page.specific).objects.filter(pk=edition.page_id).update(summary="Slipped in.")
     clerk = officers.signed_in(cast.clerk)
-    assert "has not been checked yet" in officers.text(clerk.get(reverse("governance_admin:desk")))
+    assert "No integrity check has been run yet" in officers.text(clerk.get(reverse("governance_admin:desk")))
 
     clerk.post(reverse("governance_admin:ledger-verify"))
 
     shown = officers.text(clerk.get(reverse("governance_admin:desk")))
-    assert "is not the text that was adopted for Strategy 2026" in shown
+    assert "differs from the adopted version of Strategy 2026" in shown
     assert "entries hold" in shown
 
 

@@ -7,6 +7,7 @@ import pytest
 from django.utils import timezone
 
 from governance.audit import timeline
+from governance.audit.event_text import EVENT_TEXT
 from governance.bodies.actions import registers
 from governance.data_protection.actions import erase, rectify
 from governance.documents.actions import snapshots
@@ -38,7 +39,7 @@ def test_every_deed_that_is_entered_has_its_sentence():
     entered = set(re.findall(r'action="([^"{]+)"', source)) - {"append"}
 
     assert len(entered) > 25
-    assert entered - set(timeline.DEEDS) == set()
+    assert entered - set(EVENT_TEXT) == set()
 
 
 @pytest.mark.slow
@@ -47,14 +48,16 @@ def test_every_line_of_a_whole_passage_reads_as_a_sentence(edition):
 
     assert len(lines) == LedgerEntry.objects.count()
     assert not [
-        line.sentence for line in lines if "{" in line.sentence or "gone" in line.sentence or "did “" in line.sentence
+        line.sentence
+        for line in lines
+        if "{" in line.sentence or "a deleted record" in line.sentence or "recorded “" in line.sentence
     ]
 
 
 def test_an_edition_is_told_from_its_beginning_to_its_end(edition):
     told = [line.sentence for line in timeline.of_edition(edition) if line.seq]
 
-    assert told[0] == "SEND Board Lead officer began the edition Strategy 2026."
+    assert told[0] == "SEND Board Lead officer created the edition Strategy 2026."
     assert told[-1] == "Health and Wellbeing Board Chair brought Strategy 2026 into force."
 
 
@@ -64,14 +67,14 @@ def test_a_name_that_was_erased_is_told_no_more(edition):
     registers.enter(row=person, by=making.BY)
 
     entered = [line for line in timeline.of_edition(edition) if line.seq]
-    assert entered[0].sentence.startswith("Someone whose name is no longer held began")
+    assert entered[0].sentence.startswith("A former user created")
 
 
 @pytest.mark.parametrize(
     ("actor", "named"),
     [
-        (actors.System("accounts"), "The site itself "),
-        (actors.Migration("governance.0003"), "An update of the program (governance.0003) "),
+        (actors.System("accounts"), "The system "),
+        (actors.Migration("governance.0003"), "A software upgrade (governance.0003) "),
     ],
 )
 def test_what_a_program_did_is_not_told_as_of_somebody_whose_name_was_erased(db, actor, named):
@@ -90,7 +93,7 @@ def test_who_wrote_on_the_draft_stands_between_the_entries(edition):
     told = timeline.of_edition(edition)
 
     assert [line.at for line in told] == sorted(line.at for line in told)
-    assert any("on the draft’s page" in line.sentence for line in told if not line.seq)
+    assert any("the draft" in line.sentence for line in told if not line.seq)
 
 
 def test_attendance_that_changes_says_from_how_many_to_how_many_and_whose_seat(send):
@@ -106,7 +109,7 @@ def test_attendance_that_changes_says_from_how_many_to_how_many_and_whose_seat(s
 
     told = timeline.of_meeting(meeting)[-1]
     assert told.sentence.endswith("Attendance changed from 2 to 1: the NHS representative left.")
-    assert [each.sentence for each in told.changes] == [f"left: from “nothing” to “{soon.isoformat()}”"]
+    assert [each.sentence for each in told.changes] == [f"left: from “blank” to “{soon.isoformat()}”"]
 
 
 def test_a_meeting_is_told_with_what_it_asked_for_and_the_notes_beside_it(send, protection):
@@ -116,7 +119,7 @@ def test_a_meeting_is_told_with_what_it_asked_for_and_the_notes_beside_it(send, 
 
     told = " ".join(line.sentence for line in timeline.of_meeting(item.meeting))
 
-    assert "noted what is to be done for the SEND Board: Ask the schools." in told
+    assert "added an action for the SEND Board: Ask the schools." in told
     assert "added a note" in told
 
 
@@ -141,7 +144,7 @@ def test_what_stands_in_the_ledger_by_digests_only_is_told_from_its_history(db):
 
     entered, changed = timeline.of_record(person)
 
-    assert "entered Asha Carer" in entered.sentence
+    assert "added Asha Carer" in entered.sentence
     assert [each.sentence for each in changed.changes] == ["name: from “Asha Nurse” to “Asha Carer”"]
 
 
@@ -165,7 +168,7 @@ def test_a_pin_says_what_changed_in_the_text_since_the_pin_before_it(send):
 
     assert told[f"pin:{first.pk}"].changes == ()
     (changed,) = told[f"pin:{second.pk}"].changes
-    assert changed.sentence == "the text: from “Every child is heard.” to “Every child is heard and asked.”"
+    assert changed.sentence == "text: from “Every child is heard.” to “Every child is heard and asked.”"
 
 
 @pytest.mark.django_db
@@ -176,7 +179,7 @@ def test_an_entry_of_the_forward_plan_is_told_by_its_title():
     )
 
     assert [line.sentence for line in timeline.of_record(planned)] == [
-        f"{executive.clerk} entered in the forward plan: The lease."
+        f"{executive.clerk} added an entry to the forward plan: The lease."
     ]
 
 
@@ -188,4 +191,34 @@ def test_an_erasure_is_told_in_the_history_of_what_lost_words(send, monitoring, 
 
     erase.agree_erasure(request=request, by=monitoring)
 
-    assert f"{monitoring} erased words of [erased]." in [line.sentence for line in timeline.of_record(file)]
+    assert f"{monitoring} erased text from [erased]." in [line.sentence for line in timeline.of_record(file)]
+
+
+def test_consecutive_draft_saves_are_folded_into_one_line(send):
+    edition = making.draft(send, "Every child is heard.", slug="2030")
+    snapshots.pin_edition(edition=edition, by=making.BY)
+    page = edition.page.specific
+    for _ in range(3):
+        page.save_revision(user=send.lead.user, log_action=True)
+    snapshots.pin_edition(edition=edition, by=making.BY)
+    page.save_revision(user=send.lead.user, log_action=True)
+
+    *_, folded, locked, single = (line.sentence for line in timeline.of_edition(edition))
+
+    assert "saved the draft 3 times since" in folded
+    assert "locked a version" in locked
+    assert single.endswith("saved the draft.")
+
+
+def test_every_ledgered_model_is_in_exactly_one_filter_category():
+    categorised = [name for category in CATEGORIES.values() for name in category.model_names]
+
+    assert sorted(categorised) == sorted(model._meta.model_name for model in ledger_registry.entered())
+
+
+def test_entries_are_filtered_by_category_or_by_one_model(edition):
+    def models(kind):
+        return {entry.subject.partition(":")[0] for entry in timeline.entries(kind=kind)}
+
+    assert {"decision", "confirmation"} <= models("decisions") <= set(CATEGORIES["decisions"].model_names)
+    assert models("decision") == {"decision"}

@@ -242,7 +242,7 @@ def test_an_erasure_that_nobody_entered_is_found(decision):
     problems = integrity.verify().problems
 
     assert any("erasure:" in each and "not in the ledger" in each for each in problems)
-    assert any(f"decision:{decision.pk} is not what entry" in each for each in problems)
+    assert any(f"decision:{decision.pk} does not match entry" in each for each in problems)
 
 
 def test_the_bytes_of_a_file_are_deleted(monitoring, protection, send, django_capture_on_commit_callbacks):

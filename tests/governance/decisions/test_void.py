@@ -153,7 +153,7 @@ def test_everyone_reads_that_nobody_decided_it(client, send, submission):
     assert "entered_by_mistake" in client.get("/decisions.csv").content.decode()
     assert not list(decision_search.documents_of([f"decision:{decision.pk}", f"decision:{mistake.pk}"]))
     (line,) = timeline.sentences(timeline.entries(subject=f"decision:{mistake.pk}"))
-    assert "noted that nobody decided this" in line.sentence
+    assert "voided a decision recorded in error" in line.sentence
 
 
 def test_its_text_and_files_are_read_by_nobody_outside_any_more(client, send, submission):

@@ -163,4 +163,4 @@ def test_what_a_body_asks_for_is_in_the_ledger(cast, edition, equality):
     assert (entry.action, entry.actor) == ("implicationtype.asked_for", f"person:{cast.clerk.pk}")
     assert integrity.verify().is_whole
     told = timeline.sentences([entry])[0].sentence
-    assert "asked the papers of the SEND Board to set out what they mean for: Equality" in told
+    assert "set a required implication for reports to the SEND Board: Equality" in told

@@ -285,13 +285,13 @@ def test_the_answer_to_scrutiny_is_still_on_the_action_sheet_when_the_board_has_
     action_items.close_action(action=asked, at_meeting=making.item(scrutiny).meeting, **closing)
 
     sheet = said(export_registry.KINDS["actions"].outline(asked_at.meeting))
-    assert f"Done. Noted. Answered on {date_format(today, 'j F Y')}: They are published from May." in sheet
+    assert f"Done. Noted. Response of {date_format(today, 'j F Y')}: They are published from May." in sheet
 
 
 def test_a_condition_is_a_sentence_however_it_was_typed():
     typed = (Condition(text=text, owner_title="Head of Finance") for text in ("Finance agrees", "Finance agrees. "))
 
-    assert [in_words(each) for each in typed] == ["Finance agrees. Head of Finance."] * 2
+    assert [in_words(each) for each in typed] == ["Finance agrees. Owner: Head of Finance."] * 2
     assert in_words(Condition(text="Finance agrees.")) == "Finance agrees."
 
 
@@ -300,7 +300,7 @@ def test_the_notice_names_the_conditions_of_an_approval(send, item):
 
     notice = said(export_registry.KINDS["notice"].outline(item.meeting))
 
-    assert "That the finance officer agrees to the costs. Director of Education. By " in notice
+    assert "That the finance officer agrees to the costs. Owner: Director of Education. Due by " in notice
 
 
 def test_the_agenda_of_a_cancelled_meeting_says_so_and_when_its_items_are_taken(send, submission):
@@ -310,7 +310,9 @@ def test_the_agenda_of_a_cancelled_meeting_says_so_and_when_its_items_are_taken(
 
     standing = export_registry.KINDS["pack"].outline(meeting).standing
 
-    assert standing.startswith("Cancelled: nothing is decided at this meeting. Its items are taken on ")
+    assert standing.startswith(
+        "Cancelled: no business will be conducted at this meeting. Its business will be considered on "
+    )
 
 
 @pytest.mark.parametrize("form", ["pdf", "docx"])

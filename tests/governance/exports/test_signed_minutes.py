@@ -62,6 +62,16 @@ def test_minutes_amended_in_word_are_compared_with_the_text_that_stands(cast, cl
     assert b"".join(opened.streaming_content) == data
 
 
+def test_release_1_labels_in_signed_minutes_are_not_reported_as_amendments(cast, clerk, minutes):
+    word = Document(BytesIO(amended_in_word(clerk, minutes)))
+    next(each for each in word.paragraphs if each.text.startswith("Date and time")).runs[0].text = "When: "
+    file = BytesIO()
+    word.save(file)
+    sign(cast, minutes, file.getvalue())
+
+    assert b"2 paragraphs differ." in clerk.get(reverse("governance_admin:minutes-signed", args=[minutes.pk])).content
+
+
 def test_a_signed_file_that_is_gone_from_the_store_is_not_found(cast, clerk, minutes):
     data = amended_in_word(clerk, minutes)
     sign(cast, minutes, data)

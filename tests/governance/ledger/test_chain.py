@@ -156,9 +156,7 @@ class TestHistories:
     def test_a_history_that_ends_with_something_else_is_named(self, send, edition):
         past_the_guards("governance_historicaledition", "UPDATE governance_historicaledition SET title = 'Other'")
 
-        assert self.problems() == (
-            f"edition:{edition.pk}: the newest line of its history is not what is recorded in the ledger: title."
-        )
+        assert self.problems() == (f"edition:{edition.pk}: its latest history entry does not match the ledger: title.")
 
     def test_a_history_whose_last_line_was_taken_out_is_named(self, send, edition, submission):
         past_the_guards(
@@ -167,12 +165,12 @@ class TestHistories:
             " (SELECT max(history_id) FROM governance_historicaledition)",
         )
 
-        assert "the newest line of its history is not what is recorded in the ledger: state." in self.problems()
+        assert "its latest history entry does not match the ledger: state." in self.problems()
 
     def test_a_lost_history_is_named(self, send, edition):
         past_the_guards("governance_historicaledition", "DELETE FROM governance_historicaledition")
 
-        assert self.problems() == f"edition:{edition.pk} has lost its history."
+        assert self.problems() == f"edition:{edition.pk} is missing its history."
 
 
 def test_a_life_of_an_edition_is_whole(in_force):
@@ -184,7 +182,7 @@ def test_a_life_of_an_edition_is_whole(in_force):
 
 
 PAST_THE_LEDGER = [
-    ("governance_decision", "UPDATE governance_decision SET wording = 'No.'", "decision:{pk} is not what entry"),
+    ("governance_decision", "UPDATE governance_decision SET wording = 'No.'", "decision:{pk} does not match entry"),
     ("governance_decision", "UPDATE governance_decision SET outcome = 'rejected'", ": outcome."),
     (
         "governance_confirmation",
@@ -195,7 +193,7 @@ PAST_THE_LEDGER = [
     (
         "governance_pin",
         "UPDATE governance_pin SET html = '<p>Other</p>'",
-        "does not have the fingerprint of its text",
+        "does not match its hash",
     ),
     ("governance_pin", 'UPDATE governance_pin SET content = \'{"title":"Other"}\'', ": content."),
     ("governance_pinauthor", "DELETE FROM governance_pinauthor", "pinauthor:"),
@@ -215,7 +213,7 @@ PAST_THE_LEDGER = [
     (
         "governance_ledgerpayload",
         "DELETE FROM governance_ledgerpayload WHERE entry_id = 3",
-        "has lost what it recorded",
+        "is missing its recorded data",
     ),
 ]
 
@@ -321,7 +319,7 @@ def test_a_changed_pinned_file_is_named(send, submission):
     storage.path(sha256).write_bytes(b"another plan")
 
     assert integrity.verify().problems == (
-        f"pinnedfile:{file.pk} (plan.txt): the file is missing or its bytes were changed.",
+        f"pinnedfile:{file.pk} (plan.txt): the file is missing or has been altered.",
     )
     storage.path(sha256).unlink()
 
@@ -425,7 +423,7 @@ class TestCommand:
         assert whole.report == integrity.Report(LedgerEntry.objects.count(), chain.head().hash, (), ())
         assert f"all {whole.report.entries} entries hold" in whole.sentence
         assert broken.at > whole.at
-        assert "the record does not hold" in broken.sentence
+        assert "the integrity check failed" in broken.sentence
         file = settings.DATA_DIR / "checkpoints" / "last-check.json"
         assert stat.S_IMODE(file.stat().st_mode) == 0o600
 

@@ -106,7 +106,7 @@ def test_what_is_off_its_route_is_said_to_be_withdrawn_on_the_agenda_that_is_out
         advance.close_passage(passage=submission.passage, by=send.clerk, why="Rescinded by the body before.")
 
     assert "not before this meeting any more" in text_at(client, f"/meetings/{ahead.pk}/")
-    assert "not before this meeting any more" in text_at(client, f"/meetings/{ahead.pk}/agenda/")
+    assert "This item has been withdrawn" in text_at(client, f"/meetings/{ahead.pk}/agenda/")
     paper = text_at(client, f"/meetings/{ahead.pk}/papers/1/")
     assert "Withdrawn" in paper
     assert "Draft for decision" not in paper

@@ -107,7 +107,8 @@ def test_a_stage_taken_off_is_asked_no_more_and_what_is_under_way_keeps_its_rout
     making.decide(send, submission.passage.edition)
     assert making.waiting(submission.passage.edition).body == wellbeing.body
     told = timeline.of_record(stage)[-1]
-    assert (told.why, told.sentence.partition(" took")[2][:21]) == ("It only hears of it.", " a body off its route")
+    assert told.why == "It only hears of it."
+    assert "removed a stage from an approval route" in told.sentence
     assert integrity.verify().is_whole
 
 

@@ -1,0 +1,119 @@
+"""Describe ledger entries in sentences. Names are looked up when read, so an erased name is not shown."""
+
+import json
+from collections import defaultdict
+from collections.abc import Iterable
+from datetime import datetime
+from typing import Any
+
+from django.db.models import Model, Q
+
+from governance.audit.event_text import EVENT_TEXT
+from governance.audit.field_changes import Changed, Line, Names, between
+from governance.ledger import registry as ledger_registry
+from governance.models import Appointment, Attendance, LedgerEntry, Membership, Person
+from governance.models.redaction.columns import ERASED
+from governance.models.redaction.reader import keeps_back
+
+
+def sentences(found: Iterable[LedgerEntry]) -> list[Line]:
+    """Return a timeline line for each entry, in the order given."""
+    listed = list(found)
+    rows, people, payloads = _rows(listed), actor_names(listed), _payloads(listed)
+    changed = _changes(listed)
+    return [
+        Line(
+            seq=entry.seq,
+            at=datetime.fromisoformat(entry.at),
+            sentence=_sentence(entry, rows.get(entry.subject), people, payloads.get(entry.seq, {})),
+            why=payloads.get(entry.seq, {}).get("why", "") or keeps_back(entry.subject),
+            subject=entry.subject,
+            changes=changed.get(entry.seq, ()),
+        )
+        for entry in listed
+    ]
+
+
+def _changes(listed: list[LedgerEntry]) -> dict[int, tuple[Changed, ...]]:
+    """Return the fields that each entry changed, keyed by entry number."""
+    subjects = {entry.subject for entry in listed}
+    entered = LedgerEntry.objects.filter(subject__in=subjects, payload__isnull=False)
+    wanted, models = (
+        {entry.seq for entry in listed},
+        {str(each._meta.model_name): each for each in ledger_registry.entered()},
+    )
+    last: dict[str, dict[str, Any]] = {}
+    pairs = {}
+    for seq, subject, text in entered.order_by("seq").values_list("seq", "subject", "payload__canonical"):
+        row, model = json.loads(text).get("row"), models.get(subject.partition(":")[0])
+        if row and model and not keeps_back(subject, text):
+            if seq in wanted and subject in last:
+                pairs[seq] = (model, last[subject], row)
+            last[subject] = row
+    names = Names((model, row) for model, before, after in pairs.values() for row in (before, after))
+    return {seq: between(model, before, after, names) for seq, (model, before, after) in pairs.items()}
+
+
+def _sentence(entry: LedgerEntry, row: Model | None, people: dict[str, str], payload: dict[str, Any]) -> str:
+    text = EVENT_TEXT.get(entry.action, f"recorded “{entry.action}” for {{what}}")
+    return f"{people[entry.actor]} {text.format_map(_placeholders(row, payload))}."
+
+
+def _placeholders(row: Model | None, payload: dict[str, Any]) -> dict[str, Any]:
+    """Return the values for an event's placeholders, with a fallback for a row that has been deleted."""
+    words: dict[str, Any] = defaultdict(lambda: "a deleted record")
+    if row is None:
+        return words
+    words["what"] = getattr(row, "decision", None) or row
+    for name in ("meeting", "body", "number"):
+        if hasattr(row, name):
+            words[name] = getattr(row, f"{name}_name", getattr(row, name))
+    if isinstance(row, Attendance):
+        words["member"] = row.membership
+        words["state"] = Attendance.State(payload.get("row", {}).get("state", row.state)).label.lower()
+    if isinstance(row, Appointment | Membership):
+        words["body"] = row.body
+    return words
+
+
+def _rows(listed: list[LedgerEntry]) -> dict[str, Model]:
+    """Return the entries' subjects, with one query for each model."""
+    wanted: dict[str, set[int]] = defaultdict(set)
+    for entry in listed:
+        name, _, pk = entry.subject.partition(":")
+        if pk.isdecimal():
+            wanted[name].add(int(pk))
+    models = {str(model._meta.model_name): model for model in ledger_registry.entered()}
+    return {
+        f"{name}:{row.pk}": row
+        for name, pks in wanted.items()
+        if name in models
+        for row in models[name]._base_manager.filter(pk__in=pks).select_related()
+    }
+
+
+def actor_names(listed: list[LedgerEntry]) -> dict[str, str]:
+    """Return each actor's display name, keyed by their ledger reference."""
+    actors = {entry.actor for entry in listed}
+    pks = [int(pk) for kind, _, pk in (actor.partition(":") for actor in actors) if kind == "person" and pk.isdecimal()]
+    names = {f"person:{person.pk}": person.name for person in Person.objects.filter(pk__in=pks).exclude(name=ERASED)}
+    return {actor: names.get(actor) or _unnamed(actor) for actor in actors}
+
+
+def _unnamed(actor: str) -> str:
+    """Return a label for a command, a migration, the system or a person whose name was erased."""
+    match actor.partition(":"):
+        case "command", _, name:
+            return f"The command “{name}”"
+        case "migration", _, name:
+            return f"A software upgrade ({name})"
+        case "system", _, _:
+            return "The system"
+    return "A former user"
+
+
+def _payloads(listed: list[LedgerEntry]) -> dict[int, dict[str, Any]]:
+    """Return the payloads that the reader may see, keyed by entry number."""
+    related = LedgerEntry.objects.filter(Q(seq__in=[entry.seq for entry in listed]), payload__isnull=False)
+    found = related.values_list("seq", "subject", "payload__canonical")
+    return {seq: json.loads(text) for seq, subject, text in found if not keeps_back(subject, text)}

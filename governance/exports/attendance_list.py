@@ -1,0 +1,91 @@
+"""The attendance section of the minutes."""
+
+from collections.abc import Iterator
+
+from governance.data_protection import retention
+from governance.exports import formatting
+from governance.exports.outline import Heading, Paragraph, Part, Table
+from governance.models import Appointment, Attendance, Interest, Meeting, Membership, Post
+from governance.models.redaction.columns import ERASED
+from governance.rules import attendance as attendance_rules
+from governance.rules import exempt_information
+
+# In order of precedence.
+ROLES = {Post.CHAIR: "Chair", Post.VICE_CHAIR: "Vice-Chair"}
+
+
+def build_attendance(meeting: Meeting) -> Iterator[Part]:
+    """Yield the members present, with the chair first, then the apologies and absences."""
+    roles = _roles(meeting)
+    rank = {person: position for position, person in enumerate(roles)}
+    rows = meeting.attendance.select_related("membership__person", "in_place_of__person")
+    recorded = sorted(
+        rows.order_by("membership__seat", "pk"), key=lambda each: rank.get(each.membership.person_id, len(rank))
+    )
+    present = [each for each in recorded if each.state == Attendance.State.PRESENT]
+    yield Heading("Attendance")
+    if present:
+        withdrawals = _withdrawals(meeting)
+        table = ((_attendee(each, roles), _presence(each, withdrawals.get(each.membership_id, []))) for each in present)
+        yield Table("Present", ("Member", "Attendance"), tuple(table))
+    if removed := retention.removed_attendance(meeting):
+        yield Paragraph(removed)
+    elif not present:
+        yield Paragraph("Attendance was not recorded.")
+    for state, label in ((Attendance.State.APOLOGIES, "Apologies"), (Attendance.State.ABSENT, "Absent")):
+        if names := [_member(each.membership, roles) for each in recorded if each.state == state]:
+            yield Paragraph("; ".join(names), label)
+
+
+def _roles(meeting: Meeting) -> dict[int, str]:
+    """Return the chairs and vice-chairs on the day of the meeting, chairs first, keyed by person ID."""
+    appointments = Appointment.objects.on(attendance_rules.day_of(meeting)).filter(body=meeting.body_id, post__in=ROLES)
+    roles: dict[int, str] = {}
+    for person, post in appointments.order_by("post", "pk").values_list("person", "post"):
+        roles.setdefault(person, ROLES[post])
+    return roles
+
+
+def _is_named(membership: Membership) -> bool:
+    return membership.public_form == Membership.PublicForm.NAME and membership.public_name != membership.seat_alone
+
+
+def _member(membership: Membership, roles: dict[int, str]) -> str:
+    """Return, for example, “Asha Patel (Chair), Director of Education, Anytown Council”."""
+    role = roles.get(membership.person_id)
+    name = attendance_rules.named(membership) + (f" ({role})" if role else "")
+    details = (membership.post_title, membership.person.organisation) if _is_named(membership) else ()
+    return ", ".join([name, *(each for each in details if each and ERASED not in each)])
+
+
+def _attendee(attendance: Attendance, roles: dict[int, str]) -> str:
+    member = _member(attendance.membership, roles)
+    return f"{member} (substitute for {attendance.in_place_of.public_name})" if attendance.in_place_of else member
+
+
+def _withdrawals(meeting: Meeting) -> dict[int, list[int]]:
+    """Return the public items for which each named member left the room, keyed by membership ID.
+
+    The minute of an item does not say which unnamed member declared an interest, so this list must not either.
+    """
+    interests = Interest.objects.standing().filter(agenda_item__in=meeting.agenda, left_room=True)
+    numbers: dict[int, list[int]] = {}
+    for each in interests.select_related("membership__person", "agenda_item").order_by("agenda_item__number"):
+        if _is_named(each.membership) and not exempt_information.is_private(each.agenda_item):
+            numbers.setdefault(each.membership_id, []).append(each.agenda_item.number)
+    return numbers
+
+
+def _presence(attendance: Attendance, left_for_items: list[int]) -> str:
+    """Return, for example, “In person, until 2pm; online, from 2.30pm”.
+
+    It never says "throughout", because a member may have left for an interest that is not attributed to them.
+    """
+    periods = [
+        ("online" if period.online else "in person")
+        + (f", from {formatting.clock(period.arrived)}" if period.arrived else "")
+        + (f", until {formatting.clock(period.left)}" if period.left else "")
+        for period in attendance_rules.stretches(attendance)
+    ]
+    withdrawals = [f"left the room for item {number}" for number in dict.fromkeys(left_for_items)]
+    return "; ".join(periods + withdrawals).capitalize()
