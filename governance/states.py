@@ -8,7 +8,7 @@ from django.db.models import TextChoices
 
 class EditionState(TextChoices):
     DRAFTING = "drafting", "Drafting"
-    IN_GOVERNANCE = "in_governance", "In governance"
+    IN_GOVERNANCE = "in_governance", "Awaiting approval"
     ADOPTED = "adopted", "Adopted"
     IN_FORCE = "in_force", "In force"
     SUPERSEDED = "superseded", "Superseded"
@@ -33,7 +33,7 @@ class MeetingState(TextChoices):
     INQUORATE = "inquorate", "Inquorate"
     POSTPONED = "postponed", "Postponed"
     CANCELLED = "cancelled", "Cancelled"
-    REPORTED = "reported", "Known from a paper"
+    REPORTED = "reported", "Historical record"
 
 
 class Outcome(TextChoices):
@@ -179,7 +179,7 @@ CALLED_OFF = frozenset({MeetingState.CANCELLED, MeetingState.POSTPONED, MeetingS
 
 class ItemState(TextChoices):
     LISTED = "listed", "On the agenda"
-    TAKEN_OFF = "taken_off", "Taken off the agenda"
+    TAKEN_OFF = "taken_off", "Removed from the agenda"
 
 
 # Until the agenda is out; afterwards a body records that an item is withdrawn.

@@ -27,7 +27,12 @@ class Person(Ledgered):
     name = models.CharField(max_length=200)
     organisation = models.CharField(max_length=200, blank=True)
     user = models.OneToOneField(
-        settings.AUTH_USER_MODEL, null=True, blank=True, on_delete=models.SET_NULL, related_name="person"
+        settings.AUTH_USER_MODEL,
+        null=True,
+        blank=True,
+        on_delete=models.SET_NULL,
+        related_name="person",
+        verbose_name="user account",
     )
     # Keys the digests of the words above in the ledger; anew with each change, so that they are erased with the words.
     salt = models.CharField(max_length=32, default=new_salt, editable=False)
@@ -51,8 +56,8 @@ class DatedQuerySet(GovernedQuerySet):
 class Dated(Ledgered):
     """Something true from one day to another, both included; no end is "until further notice"."""
 
-    valid_from = models.DateField("from")
-    valid_to = models.DateField("to", null=True, blank=True)
+    valid_from = models.DateField("start date")
+    valid_to = models.DateField("end date", null=True, blank=True)
 
     objects = DatedQuerySet.as_manager()  # type: ignore[misc]  # django-stubs forbids what Django allows
 
@@ -61,7 +66,7 @@ class Dated(Ledgered):
 
     def clean(self) -> None:
         if self.valid_from and self.valid_to and self.valid_to < self.valid_from:
-            raise ValidationError({"valid_to": "This must be the same day as “from”, or later."})
+            raise ValidationError({"valid_to": "The end date must be on or after the start date."})
 
 
 class LegalKind(models.TextChoices):
@@ -79,8 +84,8 @@ class Body(Ledgered):
     """A board, committee or workshop."""
 
     class OfficialRecord(models.TextChoices):
-        HERE = "here", "Here"
-        ELSEWHERE = "elsewhere", "Elsewhere"
+        HERE = "here", "In Signpost"
+        ELSEWHERE = "elsewhere", "In another system, such as Modern.gov"
 
     name = models.CharField(max_length=200, unique=True)
     slug = models.SlugField(max_length=100, unique=True)
@@ -88,13 +93,15 @@ class Body(Ledgered):
         max_length=10,
         choices=OfficialRecord,
         default=OfficialRecord.HERE,
-        help_text="Where the signed minutes are kept.",
+        help_text="Where the signed minutes are held.",
     )
-    official_record_url = models.URLField("address of the official record", blank=True)
+    official_record_url = models.URLField("official record URL", blank=True)
     # The committee's number (CId) in Modern.gov, when its official record is there.
-    modern_gov_id = models.PositiveIntegerField(null=True, blank=True)
-    about = models.TextField(blank=True, help_text="What it does, in a sentence anyone can read.")
-    how_to_attend = models.TextField(blank=True, help_text="How the public may attend, ask or get another format.")
+    modern_gov_id = models.PositiveIntegerField("Modern.gov committee ID", null=True, blank=True)
+    about = models.TextField("description", blank=True, help_text="One sentence, shown to the public.")
+    how_to_attend = models.TextField(
+        blank=True, help_text="How the public can attend, ask a question or request another format."
+    )
     # What it was called before, the first name first: each {"name": "SEND Board", "until": "2026-06-11"}, that day included.
     former_names = models.JSONField(default=list, blank=True, editable=False)
 
@@ -122,28 +129,26 @@ class Terms(Dated):
     """What a body is and how many make a quorum, as its terms of reference say for a time."""
 
     class Quorum(models.TextChoices):
-        RULE = "rule", "As below"
-        NONE = "none", "No quorum rule in its terms"
+        RULE = "rule", "Minimum number of members"
+        NONE = "none", "None in the terms of reference"
         NOT_RECORDED = "not_recorded", "Not recorded"
 
     class Deciding(models.TextChoices):
-        VOTES = "votes", "By votes"
+        VOTES = "votes", "By vote"
         CONSENSUS = "consensus", "By consensus"
         NOT_RECORDED = "not_recorded", "Not recorded"
 
     class Confirming(models.TextChoices):
-        CHAIR = "chair", "The chair signs in"
-        LINK = "link", "The chair confirms by a link for one use"
+        CHAIR = "chair", "The chair signs in to confirm"
+        LINK = "link", "The chair confirms using a one-time link"
         SHEET = "sheet", "A second officer confirms against the signed sheet"
 
     body = models.ForeignKey(Body, on_delete=models.PROTECT, related_name="terms")
-    legal_kind = models.CharField(max_length=20, choices=LegalKind)
+    legal_kind = models.CharField("type of body", max_length=20, choices=LegalKind)
     quorum = models.CharField(max_length=15, choices=Quorum, default=Quorum.NOT_RECORDED)
     # For example: at least 7, among them at least 1 councillor (governance/rules/quorum.py has the form).
     quorum_rule = models.JSONField(default=dict, blank=True)
-    clause = models.CharField(
-        max_length=200, blank=True, help_text="Where the terms say so, for example “paragraph 6”."
-    )
+    clause = models.CharField(max_length=200, blank=True, help_text="The relevant clause, for example “paragraph 6”.")
     edition = models.ForeignKey(
         "governance.Edition",
         null=True,
@@ -152,25 +157,33 @@ class Terms(Dated):
         related_name="+",
         help_text="The terms of reference themselves, when they are held here.",
     )
-    deciding = models.CharField("decides", max_length=15, choices=Deciding, default=Deciding.NOT_RECORDED)
-    casting_vote = models.BooleanField(default=False, help_text="When votes are equal, the chair has a second one.")
+    deciding = models.CharField("decision method", max_length=15, choices=Deciding, default=Deciding.NOT_RECORDED)
+    casting_vote = models.BooleanField(default=False, help_text="The chair has a casting vote if there is a tie.")
     substitutes = models.BooleanField(default=False, help_text="A member may send a substitute.")
-    confirming = models.CharField(
-        "decisions are confirmed", max_length=10, choices=Confirming, default=Confirming.CHAIR
-    )
+    confirming = models.CharField("sign-off method", max_length=10, choices=Confirming, default=Confirming.CHAIR)
     papers_days = models.PositiveSmallIntegerField(
-        default=5, help_text="Clear days between the papers and the meeting (Local Government Act 1972, section 100B)."
+        "notice period for papers",
+        default=5,
+        help_text="Clear days between the papers and the meeting (Local Government Act 1972, section 100B).",
     )
     # Empty: its decisions cannot be called in.
     call_in_days = models.PositiveSmallIntegerField(
-        null=True, blank=True, help_text="Working days after publication in which a decision may be called in."
+        "call-in period",
+        null=True,
+        blank=True,
+        help_text="Working days after publication in which a decision may be called in.",
     )
-    call_in_until = models.TimeField(null=True, blank=True, help_text="The hour at which the last of these days ends.")
-    call_in_members = models.PositiveSmallIntegerField(default=3, help_text="How many members must sign a call-in.")
+    call_in_until = models.TimeField(
+        "call-in deadline", null=True, blank=True, help_text="The time on the last day of the call-in period."
+    )
+    call_in_members = models.PositiveSmallIntegerField(
+        "signatures needed for a call-in", default=3, help_text="How many members must sign a call-in."
+    )
 
     history = HistoricalRecords(history_user_id_field=models.IntegerField(null=True))
 
     class Meta:
+        verbose_name = "terms of reference"
         ordering = ["body", "valid_from"]
         verbose_name_plural = "terms of reference"
         constraints = [
@@ -252,16 +265,19 @@ class Membership(Dated):
 
     class PublicForm(models.TextChoices):
         NAME = "name", "Name"
-        POST = "post", "Post"
+        POST = "post", "Job title"
         SEAT = "seat", "Seat"
 
     person = models.ForeignKey(Person, on_delete=models.PROTECT, related_name="memberships")
     body = models.ForeignKey(Body, on_delete=models.PROTECT, related_name="memberships")
     seat = models.CharField(max_length=20, choices=Seat)
-    post_title = models.CharField(max_length=200, blank=True, help_text="For example “Director of Education”.")
+    post_title = models.CharField(
+        "job title", max_length=200, blank=True, help_text="For example “Director of Education”."
+    )
     voting = models.BooleanField(default=True)
     substitute = models.BooleanField(
-        default=False, help_text="A substitute counts and votes only in the place of a member who is not there."
+        default=False,
+        help_text="A substitute votes and counts towards the quorum only when standing in for an absent member.",
     )
     public_form = models.CharField("shown to the public as", max_length=5, choices=PublicForm, default=PublicForm.SEAT)
 

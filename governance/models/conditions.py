@@ -18,19 +18,23 @@ class Condition(Ledgered):
 
     class Discharging(models.TextChoices):
         BODY = "body", "The body"
-        CHAIR = "chair", "Its chair"
+        CHAIR = "chair", "The chair"
         OFFICER = "officer", "A named officer"
 
     decision = models.ForeignKey(Decision, on_delete=models.PROTECT, related_name="conditions")
     number = models.PositiveSmallIntegerField()
     text = models.TextField()
     owner = models.ForeignKey(Person, null=True, blank=True, on_delete=models.PROTECT, related_name="+")
-    owner_title = models.CharField(max_length=200, blank=True, help_text="The owner’s post, as the public reads it.")
-    due_on = models.DateField(null=True, blank=True)
-    suspensive = models.BooleanField(default=False, help_text="The edition waits until this is met.")
+    owner_title = models.CharField(
+        "owner’s job title", max_length=200, blank=True, help_text="Shown to the public instead of a name."
+    )
+    due_on = models.DateField("due date", null=True, blank=True)
+    suspensive = models.BooleanField(
+        "must be met first", default=False, help_text="The edition cannot proceed until this condition is met."
+    )
     discharging = models.CharField("discharged by", max_length=10, choices=Discharging, default=Discharging.BODY)
     discharger = models.ForeignKey(Person, null=True, blank=True, on_delete=models.PROTECT, related_name="+")
-    state = models.CharField(max_length=10, choices=ConditionState, default=ConditionState.OPEN)
+    state = models.CharField("status", max_length=10, choices=ConditionState, default=ConditionState.OPEN)
     discharge = models.OneToOneField(
         Decision, null=True, blank=True, on_delete=models.PROTECT, related_name="discharged_condition"
     )
@@ -50,7 +54,7 @@ class Condition(Ledgered):
     def standing(self) -> str:
         """Its state in words, also while a finding that it is met, or not, waits to be confirmed."""
         if self.state == ConditionState.OPEN and self.discharge_id:
-            return "Open until what was found is confirmed"
+            return "Open, awaiting sign-off"
         return self.get_state_display()
 
     def says(self, text: str) -> bool:
@@ -67,9 +71,11 @@ class CallIn(Ledgered):
     grounds = models.TextField()
     # The persons who signed, by number.
     signatories = models.JSONField(default=list)
-    state = models.CharField(max_length=15, choices=CallInState, default=CallInState.RECEIVED)
+    state = models.CharField("status", max_length=15, choices=CallInState, default=CallInState.RECEIVED)
     heard_at = models.ForeignKey(Meeting, null=True, blank=True, on_delete=models.PROTECT, related_name="call_ins")
-    answer = models.TextField(blank=True, help_text="Why it is not valid, or what the meeting that heard it resolved.")
+    answer = models.TextField(
+        "outcome", blank=True, help_text="Why the call-in is invalid, or the resolution of the meeting that heard it."
+    )
 
     history = HistoricalRecords(history_user_id_field=models.IntegerField(null=True))
 

@@ -16,31 +16,33 @@ class ErasureRequest(Ledgered):
     """An officer asks that words, a file or a name be erased; a second one agrees or refuses."""
 
     class Basis(models.TextChoices):
-        PERSON = "person", "The person asked (UK GDPR, article 17)"
-        RETENTION = "retention", "Its time is over (UK GDPR, article 5(1)(e))"
-        UNLAWFUL = "unlawful", "It should not have been held (UK GDPR, article 17(1)(d))"
+        PERSON = "person", "Request by the data subject (UK GDPR, article 17)"
+        RETENTION = "retention", "Retention period ended (UK GDPR, article 5(1)(e))"
+        UNLAWFUL = "unlawful", "Unlawful processing (UK GDPR, article 17(1)(d))"
         COURT = "court", "A court order"
 
     class State(models.TextChoices):
-        ASKED = "asked", "Waits for the second officer"
+        ASKED = "asked", "Awaiting second officer"
         DONE = "done", "Erased"
         REFUSED = "refused", "Refused"
 
     # As the ledger names it: "decision:7", "person:3", "paper:12".
-    subject = models.CharField(max_length=100, db_index=True)
-    part = models.CharField(max_length=50, blank=True, help_text="One column of it; empty for all its words.")
+    subject = models.CharField("record", max_length=100, db_index=True)
+    part = models.CharField(
+        "field", max_length=50, blank=True, help_text="Leave blank to erase all the text in the record."
+    )
     # Where else a name goes that others have too, as the ledger names it.
     also_in = models.JSONField(default=list, blank=True, editable=False)
     # All that said such a name when this was asked: of what came to say it since, nobody knows yet whom it means.
     offered = models.JSONField(default=list, blank=True, editable=False)
     basis = models.CharField(max_length=15, choices=Basis)
-    reason = models.TextField(help_text="Without the words themselves: this stays.")
-    state = models.CharField(max_length=10, choices=State, default=State.ASKED)
+    reason = models.TextField(help_text="The reason is retained, so do not repeat the data to be erased.")
+    state = models.CharField("status", max_length=10, choices=State, default=State.ASKED)
     asked_by = models.ForeignKey(Person, on_delete=models.PROTECT, related_name="+")
-    asked_at = models.DateTimeField()
+    asked_at = models.DateTimeField("date requested")
     answered_by = models.ForeignKey(Person, null=True, blank=True, on_delete=models.PROTECT, related_name="+")
-    answered_at = models.DateTimeField(null=True, blank=True)
-    answer = models.TextField(blank=True, help_text="Why it was refused.")
+    answered_at = models.DateTimeField("date decided", null=True, blank=True)
+    answer = models.TextField("reason for refusal", blank=True)
 
     history = HistoricalRecords(history_user_id_field=models.IntegerField(null=True))
 
@@ -89,9 +91,9 @@ class Erasure(AppendOnly):
 class LegalHold(Ledgered):
     """Something must be kept longer than its time, such as for an inquiry: it is neither disposed of nor erased."""
 
-    subject = models.CharField(max_length=100, db_index=True)
+    subject = models.CharField("record", max_length=100, db_index=True)
     reason = models.TextField()
-    until = models.DateField(null=True, blank=True, help_text="When it is looked at again. Empty: until it is lifted.")
+    until = models.DateField("review date", null=True, blank=True, help_text="The hold continues until it is lifted.")
     placed_by = models.ForeignKey(Person, on_delete=models.PROTECT, related_name="+")
     placed_at = models.DateTimeField()
     lifted_at = models.DateTimeField(null=True, blank=True)
@@ -105,7 +107,7 @@ class LegalHold(Ledgered):
         ]
 
     def __str__(self) -> str:
-        return f"{self.subject} is kept"
+        return f"Legal hold on {self.subject}"
 
 
 class Rectification(AppendOnly):
@@ -117,7 +119,7 @@ class Rectification(AppendOnly):
     )
     meeting = models.ForeignKey(Meeting, null=True, blank=True, on_delete=models.PROTECT, related_name="rectifications")
     note = models.TextField()
-    asked_on = models.DateField("asked for on")
+    asked_on = models.DateField("date requested")
     noted_at = models.DateTimeField()
     noted_by = models.ForeignKey(Person, on_delete=models.PROTECT, related_name="+")
 

@@ -178,15 +178,17 @@ class Decision(AppendOnly):
         AgendaItem, null=True, on_delete=models.PROTECT, related_name="decisions", help_text="Empty when imported."
     )
     submission = models.ForeignKey(Submission, null=True, on_delete=models.PROTECT, related_name="decisions")
-    pin = models.ForeignKey(Pin, null=True, on_delete=models.PROTECT, related_name="decisions")
+    pin = models.ForeignKey(
+        Pin, null=True, on_delete=models.PROTECT, related_name="decisions", verbose_name="submitted version"
+    )
     title = models.CharField(max_length=255)
     kind = models.CharField(max_length=15, choices=Kind, default=Kind.RESOLUTION)
     # What a rescission, a correction or a discharge is about.
     concerns = models.ForeignKey("self", null=True, on_delete=models.PROTECT, related_name="later")
     outcome = models.CharField(max_length=30, choices=Outcome)
-    wording = models.TextField()
+    wording = models.TextField("resolution")
     reasons = models.TextField(blank=True)
-    alternatives = models.TextField(blank=True)
+    alternatives = models.TextField("alternative options considered", blank=True)
     basis = models.CharField(max_length=25, choices=Basis, default=Basis.MEETING)
     # What entitles whoever decided outside a meeting: a resolution held here, or a clause of the constitution.
     authorised_by = models.ForeignKey("self", null=True, on_delete=models.PROTECT, related_name="exercised")
@@ -198,15 +200,19 @@ class Decision(AppendOnly):
     delegates = models.CharField(max_length=25, choices=Basis, blank=True)
     delegates_until = models.DateField(null=True, blank=True)
     minute_number = models.CharField(max_length=20, blank=True)
-    decided_on = models.DateField(null=True, help_text="Empty when the source gives no day.")
-    date_stated = models.CharField(max_length=50, blank=True, help_text="What the source says instead of a day.")
-    effective_on = models.DateField(null=True, help_text="From when it has effect. Empty: from the day it may.")
+    decided_on = models.DateField("decision date", null=True, help_text="Blank if the source gives no exact date.")
+    date_stated = models.CharField(
+        "approximate date", max_length=50, blank=True, help_text="Used if the source gives no exact date."
+    )
+    effective_on = models.DateField(
+        "effective date", null=True, help_text="If blank, the decision takes effect on the earliest permitted date."
+    )
     # Votes, mover and seconder are optional: a partnership has none.
     by_consensus = models.BooleanField(null=True)
     votes_for = models.PositiveSmallIntegerField(null=True)
     votes_against = models.PositiveSmallIntegerField(null=True)
     abstentions = models.PositiveSmallIntegerField(null=True)
-    casting_vote = models.BooleanField(null=True, help_text="Whether the chair’s second vote decided it.")
+    casting_vote = models.BooleanField(null=True, help_text="Whether the chair used a casting vote.")
     mover = models.ForeignKey(Membership, null=True, on_delete=models.PROTECT, related_name="+")
     seconder = models.ForeignKey(Membership, null=True, on_delete=models.PROTECT, related_name="+")
     is_key = models.BooleanField("key decision", default=False)
@@ -217,10 +223,10 @@ class Decision(AppendOnly):
     # Whether one between meetings was taken in private, and on which ground; at a meeting its item says so.
     access = models.CharField(max_length=20, choices=Access, default=Access.OPEN)
     exempt_paragraph = models.PositiveSmallIntegerField(null=True)
-    closed_reason = models.TextField(blank=True)
+    closed_reason = models.TextField("reason for exemption", blank=True)
     # What everyone may read of a decision taken in private.
     public_title = models.CharField(max_length=255, blank=True)
-    public_wording = models.TextField(blank=True)
+    public_wording = models.TextField("public summary", blank=True)
     # Who was present for the item and whether that met the rule, in figures and words, as computed then.
     quorum = models.JSONField(default=dict)
     # The seats whose holders counted for the item when it was recorded. Empty: nobody can know.
@@ -341,7 +347,9 @@ class Confirmation(AppendOnly):
     decision = models.OneToOneField(Decision, on_delete=models.PROTECT, related_name="confirmation")
     confirmed_at = models.DateTimeField()
     confirmed_by = models.ForeignKey(Person, on_delete=models.PROTECT, related_name="+")
-    manner = models.CharField(max_length=10, choices=Terms.Confirming, default=Terms.Confirming.CHAIR)
+    manner = models.CharField(
+        "sign-off method", max_length=10, choices=Terms.Confirming, default=Terms.Confirming.CHAIR
+    )
     sheet = models.ForeignKey(KeptFile, null=True, on_delete=models.PROTECT, related_name="+")
     # The fingerprint of the sheet that was compared.
     sheet_sha256 = models.CharField(max_length=64, blank=True)
@@ -408,6 +416,7 @@ class Override(AppendOnly):
     at = models.DateTimeField()
 
     class Meta:
+        verbose_name = "separation of duties override"
         ordering = ["-at"]
         constraints = [
             models.UniqueConstraint(fields=["agenda_item", "person", "duty"], name="override_once"),

@@ -27,11 +27,11 @@ class Document(Ledgered):
         SHORT_BREAKS = "short_breaks", "Short breaks statement"
 
     title = models.CharField(max_length=200)
-    slug = models.SlugField("address", max_length=100, unique=True)
-    kind = models.CharField(max_length=20, choices=Kind)
-    summary = models.TextField(blank=True, help_text="What it is, in a sentence anyone can read.")
+    slug = models.SlugField(max_length=100, unique=True)
+    kind = models.CharField("type", max_length=20, choices=Kind)
+    summary = models.TextField(blank=True, help_text="One sentence, shown to the public.")
     overseen_by = models.ForeignKey(Body, on_delete=models.PROTECT, related_name="documents")
-    review_months = models.PositiveSmallIntegerField(null=True, blank=True, help_text="How often it is written anew.")
+    review_months = models.PositiveSmallIntegerField("review cycle", null=True, blank=True, help_text="In months.")
 
     history = HistoricalRecords(history_user_id_field=models.IntegerField(null=True))
 
@@ -49,27 +49,29 @@ class Edition(Ledgered):
     """One version of a document; its page holds the draft, its pins hold what bodies decided."""
 
     class Provenance(models.TextChoices):
-        OURS = "", "Made here"
+        OURS = "", "Created in Signpost"
         PAPER = "paper", "From a public paper"
         INVENTED = "invented", "Invented for the demonstration"
 
     document = models.ForeignKey(Document, on_delete=models.PROTECT, related_name="editions")
-    slug = models.SlugField("address", max_length=100)
+    slug = models.SlugField(max_length=100)
     title = models.CharField(max_length=255)
-    title_stated = models.BooleanField(default=True, help_text="Off when the source gives it no title.")
-    state = models.CharField(max_length=20, choices=EditionState, default=EditionState.DRAFTING)
+    title_stated = models.BooleanField(default=True, help_text="Untick if the source gives no title.")
+    state = models.CharField("status", max_length=20, choices=EditionState, default=EditionState.DRAFTING)
     page = models.OneToOneField(
         "wagtailcore.Page", null=True, blank=True, on_delete=models.PROTECT, related_name="governance_edition"
     )
     predecessor = models.ForeignKey("self", null=True, blank=True, on_delete=models.PROTECT, related_name="successors")
-    period = models.CharField(max_length=100, blank=True, help_text="As written on it, for example “2019 to 2022”.")
-    period_ends = models.DateField(null=True, blank=True)
-    effective_on = models.DateField("in force from", null=True, blank=True, help_text="Empty when not stated.")
-    review_by = models.DateField(null=True, blank=True, help_text="When it must be looked at again.")
+    period = models.CharField(
+        max_length=100, blank=True, help_text="The period that the edition covers, for example “2019 to 2022”."
+    )
+    period_ends = models.DateField("end date", null=True, blank=True)
+    effective_on = models.DateField("in force from", null=True, blank=True, help_text="Leave blank if not known.")
+    review_by = models.DateField("review date", null=True, blank=True)
     under_review_since = models.DateField(null=True, blank=True)
     provenance = models.CharField(max_length=10, choices=Provenance, blank=True, default=Provenance.OURS)
-    source = models.CharField(max_length=300, blank=True, help_text="The paper it is known from.")
-    excerpt = models.TextField(blank=True, help_text="What that paper says of it, word for word, when no text is held.")
+    source = models.CharField(max_length=300, blank=True, help_text="The paper that this record was taken from.")
+    excerpt = models.TextField(blank=True, help_text="A quotation from the source, if the full text is not held.")
 
     history = HistoricalRecords(history_user_id_field=models.IntegerField(null=True))
 
@@ -138,9 +140,12 @@ class Route(Ledgered):
     change here never moves a passage under way."""
 
     name = models.CharField(max_length=200, unique=True)
-    assumption = models.TextField(blank=True, help_text="Filled in when no paper says that this is the route.")
+    assumption = models.TextField(blank=True, help_text="If no paper confirms this route, explain what it is based on.")
 
     history = HistoricalRecords(history_user_id_field=models.IntegerField(null=True))
+
+    class Meta:
+        verbose_name = "approval route"
 
     def __str__(self) -> str:
         return self.name
@@ -162,23 +167,27 @@ class RouteStage(Ledgered):
         WORKSHOP = "workshop", "to agree shared priorities (workshop)"
 
     class Amending(models.TextChoices):
-        CONCUR = "concur", "The bodies before it are asked again"
-        ALONE = "alone", "What it amends stands"
-        NO = "no", "It refers back what it wants changed"
+        CONCUR = "concur", "Earlier bodies must agree the amendment"
+        ALONE = "alone", "The amendment needs no further agreement"
+        NO = "no", "It cannot amend, and must refer the draft back"
 
     route = models.ForeignKey(Route, on_delete=models.PROTECT, related_name="stages")
-    number = models.PositiveSmallIntegerField()
+    number = models.PositiveSmallIntegerField("stage number")
     body = models.ForeignKey(Body, on_delete=models.PROTECT, related_name="+")
     purpose = models.CharField(max_length=10, choices=Purpose, default=Purpose.DECIDE)
-    accepts = models.JSONField(default=list, help_text="The outcomes that let the edition go on.")
-    notice_days = models.PositiveSmallIntegerField(default=5, help_text="Clear days between papers and meeting.")
+    accepts = models.JSONField("outcomes needed to proceed", default=list)
+    notice_days = models.PositiveSmallIntegerField(
+        "notice period for papers", default=5, help_text="Clear days between publishing the papers and the meeting."
+    )
     effective_after_days = models.PositiveSmallIntegerField(
-        default=0, help_text="After the last stage: days from the decision until it is in force."
+        "days until it takes effect",
+        default=0,
+        help_text="For the last stage only. Counted from the date of the decision.",
     )
     amending = models.CharField(
-        "when it changes the wording in its meeting", max_length=10, choices=Amending, default=Amending.CONCUR
+        "if this body amends the text", max_length=10, choices=Amending, default=Amending.CONCUR
     )
-    taken_off_on = models.DateField(null=True, blank=True)
+    taken_off_on = models.DateField("date removed", null=True, blank=True)
 
     objects = RouteStageQuerySet.as_manager()  # type: ignore[misc]  # django-stubs forbids what Django allows
 
@@ -204,10 +213,10 @@ class Passage(Ledgered):
     """One attempt of one edition along its route. A material change starts a new one."""
 
     class Change(models.TextChoices):
-        FIRST = "first", "The first passage"
-        MATERIAL = "material", "Material: every body looks again"
-        MINOR = "minor", "Minor: goes on where it was referred back"
-        AGAIN = "again", "The same text again: only who has not accepted it is asked"
+        FIRST = "first", "First submission"
+        MATERIAL = "material", "Material change: returns to the first stage"
+        MINOR = "minor", "Minor change: resumes at the stage that referred it back"
+        AGAIN = "again", "No change: goes only to bodies that have not accepted it"
 
     edition = models.ForeignKey(Edition, on_delete=models.PROTECT, related_name="passages")
     number = models.PositiveSmallIntegerField(default=1)
@@ -218,7 +227,7 @@ class Passage(Ledgered):
     started_at = models.DateTimeField()
     ended_at = models.DateTimeField(null=True, blank=True)
     change = models.CharField(max_length=10, choices=Change, default=Change.FIRST)
-    change_reason = models.TextField(blank=True, help_text="What changed since the last passage, and why.")
+    change_reason = models.TextField(blank=True, help_text="What has changed since the last submission, and why.")
     # A minor change goes on where the edition was referred back; the bodies before keep their decisions.
     first_stage = models.PositiveSmallIntegerField(default=1)
     change_agreed_by = models.ForeignKey(
@@ -233,6 +242,7 @@ class Passage(Ledgered):
     history = HistoricalRecords(history_user_id_field=models.IntegerField(null=True))
 
     class Meta:
+        verbose_name = "approval round"
         ordering = ["edition", "number"]
         constraints = [
             models.UniqueConstraint(fields=["edition", "number"], name="passage_number_once"),
@@ -242,4 +252,4 @@ class Passage(Ledgered):
         ]
 
     def __str__(self) -> str:
-        return f"{self.edition}, passage {self.number}"
+        return f"{self.edition}, submission {self.number}"

@@ -14,10 +14,11 @@ class KeptFile(AppendOnly):
     media_type = models.CharField(max_length=100)
     size = models.PositiveBigIntegerField()
     sha256 = models.CharField(max_length=64)
-    kept_at = models.DateTimeField()
+    kept_at = models.DateTimeField("uploaded")
     kept_by = models.ForeignKey(Person, null=True, on_delete=models.PROTECT, related_name="+")
 
     class Meta:
+        verbose_name = "file"
         ordering = ["name"]
 
     def __str__(self) -> str:

@@ -26,18 +26,21 @@ class Meeting(Ledgered):
     body = models.ForeignKey(Body, on_delete=models.PROTECT, related_name="meetings")
     starts_at = models.DateTimeField()
     date_stated = models.CharField(
+        "approximate date",
         max_length=50,
         blank=True,
-        help_text="When the source gives no exact day: what it says, for example “June 2024”.",
+        help_text="Used if the source gives no exact date, for example “June 2024”.",
     )
-    place = models.CharField(max_length=200, blank=True)
-    state = models.CharField(max_length=15, choices=MeetingState, default=MeetingState.SCHEDULED)
-    source = models.CharField(max_length=300, blank=True, help_text="The paper it is known from.")
+    place = models.CharField("venue", max_length=200, blank=True)
+    state = models.CharField("status", max_length=15, choices=MeetingState, default=MeetingState.SCHEDULED)
+    source = models.CharField(max_length=300, blank=True, help_text="The paper that this record was taken from.")
     # The meeting's number (MId) in Modern.gov and the address of its official record.
     modern_gov_id = models.PositiveIntegerField(null=True, blank=True)
-    official_record_url = models.URLField("address of the official record", blank=True)
+    official_record_url = models.URLField("official record URL", blank=True)
     papers_published_at = models.DateTimeField(null=True, blank=True)
-    short_notice_reason = models.TextField(blank=True, help_text="Why its papers came out late, as the chair agreed.")
+    short_notice_reason = models.TextField(
+        "reason for late publication", blank=True, help_text="As agreed by the chair."
+    )
     # What a cancelled, postponed, inquorate or adjourned meeting goes on as.
     continued_as = models.ForeignKey("self", null=True, blank=True, on_delete=models.PROTECT, related_name="continues")
 
@@ -81,8 +84,8 @@ class Attendance(Ledgered):
     membership = models.ForeignKey(Membership, on_delete=models.PROTECT, related_name="attendance")
     state = models.CharField(max_length=10, choices=State, default=State.ABSENT)
     mode = models.CharField(max_length=10, choices=Mode, default=Mode.IN_ROOM)
-    arrived_at = models.TimeField("arrived", null=True, blank=True, help_text="Empty: from the start.")
-    left_at = models.TimeField("left", null=True, blank=True, help_text="Empty: to the end.")
+    arrived_at = models.TimeField("arrived", null=True, blank=True, help_text="Leave blank if present from the start.")
+    left_at = models.TimeField("left", null=True, blank=True, help_text="Leave blank if present until the end.")
     # Who left and came back: later stretches, each {"arrived": "19:10", "left": "19:40" or null, "mode": "online"}.
     came_back = models.JSONField(default=list, blank=True)
     # A substitute sits in a member's place.
@@ -120,12 +123,13 @@ class AgendaItem(Ledgered):
     number = models.PositiveSmallIntegerField()
     state = models.CharField(max_length=10, choices=ItemState, default=ItemState.LISTED)
     title = models.CharField(max_length=255)
-    recommendation = models.TextField(blank=True, help_text="What the body is asked to resolve.")
+    recommendation = models.TextField(blank=True)
     purpose = models.CharField(max_length=10, choices=Purpose, default=Purpose.DECIDE)
-    presented_by = models.CharField(max_length=200, blank=True, help_text="The post of who presents it.")
+    presented_by = models.CharField(max_length=200, blank=True, help_text="The presenter’s job title.")
     urgent_reason = models.TextField(
+        "reason for urgency",
         blank=True,
-        help_text="Why the chair takes it without notice (Local Government Act 1972, section 100B(4)(b)).",
+        help_text="Why the chair accepts the item without notice (Local Government Act 1972, section 100B(4)(b)).",
     )
     # The item's number (IId) in Modern.gov.
     modern_gov_id = models.PositiveIntegerField(null=True, blank=True)
@@ -144,18 +148,20 @@ class AgendaItem(Ledgered):
     access = models.CharField(max_length=20, choices=Access, default=Access.OPEN)
     # For an item taken in private: the ground, and what everyone may read of it all the same.
     exempt_paragraph = models.PositiveSmallIntegerField(
-        null=True, blank=True, help_text="Of Schedule 12A, part 1: 1 to 7."
+        null=True, blank=True, help_text="Paragraph 1 to 7 of Schedule 12A, Part 1."
     )
     closed_reason = models.TextField(
-        blank=True, help_text="Why keeping it private outweighs the public interest, or the partnership’s own reason."
+        "reason for exemption", blank=True, help_text="The public interest test, or the partnership’s own reason."
     )
     exclusion_resolution = models.TextField(blank=True, help_text="The resolution to exclude the public.")
-    public_title = models.CharField(max_length=255, blank=True, help_text="A title that gives nothing away.")
+    public_title = models.CharField(
+        max_length=255, blank=True, help_text="A title that does not disclose the exempt information."
+    )
     public_summary = models.TextField(
-        blank=True, help_text="What happened, without the private part (Local Government Act 1972, section 100C(2))."
+        blank=True, help_text="A summary without the exempt information (Local Government Act 1972, section 100C(2))."
     )
     taken_at = models.TimeField(
-        null=True, blank=True, help_text="When the item was taken; counts who was there for it."
+        "time taken", null=True, blank=True, help_text="Used to work out who was present for the item."
     )
 
     history = HistoricalRecords(history_user_id_field=models.IntegerField(null=True))
@@ -220,18 +226,16 @@ class Interest(Ledgered):
         PECUNIARY = "pecuniary", "Disclosable pecuniary"
         REGISTRABLE = "registrable", "Other registrable"
         NON_REGISTRABLE = "non_registrable", "Non-registrable"
-        NOT_STATED = "not_stated", "Kind not stated"
+        NOT_STATED = "not_stated", "Type not stated"
 
     agenda_item = models.ForeignKey(AgendaItem, on_delete=models.PROTECT, related_name="interests")
     membership = models.ForeignKey(Membership, on_delete=models.PROTECT, related_name="interests")
     nature = models.TextField(blank=True)
     kind = models.CharField(max_length=20, choices=Kind, default=Kind.NOT_STATED)
-    dispensation = models.CharField(
-        max_length=300, blank=True, help_text="If one was granted: what for and until when."
-    )
+    dispensation = models.CharField(max_length=300, blank=True, help_text="If one was granted, its scope and end date.")
     dispensation_by = models.ForeignKey(Person, null=True, blank=True, on_delete=models.PROTECT, related_name="+")
     left_room = models.BooleanField("left for the item", default=True)
-    taken_back_on = models.DateField(null=True, blank=True)
+    taken_back_on = models.DateField("date voided", null=True, blank=True)
 
     history = HistoricalRecords(history_user_id_field=models.IntegerField(null=True))
 
@@ -263,7 +267,9 @@ class Paper(Ledgered):
     number = models.PositiveSmallIntegerField()
     agenda_item = models.ForeignKey(AgendaItem, on_delete=models.PROTECT, related_name="papers")
     title = models.CharField(max_length=255)
-    pin = models.ForeignKey(Pin, null=True, blank=True, on_delete=models.PROTECT, related_name="papers")
+    pin = models.ForeignKey(
+        Pin, null=True, blank=True, on_delete=models.PROTECT, related_name="papers", verbose_name="submitted version"
+    )
     # Empty with no pin either: the paper is to follow.
     file = models.ForeignKey(KeptFile, null=True, blank=True, on_delete=models.PROTECT, related_name="papers")
     access = models.CharField(max_length=20, choices=Access, default=Access.OPEN)
@@ -291,7 +297,7 @@ class Minutes(Ledgered):
     class State(models.TextChoices):
         DRAFT = "draft", "Draft"
         CONFIRMED = "confirmed", "Confirmed"
-        CORRECTED = "corrected", "Corrected since"
+        CORRECTED = "corrected", "Superseded by a correction"
 
     meeting = models.ForeignKey(Meeting, on_delete=models.PROTECT, related_name="minutes")
     version = models.PositiveSmallIntegerField(default=1)
@@ -304,7 +310,7 @@ class Minutes(Ledgered):
     confirmed_at_meeting = models.ForeignKey(
         Meeting, null=True, blank=True, on_delete=models.PROTECT, related_name="minutes_confirmed"
     )
-    correction = models.TextField(blank=True, help_text="What was corrected when they were confirmed, or since.")
+    correction = models.TextField(blank=True, help_text="Corrections made when the minutes were confirmed, or later.")
 
     history = HistoricalRecords(history_user_id_field=models.IntegerField(null=True))
 

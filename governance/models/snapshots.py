@@ -15,22 +15,25 @@ class Pin(AppendOnly):
     revision = models.ForeignKey("wagtailcore.Revision", null=True, on_delete=models.PROTECT, related_name="+")
     schema = models.PositiveSmallIntegerField()
     title = models.CharField(max_length=255)
-    content = models.TextField(help_text="Canonical JSON of the declared fields.")
-    html = models.TextField(help_text="The readable text, made when it was pinned.")
-    manifest = models.TextField(help_text="Canonical JSON of all it refers to.")
+    content = models.TextField(help_text="Canonical JSON of the page’s fields.")
+    html = models.TextField("text", help_text="The text as it was when this version was locked.")
+    manifest = models.TextField(help_text="Canonical JSON listing the attachments and other referenced content.")
     fingerprint = models.CharField(max_length=64)
-    pinned_at = models.DateTimeField()
-    pinned_by = models.ForeignKey(Person, null=True, on_delete=models.PROTECT, related_name="+")
+    pinned_at = models.DateTimeField("date locked")
+    pinned_by = models.ForeignKey(
+        Person, null=True, on_delete=models.PROTECT, related_name="+", verbose_name="locked by"
+    )
     authors = models.ManyToManyField(Person, through="PinAuthor", related_name="+")
     # A text changed by a body in its meeting, or under an authority it gave for minor changes.
     amends = models.ForeignKey("self", null=True, on_delete=models.PROTECT, related_name="amended_by")
     amended_under = models.ForeignKey("governance.Decision", null=True, on_delete=models.PROTECT, related_name="+")
 
     class Meta:
+        verbose_name = "submitted version"
         ordering = ["-pinned_at"]
 
     def __str__(self) -> str:
-        return f"{self.title}, as it stood on {timezone.localtime(self.pinned_at):%-d %B %Y at %H:%M}"
+        return f"{self.title}, version of {timezone.localtime(self.pinned_at):%-d %B %Y at %H:%M}"
 
 
 class PinAuthor(AppendOnly):
@@ -53,6 +56,7 @@ class PinnedFile(AppendOnly):
     sha256 = models.CharField(max_length=64)
 
     class Meta:
+        verbose_name = "submitted attachment"
         ordering = ["name"]
 
     def __str__(self) -> str:

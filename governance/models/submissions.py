@@ -40,19 +40,29 @@ OPEN_STATES = (SubmissionState.PROPOSED, SubmissionState.SCHEDULED, SubmissionSt
 class Submission(Ledgered):
     """One pinned text put before one body, as one stage of a passage."""
 
-    passage = models.ForeignKey(Passage, on_delete=models.PROTECT, related_name="submissions")
+    passage = models.ForeignKey(
+        Passage, on_delete=models.PROTECT, related_name="submissions", verbose_name="approval round"
+    )
     stage = models.PositiveSmallIntegerField()
     body = models.ForeignKey(Body, on_delete=models.PROTECT, related_name="submissions")
-    pin = models.ForeignKey(Pin, null=True, on_delete=models.PROTECT, related_name="submissions")
+    pin = models.ForeignKey(
+        Pin, null=True, on_delete=models.PROTECT, related_name="submissions", verbose_name="submitted version"
+    )
     basis = models.CharField(max_length=25, choices=Basis, default=Basis.MEETING)
     access = models.CharField(max_length=20, choices=Access, default=Access.OPEN)
     # For what is put before its body in private; its item says the same.
     exempt_paragraph = models.PositiveSmallIntegerField(
-        null=True, blank=True, help_text="Of Schedule 12A, part 1: 1 to 7."
+        null=True, blank=True, help_text="Paragraph 1 to 7 of Schedule 12A, Part 1."
     )
-    closed_reason = models.TextField(blank=True, help_text="Why keeping it private outweighs the public interest.")
-    public_title = models.CharField(max_length=255, blank=True, help_text="A title that gives nothing away.")
-    state = models.CharField(max_length=15, choices=SubmissionState, default=SubmissionState.PROPOSED)
+    closed_reason = models.TextField(
+        "reason for exemption",
+        blank=True,
+        help_text="Why the public interest in the exemption outweighs the public interest in disclosure.",
+    )
+    public_title = models.CharField(
+        max_length=255, blank=True, help_text="A title that does not disclose the exempt information."
+    )
+    state = models.CharField("status", max_length=15, choices=SubmissionState, default=SubmissionState.PROPOSED)
     submitted_at = models.DateTimeField()
     submitted_by = models.ForeignKey(Person, null=True, on_delete=models.PROTECT, related_name="+")
 

@@ -22,18 +22,19 @@ class Withholding(Ledgered):
         ERROR = "error", "Published in error"
 
     # As the ledger names it: "decision:7", "pin:3", "paper:12", "membership:4".
-    subject = models.CharField(max_length=100, db_index=True)
+    subject = models.CharField("record", max_length=100, db_index=True)
     # One column of it, such as "reasons"; empty for all of it.
-    part = models.CharField(max_length=50, blank=True)
+    part = models.CharField("field", max_length=50, blank=True)
     ground = models.CharField(max_length=15, choices=Ground)
     note = models.TextField(blank=True, help_text="Not shown to the public.")
-    withheld_at = models.DateTimeField()
+    withheld_at = models.DateTimeField("date redacted")
     withheld_by = models.ForeignKey(Person, on_delete=models.PROTECT, related_name="+")
     lifted_at = models.DateTimeField(null=True, blank=True)
 
     history = HistoricalRecords(history_user_id_field=models.IntegerField(null=True))
 
     class Meta:
+        verbose_name = "redaction"
         ordering = ["-withheld_at"]
         constraints = [
             models.UniqueConstraint(
@@ -56,7 +57,9 @@ class RetentionRule(Ledgered):
 
     record_class = models.SlugField(max_length=50, unique=True)
     name = models.CharField(max_length=100)
-    months = models.PositiveSmallIntegerField(null=True, blank=True, help_text="Empty: for good.")
+    months = models.PositiveSmallIntegerField(
+        "retention period", null=True, blank=True, help_text="In months. Leave blank to retain permanently."
+    )
     authority = models.CharField(max_length=200, blank=True)
 
     history = HistoricalRecords(history_user_id_field=models.IntegerField(null=True))

@@ -26,7 +26,7 @@ class WorkItem(Ledgered):
     body = models.ForeignKey(Body, on_delete=models.PROTECT, related_name="work_programme")
     title = models.CharField(max_length=255)
     purpose = models.CharField(max_length=10, choices=AgendaItem.Purpose, default=AgendaItem.Purpose.DISCUSS)
-    wanted_by = models.DateField(null=True, blank=True)
+    wanted_by = models.DateField("target date", null=True, blank=True)
     meeting = models.ForeignKey(Meeting, null=True, blank=True, on_delete=models.PROTECT, related_name="programmed")
     note = models.TextField(blank=True)
     # Where it came from: an item that asked for it, or another body that referred it.
@@ -41,6 +41,7 @@ class WorkItem(Ledgered):
     history = HistoricalRecords(history_user_id_field=models.IntegerField(null=True))
 
     class Meta:
+        verbose_name = "work programme item"
         ordering = ["body", "wanted_by", "pk"]
 
     @property
@@ -70,21 +71,23 @@ class MeetingAction(Ledgered):
     agenda_item = models.ForeignKey(AgendaItem, null=True, blank=True, on_delete=models.PROTECT, related_name="actions")
     text = models.TextField()
     owner = models.ForeignKey(Person, null=True, blank=True, on_delete=models.PROTECT, related_name="actions")
-    owner_title = models.CharField(max_length=200, blank=True, help_text="The owner’s post, as the public reads it.")
+    owner_title = models.CharField(
+        "owner’s job title", max_length=200, blank=True, help_text="Shown to the public instead of a name."
+    )
     # What scrutiny recommends to an executive: which is to answer, from the day on which it was received.
     asked_of = models.ForeignKey(
         Body, null=True, blank=True, on_delete=models.PROTECT, related_name="recommended_to_it"
     )
     received_on = models.DateField(null=True, blank=True)
-    answered_on = models.DateField(null=True, blank=True)
-    answer = models.TextField(blank=True, help_text="Word for word.")
-    due_on = models.DateField(null=True, blank=True)
+    answered_on = models.DateField("response date", null=True, blank=True)
+    answer = models.TextField("response", blank=True, help_text="The exact wording of the response.")
+    due_on = models.DateField("due date", null=True, blank=True)
     state = models.CharField(max_length=10, choices=State, default=State.OPEN)
     progress = models.TextField(blank=True)
     closed_at_meeting = models.ForeignKey(
         Meeting, null=True, blank=True, on_delete=models.PROTECT, related_name="actions_closed"
     )
-    chased_on = models.DateField(null=True, blank=True)
+    chased_on = models.DateField("last reminder", null=True, blank=True)
 
     history = HistoricalRecords(history_user_id_field=models.IntegerField(null=True))
 
@@ -108,18 +111,18 @@ class PlannedDecision(Ledgered):
 
     body = models.ForeignKey(Body, on_delete=models.PROTECT, related_name="planned_decisions")
     title = models.CharField(max_length=255)
-    about = models.TextField(blank=True)
+    about = models.TextField("description", blank=True)
     is_key = models.BooleanField("key decision", default=False)
     document = models.ForeignKey(Document, null=True, blank=True, on_delete=models.PROTECT, related_name="+")
-    decide_from = models.DateField("to be decided from")
-    decide_to = models.DateField("to", null=True, blank=True)
+    decide_from = models.DateField("earliest decision date")
+    decide_to = models.DateField("latest decision date", null=True, blank=True)
     noticed_at = models.DateTimeField("notice given", null=True, blank=True)
     urgency = models.CharField(max_length=20, choices=Decision.Urgency, blank=True, default=Decision.Urgency.NONE)
-    urgency_reason = models.TextField(blank=True)
+    urgency_reason = models.TextField("reason for urgency", blank=True)
     urgency_agreed_by = models.CharField(max_length=200, blank=True)
     in_private = models.BooleanField(default=False)
-    private_reason = models.TextField(blank=True)
-    consulted = models.TextField(blank=True)
+    private_reason = models.TextField("reason for private session", blank=True)
+    consulted = models.TextField("consultation", blank=True)
     contact = models.CharField(max_length=200, blank=True)
     state = models.CharField(max_length=10, choices=State, default=State.PLANNED)
     decision = models.OneToOneField(Decision, null=True, blank=True, on_delete=models.PROTECT, related_name="planned")
@@ -127,6 +130,7 @@ class PlannedDecision(Ledgered):
     history = HistoricalRecords(history_user_id_field=models.IntegerField(null=True))
 
     class Meta:
+        verbose_name = "forward plan entry"
         ordering = ["decide_from", "pk"]
 
     @property
@@ -171,7 +175,7 @@ class Implication(Ledgered):
     edition = models.ForeignKey(Edition, on_delete=models.PROTECT, related_name="implications")
     kind = models.ForeignKey(ImplicationType, on_delete=models.PROTECT, related_name="implications")
     text = models.TextField(blank=True)
-    none_needed_because = models.TextField(blank=True)
+    none_needed_because = models.TextField("reason not applicable", blank=True)
     signed_off_by_post = models.CharField(max_length=200, blank=True)
     signed_off_on = models.DateField(null=True, blank=True)
 

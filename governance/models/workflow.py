@@ -17,12 +17,12 @@ class BoardStageTask(Task):
     turn = models.PositiveSmallIntegerField(default=1)
 
     class Meta:
-        verbose_name = "board’s stage"
+        verbose_name = "approval stage"
         constraints = [models.UniqueConstraint(fields=["body", "turn"], name="board_stage_once")]
 
     @classmethod
     def get_description(cls) -> str:
-        return "Made by the record when an edition is submitted. Boards decide in meetings, not here."
+        return "Created automatically when an edition is submitted. The clerk records the decision on the meeting page."
 
     def locked_for_user(self, obj: Any, user: Any) -> bool:
         return True
@@ -32,10 +32,12 @@ class BoardStageTask(Task):
 
     def on_action(self, task_state: TaskState, user: Any, action_name: str, **kwargs: Any) -> NoReturn:
         """Raises PermissionDenied, whatever page the action was asked for on."""
-        raise PermissionDenied("A board decides in its meeting; the clerk records it.")
+        raise PermissionDenied(
+            "You cannot approve this here. The clerk records the board’s decision on the meeting page."
+        )
 
     def deactivate(self, user: Any = None) -> None:
         """Raises PermissionDenied while a page waits here: Wagtail would skip the board."""
         if self.task_states.filter(status=TaskState.STATUS_IN_PROGRESS).exists():
-            raise PermissionDenied("An edition is before this board. Its stage cannot be switched off.")
+            raise PermissionDenied("You cannot disable this stage while an edition is awaiting this board’s decision.")
         super().deactivate(user=user)
