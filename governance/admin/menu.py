@@ -16,17 +16,15 @@ from governance.admin.views import my_papers
 from governance.models import Edition
 
 SCREENS = (
-    ("Desk", "governance_admin:desk", "tasks"),
-    ("Editions", "governance_admin:editions", "doc-full"),
+    ("Dashboard", "governance_admin:desk", "tasks"),
+    ("Strategies and plans", "governance_admin:editions", "doc-full"),
     ("Meetings", "governance_admin:meetings", "calendar-alt"),
     ("Decisions", "governance_decisions_modeladmin_index", "clipboard-list"),
     ("Registers", "governance_admin:registers", "list-ul"),
-    ("Bodies", "governance_bodies_modeladmin_index", "group"),
+    ("Committees and boards", "governance_bodies_modeladmin_index", "group"),
     ("People", "governance_people_modeladmin_index", "user"),
-    ("Ledger", "governance_admin:ledger", "history"),
+    ("Approval routes", "governance_routes_modeladmin_index", "arrow-right-full"),
 )
-
-
 DELIVERY: tuple[tuple[str, str, str], ...] = (
     ("Tracker", "tracker_admin:index", "list-ol"),
     ("Action plan", "plan_admin:index", "tasks"),
@@ -40,6 +38,15 @@ COPRODUCTION: tuple[tuple[str, str, str], ...] = (
     ("Consultations", "consultations_admin:index", "comment"),
     ("Engagement and feedback", "coproduction_admin:index", "comment"),
     ("Stakeholder groups", "coproduction_admin:groups", "group"),
+)
+INFORMATION_GOVERNANCE: tuple[tuple[str, str, str], ...] = (
+    ("Audit trail", "governance_admin:ledger", "history"),
+    ("Subject access search", "governance_admin:disclosure", "search"),
+    ("Redactions", "governance_admin:register-withheld", "no-view"),
+    ("Erasure requests", "governance_admin:register-erasures", "bin"),
+    ("Legal holds", "governance_admin:register-holds", "lock"),
+    ("Retention and disposal", "governance_admin:disposal", "time"),
+    ("Separation of duties", "governance_admin:register-overrides", "warning"),
 )
 
 
@@ -80,6 +87,11 @@ def coproduction_menu() -> SubmenuMenuItem:
     return SubmenuMenuItem("Co-production", menu, name="coproduction", icon_name="group", order=152)
 
 
+def information_governance_menu() -> SubmenuMenuItem:
+    menu = Menu(items=_items(INFORMATION_GOVERNANCE))
+    return SubmenuMenuItem("Information governance", menu, name="information-governance", icon_name="lock", order=153)
+
+
 def _items(entries: tuple[tuple[str, str, str], ...]) -> list[MenuItem]:
     """Build menu items from (label, URL name, icon) entries."""
     return [
@@ -94,4 +106,4 @@ def edition_button(page: Page, user: Any, **where: Any) -> list[Button]:
     if edition is None:
         return []
     url = reverse("governance_admin:edition", args=[edition.pk])
-    return [Button("The edition: route and approval", url=url, icon_name="clipboard-list", priority=5)]
+    return [Button("Manage approval", url=url, icon_name="clipboard-list", priority=5)]

@@ -124,17 +124,17 @@ def answer_scrutiny(clerk: Page) -> None:
 def ask_for_two_duties(clerk: Page, tonight: AgendaItem) -> None:
     clerk.goto(f"/admin/governance/meetings/{tonight.meeting_id}/")
     open_by_tab(clerk.get_by_role("navigation", name="On this page").get_by_role("link", name="Agenda"))
-    open_by_tab(clerk.get_by_role("link", name="Ask that one person does two duties"))
+    open_by_tab(clerk.get_by_role("link", name="Request separation-of-duties override"))
     type_by_tab(clerk.get_by_label("Who does both duties"), "Leo")
     type_by_tab(clerk.get_by_label("Why nobody else can"), "Nobody else is here tonight.")
-    done(clerk, "Ask that one person does two duties", "Asked that one person")
+    done(clerk, "Request separation-of-duties override", "Asked that one person")
 
 
 def agree_to_two_duties(monitoring: Page, tonight: AgendaItem) -> None:
     monitoring.goto(agenda_item_panel.address(tonight))
-    open_by_tab(monitoring.get_by_role("link", name="Agree that one person does two duties"))
+    open_by_tab(monitoring.get_by_role("link", name="Approve separation-of-duties override"))
     checks.in_the_window(monitoring, ".governance-form")
-    done(monitoring, "Agree that one person does two duties", "Agreed that one person")
+    done(monitoring, "Approve separation-of-duties override", "Agreed that one person")
 
 
 def take_in_private(clerk: Page, tonight: AgendaItem) -> None:
@@ -165,21 +165,21 @@ def decide_between_meetings(clerk: Page) -> None:
 def set_out(lead: Page) -> None:
     edition = Edition.objects.get(slug="refresh")
     lead.goto(f"/admin/governance/editions/{edition.pk}/")
-    open_by_tab(lead.get_by_role("link", name="Set out what it means").first)
+    open_by_tab(lead.get_by_role("link", name="Add implications").first)
     type_by_tab(lead.get_by_label("What it means for"), "Equality")
     type_by_tab(lead.get_by_label("What it means", exact=True), "Disabled children gain most of all.")
     type_by_tab(lead.get_by_label("Signed off by"), "Head of Equalities")
-    done(lead, "Set out what it means", "Saved what it means")
+    done(lead, "Add implications", "Implications saved")
 
 
 def ask_to_erase(protection: Page, programmed: WorkItem) -> None:
     protection.goto(reverse("governance_admin:record", args=["workitem", programmed.pk]))
-    open_by_tab(protection.get_by_role("link", name="Ask that it be erased for good"))
+    open_by_tab(protection.get_by_role("link", name="Request erasure"))
     protection.get_by_role("link", name=programmed.title).wait_for()
     checks.in_the_window(protection, ".governance-form")
     type_by_tab(protection.get_by_label("Part"), "Note")
     type_by_tab(protection.get_by_label("Reason"), "A parent asked for it.")
-    done(protection, "Ask that it be erased for good", "Asked that it be erased")
+    done(protection, "Request erasure", "Asked that it be erased")
 
 
 def agree_to_erase(monitoring: Page, programmed: WorkItem) -> None:

@@ -146,7 +146,7 @@ def publish_results(lead: Page) -> None:
 def submit(lead: Page, edition: Edition) -> None:
     """Add the required implication, then submit on whichever route is selected by default."""
     open_edition(lead, edition)
-    click_link(lead, "Set out what it means")
+    click_link(lead, "Add implications")
     lead.locator("#id_kind").select_option(label="Health inequalities impact")
     lead.locator("#id_text").fill("It will narrow the gap in waiting times between areas.")
     lead.get_by_label("Signed off by").fill("Director of Public Health")

@@ -240,7 +240,7 @@ def test_a_condition_is_asked_for_no_more_once_it_is_recorded_that_it_is_met(sen
     making.record_met(send, approved)
 
     approved.refresh_from_db()
-    assert approved.standing == "Open until what was found is confirmed"
+    assert approved.standing == "Open, awaiting sign-off"
     assert asked not in told(send.clerk)
 
 

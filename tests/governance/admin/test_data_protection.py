@@ -56,7 +56,7 @@ def test_an_erasure_is_asked_for_agreed_and_shown_with_its_receipt(protection, m
     assert SECRET not in Decision.objects.get().wording
     shown = officers.text(second.get(reverse("governance_admin:erasure-receipt", args=[request.pk])))
     assert f"decision:{decision.pk}" in shown
-    assert "The person asked (UK GDPR, article 17)" in shown
+    assert "Request by the data subject (UK GDPR, article 17)" in shown
     register = officers.text(second.get(reverse("governance_admin:register-erasures")))
     assert reverse("governance_admin:erasure-receipt", args=[request.pk]) in register
     assert second.get(reverse("governance_admin:record", args=["decision", decision.pk])).status_code == 200

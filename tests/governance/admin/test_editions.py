@@ -173,7 +173,7 @@ def test_it_is_withdrawn_with_a_reason_only(lead, edition):
 @pytest.mark.slow
 def test_what_is_on_no_agenda_is_taken_back_to_its_draft(cast, lead, edition):
     approval_rounds.submit(cast, edition)
-    assert "Take it back to its draft" in officers.text(lead.get(page(edition)))
+    assert "Return to draft" in officers.text(lead.get(page(edition)))
 
     lead.post(reverse("governance_admin:act", args=["edition", edition.pk, "take-back"]), {"reason": "The wrong text"})
 
@@ -216,8 +216,8 @@ def test_every_act_that_is_not_possible_stands_there_with_its_reason(lead, editi
     shown = officers.text(lead.get(page(edition)))
 
     assert "What cannot happen now, and why" in shown
-    assert "<dt>Bring it into force</dt><dd>Strategy 2026 is drafting, not adopted.</dd>" in shown
-    assert "<dt>Go on where it was referred back: the change is minor</dt><dd>It was not referred back" in shown
+    assert "<dt>Bring into force</dt><dd>Strategy 2026 is drafting, not adopted.</dd>" in shown
+    assert "<dt>Resubmit with minor changes</dt><dd>It was not referred back" in shown
 
 
 @pytest.mark.slow

@@ -135,7 +135,7 @@ def test_the_clerk_adds_to_the_work_programme_and_drops_from_it(cast):
     shown = officers.text(clerk.get(reverse("governance_admin:record", args=["workitem", planned.pk])))
     clerk.post(reverse("governance_admin:act", args=["work", planned.pk, "drop"]), {"reason": "Done elsewhere."})
 
-    assert "Drop it" in shown
+    assert "Remove from the work programme" in shown
     planned.refresh_from_db()
     assert planned.state == WorkItem.State.DROPPED
     assert add not in officers.text(officers.of_role("Auditor").get(address("work-programme")))

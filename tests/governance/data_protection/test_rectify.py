@@ -77,7 +77,7 @@ def test_the_data_protection_officer_adds_it_on_the_screen(protection, decision)
     browser = officers.signed_in(protection, role="Data protection officer")
     there = reverse("governance_admin:act", args=["decision", decision.pk, "note"])
     held = officers.text(browser.get(reverse("governance_admin:record", args=["decision", decision.pk])))
-    assert "Add a note of what is not right" in held
+    assert "Add rectification note" in held
 
     browser.post(there, {"note": NOTE, "asked_on": timezone.localdate().isoformat()})
 

@@ -1,0 +1,78 @@
+"""Actions that move an edition through approval and review."""
+
+from django.utils import timezone
+
+from governance import permissions
+from governance.admin.forms import decisions as act_forms
+from governance.admin.views.actions.base import GovernanceAction
+from governance.approvals.actions import adopt
+from governance.decisions.actions import amend
+from governance.documents.actions import reviews
+from governance.models import (
+    Edition,
+    Person,
+    Post,
+)
+
+
+def _may_bring_into_force(*, edition: Edition, by: Person) -> list[str]:
+    """Its day brings it into force; who would not wait for the night is its lead officer."""
+    lead = permissions.lacks(by, post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=timezone.localdate())
+    return [*lead, *adopt.refusals_to_bring_into_force(edition=edition)]
+
+
+PASSAGE = {
+    "minor": GovernanceAction(
+        "Accept as a minor change",
+        "Accepted as a minor change: {about}.",
+        amend.agree_minor,
+        "passage",
+        amend.refusals_to_judge,
+        form=act_forms.AgreeMinorForm,
+    ),
+    "material": GovernanceAction(
+        "Treat as a material change",
+        "Recorded as a material change: {about}.",
+        amend.find_material,
+        "passage",
+        amend.refusals_to_judge,
+        form=act_forms.FindMaterialForm,
+    ),
+}
+
+EDITION = {
+    "resubmit": GovernanceAction(
+        "Resubmit with minor changes",
+        "Resubmitted with minor changes: {about}.",
+        amend.resubmit_as_minor,
+        "edition",
+        amend.refusals_to_resubmit,
+        form=act_forms.ResubmitForm,
+    ),
+    "into-force": GovernanceAction(
+        "Bring into force",
+        "Brought into force: {about}.",
+        adopt.bring_into_force,
+        "edition",
+        _may_bring_into_force,
+    ),
+    "review": GovernanceAction(
+        "Set review date",
+        "Review date set: {about}.",
+        reviews.set_review,
+        "edition",
+        reviews.refusals,
+        form=act_forms.ReviewForm,
+    ),
+    "begin-review": GovernanceAction(
+        "Start review", "Review started: {about}.", reviews.begin_review, "edition", reviews.refusals_to_begin
+    ),
+    "end-review": GovernanceAction(
+        "Close review with no changes",
+        "Review closed with no changes: {about}.",
+        reviews.end_review,
+        "edition",
+        reviews.refusals_to_end,
+        form=act_forms.EndReviewForm,
+    ),
+}

@@ -1,0 +1,216 @@
+"""Actions on decisions, conditions and call-ins."""
+
+from typing import Any
+
+from governance.admin.forms import decisions as act_forms
+from governance.admin.forms.agenda_items import FormalitiesForm
+from governance.admin.forms.base import WhyForm
+from governance.admin.views.actions.base import GovernanceAction, with_files
+from governance.decisions.actions import amend, conditions, confirm, delegated, duty_overrides, publish
+from governance.imports.actions import historic
+from governance.meetings.actions import private_session
+from governance.models import (
+    Person,
+)
+from governance.rules.types import Formalities, Mandate, Privacy, Resolution, Votes
+from governance.scrutiny.actions import call_in
+
+
+def _discharge(typed: dict[str, Any], by: Person) -> dict[str, Any]:
+    return with_files({"outcome": typed.pop("is_met"), **typed}, by)
+
+
+def _between_meetings(typed: dict[str, Any], by: Person) -> dict[str, Any]:
+    power = ("basis", "decided_by", "authorised_by", "clause")
+    mandate = Mandate(**{name: typed.pop(name) for name in power})
+    privacy = Privacy(**{name: typed.pop(name) for name in ("access", "exempt_paragraph", "closed_reason")})
+    about = {name: typed.pop(name) for name in ("submission", "title") if name in typed}
+    formal = Formalities(**{name: typed.pop(name) for name in FormalitiesForm.base_fields if name in typed})
+    votes = Votes(**{name: typed.pop(name) for name in act_forms.ANSWERS if name in typed})
+    resolution = Resolution(formalities=formal, votes=votes, **typed)
+    return {**about, "mandate": mandate, "privacy": privacy, "resolution": resolution}
+
+
+DECISION = {
+    "confirm": GovernanceAction(
+        "Confirm decision",
+        "Confirmed: {about}.",
+        confirm.confirm_decision,
+        "decision",
+        confirm.refusals_to_confirm,
+        form=act_forms.ConfirmForm,
+    ),
+    "anew": GovernanceAction(
+        "Re-record decision",
+        "Re-recorded: {about}.",
+        delegated.record_anew,
+        "replaces",
+        delegated.refusals_to_record_anew,
+        form=act_forms.RecordAnewForm,
+        reads=_between_meetings,
+    ),
+    "strike-out": GovernanceAction(
+        "Void decision",
+        "Voided as entered by mistake: {about}.",
+        delegated.strike_out,
+        "replaces",
+        delegated.refusals_to_strike_out,
+        form=act_forms.StrikeOutForm,
+    ),
+    "put-right": GovernanceAction(
+        "Correct imported decision",
+        "Updated: {about}.",
+        historic.put_right,
+        "decision",
+        historic.refusals_to_put_right,
+        form=act_forms.PutRightForm,
+    ),
+    "publish": GovernanceAction(
+        "Publish decision", "Published: {about}.", publish.publish_notice, "decision", publish.refusals
+    ),
+    "link": GovernanceAction(
+        "Send sign-off link to chair",
+        "Link sent to the chair: {about}.",
+        confirm.send_link,
+        "decision",
+        confirm.refusals_to_send_link,
+        form=act_forms.LinkForm,
+    ),
+    "sheet": GovernanceAction(
+        "Confirm from the signed sheet",
+        "Confirmed from the signed sheet: {about}.",
+        confirm.confirm_against_sheet,
+        "decision",
+        confirm.refusals_to_confirm_against_sheet,
+        form=act_forms.SheetForm,
+        reads=with_files,
+    ),
+    "call-in": GovernanceAction(
+        "Record call-in",
+        "Call-in recorded: {about}.",
+        call_in.receive_call_in,
+        "decision",
+        call_in.refusals,
+        form=act_forms.CallInForm,
+    ),
+    "amend": GovernanceAction(
+        "Lock version amended under delegation",
+        "Version locked: {about}.",
+        amend.amend_under,
+        "decision",
+        amend.refusals_to_amend_under,
+    ),
+    "correct": GovernanceAction(
+        "Correct a clerical error",
+        "Correction recorded: {about}.",
+        amend.correct_text,
+        "decision",
+        amend.refusals_to_correct,
+        form=act_forms.CorrectionForm,
+    ),
+    "correct-anew": GovernanceAction(
+        "Re-record correction",
+        "Re-recorded: {about}.",
+        amend.record_correction_anew,
+        "replaces",
+        amend.refusals_to_record_correction_anew,
+        form=act_forms.CorrectionAnewForm,
+    ),
+    "open": GovernanceAction(
+        "Make public",
+        "Made public: {about}.",
+        private_session.open_decision,
+        "decision",
+        private_session.refusals_to_open_decision,
+        form=act_forms.OpenForm,
+    ),
+}
+
+CONDITION = {
+    "discharge": GovernanceAction(
+        "Discharge condition",
+        "Recorded: {about}.",
+        conditions.discharge_condition,
+        "condition",
+        conditions.refusals,
+        form=act_forms.DischargeForm,
+        reads=_discharge,
+    ),
+    "anew": GovernanceAction(
+        "Re-record discharge",
+        "Re-recorded: {about}.",
+        conditions.record_anew,
+        "condition",
+        conditions.refusals_to_record_anew,
+        form=act_forms.DischargeAnewForm,
+        reads=_discharge,
+    ),
+}
+
+CALL_IN = {
+    "accept": GovernanceAction(
+        "Accept call-in", "Accepted as valid: {about}.", call_in.accept_call_in, "call_in", call_in.refusals_to_accept
+    ),
+    "refuse": GovernanceAction(
+        "Reject call-in",
+        "Rejected as invalid: {about}.",
+        call_in.refuse_call_in,
+        "call_in",
+        call_in.refusals_to_refuse,
+        form=WhyForm,
+    ),
+    "answer": GovernanceAction(
+        "Record call-in outcome",
+        "Outcome recorded: {about}.",
+        call_in.answer_call_in,
+        "call_in",
+        call_in.refusals_to_answer,
+        form=act_forms.AnswerForm,
+    ),
+    "end": GovernanceAction(
+        "Close without a hearing",
+        "Closed without a hearing: {about}.",
+        call_in.end_call_in,
+        "call_in",
+        call_in.refusals_to_end,
+        form=WhyForm,
+    ),
+}
+
+ITEM = {
+    "amend": GovernanceAction(
+        "Lock version amended at the meeting",
+        "Version locked: {about}.",
+        amend.amend_in_meeting,
+        "agenda_item",
+        amend.refusals_to_amend_in_meeting,
+    ),
+    "override": GovernanceAction(
+        "Request separation-of-duties override",
+        "Override requested: {about}.",
+        duty_overrides.propose_override,
+        "agenda_item",
+        duty_overrides.refusals_to_propose,
+        form=act_forms.OverrideForm,
+    ),
+    "agree-override": GovernanceAction(
+        "Approve separation-of-duties override",
+        "Override approved: {about}.",
+        duty_overrides.agree_override,
+        "agenda_item",
+        duty_overrides.refusals_to_agree,
+        form=act_forms.AgreeForm,
+    ),
+}
+
+BODY = {
+    "decide": GovernanceAction(
+        "Record a decision between meetings",
+        "Decision recorded for the {about}.",
+        delegated.decide_outside_a_meeting,
+        "body",
+        delegated.refusals,
+        form=act_forms.BetweenMeetingsForm,
+        reads=_between_meetings,
+    ),
+}

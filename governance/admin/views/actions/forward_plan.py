@@ -1,0 +1,55 @@
+"""Actions on the forward plan."""
+
+from typing import Any
+
+from governance.admin.forms.base import WhyForm
+from governance.admin.forms.work_programme import MoveForm, NoticeForm, PlanForm
+from governance.admin.views.actions.base import GovernanceAction
+from governance.forward_plan import actions as forward_plan_actions
+from governance.models import (
+    Person,
+)
+
+
+def _plan(typed: dict[str, Any], by: Person) -> dict[str, Any]:
+    return {"about": typed.pop("about_it"), **typed}
+
+
+BODY = {
+    "plan": GovernanceAction(
+        "Add to the forward plan",
+        "Added to the forward plan of the {about}.",
+        forward_plan_actions.plan_decision,
+        "body",
+        forward_plan_actions.refusals,
+        form=PlanForm,
+        reads=_plan,
+    ),
+}
+
+PLAN = {
+    "notice": GovernanceAction(
+        "Give notice",
+        "Notice given: {about}.",
+        forward_plan_actions.give_notice,
+        "planned",
+        forward_plan_actions.refusals_of_notice,
+        form=NoticeForm,
+    ),
+    "withdraw": GovernanceAction(
+        "Withdraw entry",
+        "Withdrawn: {about}.",
+        forward_plan_actions.withdraw_plan,
+        "planned",
+        forward_plan_actions.refusals_to_withdraw,
+        form=WhyForm,
+    ),
+    "move": GovernanceAction(
+        "Change decision dates",
+        "Decision dates changed: {about}.",
+        forward_plan_actions.move_decision,
+        "planned",
+        forward_plan_actions.refusals_to_move,
+        form=MoveForm,
+    ),
+}
