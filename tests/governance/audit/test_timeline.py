@@ -7,6 +7,7 @@ import pytest
 from django.utils import timezone
 
 from governance.audit import timeline
+from governance.audit.categories import CATEGORIES
 from governance.audit.event_text import EVENT_TEXT
 from governance.bodies.actions import registers
 from governance.data_protection.actions import erase, rectify
@@ -14,6 +15,7 @@ from governance.documents.actions import snapshots
 from governance.files import actions as file_actions
 from governance.forward_plan import actions as forward_plan_actions
 from governance.ledger import actors, chain
+from governance.ledger import registry as ledger_registry
 from governance.meetings.actions import action_items, attendance
 from governance.models import Attendance, LedgerEntry, Person, Seat
 from governance.models.redaction.columns import ERASED
