@@ -16,8 +16,8 @@ from signpost.mail import send_notification
 
 def papers_are_out(meeting: Meeting) -> None:
     """To the members of the body on the day, as far as they have an account here."""
-    message = f"The agenda and its papers are here:\n\n{address(_public(meeting))}"
-    tell(_members(meeting), f"Papers are out: {meeting}", message)
+    message = f"Read the agenda and papers:\n\n{address(_public(meeting))}"
+    tell(_members(meeting), f"Agenda published: {meeting}", message)
 
 
 def waits_for_its_confirmation(decision: Decision) -> None:
@@ -31,7 +31,7 @@ def waits_for_its_confirmation(decision: Decision) -> None:
     chairs = permissions.holders(post=Post.CHAIR, body=decision.body, on=timezone.localdate())
     could = {*chairs, *([decision.decided_by] if decision.decided_by else [])}
     asked = {person for person in could if not separation_of_duties.refusals_to_confirm_own(person, decision)}
-    asks = "The clerk has written down a decision. Please read it, and confirm that this is what was resolved:"
+    asks = "The clerk has recorded a decision. Please check that the record is accurate and confirm it:"
     tell(asked, f"Please confirm a decision of the {decision.body_name}", f"{asks}\n\n{address(_where(decision))}")
 
 
@@ -39,10 +39,8 @@ def is_elsewhere(meeting: Meeting) -> None:
     """To whoever was told of its papers: the meeting has another place."""
     if meeting.papers_published_at is None:
         return
-    message = (
-        f"This meeting has another place: {meeting.place or 'it is not known yet'}.\n\n{address(_public(meeting))}"
-    )
-    tell(_members(meeting), f"Another place: {meeting}", message)
+    message = f"The venue for this meeting has changed. New venue: {meeting.place or 'to be confirmed'}.\n\n{address(_public(meeting))}"
+    tell(_members(meeting), f"Change of venue: {meeting}", message)
 
 
 def is_called_off(meeting: Meeting) -> None:
@@ -50,14 +48,14 @@ def is_called_off(meeting: Meeting) -> None:
     if meeting.papers_published_at is None:
         return
     state = meeting.get_state_display().lower()
-    message = f"This meeting is {state}. What is known of it is here:\n\n{address(_public(meeting))}"
+    message = f"This meeting is {state}. View the meeting details:\n\n{address(_public(meeting))}"
     tell(_members(meeting), f"{meeting.get_state_display()}: {meeting}", message)
 
 
 def is_taken_off(submission: Submission) -> None:
     """To the lead officer of what was on an agenda and comes off it."""
-    said = "It waits for another agenda, or can be taken back to its draft. Why it came off is said here:"
-    _tell_leads(submission.passage.edition, f"An edition came off an agenda of the {submission.body}", said)
+    said = "The edition can be added to another agenda, or you can return it to draft. See why it was removed:"
+    _tell_leads(submission.passage.edition, f"Edition removed from an agenda of the {submission.body}", said)
 
 
 def is_confirmed(decision: Decision) -> None:
@@ -65,7 +63,7 @@ def is_confirmed(decision: Decision) -> None:
     if decision.submission is None:
         return
     edition = decision.submission.passage.edition
-    _tell_leads(edition, f"A decision of the {decision.body_name} is confirmed", "What comes next is said here:")
+    _tell_leads(edition, f"A decision of the {decision.body_name} is confirmed", "See the next step:")
 
 
 def _tell_leads(edition: Edition, subject: str, said: str) -> None:

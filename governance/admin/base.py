@@ -18,7 +18,7 @@ from governance.exceptions import Refused
 from governance.models import Person
 from governance.permissions import PERMISSION
 
-READS_ONLY = "Your account is not in the list of people, so you can read the record and not change it."
+READS_ONLY = "You have read-only access because your account is not linked to anyone under People."
 
 View = Callable[..., HttpResponseBase]
 Crumb = tuple[str, str]

@@ -6,7 +6,7 @@ from datetime import date
 from typing import Any
 
 from django import forms
-from django.contrib.admin import AdminSite
+from django.contrib.admin import AdminSite, display
 from django.contrib.admin.options import IncorrectLookupParameters
 from django.db.models import Prefetch, QuerySet
 from django.http import HttpRequest, HttpResponse
@@ -142,12 +142,12 @@ def _rules(terms: Terms) -> Iterator[str]:
     """What the terms say, a sentence each."""
     is_rule = terms.quorum == Terms.Quorum.RULE
     yield quorum.rule_in_words(terms.quorum_rule) if is_rule else f"Quorum: {terms.get_quorum_display().lower()}."
-    yield f"Decides: {terms.get_deciding_display().lower()}."
+    yield f"Decisions are taken: {terms.get_deciding_display().lower()}."
     if terms.casting_vote:
-        yield "When votes are equal, the chair has a second one."
+        yield "The chair has a casting vote."
     yield "Members may send substitutes." if terms.substitutes else "No substitutes."
     yield f"{terms.get_confirming_display()}."
-    yield f"Papers {terms.papers_days} clear days before."
+    yield f"Papers are due {terms.papers_days} clear days before a meeting."
     if terms.call_in_days:
         until = f", until {terms.call_in_until:%H:%M}" if terms.call_in_until else ""
         signed = f"signed by {terms.call_in_members} members"
@@ -175,7 +175,7 @@ class Inspect(InspectView):
 class BodyInspect(Inspect):
     """A body with its terms, posts and seats, today's and those before."""
 
-    page_title = "Body"
+    page_title = "Committee or board"
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         body, today = self.instance, timezone.localdate()
@@ -221,16 +221,16 @@ class RegisterForm(WagtailAdminModelForm):
 
 class BodyForm(RegisterForm):
     slug = forms.SlugField(
-        label="Public address",
+        label="Slug",
         required=False,
         max_length=Body._meta.get_field("slug").max_length,
-        help_text="Its last part, such as “send-board”. Empty: made of the name.",
+        help_text="The last part of the public URL, such as “send-board”. Leave blank to generate it from the name.",
     )
-    official_record_url = forms.URLField(label="Address of the official record", required=False, assume_scheme="https")
+    official_record_url = forms.URLField(label="Official record URL", required=False, assume_scheme="https")
     is_respelt = forms.BooleanField(
-        label="The name was only spelt wrong",
+        label="This is a spelling correction",
         required=False,
-        help_text="Then what the body decided before reads so too. Otherwise that stays under the name it had.",
+        help_text="Tick to correct the name on past decisions too. Otherwise they keep the previous name.",
     )
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
@@ -241,7 +241,7 @@ class BodyForm(RegisterForm):
     def clean_slug(self) -> str:
         if slug := self.cleaned_data["slug"] or slugify(self.cleaned_data.get("name", "")):
             return slug
-        raise forms.ValidationError("Type it: the name has no letter or figure that an address can be made of.")
+        raise forms.ValidationError("Enter a slug. The name has no letters or numbers to generate one from.")
 
     def entered(self) -> Body:
         return registers.enter(row=self.instance, by=self._by(), is_respelt=self.cleaned_data.get("is_respelt", False))
@@ -250,6 +250,7 @@ class BodyForm(RegisterForm):
 class BodyAdmin(Register):
     model = Body
     base_url_path = "governance/bodies"
+    menu_label = "Committees and boards"
     menu_icon = "group"
     list_display = ("name", "official_record", "chair", "clerk")
     list_filter = ("official_record",)
@@ -266,7 +267,7 @@ class BodyAdmin(Register):
             FieldPanel("how_to_attend"),
             FieldPanel("official_record"),
             FieldPanel("official_record_url"),
-            FieldPanel("modern_gov_id", heading="Number in Modern.gov", help_text="Its CId, when its record is there."),
+            FieldPanel("modern_gov_id", help_text="The CId in the committee’s Modern.gov URL, if it has one."),
         ],
         base_form_class=BodyForm,
     )
@@ -313,7 +314,9 @@ class PersonAdmin(Register):
             FieldPanel("name"),
             FieldPanel("organisation"),
             FieldPanel(
-                "user", heading="Account", help_text="Who signs in as this person. Most board members never do."
+                "user",
+                heading="Account",
+                help_text="The account this person signs in with. Most board members do not need one.",
             ),
         ],
         base_form_class=RegisterForm,
@@ -362,7 +365,7 @@ class DecisionAdmin(Register):
     permission_helper_class = ReadPermissions
     history_view_enabled = False
     verbs = ("inspect",)
-    list_display = ("title", "body_name", "outcome", "decided", "standing")
+    list_display = ("title", "body_name", "outcome", "decided", "status")
     ordering = ("-decided_on", "-pk")
     list_filter = ("body", "outcome", "decided_on")
     list_select_related = ("body", "confirmation", "replaced_by")
@@ -378,21 +381,20 @@ class DecisionAdmin(Register):
 
     decided.admin_order_field = "decided_on"  # type: ignore[attr-defined]
 
-    def standing(self, decision: Decision) -> str:
-        """Whether it counts."""
+    def status(self, decision: Decision) -> str:
         if hasattr(decision, "replaced_by"):
-            return "Recorded anew"
+            return "Re-recorded"
         if decision.taken_back:
             return f"{decision.taken_back[0].upper()}{decision.taken_back[1:]}"
         if decision.basis == Basis.IMPORTED:
             return "Imported"
-        return "Confirmed" if decision.is_settled else "Not confirmed yet"
+        return "Confirmed" if decision.is_settled else "Awaiting sign-off"
 
 
 class RouteInspect(Inspect):
     """A route with its stages, in order."""
 
-    page_title = "Route"
+    page_title = "Approval route"
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         by = acting(self.request)
@@ -415,7 +417,7 @@ class RouteAdmin(Register):
     model = Route
     base_url_path = "governance/routes"
     menu_icon = "arrow-right-full"
-    list_display = ("name", "way")
+    list_display = ("name", "stage_names")
     search_fields = ("name",)
     inspect_view_class = RouteInspect
     inspect_template_name = "governance/admin/bodies/route.html"
@@ -424,7 +426,8 @@ class RouteAdmin(Register):
     def get_queryset(self, request: HttpRequest) -> QuerySet[Route]:
         return super().get_queryset(request).prefetch_related(Prefetch("stages", RouteStage.objects.standing()))
 
-    def way(self, route: Route) -> str:
+    @display(description="Stages")
+    def stage_names(self, route: Route) -> str:
         return ", then ".join(str(stage.body) for stage in route.stages.all())
 
 
@@ -432,7 +435,7 @@ class RouteStageForm(RegisterForm):
     accepts = forms.MultipleChoiceField(
         choices=OUTCOMES,
         widget=forms.CheckboxSelectMultiple(),
-        label="Outcomes that let the edition go on",
+        label="Outcomes needed to proceed",
         help_text="Leave empty for a workshop, which takes no vote.",
         required=False,
     )

@@ -70,14 +70,14 @@ def test_members_with_an_account_hear_that_papers_are_out(send, sent):
     (mail,) = sent(papers.publish_papers, meeting=meeting, by=send.clerk)
 
     assert mail[0] == reads.user.email
-    assert mail[1].startswith("Papers are out: ")
+    assert mail[1].startswith("Agenda published: ")
     assert f"/meetings/{meeting.pk}/" in mail[2]
     assert "Short breaks" not in mail[2]
 
     (mail,) = sent(
         schedule.amend_meeting, meeting=meeting, starts_at=meeting.starts_at, place="Council House", by=send.clerk
     )
-    assert mail[1].startswith("Another place: ")
+    assert mail[1].startswith("Change of venue: ")
     assert "Council House" in mail[2]
 
 

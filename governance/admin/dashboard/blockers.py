@@ -19,7 +19,7 @@ def of(edition: Edition, *, on: date | None = None) -> list[str]:
     """What stops it now; empty when nothing does but its own writing."""
     on = on or timezone.localdate()
     if edition.state == EditionState.ADOPTED and edition.effective_on and edition.effective_on > on:
-        return [f"It waits for {date_format(edition.effective_on, 'j F Y')}, the day from which it is in force."]
+        return [f"Comes into force on {date_format(edition.effective_on, 'j F Y')}."]
     if edition.state == EditionState.ADOPTED and edition.effective_on is None:
         return adopt.obstacles(edition)
     if approval_selectors.awaits_workshop(edition):
@@ -33,17 +33,17 @@ def of(edition: Edition, *, on: date | None = None) -> list[str]:
 def _of_its_stage(submission: Submission) -> Iterator[str]:
     match submission.state:
         case SubmissionState.PROPOSED:
-            yield f"It is on no agenda of the {submission.body} yet."
+            yield f"Not yet on an agenda of the {submission.body}."
             if not permissions.has_clerk(submission.body, timezone.localdate()):
-                yield "That body has no clerk who could put it on one: appoint one on the page of the body."
+                yield "That body has no clerk. Appoint one under Committees and boards."
         case SubmissionState.SCHEDULED | SubmissionState.PUBLISHED:
             item = submission.agenda_items.select_related("meeting").order_by("pk").last()
             if item and item.meeting.starts_at <= timezone.now():
-                yield f"What the {submission.body} decided is not recorded yet."
+                yield f"The decision of the {submission.body} has not been recorded."
         case SubmissionState.DECIDED:
             recorded = Decision.objects.standing().filter(submission=submission).order_by("pk").last()
             if recorded and not recorded.is_settled:
-                yield f"What the {submission.body} decided is not confirmed yet."
+                yield f"The decision of the {submission.body} is awaiting sign-off."
 
 
 def _conditions(edition: Edition, on: date) -> Iterator[str]:
@@ -51,13 +51,13 @@ def _conditions(edition: Edition, on: date) -> Iterator[str]:
         suspensive=True, decision__submission__passage__edition=edition
     )
     for condition in waits_for.filter(decision__in=Decision.objects.settled().values("pk")):
-        owner = condition.owner_title or condition.owner or "nobody named"
+        owner = condition.owner_title or condition.owner or "no owner"
         due = f", due {date_format(condition.due_on, 'j F Y')}" if condition.due_on else ""
         late = " and overdue" if condition.due_on and condition.due_on < on else ""
-        yield f"It waits for a condition ({owner}{due}{late}): {condition.text}"
+        yield f"Waiting for a condition to be met ({owner}{due}{late}): {condition.text}"
 
 
 def _call_ins(edition: Edition) -> Iterator[str]:
     unanswered = CallIn.objects.filter(state__in=UNANSWERED, decision__submission__passage__edition=edition)
     for call_in in unanswered.select_related("decision__body"):
-        yield f"The decision of the {call_in.decision.body} was called in and that is not answered yet."
+        yield f"The decision of the {call_in.decision.body} has been called in. The call-in is still open."

@@ -139,19 +139,19 @@ def _meetings(bodies: list[Body]) -> Iterator[Due]:
     for meeting in to_come.select_related("body").order_by("starts_at"):
         day = timezone.localdate(meeting.starts_at)
         if meeting.starts_at <= now:
-            yield Due(day, f"Say whether this meeting was held: {meeting}", "Open", meeting)
+            yield Due(day, f"Record whether this meeting was held: {meeting}", "Open", meeting)
         elif meeting.state == MeetingState.SCHEDULED and meeting.agenda.exists():
             yield Due(meeting_papers.notice(meeting).due_on, f"Publish the papers: {meeting}", "Publish", meeting)
         elif meeting.state == MeetingState.PUBLISHED and papers.has_news(meeting):
-            yield Due(day, f"Publish what was added to the papers: {meeting}", "Publish", meeting)
+            yield Due(day, f"Publish the supplementary papers: {meeting}", "Publish", meeting)
         else:
-            yield Due(day, f"Meeting coming up: {meeting}", "Prepare", meeting)
+            yield Due(day, f"Upcoming meeting: {meeting}", "Prepare", meeting)
 
 
 def _to_record_again(bodies: list[Body]) -> Iterator[Due]:
     """What a body rescinded, and corrected in the minutes before that was confirmed."""
     for decision in Decision.objects.rescinding_what_was_corrected().filter(body__in=bodies):
-        sentence = f"Record it again, about the corrected decision, which the body rescinded: {decision.title}"
+        sentence = f"Re-record the rescission against the corrected decision: {decision.title}"
         yield Due(timezone.localdate(decision.recorded_at), sentence, "Record", decision)
 
 
@@ -161,13 +161,13 @@ def _terms(bodies: list[Body], on: date) -> Iterator[Due]:
         last = body.terms.order_by("valid_from").last()
         if last and last.valid_to and on - CHASED <= last.valid_to <= on + COMING_UP:
             ends = f"{'ended' if last.valid_to < on else 'end'} on {date_format(last.valid_to, 'j F Y')}"
-            yield Due(last.valid_to, f"Enter the next terms of the {body}: the last {ends}", "Enter", body)
+            yield Due(last.valid_to, f"Add new terms of reference for the {body}: the latest {ends}", "Add terms", body)
 
 
 def _without_clerk(clerked: list[Body], on: date) -> Iterator[Due]:
     """Bodies whose clerk left, or cannot sign in any more: any other clerk appoints the next."""
     for body in permissions.left_by_their_clerk(on) if clerked else ():
-        yield Due(on, f"Appoint a clerk of the {body}: it has none who can sign in", "Appoint", body)
+        yield Due(on, f"Appoint a clerk of the {body}: it has no clerk who can sign in", "Appoint", body)
 
 
 def _tabled(bodies: list[Body]) -> Iterator[Due]:
@@ -177,7 +177,7 @@ def _tabled(bodies: list[Body]) -> Iterator[Due]:
     for meeting in recent.distinct().select_related("body").order_by("starts_at"):
         if papers.has_news(meeting):
             day = timezone.localdate(meeting.starts_at)
-            yield Due(day, f"Publish what was tabled at this meeting: {meeting}", "Publish", meeting)
+            yield Due(day, f"Publish the tabled papers: {meeting}", "Publish", meeting)
 
 
 def _called_off(bodies: list[Body]) -> Iterator[Due]:
@@ -187,8 +187,8 @@ def _called_off(bodies: list[Body]) -> Iterator[Due]:
     for meeting in recent.select_related("body").order_by("starts_at"):
         if any(map(_is_wanted, schedule.left_undone(meeting))):
             state = meeting.get_state_display().lower()
-            sentence = f"Put the items of this {state} meeting on another agenda: {meeting}"
-            yield Due(timezone.localdate(meeting.starts_at), sentence, "Relist", meeting)
+            sentence = f"Move the items of this {state} meeting to another agenda: {meeting}"
+            yield Due(timezone.localdate(meeting.starts_at), sentence, "Move items", meeting)
 
 
 def _is_wanted(item: AgendaItem) -> bool:
@@ -211,13 +211,11 @@ def _minutes(bodies: list[Body]) -> Iterator[Due]:
     drafts = Minutes.objects.filter(meeting__body__in=bodies, state=Minutes.State.DRAFT)
     for minutes in drafts.select_related("meeting__body").order_by("meeting__starts_at"):
         if behind := minutes_actions.behind(minutes):
-            yield Due(
-                timezone.localdate(minutes.written_at), f"{behind}: {minutes.meeting}", "Put right", minutes.meeting
-            )
+            yield Due(timezone.localdate(minutes.written_at), f"{behind}: {minutes.meeting}", "Update", minutes.meeting)
         later = minutes.meeting.body.meetings.filter(state__in=HAS_MET, starts_at__gt=minutes.meeting.starts_at)
         if (next_one := later.order_by("starts_at").first()) is not None:
             day = timezone.localdate(next_one.starts_at)
-            yield Due(day, f"Say whether they were confirmed: {minutes}", "Confirm", minutes.meeting)
+            yield Due(day, f"Record approval: {minutes}", "Confirm", minutes.meeting)
         if minutes.is_unpublished and minutes.meeting.starts_at < timezone.now() - WRITTEN_WITHIN:
             day = timezone.localdate(minutes.meeting.starts_at)
             yield Due(day, f"Publish the draft: {minutes}", "Publish", minutes.meeting)
@@ -239,10 +237,10 @@ def _actions(bodies: list[Body], on: date) -> Iterator[Due]:
     for body in bodies:
         # Who also answers it has it on the desk as that.
         for action in work_programme.overdue(body, on).exclude(asked_of__in=bodies):
-            who = action.owner_title or str(action.owner or "nobody")
+            who = action.owner_title or str(action.owner or "no owner")
             where = action.agenda_item.meeting if action.agenda_item else body
-            sentence = f"Overdue, from {who}: {action.text} ({where})"
-            yield Due(action.due_on or on, sentence, "Ask", action.agenda_item or body)
+            sentence = f"Overdue action for {who}: {action.text} ({where})"
+            yield Due(action.due_on or on, sentence, "Follow up", action.agenda_item or body)
 
 
 def _answers(person: Person, bodies: list[Body], on: date) -> Iterator[Due]:
@@ -250,8 +248,10 @@ def _answers(person: Person, bodies: list[Body], on: date) -> Iterator[Due]:
     theirs."""
     for each in recommendations.unanswered(person, bodies, on):
         is_late = each.due_on is not None and each.due_on < on
-        sentence = f"{'Overdue: answer' if is_late else 'Answer'} the {each.body}: {each.text} ({each.asked_of})"
-        yield Due(each.due_on or on, sentence, "Answer", each)
+        sentence = (
+            f"{'Overdue: respond to' if is_late else 'Respond to'} the {each.body}: {each.text} ({each.asked_of})"
+        )
+        yield Due(each.due_on or on, sentence, "Respond", each)
 
 
 def _outcomes(bodies: list[Body], clerk: Person) -> Iterator[Due]:
@@ -289,7 +289,7 @@ def _in_private(bodies: list[Body]) -> Iterator[Due]:
     )
     for item in items.select_related("meeting__body").order_by("meeting__starts_at", "number").distinct():
         if exempt_information.refusals_to_publish_outcome(item):
-            sentence = f"Write what everyone may read of item {item.number}, decided in private: {item.meeting}"
+            sentence = f"Write the public summary of item {item.number}, decided in private: {item.meeting}"
             yield Due(timezone.localdate(item.meeting.starts_at), sentence, "Write", item)
 
 
@@ -300,8 +300,8 @@ def _others(count: int) -> str:
 def _without_meeting(bodies: list[Body]) -> Iterator[Due]:
     waiting = Submission.objects.filter(body__in=bodies, state=SubmissionState.PROPOSED)
     for submission in waiting.select_related("body", "passage__edition").order_by("submitted_at"):
-        sentence = f"Put {submission.passage.edition} on an agenda of the {submission.body}"
-        yield Due(timezone.localdate(submission.submitted_at), sentence, "Find a meeting", submission)
+        sentence = f"Add {submission.passage.edition} to an agenda of the {submission.body}"
+        yield Due(timezone.localdate(submission.submitted_at), sentence, "Add to agenda", submission)
 
 
 def _changed(bodies: list[Body], clerk: Person) -> Iterator[Due]:
@@ -312,8 +312,8 @@ def _changed(bodies: list[Body], clerk: Person) -> Iterator[Due]:
     )
     for submission in waiting.select_related("body", "passage__edition").order_by("submitted_at"):
         if not amend.refusals_to_judge(passage=submission.passage, by=clerk):
-            sentence = f"Say whether what changed in {submission.passage.edition} is minor ({submission.body})"
-            yield Due(timezone.localdate(submission.submitted_at), sentence, "Judge", submission)
+            sentence = f"Decide whether the change to {submission.passage.edition} is minor ({submission.body})"
+            yield Due(timezone.localdate(submission.submitted_at), sentence, "Review", submission)
 
 
 def _to_confirm(bodies: list[Body], person: Person) -> Iterator[Due]:
@@ -321,7 +321,7 @@ def _to_confirm(bodies: list[Body], person: Person) -> Iterator[Due]:
     theirs = Decision.objects.unconfirmed().filter(Q(body__in=bodies) | Q(decided_by=person))
     for decision in theirs.select_related("body", "agenda_item__meeting", "pin"):
         if not confirm.refusals_to_confirm(decision=decision, by=person):
-            sentence = f"Confirm what was decided on {decision.title}: {decision.get_outcome_display().lower()}"
+            sentence = f"Confirm the decision on {decision.title}: {decision.get_outcome_display().lower()}"
             yield Due(timezone.localdate(decision.recorded_at), sentence, "Confirm", decision)
 
 
@@ -346,17 +346,17 @@ def _conditions(bodies: list[Body], on: date) -> Iterator[Due]:
     for body in bodies:
         for owed in decision_selectors.conditions_due(within=SOON, body=body, on=on):
             condition = owed.condition
-            who = condition.owner_title or str(condition.owner or "nobody")
+            who = condition.owner_title or str(condition.owner or "no owner")
             verb = "is overdue" if owed.is_overdue else "falls due"
-            sentence = f"A condition {verb}, from {who}: {condition.text} ({condition.decision.title})"
-            yield Due(condition.due_on or on, sentence, "See", condition)
+            sentence = f"A condition for {who} {verb}: {condition.text} ({condition.decision.title})"
+            yield Due(condition.due_on or on, sentence, "View", condition)
 
 
 def _to_publish(bodies: list[Body], clerk: Person) -> Iterator[Due]:
     """What can be called in: the time for that begins when the clerk publishes it."""
     for decision in effective_dates.unpublished(bodies):
         if not publish.refusals(decision=decision, by=clerk):
-            sentence = f"Publish what the {decision.body_name} decided, which has no effect before: {decision.title}"
+            sentence = f"Publish the decision of the {decision.body_name} to start the call-in period: {decision.title}"
             yield Due(effective_dates.day_of(decision), sentence, "Publish", decision)
 
 
@@ -367,7 +367,7 @@ def _links(bodies: list[Body], clerk: Person, on: date) -> Iterator[Due]:
     )
     for decision in fresh.select_related("body", "agenda_item"):
         if not confirm.refusals_to_send_link(decision=decision, by=clerk):
-            sentence = f"Send the chair the link to confirm what the {decision.body_name} decided: {decision.title}"
+            sentence = f"Send a sign-off link to the chair of the {decision.body_name}: {decision.title}"
             yield Due(timezone.localdate(decision.recorded_at), sentence, "Send", decision)
 
 
@@ -377,7 +377,7 @@ def _plans(bodies: list[Body], on: date) -> Iterator[Due]:
     for each in planned.select_related("body"):
         if each.last_day < on:
             sentence = (
-                f"Record what was decided, or move or withdraw it in the forward plan: {each.title} ({each.body})"
+                f"Record the decision, or reschedule or withdraw the forward plan entry: {each.title} ({each.body})"
             )
             yield Due(each.last_day, sentence, "Open", each.body)
         elif each.noticed_at is None:
@@ -389,9 +389,9 @@ def _confirmations(bodies: list[Body], on: date) -> Iterator[Due]:
     """Decisions that nobody has confirmed in time: the chair is asked again, or sent a link."""
     for body in bodies:
         for decision in decision_selectors.confirmations_overdue(body=body, on=on):
-            sentence = f"Nobody has confirmed in time what the {body} decided on {decision.title}"
+            sentence = f"Sign-off is overdue for the decision of the {body} on {decision.title}"
             last_day = timezone.localdate(decision.recorded_at) + decision_selectors.CONFIRM_WITHIN
-            yield Due(last_day, sentence, "Ask again", decision)
+            yield Due(last_day, sentence, "Follow up", decision)
 
 
 def _call_ins(bodies: list[Body]) -> Iterator[Due]:
@@ -399,12 +399,12 @@ def _call_ins(bodies: list[Body]) -> Iterator[Due]:
     for body in bodies:
         for call_in in decision_selectors.call_ins_open(body=body):
             asked = (
-                "Say whether this call-in is valid"
+                "Decide whether this call-in is valid"
                 if call_in.state == CallInState.RECEIVED
-                else "Enter what became of this call-in"
+                else "Record the outcome of this call-in"
             )
             day = timezone.localdate(call_in.received_at)
-            yield Due(day, f"{asked}: {call_in.decision.title}, {body}", "Answer", call_in)
+            yield Due(day, f"{asked}: {call_in.decision.title}, {body}", "Open", call_in)
 
 
 def _sent_back(bodies: list[Body]) -> Iterator[Due]:
@@ -412,30 +412,32 @@ def _sent_back(bodies: list[Body]) -> Iterator[Due]:
     for body in bodies:
         for decision in effective_dates.sent_back(body):
             day = max(timezone.localdate(each.received_at) for each in decision.call_ins.all())
-            yield Due(day, f"Have it decided again, since it was called in: {decision.title}, {body}", "Record", body)
+            yield Due(
+                day, f"Arrange for this called-in decision to be reconsidered: {decision.title}, {body}", "Record", body
+            )
 
 
 def _second_officer(person: Person) -> Iterator[Due]:
     """What one officer asked for and another must agree to."""
     for proposal in duty_overrides.waiting_for(person):
         item = proposal.agenda_item
-        sentence = f"Agree, or not, that one person does two duties: {item.title}, {item.meeting}"
-        yield Due(timezone.localdate(proposal.expires_at), sentence, "Look", item)
+        sentence = f"Review a separation-of-duties override request: {item.title}, {item.meeting}"
+        yield Due(timezone.localdate(proposal.expires_at), sentence, "Review", item)
     asked = erase.waiting_for(person)
     batch = asked.filter(basis=ErasureRequest.Basis.RETENTION)
     if first := batch.first():
-        sentence = f"Agree, or not, to what is put forward for disposal: {batch.count()}"
-        yield Due(timezone.localdate(first.asked_at), sentence, "Look", first)
+        sentence = f"Review records proposed for disposal: {batch.count()}"
+        yield Due(timezone.localdate(first.asked_at), sentence, "Review", first)
     for request in asked.exclude(basis=ErasureRequest.Basis.RETENTION):
-        sentence = f"Agree, or not, that this is erased: {_named(request.subject)}"
-        yield Due(timezone.localdate(request.asked_at), sentence, "Look", request)
+        sentence = f"Review an erasure request: {_named(request.subject)}"
+        yield Due(timezone.localdate(request.asked_at), sentence, "Review", request)
 
 
 def _holds(person: Person, on: date) -> Iterator[Due]:
     """What is kept longer than its time, and was to be looked at again by now."""
     for placed in dispose.to_look_at(person, on):
-        sentence = f"Say whether this must still be kept: {_named(placed.subject)} ({placed.reason})"
-        yield Due(placed.until or on, sentence, "Look", placed)
+        sentence = f"Review a legal hold: {_named(placed.subject)} ({placed.reason})"
+        yield Due(placed.until or on, sentence, "Review", placed)
 
 
 def _named(subject: str) -> str:
@@ -449,7 +451,7 @@ def _implications(bodies: list[Body]) -> Iterator[Due]:
     for submission in asked.select_related("body", "passage__edition__document").order_by("submitted_at"):
         edition = submission.passage.edition
         if short := implications.names_missing(edition, submission.body):
-            sentence = f"Set out for the {submission.body} what {edition} means for: {', '.join(short)}"
+            sentence = f"Add the implications that the {submission.body} requires for {edition}: {', '.join(short)}"
             yield Due(timezone.localdate(submission.submitted_at), sentence, "Write", edition)
 
 
@@ -459,8 +461,8 @@ def _reviews(bodies: list[Body], lead: Person, on: date) -> Iterator[Due]:
         edition = review.edition
         if edition.document.overseen_by in bodies and not edition.under_review_since:
             day = edition.review_by or edition.period_ends or on
-            action = "Set its day" if reviews.refusals_to_begin(edition=edition, by=lead) else "Begin its review"
-            yield Due(day, f"{edition} is due for its review: {review.sentence}", action, edition)
+            action = "Set review date" if reviews.refusals_to_begin(edition=edition, by=lead) else "Start review"
+            yield Due(day, f"{edition} is due for review: {review.sentence}", action, edition)
         elif edition.document.overseen_by in bodies and review.is_overdue:
-            sentence = f"End the review of {edition}, or put its next edition before its bodies: {review.sentence}"
-            yield Due(edition.review_by or on, sentence, "End its review", edition)
+            sentence = f"Close the review of {edition}, or submit a new edition: {review.sentence}"
+            yield Due(edition.review_by or on, sentence, "Close review", edition)

@@ -43,8 +43,8 @@ class ReplacingForm(ActForm):
             self.data = {each: now if each == name else self.data[each] for each in self.data}
             self.add_error(
                 None,
-                "It was changed after you opened this page. Read first what stands now. Send yours again to put it in the "
-                "place of that.",
+                "Someone changed this after you opened the page. Check the current version, then save again to replace "
+                "it with yours.",
             )
         return self.cleaned_data
 

@@ -7,67 +7,102 @@ from django import forms
 from governance.admin.forms.base import ActForm, AsItStandsForm
 from governance.admin.forms.fields import ClockInput, DayInput, people
 from governance.models import COUNCIL_WIDE, Document, Edition, LegalKind, Membership, Post, Seat, Terms
+from governance.rules.terms_of_reference import BY_KIND
+
+# admin.css hides fields with this attribute unless the selected type of body is subject to call-in.
+CALL_IN_ATTRS = {"data-call-in-field": True}
+CALL_IN_KINDS = tuple(kind for kind, powers in BY_KIND.items() if powers.call_in)
+
+
+class LegalKindSelect(forms.Select):
+    """Marks the types of body whose decisions can be called in."""
+
+    def create_option(self, name: str, value: Any, *args: Any, **kwargs: Any) -> dict[str, Any]:
+        option = super().create_option(name, value, *args, **kwargs)
+        option["attrs"]["data-has-call-in"] = value in CALL_IN_KINDS
+        return option
 
 
 class TermsForm(forms.Form):
     """What a body is and what makes its quorum, from a day on."""
 
-    legal_kind = forms.ChoiceField(choices=LegalKind)
-    valid_from = forms.DateField(widget=DayInput(), label="From")
-    valid_to = forms.DateField(required=False, widget=DayInput(), label="To", help_text="Empty: until further notice.")
+    legal_kind = forms.ChoiceField(choices=LegalKind, widget=LegalKindSelect, label="Type of body")
+    valid_from = forms.DateField(widget=DayInput(), label="Start date")
+    valid_to = forms.DateField(
+        required=False, widget=DayInput(), label="End date", help_text="Leave blank if there is no end date."
+    )
     quorum_setting = forms.ChoiceField(choices=Terms.Quorum, label="Quorum")
-    at_least = forms.IntegerField(required=False, min_value=1, label="Members at least", help_text="Empty: no rule.")
+    at_least = forms.IntegerField(
+        required=False, min_value=1, label="Minimum members present", help_text="Leave blank if there is no quorum."
+    )
     clause = forms.CharField(
-        max_length=200, required=False, help_text="Where the terms say so, for example “paragraph 6”."
+        max_length=200, required=False, help_text="The relevant clause, for example “paragraph 6”."
     )
     edition = forms.ModelChoiceField(
         Edition.objects.filter(document__kind=Document.Kind.TERMS),
         required=False,
-        label="The terms of reference themselves",
-        empty_label="Not held here",
+        label="Terms of reference document",
+        empty_label="Not held in Signpost",
     )
-    deciding = forms.ChoiceField(choices=Terms.Deciding, initial=Terms.Deciding.NOT_RECORDED, label="It decides")
+    deciding = forms.ChoiceField(choices=Terms.Deciding, initial=Terms.Deciding.NOT_RECORDED, label="Decision method")
     casting_vote = forms.BooleanField(
         required=False,
-        label="When votes are equal, the chair has a second one",
-        help_text="At a committee of the council it is so by law.",
+        label="The chair has a casting vote",
+        help_text="By law, this always applies to a council committee.",
     )
-    substitutes = forms.BooleanField(required=False, label="A member may send a substitute")
-    confirming = forms.ChoiceField(
-        choices=Terms.Confirming, initial=Terms.Confirming.CHAIR, label="Its decisions are confirmed"
-    )
+    substitutes = forms.BooleanField(required=False, label="Substitutes allowed")
+    confirming = forms.ChoiceField(choices=Terms.Confirming, initial=Terms.Confirming.CHAIR, label="Sign-off method")
     papers_days = forms.IntegerField(
         min_value=0,
         max_value=60,
         initial=5,
-        label="Clear days between the papers and the meeting",
+        label="Notice period for papers (clear days)",
         help_text="5 for a committee of the council (Local Government Act 1972, section 100B).",
     )
     call_in_days = forms.IntegerField(
         required=False,
         min_value=1,
         max_value=60,
-        label="Working days in which a decision may be called in",
-        help_text="Empty: it cannot be.",
+        widget=forms.NumberInput(CALL_IN_ATTRS),
+        label="Call-in period (working days)",
+        help_text="Leave blank if decisions cannot be called in.",
     )
     call_in_until = forms.TimeField(
-        required=False, widget=ClockInput(), label="Until this hour of the last day", help_text="Empty: to its end."
+        required=False,
+        widget=ClockInput(CALL_IN_ATTRS),
+        label="Call-in deadline on the last day",
+        help_text="Leave blank for the end of the day.",
     )
-    call_in_members = forms.IntegerField(min_value=1, max_value=100, initial=3, label="Members who must sign a call-in")
+    call_in_members = forms.IntegerField(
+        min_value=1,
+        max_value=100,
+        initial=3,
+        widget=forms.NumberInput(CALL_IN_ATTRS),
+        label="Signatures needed for a call-in",
+    )
 
     def __init__(self, *args: Any, before: Terms | None = None, **kwargs: Any) -> None:
         """`before`: the terms that these follow, which mostly change in one point."""
         super().__init__(*args, **kwargs)
         for seat in Seat:
-            label = f"Among them, {seat.label}"
+            label = f"Quorum must include: {seat.label}"
             self.fields[f"seat_{seat.value}"] = forms.IntegerField(required=False, min_value=1, label=label)
+        if self.is_bound and self["legal_kind"].data not in CALL_IN_KINDS:
+            self._ignore_call_in_fields()
         if before:
             self.initial = {**_as_agreed(before), **self.initial}
+
+    def _ignore_call_in_fields(self) -> None:
+        """Reset the hidden call-in fields, so that values left in them neither fail validation nor get saved."""
+        data = self.data.copy()  # type: ignore[attr-defined]
+        for name in ("call_in_days", "call_in_until", "call_in_members"):
+            data[self.add_prefix(name)] = self.fields[name].initial or ""
+        self.data = data
 
     def clean(self) -> dict[str, Any]:
         values = self.cleaned_data
         if values.get("quorum_setting") == Terms.Quorum.RULE and not values.get("at_least"):
-            self.add_error("at_least", "Say how many members at least, or that there is no rule.")
+            self.add_error("at_least", "Enter the minimum number of members, or choose another quorum option.")
         return values
 
     @property
@@ -91,7 +126,7 @@ class TermsForm(forms.Form):
 class AmendTermsForm(TermsForm, ActForm):
     """Terms that were typed otherwise than they were agreed, started from how they stand."""
 
-    says = "It counts for every day of these terms. When the body agreed something else since, enter new terms instead."
+    says = "The correction applies to the whole period of these terms. If the body has agreed a change, add new terms of reference instead."
 
     def __init__(self, *args: Any, about: Terms, **kwargs: Any) -> None:
         super().__init__(*args, before=about, about=about, **kwargs)
@@ -106,7 +141,7 @@ class AmendTermsForm(TermsForm, ActForm):
         return {"agreed": agreed}
 
 
-SOMEBODY_NEW = "Somebody who is not in the list is entered under “People” first."
+SOMEBODY_NEW = "If the person is not listed, add them under People first."
 
 
 def _as_agreed(terms: Terms) -> dict[str, Any]:
@@ -123,25 +158,27 @@ class AppointmentForm(forms.Form):
 
     person = forms.ModelChoiceField(people(), help_text=SOMEBODY_NEW)
     post = forms.ChoiceField(choices=[each for each in Post.choices if each[0] not in COUNCIL_WIDE])
-    valid_from = forms.DateField(widget=DayInput(), label="From")
-    valid_to = forms.DateField(required=False, widget=DayInput(), label="To", help_text="Empty: until further notice.")
+    valid_from = forms.DateField(widget=DayInput(), label="Start date")
+    valid_to = forms.DateField(
+        required=False, widget=DayInput(), label="End date", help_text="Leave blank if there is no end date."
+    )
 
 
 class GiveToAnotherForm(ActForm):
     """For whom a post or a seat was meant."""
 
-    person = forms.ModelChoiceField(people(), label="It is that of", help_text=SOMEBODY_NEW)
+    person = forms.ModelChoiceField(people(), label="Correct person", help_text=SOMEBODY_NEW)
 
 
 def _voting() -> forms.BooleanField:
-    return forms.BooleanField(required=False, initial=True, label="Votes, and counts for the quorum")
+    return forms.BooleanField(required=False, initial=True, label="Voting member (counts towards the quorum)")
 
 
 def _substitute() -> forms.BooleanField:
     return forms.BooleanField(
         required=False,
-        label="Is a substitute",
-        help_text="Counts and votes only in the place of a member who is not there.",
+        label="Substitute member",
+        help_text="Votes and counts towards the quorum only when standing in for an absent member.",
     )
 
 
@@ -150,7 +187,9 @@ class MembershipForm(forms.Form):
 
     person = forms.ModelChoiceField(people(), help_text=SOMEBODY_NEW)
     seat = forms.ChoiceField(choices=Seat)
-    post_title = forms.CharField(max_length=200, required=False, help_text="For example “Director of Education”.")
+    post_title = forms.CharField(
+        max_length=200, required=False, label="Job title", help_text="For example “Director of Education”."
+    )
     voting = _voting()
     substitute = _substitute()
     public_form = forms.ChoiceField(
@@ -159,14 +198,18 @@ class MembershipForm(forms.Form):
         label="Shown to the public as",
         help_text="By default, minutes give a member’s name and organisation. Parent carers and young people stay anonymous.",
     )
-    valid_from = forms.DateField(widget=DayInput(), label="From")
-    valid_to = forms.DateField(required=False, widget=DayInput(), label="To", help_text="Empty: until further notice.")
+    valid_from = forms.DateField(widget=DayInput(), label="Start date")
+    valid_to = forms.DateField(
+        required=False, widget=DayInput(), label="End date", help_text="Leave blank if there is no end date."
+    )
 
 
 class AmendMemberForm(AsItStandsForm):
     """How the public reads who holds a seat, started from how that stands."""
 
-    post_title = forms.CharField(max_length=200, required=False, help_text="For example “Director of Education”.")
+    post_title = forms.CharField(
+        max_length=200, required=False, label="Job title", help_text="For example “Director of Education”."
+    )
     public_form = forms.TypedChoiceField(
         choices=Membership.PublicForm.choices, coerce=Membership.PublicForm, label="Shown to the public as"
     )
@@ -182,4 +225,4 @@ class AmendVoteForm(AsItStandsForm):
 class EndForm(forms.Form):
     """The last day of terms, a post or a seat."""
 
-    on = forms.DateField(widget=DayInput(), label="Last day")
+    on = forms.DateField(widget=DayInput(), label="End date")

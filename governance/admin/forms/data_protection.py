@@ -19,28 +19,32 @@ from governance.redaction.references import called
 
 
 class DisclosureForm(forms.Form):
-    name = forms.CharField(min_length=3, max_length=200, help_text="Of a person, or any words of a request.")
+    name = forms.CharField(min_length=3, max_length=200, help_text="A person’s name, or a phrase from the request.")
     body = forms.ModelChoiceField(Body.objects.all(), required=False, empty_label="All")
-    since = forms.DateField(required=False, widget=DayInput(), label="Entered from")
-    until = forms.DateField(required=False, widget=DayInput(), label="To")
+    since = forms.DateField(required=False, widget=DayInput(), label="Recorded from")
+    until = forms.DateField(required=False, widget=DayInput(), label="Recorded to")
 
 
 class EraseForm(ActForm):
-    part = forms.ChoiceField(required=False, help_text="What else repeats these words goes with them.")
+    part = forms.ChoiceField(
+        required=False, label="Field", help_text="Copies of this text in other records will also be erased."
+    )
     also_in = forms.MultipleChoiceField(
         required=False,
         widget=forms.CheckboxSelectMultiple,
-        label="Where this person is meant",
-        help_text="Others have the same name. Read each of these, and tick those from which it is to go. The rest stays.",
+        label="Records that refer to this person",
+        help_text="Someone else has the same name. Check each record and tick those that the name should be erased from.",
     )
     basis = forms.ChoiceField(
         choices=[each for each in ErasureRequest.Basis.choices if each[0] != ErasureRequest.Basis.RETENTION]
     )
-    reason = forms.CharField(widget=lines(3), help_text="Without the words that are to go: the reason stays.")
+    reason = forms.CharField(
+        widget=lines(3), help_text="The reason is retained, so do not repeat the data to be erased."
+    )
 
     def choose(self, about: Any) -> None:
         filled = [each for each in texts(type(about)) if getattr(about, each) and about._meta.get_field(each).editable]
-        offer_choices(self, "part", [("", "All its words"), *((each, called(about, each)) for each in filled)])
+        offer_choices(self, "part", [("", "All text"), *((each, called(about, each)) for each in filled)])
         if said := erasure_scope.may_mean_others(erasure_scope.own(about)):
             offer_choices(self, "also_in", [(each.subject, _to_read(each.row)) for each in said])
         else:
@@ -48,25 +52,26 @@ class EraseForm(ActForm):
 
 
 class AgreeForm(ActForm):
-    seen = forms.BooleanField(help_text="What is erased cannot be brought back. Its fingerprint, day and class stay.")
+    seen = forms.BooleanField(help_text="Erasure cannot be undone. Only the hash, date and record type are retained.")
 
     def choose(self, about: ErasureRequest) -> None:
-        what = f"{about.subject}, {about.part or 'all its words'}"
+        what = f"{about.subject}, {about.part or 'all text'}"
         seen = self.fields["seen"]
-        seen.label = f"I have looked at {what}. {about.get_basis_display()}: {about.reason}"
+        seen.label = f"I have checked {what}. {about.get_basis_display()}: {about.reason}"
         row = erasure_scope.row_of(about.subject)
         seen.help_text = format_html("{}. {}", _to_read(row) if row else about.subject, seen.help_text)
         if row and erasure_scope.namesakes(erasure_scope.own(row)):
             seen.help_text = format_html(
-                "{} Others have the same name, so it stays in all that is not named here.", seen.help_text
+                "{} Someone else has the same name, so it will remain in records that are not listed here.",
+                seen.help_text,
             )
         if not self.is_bound and (others := erase.loses_words_too(about)):
             named = "; ".join(f"{each} ({subject_of(each)})" for each in others)
-            seen.help_text = format_html("{} The same words go from: {}.", seen.help_text, named)
+            seen.help_text = format_html("{} The same text will be erased from: {}.", seen.help_text, named)
             if needed := [each for each in others if isinstance(each, Edition) and erasure_scope.duties(each)]:
                 seen.help_text = format_html(
-                    "{} What is still needed loses its title or other words for good: {}. To keep them, refuse this, and "
-                    "have one part alone erased, such as the reasons.",
+                    "{} These editions are still in use and will permanently lose their title or other text: {}. To avoid "
+                    "this, refuse the request and ask for a single field to be erased, such as the reasons.",
                     seen.help_text,
                     "; ".join(f"“{each}”" for each in needed),
                 )
@@ -81,10 +86,10 @@ def _to_read(row: Model) -> str:
 class NoteForm(ActForm):
     note = forms.CharField(
         widget=lines(3),
-        label="What is not right, and what is",
-        help_text="Anyone reads it beside the record, which stays as it was. Name nobody who need not be named.",
+        label="Rectification note",
+        help_text="Say what is inaccurate and give the correct facts. The note is published beside the unchanged record, so avoid names.",
     )
-    asked_on = forms.DateField(widget=DayInput(), label="Asked for on")
+    asked_on = forms.DateField(widget=DayInput(), label="Date requested")
 
 
 def until_looked_at() -> forms.DateField:
@@ -92,14 +97,14 @@ def until_looked_at() -> forms.DateField:
     return forms.DateField(
         required=False,
         widget=DayInput(),
-        label="Look at it again on",
-        help_text="That day it comes to your desk. It is kept until somebody lifts the hold.",
+        label="Review date",
+        help_text="The hold will appear in My tasks on this date. It continues until it is lifted.",
     )
 
 
 class HoldForm(ActForm):
     reason = forms.CharField(
-        widget=lines(3), help_text="Such as an inquiry, a claim, or a request that is not answered."
+        widget=lines(3), help_text="For example, an inquiry, a legal claim or an open information request."
     )
     until = until_looked_at()
 
@@ -110,10 +115,16 @@ class KeepHoldForm(WhyForm):
 
 class RuleForm(ActForm):
     months = forms.IntegerField(
-        required=False, min_value=1, max_value=1200, label="Months", help_text="Leave empty to keep them for good."
+        required=False,
+        min_value=1,
+        max_value=1200,
+        label="Retention period (months)",
+        help_text="Leave blank to retain permanently.",
     )
-    authority = forms.CharField(max_length=200, label="By which authority", help_text="A law, or your schedule.")
-    reason = forms.CharField(widget=lines(2), label="Why it changes")
+    authority = forms.CharField(
+        max_length=200, label="Authority", help_text="The legislation or your retention schedule."
+    )
+    reason = forms.CharField(widget=lines(2), label="Reason for the change")
 
     def choose(self, about: RetentionRule) -> None:
         self.initial = {"months": about.months, "authority": about.authority, **self.initial}
@@ -124,7 +135,7 @@ class BatchForm(forms.Form):
 
     rows = forms.MultipleChoiceField(label="", widget=forms.CheckboxSelectMultiple, required=False)
     every = forms.BooleanField(required=False)
-    reason = forms.CharField(widget=lines(2), help_text="It stays, so it names nobody.")
+    reason = forms.CharField(widget=lines(2), help_text="The reason is retained, so do not include names.")
 
     def __init__(self, *args: Any, due: list[DueForDisposal], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

@@ -29,8 +29,8 @@ class DayInput(forms.DateInput):
 class ClockInput(forms.TimeInput):
     input_type = "time"
 
-    def __init__(self) -> None:
-        super().__init__(format="%H:%M")
+    def __init__(self, attrs: dict[str, Any] | None = None) -> None:
+        super().__init__(attrs, format="%H:%M")
 
 
 def a_paragraph(*, of: str) -> forms.TypedChoiceField:
@@ -44,7 +44,7 @@ def a_paragraph(*, of: str) -> forms.TypedChoiceField:
         coerce=int,
         empty_value=None,
         label="Paragraph of Schedule 12A",
-        help_text=f"Of an exempt {of}.",
+        help_text=f"Required for an exempt {of}.",
     )
 
 
@@ -52,8 +52,8 @@ def a_closed_reason() -> forms.CharField:
     return forms.CharField(
         required=False,
         widget=lines(2),
-        label="Why keeping it private outweighs the public interest",
-        help_text="Everyone may read this, so say nothing that is private.",
+        label="Reason for exemption",
+        help_text="Explain why the exemption outweighs the public interest in disclosure. This will be published.",
     )
 
 

@@ -17,7 +17,7 @@ class ImportForm(forms.Form):
 
     file = forms.FileField(
         required=False,
-        label="The file",
+        label="File",
         validators=[
             FileSizeValidator(
                 limits.MAX_GOVERNANCE_IMPORT_UPLOAD_BYTES, "Ask your technical support team to import it."
@@ -34,14 +34,14 @@ class ImportForm(forms.Form):
         if file:
             values["text"] = self._read(file)
         elif not values.get("text") and not self.has_error("file"):
-            self.add_error("file", "Choose the file.")
+            self.add_error("file", "Select a file.")
         return values
 
     def _read(self, file: Any) -> str:
         try:
             return str(file.read().decode("utf-8-sig"))
         except UnicodeDecodeError:
-            self.add_error("file", "It is not in UTF-8. Save it as UTF-8 and choose it again.")
+            self.add_error("file", "The file is not in UTF-8. Save it as UTF-8 and upload it again.")
             return ""
 
     def carried(self) -> "ImportForm":
@@ -55,7 +55,7 @@ class ImportForm(forms.Form):
 
 
 class ImportMeetingForm(ImportForm):
-    body = forms.ModelChoiceField(Body.objects.none(), label="Whose meeting it is", empty_label=None)
+    body = forms.ModelChoiceField(Body.objects.none(), label="Committee or board", empty_label=None)
 
     field_order = ("body", "file")
 

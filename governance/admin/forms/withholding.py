@@ -17,7 +17,7 @@ class ReferenceForm(forms.Form):
 
     reference = forms.CharField(
         max_length=100,
-        help_text="As the ledger names it, for example decision:7, paper:12, minutes:3, keptfile:5 or membership:4.",
+        help_text="The reference shown on the record’s page, for example decision:7, paper:12, minutes:3, keptfile:5 or membership:4.",
     )
 
     def clean_reference(self) -> str:
@@ -30,21 +30,23 @@ class ReferenceForm(forms.Form):
 
 
 class WithholdForm(ActForm):
-    part = forms.ChoiceField(required=False, help_text="The fingerprint of the whole stays in the ledger.")
+    part = forms.ChoiceField(required=False, label="Field", help_text="The record’s hash remains in the audit trail.")
     ground = forms.ChoiceField(choices=Withholding.Ground)
     note = forms.CharField(required=False, widget=lines(2), help_text="Not shown to the public.")
 
     def choose(self, about: Any) -> None:
-        offer_choices(self, "part", [("", "All of it"), *choices(about)])
+        offer_choices(self, "part", [("", "Whole record"), *choices(about)])
         if submission := getattr(about, "submission", None):
             edition = submission.passage.edition
             self.says = (
-                f"What its text is called is not withheld with it: “{edition.title}”. If nobody may read that either, "
-                f"withhold edition:{edition.pk} too."
+                f"This will not redact the title of the edition: “{edition.title}”. To hide the title, "
+                f"redact edition:{edition.pk} too."
             )
 
 
 class LiftForm(WhyForm):
     def choose(self, about: Withholding) -> None:
         if (agendas := len(redaction_actions.all_of(about))) > 1:
-            self.says = f"It went along to another agenda. It is given back on all {agendas} at once."
+            self.says = (
+                f"This was carried over to another agenda. The redaction will be lifted on all {agendas} agendas."
+            )

@@ -21,8 +21,8 @@ from governance.states import MeetingState
 class PlanItemForm(ActForm):
     title = forms.CharField(max_length=255)
     purpose = forms.ChoiceField(choices=AgendaItem.Purpose)
-    wanted_by = forms.DateField(required=False, widget=DayInput(), label="Wanted by")
-    meeting = MeetingOfTheBody(Meeting.objects.none(), required=False, label="For the meeting")
+    wanted_by = forms.DateField(required=False, widget=DayInput(), label="Target date")
+    meeting = MeetingOfTheBody(Meeting.objects.none(), required=False, label="Meeting")
     note = forms.CharField(required=False, widget=lines(2))
 
     def choose(self, about: Any) -> None:
@@ -31,7 +31,7 @@ class PlanItemForm(ActForm):
 
 class ListPlannedForm(ActForm):
     meeting = MeetingOfTheBody(Meeting.objects.none(), empty_label=None)
-    recommendation = forms.CharField(required=False, widget=lines(2), label="What the body is asked to resolve")
+    recommendation = forms.CharField(required=False, widget=lines(2), label="Recommendation")
 
     def choose(self, about: WorkItem) -> None:
         offer(self, "meeting", _to_come(about.body))
@@ -39,7 +39,7 @@ class ListPlannedForm(ActForm):
 
 class PlannedWork(forms.ModelMultipleChoiceField):
     def label_from_instance(self, planned: Any) -> str:
-        wanted = f", wanted by {planned.wanted_by:%-d %B %Y}" if planned.wanted_by else ""
+        wanted = f", target date {planned.wanted_by:%-d %B %Y}" if planned.wanted_by else ""
         return f"{planned} ({planned.get_purpose_display().lower()}{wanted})"
 
 
@@ -56,7 +56,7 @@ class DraftAgendaForm(ActForm):
 
 class TakeAgainForm(ActForm):
     agenda_items = forms.ModelMultipleChoiceField(
-        AgendaItem.objects.none(), label="As at meetings before", widget=forms.CheckboxSelectMultiple
+        AgendaItem.objects.none(), label="Items from previous meetings", widget=forms.CheckboxSelectMultiple
     )
 
     def choose(self, about: Meeting) -> None:
@@ -67,8 +67,8 @@ class TakeAgainForm(ActForm):
 
 
 class MoveForm(ActForm):
-    decide_from = forms.DateField(widget=DayInput(), label="To be decided from")
-    decide_to = forms.DateField(required=False, widget=DayInput(), label="To")
+    decide_from = forms.DateField(widget=DayInput(), label="Earliest decision date")
+    decide_to = forms.DateField(required=False, widget=DayInput(), label="Latest decision date")
 
     def choose(self, about: PlannedDecision) -> None:
         self.initial.update(decide_from=about.decide_from, decide_to=about.decide_to)
@@ -83,19 +83,19 @@ def _to_come(body: Any) -> Any:
 
 class PlanForm(ActForm):
     title = forms.CharField(max_length=255)
-    about_it = forms.CharField(required=False, widget=lines(3), label="What it is about")
-    is_key = forms.BooleanField(required=False, label="A key decision")
-    decide_from = forms.DateField(widget=DayInput(), label="To be decided from")
-    decide_to = forms.DateField(required=False, widget=DayInput(), label="To")
-    in_private = forms.BooleanField(required=False, label="In private")
-    private_reason = forms.CharField(required=False, widget=lines(2), label="Why in private")
-    consulted = forms.CharField(required=False, widget=lines(2), label="Who is consulted, and how")
+    about_it = forms.CharField(required=False, widget=lines(3), label="Description")
+    is_key = forms.BooleanField(required=False, label="Key decision")
+    decide_from = forms.DateField(widget=DayInput(), label="Earliest decision date")
+    decide_to = forms.DateField(required=False, widget=DayInput(), label="Latest decision date")
+    in_private = forms.BooleanField(required=False, label="To be taken in private")
+    private_reason = forms.CharField(required=False, widget=lines(2), label="Reason for private session")
+    consulted = forms.CharField(required=False, widget=lines(2), label="Consultation")
     contact = forms.CharField(max_length=200, required=False)
 
 
 class NoticeForm(ActForm):
     urgency = forms.ChoiceField(choices=Decision.Urgency, required=False)
-    urgency_reason = forms.CharField(required=False, widget=lines(2), label="Why it cannot wait")
+    urgency_reason = forms.CharField(required=False, widget=lines(2), label="Reason for urgency")
     urgency_agreed_by = forms.CharField(
-        max_length=200, required=False, label="Who agreed, or was told", help_text="By post."
+        max_length=200, required=False, label="Agreed by or notified to", help_text="Give a job title, not a name."
     )

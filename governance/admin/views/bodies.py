@@ -23,14 +23,14 @@ def agree_terms(request: HttpRequest, by: Person | None, pk: int) -> HttpRespons
     """New terms of reference of a body, started from those before."""
     body = get_object_or_404(Body, pk=pk)
     typed = TermsForm(request.POST or None, before=body.terms.order_by("valid_from").last())
-    return _form(request, by, body, typed, f"New terms of the {body}", _agree)
+    return _form(request, by, body, typed, f"New terms of reference for the {body}", _agree)
 
 
 @form
 def appoint(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
     """Gives a person a post at a body."""
     body, typed = get_object_or_404(Body, pk=pk), AppointmentForm(request.POST or None)
-    return _form(request, by, body, typed, f"Appoint at the {body}", _appoint)
+    return _form(request, by, body, typed, f"New appointment to the {body}", _appoint)
 
 
 @form
@@ -44,7 +44,7 @@ def seat_member(request: HttpRequest, by: Person | None, pk: int) -> HttpRespons
 def end(request: HttpRequest, by: Person | None, kind: str, pk: int) -> HttpResponse:
     """The last day of terms, of a post or of a seat."""
     dated = get_object_or_404(DATED[kind].objects.select_related("body"), pk=pk, body__isnull=False)
-    return _form(request, by, dated.body, EndForm(request.POST or None), f"End: {dated}", partial(_end, dated))
+    return _form(request, by, dated.body, EndForm(request.POST or None), f"Set end date: {dated}", partial(_end, dated))
 
 
 def _agree(body: Body, typed: Any, by: Person) -> Terms:
@@ -75,8 +75,8 @@ def _form(
     """The form, or back to the body once it is done."""
     there = reverse("governance_bodies_modeladmin_inspect", args=[body.pk])
     is_filled = by is not None and typed.is_valid()
-    if is_filled and change(request, "Saved, and entered in the ledger.", partial(writes, body, typed, by)):
+    if is_filled and change(request, "Saved.", partial(writes, body, typed, by)):
         return redirect(there)
-    crumbs = ("Bodies", reverse("governance_bodies_modeladmin_index")), (str(body), there)
+    crumbs = ("Committees and boards", reverse("governance_bodies_modeladmin_index")), (str(body), there)
     refusals = why_not(appointments.refusals_to_keep, body=body, by=by)
     return show(request, "form", title, *crumbs, form=typed, refusals=refusals, button="Save")

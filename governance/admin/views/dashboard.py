@@ -37,7 +37,7 @@ def desk(request: HttpRequest) -> HttpResponse:
     return show(
         request,
         "dashboard/index",
-        "Desk",
+        "Dashboard",
         person=acting(request),
         due=due_lines(request),
         editions=[(edition, public_selectors.route_of(edition), blockers.of(edition)) for edition in on_the_way],
@@ -46,7 +46,7 @@ def desk(request: HttpRequest) -> HttpResponse:
 
 
 class DuePanel(Component):
-    """“Due from you”, on the first page of the admin."""
+    """The “My tasks” panel on the admin home page."""
 
     name = "governance-due"
     order = 50

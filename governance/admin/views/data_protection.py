@@ -34,7 +34,7 @@ def disclosures(request: HttpRequest) -> HttpResponse:
     if not refusals and typed.is_valid():
         within = {name: value for name, value in typed.cleaned_data.items() if name != "name"}
         context["files"] = [(each, action_registry.record_address(each)) for each in subject_access.files(**within)]
-    return show(request, "data_protection/subject_access", "What is held about a name", **context)
+    return show(request, "data_protection/subject_access", "Subject access search", **context)
 
 
 def _file(form: str, found: list[subject_access.Found]) -> HttpResponse:
@@ -65,7 +65,7 @@ def put_forward(request: HttpRequest, by: Person | None) -> HttpResponse:
     if request.method != "POST" or by is None:
         return redirect("governance_admin:disposal")
     typed = BatchForm(request.POST, due=_due()[:AT_ONCE])
-    said = "Put forward. Another officer must agree before anything goes."
+    said = "Disposal requested. A second officer must approve it before anything is erased."
     if typed.is_valid() and change(
         request,
         said,
@@ -84,7 +84,7 @@ def agree(request: HttpRequest, by: Person | None) -> HttpResponse:
         if (last := request.POST.get("every", "")).isdecimal():
             ticked |= Q(pk__lte=last, basis=Basis.RETENTION) & ~Q(asked_by=by)
         waiting = ErasureRequest.objects.filter(ticked, state=State.ASKED)
-        said = "Disposed of. The receipts are in the register of erasures."
+        said = "Records disposed of. The receipts are under Erasure requests."
         change(request, said, lambda: dispose.dispose(requests=list(waiting), by=by))
     return redirect("governance_admin:disposal")
 
@@ -93,7 +93,7 @@ def agree(request: HttpRequest, by: Person | None) -> HttpResponse:
 def receipt(request: HttpRequest, pk: int) -> HttpResponse:
     """What was erased, when, on which basis and by whom: what the person who asked is told."""
     found = get_object_or_404(ErasureRequest.objects.select_related("asked_by", "answered_by"), pk=pk)
-    crumb = ("Erasures", reverse("governance_admin:register-erasures"))
+    crumb = ("Erasure requests", reverse("governance_admin:register-erasures"))
     return show(
         request,
         "data_protection/erasure_receipt",
@@ -124,7 +124,7 @@ def _disposal(request: HttpRequest, by: Person | None, typed: BatchForm, *, stat
     return show(
         request,
         "data_protection/disposal",
-        "Due for disposal",
+        "Retention and disposal",
         status=status,
         rules=RetentionRule.objects.all(),
         due=due,

@@ -39,19 +39,19 @@ Takes = Callable[..., Taken]
 def meeting(request: HttpRequest, by: Person | None) -> HttpResponse:
     """A meeting from Modern.gov's saved XML, of a body whose official record is there."""
     bodies = clerked(by).filter(official_record=Body.OfficialRecord.ELSEWHERE)
-    refusals = [] if bodies else ["You are clerk of no body today whose official record is kept elsewhere."]
+    refusals = [] if bodies else ["You must be the clerk of a body whose official record is held in another system."]
     typed = ImportMeetingForm(*_sent(request), bodies=bodies)
-    about = "Save the answer of Modern.gov’s GetMeeting as it is, without opening it, and choose it here."
-    return _import(request, by, typed, _take_in_meeting, "Take in a meeting", about, refusals)
+    about = "Upload the XML file from Modern.gov’s GetMeeting service, without editing it."
+    return _import(request, by, typed, _take_in_meeting, "Import from Modern.gov", about, refusals)
 
 
 @form
 def decisions(request: HttpRequest, by: Person | None) -> HttpResponse:
     """Past decisions from a CSV table."""
-    refusals = [] if clerked(by) else ["You are clerk of no body today, so there is none whose decisions you enter."]
-    about = f"A table saved as CSV UTF-8. Its first line names the columns: {', '.join(decisions_csv.HEADINGS)}."
+    refusals = [] if clerked(by) else ["You must be the clerk of a committee or board to import its decisions."]
+    about = f"Upload a CSV file (UTF-8) with these column headings: {', '.join(decisions_csv.HEADINGS)}."
     return _import(
-        request, by, ImportForm(*_sent(request)), _take_in_decisions, "Take in past decisions", about, refusals
+        request, by, ImportForm(*_sent(request)), _take_in_decisions, "Import past decisions", about, refusals
     )
 
 
@@ -88,7 +88,7 @@ def _import(
     if by and not refusals and typed.is_valid():
         done = _done(typed, partial(takes, by=by, dry_run=is_trial, say=said.append))
     if done and not is_trial:
-        messages.success(request, f"Taken in. {done.said}")
+        messages.success(request, f"Imported. {done.said}")
     status = HTTPStatus.UNPROCESSABLE_ENTITY if typed.errors else HTTPStatus.OK
     return show(
         request,

@@ -66,8 +66,8 @@ def withhold(request: HttpRequest) -> HttpResponse:
     if typed.is_valid():
         row = references.row_of(typed.cleaned_data["reference"])
         return redirect(reverse("governance_admin:act", args=[action_registry.word_of(row), row.pk, "withhold"]))
-    crumb = ("Withheld parts", reverse("governance_admin:register-withheld"))
-    return show(request, "data_protection/withhold", "Withhold a part of the record", crumb, form=typed)
+    crumb = ("Redactions", reverse("governance_admin:register-withheld"))
+    return show(request, "data_protection/withhold", "Redact a record", crumb, form=typed)
 
 
 def _facts(row: Model) -> list[tuple[str, str]]:

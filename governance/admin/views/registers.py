@@ -55,7 +55,7 @@ REGISTERS = (
     Register(
         "decisions",
         "Decisions",
-        "What bodies resolved, the latest first.",
+        "All recorded decisions, newest first.",
         Decision,
         {
             "title": "Decision",
@@ -65,7 +65,7 @@ REGISTERS = (
             "decided_on": "Decided",
             "recorded_at": "Recorded",
             "minute_number": "Minute",
-            "taken_back": "Since then",
+            "taken_back": "Later status",
         },
         ("body", "outcome", "basis", "kind"),
         lambda: Decision.objects.standing().with_fate().select_related("body"),
@@ -73,17 +73,17 @@ REGISTERS = (
     Register(
         "conditions",
         "Conditions",
-        "What must be done for an approval to hold.",
+        "Conditions attached to approvals.",
         Condition,
         {
             "text": "Condition",
             "decision.title": "Decision",
             "decision.body_name": "Body",
-            "owner_title": "Owner’s post",
+            "owner_title": "Owner’s job title",
             "owner": "Owner",
             "due_on": "Due",
-            "standing": "State",
-            "suspensive": "Holds up the edition",
+            "standing": "Status",
+            "suspensive": "Must be met first",
         },
         ("decision__body", "state", "suspensive"),
         lambda: Condition.objects.select_related("decision__body", "owner").order_by(
@@ -92,22 +92,22 @@ REGISTERS = (
     ),
     Register(
         "actions",
-        "Actions",
-        "What meetings asked somebody to do.",
+        "Action log",
+        "Actions and recommendations arising from meetings.",
         MeetingAction,
         {
             "text": "Action",
             "body.name": "Body",
-            "owner_title": "Owner’s post",
+            "owner_title": "Owner’s job title",
             "owner": "Owner",
             "due_on": "Due",
-            "get_state_display": "State",
+            "get_state_display": "Status",
             "progress": "Progress",
-            "chased_on": "Reminded on",
+            "chased_on": "Last reminder",
             "asked_of": "Recommended to",
             "received_on": "Received on",
-            "answered_on": "Answered on",
-            "answer": "Answer",
+            "answered_on": "Response date",
+            "answer": "Response",
         },
         ("body", "state", "owner"),
         lambda: MeetingAction.objects.select_related("body", "owner", "asked_of").order_by(
@@ -118,15 +118,15 @@ REGISTERS = (
     Register(
         "work-programme",
         "Work programme",
-        "What each body means to take at a coming meeting.",
+        "Items planned for future meetings.",
         WorkItem,
         {
             "title": "Item",
             "body_name": "Body",
             "get_purpose_display": "Purpose",
-            "wanted_by": "Wanted by",
+            "wanted_by": "Target date",
             "meeting": "Meeting",
-            "get_state_display": "State",
+            "get_state_display": "Status",
             "note": "Note",
         },
         ("body", "state", "purpose"),
@@ -138,7 +138,7 @@ REGISTERS = (
     Register(
         "forward-plan",
         "Forward plan",
-        "Executive decisions to come, and the notice that was given of them.",
+        "Upcoming executive decisions and notices of key decisions.",
         PlannedDecision,
         {
             "title": "Decision",
@@ -149,7 +149,7 @@ REGISTERS = (
             "noticed_at": "Notice given",
             "get_urgency_display": "Urgency",
             "in_private": "In private",
-            "get_state_display": "State",
+            "get_state_display": "Status",
         },
         ("body", "state", "is_key"),
         lambda: PlannedDecision.objects.select_related("body", "decision__body"),
@@ -158,34 +158,34 @@ REGISTERS = (
     Register(
         "call-ins",
         "Call-ins",
-        "Requests to look at an executive decision again. Enter a new one from the decision.",
+        "Executive decisions called in for scrutiny. To record a call-in, open the decision.",
         CallIn,
         {
             "decision.title": "Decision",
             "decision.body_name": "Body",
             "received_at": "Received",
-            "get_state_display": "State",
+            "get_state_display": "Status",
             "heard_at": "Heard at",
             "grounds": "Grounds",
-            "answer": "Answer",
+            "answer": "Outcome",
         },
         ("decision__body", "state"),
         lambda: CallIn.objects.select_related("decision__body", "heard_at__body").order_by("-received_at"),
     ),
     Register(
         "overrides",
-        "Two duties in one person",
-        "What two officers agreed to for one item, with names. The public reads posts. Enter a new one from the item.",
+        "Separation of duties",
+        "Approved overrides. The public see job titles, not names. To request an override, open the agenda item.",
         Override,
         {
             "agenda_item.title": "Item",
             "agenda_item.meeting": "Meeting",
             "person": "Person",
-            "get_duty_display": "May",
+            "get_duty_display": "Permitted to",
             "reason": "Reason",
-            "asked_by": "Asked for by",
-            "agreed_by": "Agreed by",
-            "at": "On",
+            "asked_by": "Requested by",
+            "agreed_by": "Approved by",
+            "at": "Date",
         },
         ("agenda_item__meeting__body", "duty"),
         lambda: Override.objects.select_related(
@@ -194,16 +194,16 @@ REGISTERS = (
     ),
     Register(
         "reviews",
-        "Reviews",
-        "Editions in force, the one whose review is due first at the head.",
+        "Review dates",
+        "Strategies and plans in force, in order of review date.",
         Edition,
         {
             "title": "Edition",
             "document.title": "Document",
-            "standing": "How it stands",
-            "document.overseen_by": "Looked after by",
+            "standing": "Status",
+            "document.overseen_by": "Overseen by",
             "effective_on": "In force from",
-            "period": "Written for",
+            "period": "Period",
             "review_by": "Review by",
             "under_review_since": "Under review since",
         },
@@ -216,55 +216,62 @@ REGISTERS = (
     ),
     Register(
         "withheld",
-        "Withheld parts",
-        "What the public may no longer read, and on which ground.",
+        "Redactions",
+        "Content removed from public view, with the grounds.",
         Withholding,
         {
-            "subject": "Of",
-            "part": "Part",
+            "subject": "Record",
+            "part": "Field",
             "get_ground_display": "Ground",
-            "withheld_at": "Since",
-            "withheld_by": "By",
-            "lifted_at": "Until",
+            "withheld_at": "Date redacted",
+            "withheld_by": "Redacted by",
+            "lifted_at": "Date lifted",
         },
         ("ground",),
         lambda: Withholding.objects.select_related("withheld_by"),
     ),
     Register(
         "erasures",
-        "Erasures",
-        "What two officers erased for good, or were asked to. The receipts stay.",
+        "Erasure requests",
+        "Requests to erase data permanently, with receipts.",
         ErasureRequest,
         {
-            "subject": "Of",
-            "part": "Part",
+            "subject": "Record",
+            "part": "Field",
             "get_basis_display": "Basis",
-            "get_state_display": "State",
-            "asked_by": "Asked for by",
-            "asked_at": "On",
-            "answered_by": "Answered by",
-            "answered_at": "Answered",
+            "get_state_display": "Status",
+            "asked_by": "Requested by",
+            "asked_at": "Date requested",
+            "answered_by": "Decided by",
+            "answered_at": "Date decided",
         },
         ("basis", "state"),
         lambda: ErasureRequest.objects.select_related("asked_by", "answered_by"),
     ),
     Register(
         "holds",
-        "Kept longer",
-        "What is neither disposed of nor erased for now, and why.",
+        "Legal holds",
+        "Records that must not be disposed of or erased.",
         LegalHold,
         {
-            "subject": "Of",
-            "reason": "Why",
-            "until": "Looked at again",
-            "placed_by": "By",
-            "placed_at": "Since",
-            "lifted_at": "Lifted",
+            "subject": "Record",
+            "reason": "Reason",
+            "until": "Review date",
+            "placed_by": "Placed by",
+            "placed_at": "Date placed",
+            "lifted_at": "Date lifted",
         },
         (),
         lambda: LegalHold.objects.select_related("placed_by"),
     ),
 )
+
+# The sections of the index page. The other registers are in the Information governance menu.
+SECTIONS = {
+    "Planning ahead": ("forward-plan", "work-programme", "reviews"),
+    "Decisions and scrutiny": ("decisions", "call-ins"),
+    "Follow-up": ("actions", "conditions"),
+}
 
 
 class RegisterView(ReportView):
@@ -303,7 +310,9 @@ class RegisterView(ReportView):
 
     @cached_property
     def header_more_buttons(self) -> list[Button]:
-        """To add a line, at each body whose clerk is asking."""
+        """Return the buttons that add an entry: for most registers, one for each body that the user clerks."""
+        if self.register.model is Withholding:
+            return [Button("Redact a record", url=reverse("governance_admin:withhold"), icon_name="no-view")]
         person = acting(self.request)
         if not self.register.adds or person is None:
             return []
@@ -358,6 +367,13 @@ def _view(register: Register) -> type[RegisterView]:
 
 @screen
 def registers(request: HttpRequest) -> HttpResponse:
-    """All of them, with how many lines each has."""
-    found = [(each, reverse(f"governance_admin:register-{each.word}"), each.rows().count()) for each in REGISTERS]
-    return show(request, "registers/index", "Registers", registers=found)
+    """List the everyday registers by section, with the number of entries in each."""
+    by_slug = {each.word: each for each in REGISTERS}
+    sections = {
+        heading: [
+            (by_slug[slug], reverse(f"governance_admin:register-{slug}"), by_slug[slug].rows().count())
+            for slug in slugs
+        ]
+        for heading, slugs in SECTIONS.items()
+    }
+    return show(request, "registers/index", "Registers", sections=sections)

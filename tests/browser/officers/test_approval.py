@@ -96,7 +96,7 @@ def submit(lead: Page) -> None:
 def put_on_an_agenda(clerk: Page) -> None:
     """From the desk to the edition, to a new meeting that began just now, and back."""
     clerk.goto("/admin/governance/")
-    press(clerk.get_by_role("link", name="Find a meeting: Put Strategy for the browser"))
+    press(clerk.get_by_role("link", name="Add to agenda: Add Strategy for the browser"))
     clerk.wait_for_url("**/admin/governance/editions/*/")
     there = clerk.url
     press(clerk.get_by_role("link", name="Schedule a meeting"))
@@ -234,7 +234,7 @@ def test_what_is_typed_outlives_the_session(live_demonstration, officer, tonight
     expect(clerk.get_by_text("Resolved: that the budget be noted.")).to_be_visible()
     checks.accessible_once_still(clerk)
     clerk.context.add_cookies([each for each in session if each["name"] == "sessionid"])
-    press(clerk.get_by_role("button", name="Send it again"))
+    press(clerk.get_by_role("button", name="Resubmit changes"))
     clerk.get_by_text("is recorded.").first.wait_for()
 
     assert Decision.objects.get(agenda_item=item).wording == "Resolved: that the budget be noted."

@@ -153,7 +153,7 @@ def test_the_registers_are_listed_searched_and_looked_into(cast):
     assert "Health and Wellbeing Board" in found
     assert inspect(cast.board) not in found
     assert "Chair: Rowan Chair" in shown
-    assert "Appoint someone" not in shown
+    assert "Add appointment" not in shown
 
 
 def test_a_route_is_entered_with_its_stages(cast, clerk):

@@ -79,7 +79,7 @@ def test_a_paper_that_was_added_once_they_were_out_is_due_until_it_is_out_as_wel
 
 def test_the_items_of_a_meeting_called_off_are_due_until_they_are_on_another_agenda(send, coming):
     schedule.cancel_meeting(meeting=coming, reason="Snow.", by=send.clerk)
-    assert told(send.clerk) == [("Relist", "Put the items of this cancelled meeting on another agenda")]
+    assert told(send.clerk) == [("Move items", "Move the items of this cancelled meeting to another agenda")]
 
     onto = schedule.schedule_meeting(body=send.body, starts_at=timezone.now() + timedelta(days=60), by=send.clerk)
     schedule.relist(meeting=coming, onto=onto, by=send.clerk)
@@ -226,7 +226,7 @@ def test_an_overdue_action_is_named_with_its_owner(send):
     )
 
     assert [each.sentence for each in todo.due(send.clerk)] == [
-        "Overdue, from Head of SEND: Send the figures. (SEND Board)"
+        "Overdue action for Head of SEND: Send the figures. (SEND Board)"
     ]
 
 
@@ -264,8 +264,8 @@ def test_a_decision_that_nobody_confirmed_in_time_is_asked_for_again(send):
     record(send, item(send))
     in_time, late = (todo.due(send.clerk, on=timezone.localdate() + timedelta(days=days)) for days in (14, 15))
 
-    assert "Ask again" not in [each.action for each in in_time]
-    assert "Ask again" in [each.action for each in late]
+    assert "Follow up" not in [each.action for each in in_time]
+    assert "Follow up" in [each.action for each in late]
 
 
 @pytest.mark.slow
@@ -342,7 +342,7 @@ def test_a_call_in_is_due_from_the_clerk_until_it_is_answered(db):
         by=executive.clerk,
     )
 
-    assert ("Answer", "Say whether this call-in is valid") in told(executive.clerk)
+    assert ("Open", "Decide whether this call-in is valid") in told(executive.clerk)
 
     call_in_actions.refuse_call_in(call_in=call_in, reason="It names no ground.", by=executive.clerk)
     assert told(executive.clerk) == []
@@ -386,11 +386,11 @@ def test_an_edition_before_a_body_without_a_clerk_says_that_nobody_lists_it(send
 @pytest.mark.slow
 def test_what_stops_an_edition_follows_it_along_its_route(send, wellbeing, submission):
     edition = submission.passage.edition
-    assert blockers.of(edition) == [f"It is on no agenda of the {send.body} yet."]
+    assert blockers.of(edition) == [f"Not yet on an agenda of the {send.body}."]
 
     decision = record(send, item(send, waiting(edition)))
     assert blockers.of(edition) == [f"What the {send.body} decided is not confirmed yet."]
 
     settle(send, decision)
     edition.refresh_from_db()
-    assert blockers.of(edition) == [f"It is on no agenda of the {wellbeing.body} yet."]
+    assert blockers.of(edition) == [f"Not yet on an agenda of the {wellbeing.body}."]

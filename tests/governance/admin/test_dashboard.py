@@ -87,7 +87,7 @@ def test_the_first_page_of_the_admin_and_the_desk_lead_to_what_is_due(cast, subm
 
     for screen in ("wagtailadmin_home", "governance_admin:desk"):
         assert address in officers.text(clerk.get(reverse(screen)))
-    assert "Due from you" not in officers.text(officers.of_role("Editor").get(reverse("wagtailadmin_home")))
+    assert "My tasks" not in officers.text(officers.of_role("Editor").get(reverse("wagtailadmin_home")))
 
 
 def test_the_desk_says_where_every_edition_stands(cast, submission):

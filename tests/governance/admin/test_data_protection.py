@@ -93,7 +93,10 @@ def test_the_second_officer_is_told_that_a_text_in_force_would_lose_its_title(se
 
     shown = officers.text(browser(monitoring).get(act("erasure", request.pk, "agree")))
 
-    assert f"What is still needed loses its title or other words for good: “{edition.title}”" in shown
+    assert (
+        f"These editions are still in use and will permanently lose their title or other text: “{edition.title}”"
+        in shown
+    )
 
 
 @pytest.mark.slow
@@ -124,7 +127,7 @@ def test_the_second_officer_is_told_from_where_else_the_words_go(send, protectio
 
     shown = officers.text(browser(monitoring).get(act("erasure", request.pk, "agree")))
 
-    assert f"The same words go from: {minutes} (minutes:{minutes.pk})" in shown
+    assert f"The same text will be erased from: {minutes} (minutes:{minutes.pk})" in shown
     assert f'href="{reverse("governance_admin:record", args=["decision", decision.pk])}"' in shown
 
 
@@ -176,7 +179,7 @@ def test_a_batch_is_looked_through_put_forward_and_agreed(protection, monitoring
     )
 
     assert Person.objects.get(pk=seat.person_id).name == "[erased]"
-    assert "Nothing is due." in officers.text(first.get(reverse("governance_admin:disposal")))
+    assert "No records are due for disposal." in officers.text(first.get(reverse("governance_admin:disposal")))
 
 
 @pytest.mark.slow
@@ -229,7 +232,7 @@ def test_an_auditor_reads_and_cannot_choose(seat):
     shown = officers.text(officers.of_role("Auditor").get(reverse("governance_admin:disposal")))
 
     assert "Nia Nurse" in shown
-    assert "Put these forward" not in shown
+    assert "Request disposal" not in shown
 
 
 def test_the_command_reports_what_is_due_without_a_name(seat, protection, capsys):

@@ -513,14 +513,14 @@ def test_a_meeting_from_modern_gov_is_tried_before_it_is_taken_in(elsewhere, cle
     before = officers.entries()
 
     tried = clerk.post(address, {"body": elsewhere.pk, "file": SimpleUploadedFile("meeting.xml", GET_MEETING)})
-    assert "This would be taken in" in officers.text(tried)
+    assert "Import preview" in officers.text(tried)
     assert "Enter it on the item." in officers.text(tried)
     assert "<li>1. Self-evaluation &amp; next steps: noted</li>" in officers.text(tried)
     assert (Meeting.objects.count(), officers.entries()) == (0, before)
 
     form = tried.context["form"]
     taken = clerk.post(address, {"body": elsewhere.pk, "take-in": "yes", "text": form["text"].value()})
-    assert "This was taken in" in officers.text(taken)
+    assert "Import complete" in officers.text(taken)
     meeting = Meeting.objects.get()
     assert meeting.source == "Modern.gov, meeting 345"
     assert reverse("governance_admin:meeting", args=[meeting.pk]) in officers.text(taken)

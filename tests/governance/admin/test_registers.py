@@ -163,7 +163,7 @@ def test_the_monitoring_officer_withholds_from_a_reference_and_gives_back(cast, 
     assert decision.wording not in officers.text(client.get(decision.get_absolute_url()))
     shown = officers.text(monitoring.get(reverse("governance_admin:record", args=["decision", decision.pk])))
     assert "Part withheld on" in shown
-    assert "Withheld parts" in officers.text(monitoring.get(address("withheld")))
+    assert "Redactions" in officers.text(monitoring.get(address("withheld")))
 
     lift = reverse("governance_admin:act", args=["withholding", withheld.pk, "lift"])
     monitoring.post(lift, {"reason": "It named nobody."})
@@ -175,7 +175,7 @@ def test_who_withholds_a_decision_reads_that_its_text_keeps_its_title(decision, 
 
     page = officers.text(monitoring.get(reverse("governance_admin:act", args=["decision", decision.pk, "withhold"])))
 
-    assert f"What its text is called is not withheld with it: “{edition.title}”" in page
+    assert f"This will not redact the title of the edition: “{edition.title}”" in page
     assert f"withhold edition:{edition.pk} too" in page
 
 
@@ -218,7 +218,7 @@ def test_the_data_protection_officer_takes_away_what_is_held_about_a_name(cast, 
     assert "Write to Sam Jones" in shown
     assert {"appointment", "meetingaction"} <= {each["subject"].partition(":")[0] for each in as_json["held"]}
     assert "Write to Sam Jones" in as_csv
-    assert "No words of the record say that." in before
+    assert "No matching records." in before
 
 
 def test_nobody_else_takes_that_away(cast):

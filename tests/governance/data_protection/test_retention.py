@@ -109,4 +109,4 @@ def test_the_rules_and_what_is_due_are_on_a_screen():
 
     assert "Confirmed minutes" in shown
     assert "To be confirmed by the council" in shown
-    assert "Nothing is due." in shown
+    assert "No records are due for disposal." in shown

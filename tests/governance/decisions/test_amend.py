@@ -85,7 +85,7 @@ class TestMinorAndMaterial:
 
     def test_until_the_clerk_agrees_nobody_decides_on_it(self, send, wellbeing, edition, submission):
         agenda_item = item(wellbeing, resubmitted(send, edition))
-        to_judge = f"Say whether what changed in {edition} is minor ({wellbeing.body})"
+        to_judge = f"Decide whether the change to {edition} is minor ({wellbeing.body})"
 
         assert to_judge in [each.sentence for each in todo.due(wellbeing.clerk)]
         assert any(
