@@ -29,6 +29,7 @@ from cms.demo.localoffer import (
     feedback,
     imports,
     links,
+    pictures,
     print_packs,
     providers,
     reports,
@@ -79,6 +80,7 @@ def _load_records(report: Callable[[str], None]) -> None:
     accounts.make_accounts()
     report("listings")
     _load_listings(today())
+    pictures.load()
     reviews.load(today())
     taxonomy.load()
     report("guides")

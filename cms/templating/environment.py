@@ -11,6 +11,7 @@ from django.urls import reverse
 from django.utils.html import json_script
 from jinja2 import ChoiceLoader, Environment, PackageLoader, PrefixLoader, pass_context
 from jinja2.runtime import Context
+from wagtail.images.jinja2tags import WagtailImagesExtension
 from wagtail.jinja2tags import WagtailCoreExtension
 
 from cms.models import SiteSettings
@@ -61,6 +62,7 @@ def environment(**options: Any) -> Environment:
     )
     env = Environment(**options, trim_blocks=True, lstrip_blocks=True)  # noqa: S701 (Django sets autoescape)
     env.add_extension(WagtailCoreExtension)
+    env.add_extension(WagtailImagesExtension)
     globals_of_ours: dict[str, Any] = {
         "static": static,
         "url": address,

@@ -4,7 +4,7 @@ from typing import Any
 
 from django.contrib.admin.utils import quote
 from django.db.models import QuerySet
-from django.http import HttpRequest
+from django.http import HttpRequest, HttpResponse
 from django.urls import URLPattern, path, reverse
 from django.utils.functional import cached_property
 from django.utils.http import urlencode
@@ -19,12 +19,14 @@ from wagtail.admin.widgets.button import HeaderButton
 from localoffer.admin import todo
 from localoffer.admin.bulk_actions import buttons_for
 from localoffer.admin.privacy_warnings import ProvenancePanel, WarnedOfSecrets
+from localoffer.admin.publishing import PublishingMixin
 from localoffer.admin.suspensions import SUSPEND, SUSPENDED, SuspendView
 from localoffer.admin.versions import VERSIONS, VersionsView
 from localoffer.admin_base.forms import ListingForm
 from localoffer.admin_base.tables import DayColumn
 from localoffer.admin_base.views import ListingScreen, ListViewSet, TableForOthers, ToDoFilter
 from localoffer.models import Service
+from localoffer.providers.preview import preview_page
 from localoffer.reviews.admin.confirm import CONFIRM, ConfirmView
 from localoffer.reviews.admin.flag import MAY_BE_WRONG, WHY_WRONG, FlagView
 from search.lib import dates
@@ -55,15 +57,15 @@ PHONES = [
     FieldRowPanel([FieldPanel("number"), FieldPanel("type")]),
     FieldPanel(
         "description",
-        heading="What it is for",
-        help_text="For example “Bookings”. A person’s own number goes under Contacts, once they agree.",
+        heading="Label",
+        help_text="For example, “Bookings”. Add a personal number under Contacts instead, with the person’s consent.",
     ),
 ]
 PARTS = [
-    InlinePanel("schedules", panels=TIMES, heading="Times", label="Time"),
+    InlinePanel("schedules", panels=TIMES, heading="Opening times", label="Opening time"),
     InlinePanel("cost_options", panels=PRICES, heading="Prices", label="Price"),
     InlinePanel("contacts", panels=CONTACTS, heading="Contacts", label="Contact"),
-    InlinePanel("phones", panels=PHONES, heading="Phones", label="Phone"),
+    InlinePanel("phones", panels=PHONES, heading="Phone numbers", label="Phone number"),
 ]
 
 
@@ -81,6 +83,10 @@ class WorkFilter(ToDoFilter):
         return qs.filter(pk__in=found.order_by().values("pk"))
 
 
+def preview_url(service: Service) -> str:
+    return reverse("service:preview", args=(quote(service.pk),))
+
+
 class ConfirmedOnSaving:
     """After a listing is saved, the message about it offers to confirm it, which no saving does by itself."""
 
@@ -94,15 +100,17 @@ class ConfirmedOnSaving:
     def get_success_buttons(self) -> list[Any]:
         buttons = [*super().get_success_buttons(), messages.button(self.confirm_url(), CONFIRM)]  # type: ignore[misc]  # a mixin
         if self.object.is_public:
-            buttons.append(messages.button(self.object.get_absolute_url(), "See it as families do"))
+            buttons.append(messages.button(self.object.get_absolute_url(), "View live"))
+        else:
+            buttons.append(messages.button(preview_url(self.object), "Preview", new_window=True))
         return buttons
 
 
-class ServiceCreateView(WarnedOfSecrets, ConfirmedOnSaving, generic.CreateView):
+class ServiceCreateView(PublishingMixin, WarnedOfSecrets, ConfirmedOnSaving, generic.CreateView):
     """A new listing."""
 
 
-class ServiceEditView(WarnedOfSecrets, ConfirmedOnSaving, generic.EditView):
+class ServiceEditView(PublishingMixin, WarnedOfSecrets, ConfirmedOnSaving, generic.EditView):
     """The form of a listing. The panel at its top says who confirmed it last, with a button to confirm it again."""
 
     @cached_property
@@ -117,9 +125,20 @@ class ServiceEditView(WarnedOfSecrets, ConfirmedOnSaving, generic.EditView):
             HeaderButton(CONFIRM, self.confirm_url(), icon_name="check"),
             HeaderButton(MAY_BE_WRONG, reverse("service:flag", args=(quote(self.object.pk),)), icon_name="warning"),
             HeaderButton(VERSIONS, reverse("service:versions", args=(quote(self.object.pk),)), icon_name="history"),
-            HeaderButton("See it as families do", self.object.get_absolute_url(), icon_name="view"),
+            HeaderButton("View live", self.object.get_absolute_url(), icon_name="view")
+            if self.object.is_public
+            else HeaderButton("Preview", preview_url(self.object), icon_name="view"),
             *([suspend] if self.permission_policy.user_has_permission(self.request.user, "suspend") else []),
         ]
+
+
+class ServicePreviewView(ListingScreen):
+    """The saved listing as its public page would look, whether or not it is published."""
+
+    http_method_names = ["get", "head"]
+
+    def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
+        return preview_page(request, Service.objects.with_parts().get(pk=self.object.pk), base="editor")
 
 
 class ServiceIndexView(TableForOthers, generic.IndexView):
@@ -171,9 +190,9 @@ class ServiceIndexView(TableForOthers, generic.IndexView):
             words = SUSPENDED if instance.suspended_on else SUSPEND
             buttons.append(MenuItem(words, url=url, icon_name="no-view", priority=30))
         if instance.is_public:
-            buttons.append(
-                MenuItem("See it as families do", instance.get_absolute_url(), icon_name="view", priority=25)
-            )
+            buttons.append(MenuItem("View live", instance.get_absolute_url(), icon_name="view", priority=25))
+        elif self.permission_policy.user_has_permission_for_instance(self.request.user, "change", instance):
+            buttons.append(MenuItem("Preview", preview_url(instance), icon_name="view", priority=25))
         return buttons
 
 
@@ -196,7 +215,7 @@ class ServiceViewSet(ListViewSet):
     list_display = [
         "name",
         Column("organization", label="Organisation", sort_key="organization__name", classname="on-wide-screens"),
-        Column("get_kind_display", label="Kind", sort_key="kind", classname="on-wide-screens"),
+        Column("get_kind_display", label="Type", sort_key="kind", classname="on-wide-screens"),
         Column("public_status", label="Status", sort_key="status"),
         DayColumn("checked_on", label="Confirmed", sort_key="checked_on", otherwise="Not yet"),
     ]
@@ -220,9 +239,10 @@ class ServiceViewSet(ListViewSet):
                     FieldPanel("description"),
                     FieldPanel("organization"),
                     FieldRowPanel([FieldPanel("url"), FieldPanel("email")]),
+                    MultiFieldPanel([FieldPanel("photo"), FieldPanel("photo_alt"), FieldPanel("logo")], heading="Images"),
                     FieldPanel("needs"),
                     FieldPanel("topics"),
-                    FieldPanel("statutory"),
+                    FieldPanel("statutory", classname="collapsed"),
                 ],
                 heading="Listing",
             ),
@@ -243,18 +263,18 @@ class ServiceViewSet(ListViewSet):
                             FieldPanel("wait_time"),
                             FieldPanel("waiting_meanwhile"),
                         ],
-                        heading="Waiting",
+                        heading="Waiting list",
                     ),
                     MultiFieldPanel(
                         [FieldPanel("admission_places"), FieldPanel("admission_process")],
-                        heading="Places at a school or setting",
+                        heading="Admissions (schools and settings)",
                     ),
                     InlinePanel("languages", heading="Languages", label="Language", panels=[FieldRowPanel([FieldPanel("name"), FieldPanel("code")])]),
                     FieldPanel("interpretation_services"),
                     FieldPanel("accreditations"),
                     InlinePanel("answers", heading="Local Offer answers", label="Answer", panels=[FieldPanel("question"), FieldPanel("answer")]),
                 ],
-                heading="Who it is for",
+                heading="Eligibility and referral",
             ),
             ObjectList(
                 [
@@ -264,14 +284,14 @@ class ServiceViewSet(ListViewSet):
                     *PARTS,
                     InlinePanel(
                         "places",
-                        heading="Places",
-                        label="Place",
-                        help_text="Times and prices that hold at one place only are kept under “Listings at places”.",
+                        heading="Venues",
+                        label="Venue",
+                        help_text="Times and prices for just one venue are edited separately, from the Local Offer menu.",
                         panels=[FieldPanel("location"), FieldPanel("description")],
                     ),
-                    InlinePanel("service_areas", heading="Areas", label="Area", panels=[FieldPanel("name")]),
+                    InlinePanel("service_areas", heading="Areas served", label="Area", panels=[FieldPanel("name")]),
                 ],
-                heading="When, where and what it costs",
+                heading="Times, costs, contacts and venues",
             ),
         ],
         base_form_class=ListingForm,
@@ -294,6 +314,7 @@ class ServiceViewSet(ListViewSet):
         return [
             *super().get_urlpatterns(),
             path("confirm/<uuid:pk>/", self._about_one(ConfirmView), name="confirm"),
+            path("preview/<uuid:pk>/", self._about_one(ServicePreviewView), name="preview"),
             path("flag/<uuid:pk>/", self._about_one(FlagView), name="flag"),
             path("versions/<uuid:pk>/", self._about_one(VersionsView), name="versions"),
             path("suspend/<uuid:pk>/", self._about_one(SuspendView), name="suspend"),

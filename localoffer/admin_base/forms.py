@@ -43,32 +43,50 @@ class TermsField(forms.ModelMultipleChoiceField):
         return super().widget_attrs(widget) | {"aria-label": self.label}
 
 
+class GroupedCheckboxes(forms.CheckboxSelectMultiple):
+    """Checkboxes with a fieldset for each group of choices."""
+
+    template_name = "localoffer/admin/base/grouped_checkboxes.html"
+    option_inherits_attrs = False
+
+
+def statutory_choices(current: list[str]) -> list[tuple[str, list[tuple[str, str]]]]:
+    """Return the coverage checklist as grouped choices, plus any `current` code that is not on it (from an import)."""
+    groups: dict[str, list[tuple[str, str]]] = {}
+    rows = list(CoverageRow.objects.all())
+    for row in rows:
+        groups.setdefault(row.group, []).append((row.code, f"{row.plain_words} ({row.code})"))
+    if other := sorted(set(current) - {row.code for row in rows}):
+        groups["Not on the coverage checklist"] = [(code, code) for code in other]
+    return list(groups.items())
+
+
 class TermsForm(WagtailAdminModelForm):
     """What a listing or a guide is about: its links to terms, chosen by vocabulary. Links to terms of
     other vocabularies stay."""
 
     needs = TermsField(label="Needs")
     topics = TermsField(label="Topics")
+    statutory = forms.MultipleChoiceField(
+        label="Statutory requirements",
+        help_text="Select the requirements in the coverage checklist that this helps to meet.",
+        required=False,
+        widget=GroupedCheckboxes,
+    )
     vocabularies = {"need": "needs", "topic": "topics"}
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        self.fields["statutory"].choices = statutory_choices(self.instance.statutory)
         self.links = list(self.instance.terms.all())
         for code, name in self.vocabularies.items():
             self.fields[name].queryset = Term.objects.of(code)
             self.initial[name] = [link.term.current.pk for link in self.links if link.term.vocabulary.code == code]
 
     def clean_statutory(self) -> list[str]:
-        """The codes as the coverage checklist writes them: any other would count nowhere, without a word. What stood here
-        before, such as from a feed, may stay."""
-        known = (*self.instance.statutory, *CoverageRow.objects.values_list("code", flat=True))
-        rows = {"".join(code.split()).casefold(): code for code in known}
-        given = {line: rows.get("".join(line.split()).casefold()) for line in self.cleaned_data["statutory"]}
-        if unknown := [line for line, code in given.items() if code is None]:
-            raise forms.ValidationError(
-                f"The coverage checklist has no {' or '.join(f'“{line}”' for line in unknown)}."
-            )
-        return [code for code in dict.fromkeys(given.values()) if code]
+        """Return the chosen codes, keeping the stored order so that an untouched list is not recorded as an edit."""
+        chosen = self.cleaned_data["statutory"]
+        return [code for code in dict.fromkeys((*self.instance.statutory, *chosen)) if code in chosen]
 
     def save(self, commit: bool = True) -> Any:
         if any(name in self.changed_data for name in self.vocabularies.values()):

@@ -73,20 +73,23 @@ class GuidePage(Page):
     parent_page_types = ["localoffer.GuideIndexPage"]
     subpage_types: list[str] = []
 
-    summary = models.TextField(help_text="What it says, in one or two short sentences.")
-    kind = models.CharField(max_length=10, choices=GuideKind, default=GuideKind.GUIDE)
+    summary = models.TextField(help_text="One or two short sentences. Shown under the title and in search results.")
+    kind = models.CharField("type", max_length=10, choices=GuideKind, default=GuideKind.GUIDE)
     min_age = models.FloatField("minimum age", null=True, blank=True, validators=AGE)
     max_age = models.FloatField("maximum age", null=True, blank=True, validators=AGE)
-    also_called = Lines(help_text="Other names families use, one a line. Search finds the guide by them.")
-    statutory = Lines("counts towards", help_text="Codes of the coverage checklist, such as LO32, one a line.")
-    reviewed_on = models.DateField("checked on", null=True, blank=True)
-    review_by = models.DateField("check again by", null=True, blank=True)
-    looked_after_by = models.CharField(max_length=200, blank=True)
+    also_called = Lines(help_text="Other names that families might search for. Enter one per line.")
+    statutory = Lines("statutory requirements")
+    reviewed_on = models.DateField("last reviewed", null=True, blank=True)
+    review_by = models.DateField("next review due", null=True, blank=True)
+    looked_after_by = models.CharField(
+        "owner", max_length=200, blank=True, help_text="The team that maintains this guide."
+    )
     is_about_danger = models.BooleanField(
         "about danger or abuse",
         null=True,
         blank=True,
-        help_text="A button leaves its page at once. As long as nobody says, its title and other names decide.",
+        help_text="The page gets an “Exit this page” button. "
+        "If you choose “Unknown”, this is worked out from the guide’s title and other names.",
     )
     body = models.TextField("text", help_text="Markdown: ## for a heading, - for a list, **bold**.")
 
@@ -102,13 +105,13 @@ class GuidePage(Page):
                 FieldPanel("topics"),
                 FieldRowPanel([FieldPanel("min_age"), FieldPanel("max_age")]),
                 FieldPanel("also_called"),
-                FieldPanel("statutory"),
             ],
-            heading="How families find it",
+            heading="Search and categories",
         ),
+        FieldPanel("statutory", classname="collapsed"),
         MultiFieldPanel(
             [FieldRowPanel([FieldPanel("reviewed_on"), FieldPanel("review_by")]), FieldPanel("looked_after_by")],
-            heading="Keeping it right",
+            heading="Review",
         ),
     ]
 
@@ -118,7 +121,7 @@ class GuidePage(Page):
     def clean(self) -> None:
         super().clean()
         if self.min_age is not None and self.max_age is not None and self.max_age < self.min_age:
-            raise ValidationError({"max_age": "This must be the minimum age, or more."})
+            raise ValidationError({"max_age": "The maximum age cannot be lower than the minimum age."})
         if refused := refusals(self.body or ""):
             raise ValidationError({"body": [f"The text {reason}." for reason in refused]})
 

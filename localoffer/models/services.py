@@ -14,6 +14,7 @@ from django.urls import reverse
 from django.utils.text import slugify
 from modelcluster.fields import ParentalKey
 from modelcluster.models import ClusterableModel
+from wagtail.images import get_image_model_string
 
 from localoffer.models.base import History, Leaving, LeavingQuerySet, Tracked
 from localoffer.models.fields import Lines, Ticks
@@ -29,7 +30,7 @@ OF_ABUSE = r"abus|violen|refuge([^e]|$)|forced marriage|hurts you|frightens you"
 class Status(models.TextChoices):
     ACTIVE = "active", "Open"
     TEMPORARILY_CLOSED = "temporarily closed", "Temporarily closed"
-    INACTIVE = "inactive", "Not public"
+    INACTIVE = "inactive", "Draft or unpublished"
     DEFUNCT = "defunct", "Closed for good"
 
 
@@ -307,62 +308,81 @@ class Service(Leaving, Tracked, ClusterableModel):
         verbose_name="organisation",
     )
     name = models.CharField(max_length=255)
-    alternate_name = models.CharField("second name", max_length=255, blank=True)
-    also_called = Lines(help_text="Other names families use, one a line. Search finds the listing by them.")
-    description = models.TextField("what happens there", blank=True)
-    kind = models.CharField(max_length=20, choices=Kind, default=Kind.SERVICE)
+    alternate_name = models.CharField("alternative name", max_length=255, blank=True)
+    also_called = Lines(help_text="Other names that families might search for. Enter one per line.")
+    description = models.TextField(blank=True)
+    photo = models.ForeignKey(
+        get_image_model_string(),
+        on_delete=models.SET_NULL,
+        null=True,
+        blank=True,
+        related_name="+",
+        help_text="Get consent from anyone who can be recognised. Do not show a venue with a confidential address.",
+    )
+    photo_alt = models.CharField(
+        "photo alt text", max_length=255, blank=True, help_text="Describe the photo for people who cannot see it."
+    )
+    logo = models.ForeignKey(
+        get_image_model_string(), on_delete=models.SET_NULL, null=True, blank=True, related_name="+"
+    )
+    kind = models.CharField("type", max_length=20, choices=Kind, default=Kind.SERVICE)
     status = models.CharField(max_length=20, choices=Status, default=Status.ACTIVE)
-    alert = models.TextField("notice", blank=True, help_text="Something to know now. It stands at the top of the page.")
+    alert = models.TextField("notice", blank=True, help_text="Shown as a warning at the top of the page.")
     is_about_danger = models.BooleanField(
         "about danger or abuse",
         null=True,
         blank=True,
-        help_text="Such as a refuge: its page has a button that leaves it at once, and no phone keeps it. "
-        "As long as nobody says, its names decide.",
+        help_text="For example, a refuge. The page gets an “Exit this page” button and is not saved for offline use. "
+        "If you choose “Unknown”, this is worked out from the listing’s names.",
     )
     url = models.URLField("website", max_length=500, blank=True)
     email = models.EmailField(blank=True)
-    fees = models.TextField("what it costs", blank=True)
+    fees = models.TextField("cost details", blank=True)
     accreditations = models.TextField(blank=True)
     minimum_age = models.FloatField(null=True, blank=True, validators=AGE)
     maximum_age = models.FloatField(null=True, blank=True, validators=AGE)
     maximum_age_with_plan = models.FloatField(
-        "maximum age with an EHC plan", null=True, blank=True, validators=AGE, help_text="Where it is higher."
+        "maximum age with an EHC plan",
+        null=True,
+        blank=True,
+        validators=AGE,
+        help_text="Only if higher than the maximum age.",
     )
-    eligibility_description = models.TextField("who it is for", blank=True)
-    application_process = models.TextField("how to get it", blank=True)
+    eligibility_description = models.TextField("eligibility", blank=True)
+    application_process = models.TextField("how to apply", blank=True)
     interpretation_services = models.TextField("interpreters", blank=True)
     wait_time = models.TextField("waiting time", blank=True)
 
-    tier = models.CharField("who may come", max_length=20, choices=Tier, blank=True)
+    tier = models.CharField("level of support", max_length=20, choices=Tier, blank=True)
     short_break = models.BooleanField("counts as a short break", null=True, blank=True)
     short_break_kinds = Ticks(
-        "which kind of short break",
+        "types of short break",
         among=ShortBreakKind.choices,
-        help_text="For the short breaks statement. Tick none, and its times and school terms say it.",
+        help_text="Used in the short breaks statement. Leave blank to work this out from the opening times.",
     )
     diagnosis = models.CharField(max_length=20, choices=Diagnosis, default=Diagnosis.NOT_ASKED)
     plan = models.CharField("EHC plan", max_length=20, choices=Plan, default=Plan.NOT_ASKED)
     who_decides = models.TextField(
-        blank=True, help_text="Who says whether a child gets it, such as “The SENCO and the council’s panel together”."
+        blank=True,
+        help_text="Who decides whether a child is eligible. For example, “The SENCO and the council’s panel”.",
     )
-    referral = Ticks("who can ask", among=Referral.choices)
-    carer = models.CharField(max_length=20, choices=Carer, default=Carer.NOT_ASKED)
-    delivery = Ticks("how it is given", among=Delivery.choices)
-    reach = models.CharField("who it reaches", max_length=10, choices=Reach, default=Reach.PLACE)
-    statutory = Lines("counts towards", help_text="Codes of the coverage checklist, such as LO32, one a line.")
+    referral = Ticks("referral routes", among=Referral.choices)
+    carer = models.CharField("parents and carers", max_length=20, choices=Carer, default=Carer.NOT_ASKED)
+    delivery = Ticks("how it is delivered", among=Delivery.choices)
+    reach = models.CharField("area covered", max_length=10, choices=Reach, default=Reach.PLACE)
+    statutory = Lines("statutory requirements")
 
-    waiting_open = models.BooleanField("places or list open", null=True, blank=True)
-    waiting_weeks = models.PositiveIntegerField("weeks to wait", null=True, blank=True)
-    waiting_as_of = models.DateField("as of", null=True, blank=True)
-    waiting_meanwhile = models.TextField("what to do meanwhile", blank=True)
+    waiting_open = models.BooleanField("spaces available or waiting list open", null=True, blank=True)
+    waiting_weeks = models.PositiveIntegerField("wait in weeks", null=True, blank=True)
+    waiting_as_of = models.DateField("correct as of", null=True, blank=True)
+    waiting_meanwhile = models.TextField("support while waiting", blank=True)
 
     admission_places = models.TextField(
-        "places, and for whom",
+        "number and type of places",
         blank=True,
-        help_text="How many a school or setting has, for whom, and how many are free.",
+        help_text="How many places there are, who they are for and how many are available.",
     )
-    admission_process = models.TextField("how to apply for a place, and by when", blank=True)
+    admission_process = models.TextField("admissions process and deadlines", blank=True)
 
     checked_on = models.DateField(null=True, blank=True, editable=False)
     checked_by = models.CharField(max_length=10, choices=CheckedBy, blank=True, editable=False)
@@ -400,7 +420,9 @@ class Service(Leaving, Tracked, ClusterableModel):
     def clean(self) -> None:
         super().clean()
         if self.minimum_age is not None and self.maximum_age is not None and self.maximum_age < self.minimum_age:
-            raise ValidationError({"maximum_age": "This must be the youngest age, or more."})
+            raise ValidationError({"maximum_age": "The maximum age cannot be lower than the minimum age."})
+        if self.photo_id and not self.photo_alt.strip():
+            raise ValidationError({"photo_alt": ValidationError("Enter alt text for the photo.", code="required")})
 
     def save(self, *args: Any, **kwargs: Any) -> None:
         if not self.slug:
@@ -514,7 +536,7 @@ class ServiceAtLocation(Tracked, ClusterableModel):
     service = ParentalKey(Service, on_delete=models.CASCADE, related_name="places")
     location = models.ForeignKey(Location, on_delete=models.PROTECT, related_name="services", verbose_name="place")
     oruk_id = models.UUIDField(default=uuid.uuid4, editable=False)
-    description = models.TextField("about it at this place", blank=True)
+    description = models.TextField("details for this venue", blank=True)
 
     history = History()
 

@@ -162,8 +162,8 @@ def keep_addresses_secret(keys: Iterable[Any]) -> None:
 
 
 def repeated(service: Service) -> list[str]:
-    """What the words of `service` (fetched `with_parts`) say that is kept secret elsewhere, for an editor: “what happens
-    there says the postcode of a secret place”."""
+    """What the words of `service` (fetched `with_parts`) say that is kept secret elsewhere, for an editor: “description
+    says the postcode of a secret place”."""
     known = secrets(service)
     return list(
         dict.fromkeys(

@@ -37,6 +37,8 @@ from localoffer.taxonomy.actions import of_now, points_of_now
 NOT_OF_A_VERSION = {
     "id", "slug", "status", "is_about_danger", "checked_on", "checked_by", "checked_role", "flagged_on", "hidden_on", "suspended_on",
     "waiting_open", "waiting_weeks", "waiting_as_of", "assured_date", "assurer_email", "source", "source_id", "source_modified_at", "unmapped_terms", "extra",
+    # An image may have been deleted since, or removed because consent was withdrawn.
+    "photo_id", "photo_alt", "logo_id",
 }  # fmt: skip
 # The relation of each on the listing; the last four are also those of a place.
 OF_THE_LISTING: dict[str, type[models.Model]] = {

@@ -6,6 +6,7 @@ from datetime import date, datetime, time
 from urllib.parse import urlencode
 
 from django.urls import reverse
+from wagtail.images.models import AbstractImage
 
 from localoffer.lib.formatting import ages
 from localoffer.listings.cards import outside
@@ -68,6 +69,9 @@ class PublicListing:
     also_called: tuple[str, ...]
     kind: str
     kind_name: str
+    photo: AbstractImage | None
+    photo_alt: str
+    logo: AbstractImage | None
     organisation: str
     about_organisation: tuple[str, ...]
     is_about_danger: bool
@@ -147,6 +151,9 @@ def public_listing(service: Service, *, now: datetime, calendar: SchoolCalendar)
         also_called=_other_names(service),
         kind=service.kind,
         kind_name=Kind(service.kind).label,
+        photo=service.photo,
+        photo_alt=service.photo_alt,
+        logo=service.logo,
         organisation=service.organization.name if service.organization else "",
         about_organisation=_about_organisation(service),
         is_about_danger=is_about_danger(service),

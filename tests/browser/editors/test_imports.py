@@ -28,10 +28,10 @@ def test_from_a_feed_to_undoing_it(editor: Page, tmp_path: Path) -> None:
 
     page.get_by_role("heading", name="Kite makers’ Sunday").wait_for()
     follow(page.get_by_role("link", name="To change"))
-    page.get_by_label("What happens there").uncheck()
+    page.get_by_label("Description").uncheck()
     follow(page.get_by_role("button", name="Keep these choices"))
     follow(page.get_by_role("link", name="Checked by a person here"))
-    expect(page.get_by_label("What it costs")).not_to_be_checked()
+    expect(page.get_by_label("Cost details")).not_to_be_checked()
     follow(page.get_by_role("link", name="Perhaps here already"))
     page.get_by_text("the same name and web address").or_(page.get_by_text("a like name and web address")).wait_for()
     checks.accessible_once_still(page)

@@ -163,7 +163,7 @@ def test_a_link_that_leads_nowhere_is_shown_to_the_editor_who_mends_it(editor: P
     checks.accessibility(editor)
     looked_at(editor, "broken-links")
     follow(editor.get_by_role("link", name=service.name).first)
-    expect(editor.get_by_text(f"This link leads nowhere: {link.address}").first).to_be_visible()
+    expect(editor.get_by_text(f"Broken link: {link.address}").first).to_be_visible()
     looked_at(editor, "broken-link-listing")
     editor.get_by_role("textbox", name="Website").fill("https://example.org/found-again")
     follow(editor.get_by_role("button", name="Save", exact=True))

@@ -220,10 +220,11 @@ def test_a_listing_names_only_rows_that_there_are(editor: Client) -> None:
     address = f"/admin/service/edit/{quote(service.pk)}/"
     values = form_of(editor, address)
 
-    refused = editor.post(address, values | {"statutory": "LO32\nLO 99"})
-    editor.post(address, values | {"statutory": "lo 32\nLO44"})
+    refused = editor.post(address, values | {"statutory": ["LO32", "LO99"]})
+    editor.post(address, values | {"statutory": ["LO32", "LO44"]})
 
-    assert "The coverage checklist has no “LO 99”." in refused.context["form"].errors["statutory"]
+    assert refused.context["form"].has_error("statutory", "invalid_choice")
+    assert f"{CoverageRow.objects.get(code='LO32').plain_words} (LO32)" in refused.text
     service.refresh_from_db()
     assert service.statutory == ["LO32", "LO44"]
 

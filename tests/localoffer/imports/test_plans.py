@@ -101,7 +101,7 @@ def test_a_plan_changes_nothing_and_says_what_would_change(editor: User) -> None
     assert (plan.added, plan.changed, plan.unchanged, plan.gone, plan.refused) == (1, 1, 0, 1, 1)
     change = plan.rows.get(kind=RowKind.CHANGE)
     assert change.differences == [
-        {"key": "fees", "label": "What it costs", "old": "£3", "new": "£4", "guard": "", "taken": True}
+        {"key": "fees", "label": "Cost details", "old": "£3", "new": "£4", "guard": "", "taken": True}
     ]
     assert plan.rows.get(kind=RowKind.GONE).name == "Goes"
     assert plan.rows.get(kind=RowKind.REFUSED).reason.startswith("minimum_age: ")
@@ -284,7 +284,7 @@ def test_what_was_changed_between_plan_and_acceptance_is_left(editor: User) -> N
 
     service = Service.objects.get()
     assert (service.fees, service.description) == ("£3.50", "Music and play")
-    assert plan.rows.get().reason == "Left, because it was changed here since: What it costs."
+    assert plan.rows.get().reason == "Left, because it was changed here since: Cost details."
 
 
 def test_a_listing_that_was_taken_away_meanwhile_does_not_come_back(editor: User) -> None:

@@ -225,7 +225,7 @@ def test_an_editor_sees_that_it_is_suspended_but_neither_why_nor_a_way_to_lift_i
     edit = editor.get(reverse("service:edit", args=[swimming.pk])).content.decode()
     index = editor.get(f"{reverse('service:index')}?to_do=suspended").content.decode()
 
-    assert "Suspended: families have not seen it" in edit
+    assert "Suspended since" in edit
     assert NAME in index
     assert "quokka" not in edit + index
     assert address not in edit + index

@@ -539,7 +539,7 @@ def test_what_the_public_reads_is_never_saved(harbour: Service) -> None:
 def test_an_editor_is_told_on_saving_and_in_the_work_list(editor: Client, council: None) -> None:
     import_services([refuge()], source="harbour")
     service = Service.objects.with_parts().get(name=NAME)
-    assert "“what happens there” says the postcode of a secret place" in repeated(service)
+    assert "“description” says the postcode of a secret place" in repeated(service)
 
     address = reverse("service:edit", args=[service.pk])
     answer = editor.post(address, form_of(editor, address), follow=True).content.decode()

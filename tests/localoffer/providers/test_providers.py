@@ -775,7 +775,7 @@ def test_the_oldest_age_is_never_below_the_youngest(
     signed_in: Client, swimming: Service, provider: Provider, moderator: User
 ) -> None:
     refused = change(signed_in, swimming, "for", minimum_age="14", maximum_age="5")
-    assert "This must be the youngest age, or more." in refused.content.decode()
+    assert "The maximum age cannot be lower than the minimum age." in refused.content.decode()
     assert not PatchRow.objects.exists()
 
     # Each fits, but a moderator may take one without the other.
