@@ -267,7 +267,11 @@ WAGTAILADMIN_NOTIFICATION_INCLUDE_SUPERUSERS = False
 WAGTAIL_FINISH_WORKFLOW_ACTION = "governance.documents.publishing.publish_adopted"
 WAGTAILSEARCH_BACKENDS = {"default": {"BACKEND": "wagtail.search.backends.database"}}
 # Blocks that show an app's current data. They join the shared blocks (signpost/blocks) on every page type.
-LIVE_BLOCKS: dict[str, str] = {}
+LIVE_BLOCKS = {
+    "listings_by_topic": "localoffer.listings.blocks.ListingsByTopicBlock",
+    "indicator_chart": "governance.indicators.blocks.IndicatorChartBlock",
+    "plan_priority": "governance.plan.blocks.PlanPriorityBlock",
+}
 SIMPLE_HISTORY_REVERT_DISABLED = True
 
 # What is written down: never a query string, which may hold a child's need and postcode

@@ -105,6 +105,7 @@ def set_up_pages() -> None:
         LocalOfferPage(
             title="Local Offer",
             slug="local-offer",
+            show_in_menus=True,
             introduction="Support, places to go and things to do for children and young people, from birth to 25, "
             "with special educational needs or disabilities.",
         ),

@@ -30,6 +30,7 @@ ROLES = (
         "Editor",
         {
             "localoffer": (*KEEP, "delete"),
+            "cms.footersettings": ("view", "change"),
             "search.crisiscontact": (*KEEP, "delete"),
             "search.synonymgroup": (*KEEP, "delete"),
             "search.practicequestion": (*KEEP, "delete"),

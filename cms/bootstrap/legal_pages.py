@@ -3,7 +3,7 @@ from then on they are the council's own, and are never written over."""
 
 import yaml
 from django.utils import timezone
-from markdown import markdown
+from markdown_it import MarkdownIt
 
 from cms.models import HomePage, StandardPage
 from signpost.resources import package_path
@@ -28,7 +28,7 @@ def _written(slug: str) -> StandardPage:
     return StandardPage(
         slug=slug,
         search_description=about["introduction"],
-        body=markdown(words, output_format="html"),
+        body=MarkdownIt().render(words),
         first_published_at=now,
         last_published_at=now,
         **about,

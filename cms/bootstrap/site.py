@@ -83,4 +83,4 @@ def _clear_what_wagtail_brings() -> None:
 def make_strategies(home: HomePage) -> None:
     """The page under which officers write the editions of governed documents."""
     if not StrategiesPage.objects.exists():
-        home.add_child(instance=StrategiesPage(title="Strategies", slug="strategies"))
+        home.add_child(instance=StrategiesPage(title="Strategies", slug="strategies", show_in_menus=True))

@@ -1,5 +1,6 @@
 """Page types, site settings and the user model."""
 
+from cms.models.footer import FooterSettings
 from cms.models.governed_pages import (
     ActionPlanPage,
     EditionPage,
@@ -19,6 +20,7 @@ from cms.models.user import User
 __all__ = [
     "ActionPlanPage",
     "EditionPage",
+    "FooterSettings",
     "HomePage",
     "LocalOfferReportPage",
     "NeedsAssessmentPage",

@@ -17,6 +17,7 @@ from localoffer.search.browse import ages, areas_of_need, first_needs
 from search.crisis import detection as crisis_detection
 from search.lib import dates
 from search.lib.request_cache import while_answering
+from signpost.blocks import ContentField
 
 SEARCH = "/local-offer/search/"
 
@@ -74,7 +75,7 @@ SHOWN_OF_A_WEEKEND = 6
 
 
 class HomePage(Page):
-    """The site's first page. Its parts are fixed, so that families find them where they were."""
+    """The home page. Search and browse links are fixed; editors add their own content below them."""
 
     template = "cms/home.html"
     max_count = 1
@@ -84,12 +85,13 @@ class HomePage(Page):
         max_length=120, default="Help for children and young people with special educational needs or disabilities"
     )
     example = models.CharField(
-        "example under the search box",
+        "search hint",
         max_length=160,
         default="For example: swimming near CV6, help with sleep, how to ask for an EHC plan",
     )
+    body = ContentField(blank=True, help_text="Shown below the links to browse by age and need.")
 
-    content_panels = [*Page.content_panels, FieldPanel("heading"), FieldPanel("example")]
+    content_panels = [*Page.content_panels, FieldPanel("heading"), FieldPanel("example"), FieldPanel("body")]
 
     class Meta:
         verbose_name = "home page"

@@ -7,13 +7,14 @@ from django.db import models
 from django.http import HttpRequest
 from django.urls import Resolver404, resolve
 from wagtail.admin.panels import FieldPanel, MultiFieldPanel
-from wagtail.fields import RichTextField
 from wagtail.models import Page, Site
 
 from governance.documents.pages import GovernedPage
 from localoffer.models import Service
 from localoffer.privacy.masking import said_of
 from search.crisis import detection as crisis_detection
+from signpost.blocks import ContentField, ContentStreamBlock
+from signpost.blocks.text import PARAGRAPH_FEATURES, ParagraphBlock
 from signpost.reserved_urls import OrdinaryPageMixin
 
 LONGEST = 500
@@ -55,43 +56,47 @@ def _page(address: str) -> str:
     return "" if page is None or issubclass(page.specific_class or Page, GovernedPage) else page.title
 
 
-RICH_TEXT = ["h2", "h3", "bold", "ul", "ol", "link", "document-link"]
+class StandardStreamBlock(ContentStreamBlock):
+    """The shared blocks. Text can also link to a document, because a standard page is never snapshotted."""
+
+    paragraph = ParagraphBlock([*PARAGRAPH_FEATURES, "document-link"])
 
 
 class StandardPage(OrdinaryPageMixin, Page):
-    """A page of text under a heading."""
+    """A general content page, such as the privacy notice."""
 
     template = "cms/standard.html"
     parent_page_types = ["cms.HomePage", "cms.StandardPage"]
     subpage_types = ["cms.StandardPage"]
 
-    introduction = models.TextField(blank=True, help_text="One or two sentences, in plain English, under the heading.")
-    body = RichTextField(blank=True, features=RICH_TEXT)
+    introduction = models.TextField(blank=True, help_text="One or two sentences, shown below the title.")
+    body = ContentField("cms.models.standard.StandardStreamBlock", blank=True)
     shows_contacts = models.BooleanField(
-        "show how to reach us",
+        "show contact details",
         default=False,
-        help_text="The phone number, e-mail and postal address of this site stand above the text.",
+        help_text="Shows the phone number, email and postal address from the site settings.",
     )
     is_about_danger = models.BooleanField(
-        "about danger or abuse",
+        "show crisis contacts",
         default=False,
-        help_text="Whom to call stands above the text, with a button that leaves the page at once.",
+        help_text="For pages about danger or abuse. Also adds an “Exit this page” button.",
     )
 
     content_panels = [
         *Page.content_panels,
         FieldPanel("introduction"),
         FieldPanel("body"),
-        MultiFieldPanel([FieldPanel("shows_contacts"), FieldPanel("is_about_danger")], heading="Above the text"),
+        MultiFieldPanel([FieldPanel("shows_contacts"), FieldPanel("is_about_danger")], heading="Above the body"),
     ]
 
     class Meta:
-        verbose_name = "page of text"
+        verbose_name = "standard page"
 
     def get_context(self, request: HttpRequest, *args: Any, **kwargs: Any) -> dict[str, Any]:
-        """The page with what stands above its text."""
+        """Add the contacts shown above the body, and the child pages listed below it."""
         context: dict[str, Any] = super().get_context(request, *args, **kwargs)
         return context | {
             "about": asked_about(request.GET.get("about", "")) if self.shows_contacts else None,
+            "child_pages": self.get_children().live().public().in_menu() if self.pk and self.numchild else (),
             "crisis_contacts": crisis_detection.contacts() if self.is_about_danger else (),
         }

@@ -15,12 +15,12 @@ from wagtail.images.jinja2tags import WagtailImagesExtension
 from wagtail.jinja2tags import WagtailCoreExtension
 
 from cms.models import SiteSettings
-from cms.templating import filters
-from cms.templating.anchors import with_anchors
+from cms.templating import filters, navigation
 from cms.templating.linkify import with_ways_to_reach
 from localoffer.listings.related import services_that_help
 from localoffer.search import browse
 from localoffer.shortlist.cookie import MyList, my_list
+from signpost.blocks import contents
 
 LAST_KNOWN = "cms.site-settings"
 
@@ -67,6 +67,9 @@ def environment(**options: Any) -> Environment:
         "static": static,
         "url": address,
         "site_settings": _site_settings_of_page,
+        "header_links": navigation.header_links,
+        "footer_links": navigation.footer_links,
+        "contents": contents,
         "json_script": json_script,
         "my_list": _my_list_of_page,
         "browse_links": browse.front,
@@ -74,5 +77,5 @@ def environment(**options: Any) -> Environment:
         "services_that_help": services_that_help,
     }
     env.globals.update(globals_of_ours)
-    env.filters.update(filters.FILTERS | {"with_anchors": with_anchors, "with_ways_to_reach": with_ways_to_reach})
+    env.filters.update(filters.FILTERS | {"with_ways_to_reach": with_ways_to_reach})
     return env

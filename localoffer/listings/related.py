@@ -1,7 +1,7 @@
 """Listings that help with what a guide is about, or that are like another one, found by the search engine
 at the moment of asking."""
 
-from localoffer.models import GuidePage, Service
+from localoffer.models import GuidePage, Service, Term
 from search import registry
 from search.pipeline.more_like_this import like
 from search.query import Hit, Near
@@ -31,6 +31,12 @@ def listings_like(service: Service) -> tuple[Hit, ...]:
     if not any(shared.values()) or not _kinds():
         return ()
     return like(service.name, codes=shared, filters={"kind": _kinds()}, near=_place(service), without=str(service.pk))
+
+
+def listings_about(topic: Term) -> tuple[Hit, ...]:
+    """Return the best few open listings in a topic or its subtopics."""
+    kinds = _kinds()
+    return like(topic.public_name, codes={}, filters={"kind": kinds, "topic": (topic.code,)}) if kinds else ()
 
 
 def _kinds() -> tuple[str, ...]:

@@ -8,7 +8,6 @@ from bs4 import BeautifulSoup
 
 from cms.models import StandardPage
 from cms.models.standard import Subject, asked_about
-from cms.templating.anchors import with_anchors
 from localoffer.models import Service, Status
 from search.crisis import detection as crisis_detection
 from search.models import CrisisContact
@@ -128,16 +127,3 @@ def test_the_numbers_in_the_words_are_those_of_the_crisis_contacts(client, home)
     links = read(client, "/help-now/").select('.prose a[href^="tel:"]')
 
     assert {link["href"].removeprefix("tel:") for link in links} <= known
-
-
-@pytest.mark.parametrize(
-    ("html", "expected"),
-    [
-        ("<h2>I am a young person</h2>", '<h2 id="i-am-a-young-person">I am a young person</h2>'),
-        ("<h3>Call <b>us</b></h3>", '<h3 id="call-us">Call <b>us</b></h3>'),
-        ("<h2>A</h2><h2>A</h2>", '<h2 id="a">A</h2><h2>A</h2>'),
-        ("<h2>?</h2><p>h2</p>", "<h2>?</h2><p>h2</p>"),
-    ],
-)
-def test_headings_can_be_linked_to(html, expected):
-    assert with_anchors(html) == expected

@@ -63,12 +63,12 @@ def test_a_page_the_law_asks_for_is_there(client, home, slug):
 def test_the_accessibility_statement_says_when_it_was_last_changed(client, home):
     statement = StandardPage.objects.get(slug="accessibility")
     written = long_date(statement.last_published_at)
-    assert f"We last changed the words of this page on {written}." in client.get("/accessibility/").content.decode()
+    assert f"Last updated: {written}" in client.get("/accessibility/").content.decode()
 
     with mock.patch.object(timezone, "now", return_value=datetime(2031, 5, 6, 12, tzinfo=UTC)):
         statement.save_revision().publish()
 
-    assert "We last changed the words of this page on 6 May 2031." in client.get("/accessibility/").content.decode()
+    assert "Last updated: 6 May 2031" in client.get("/accessibility/").content.decode()
 
 
 def test_words_the_council_changed_are_not_written_over(home):
@@ -78,7 +78,7 @@ def test_words_the_council_changed_are_not_written_over(home):
 
     make_legal_pages(home)
 
-    assert StandardPage.objects.get(slug="privacy").body == "<p>Our own words.</p>"
+    assert str(StandardPage.objects.get(slug="privacy").body) == "<p>Our own words.</p>"
     assert StandardPage.objects.count() == len(SLUGS)
 
 

@@ -48,9 +48,11 @@ def test_an_editor_writes_and_publishes_a_page(live_demonstration, admin):
     home = HomePage.objects.get()
     admin.goto(f"{live_demonstration}/admin/pages/add/cms/standardpage/{home.pk}/")
     admin.locator("#id_title").fill("Holiday clubs")
+    admin.get_by_role("button", name="Insert a block").first.click()
+    admin.get_by_role("option", name="Text", exact=True).click()
     admin.locator(".public-DraftEditor-content").press_sequentially("Clubs for the summer.")
     # The editor writes into its form field a moment after the last key.
-    admin.wait_for_function("() => document.querySelector('[name=body]').value.includes('summer.')")
+    admin.wait_for_function("() => document.querySelector('[name=body-0-value]').value.includes('summer.')")
 
     admin.get_by_role("button", name="More actions").click()
     admin.get_by_role("button", name="Publish").click()
@@ -58,7 +60,7 @@ def test_an_editor_writes_and_publishes_a_page(live_demonstration, admin):
 
     page = StandardPage.objects.get(title="Holiday clubs")
     assert page.live
-    assert "Clubs for the summer." in page.body
+    assert "Clubs for the summer." in str(page.body)
 
 
 def test_a_date_is_picked_from_a_calendar(live_demonstration, admin):
@@ -145,12 +147,12 @@ def test_words_typed_just_before_saving_are_kept(live_demonstration, admin):
     admin.locator(".public-DraftEditor-content").first.click()
 
     admin.keyboard.type("The last words.")
-    assert "The last words." not in admin.locator("[name=body]").input_value()
+    assert "The last words." not in admin.locator("input[data-draftail-input]").first.input_value()
     admin.get_by_role("button", name="Save draft").press("Enter")
 
     expect(admin.locator(".messages")).to_contain_text("has been")
     page.refresh_from_db()
-    assert "The last words." in page.get_latest_revision_as_object().body
+    assert "The last words." in str(page.get_latest_revision_as_object().body)
 
 
 def test_one_signs_in_with_the_keyboard_without_passing_by_a_link(live_demonstration, desktop, ada):

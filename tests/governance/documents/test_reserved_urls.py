@@ -42,8 +42,7 @@ def add_page(parent, slug, **fields):
 
 
 def page_form(slug):
-    body = json.dumps({"blocks": [], "entityMap": {}})
-    return {"title": "Unapproved text", "slug": slug, "body": body, "action-publish": "1"}
+    return {"title": "Unapproved text", "slug": slug, "body-count": "0", "action-publish": "1"}
 
 
 def is_taken(slug):

@@ -1,0 +1,69 @@
+"""The header menu and the footer links."""
+
+from dataclasses import dataclass
+
+from django.core.exceptions import DisallowedHost
+from django.db import DatabaseError
+from django.http import HttpRequest
+from wagtail.models import Page, Site
+
+from cms.models import FooterSettings
+from cms.models.footer import default_links
+from signpost.reserved_urls import is_reserved
+
+
+@dataclass(frozen=True, slots=True)
+class Link:
+    """A link. In the header it is also highlighted on the paths that start with one of `also_active_on`."""
+
+    text: str
+    href: str
+    also_active_on: tuple[str, ...] = ()
+
+    def is_active(self, path: str) -> bool:
+        return path.startswith((self.href, *self.also_active_on))
+
+
+LOCAL_OFFER = Link("Local Offer", "/local-offer/")
+STRATEGIES = Link("Strategies and decisions", "/strategies/", ("/decisions/", "/bodies/", "/meetings/"))
+# These two sections are not Wagtail pages, so they have no "Show in menus" option.
+PLAN = Link("Our plan", "/plan/")
+HAVE_YOUR_SAY = Link("Have your say", "/have-your-say/")
+
+
+def header_links(request: HttpRequest | None) -> list[Link]:
+    """Return the main sections, then the home page's other public children that have "Show in menus" ticked.
+
+    Falls back to the main sections without a request or a database, because error pages use the header too.
+    """
+    try:
+        site = Site.find_for_request(request)
+        pages = _menu_pages(site.root_page) if site else None
+    except (DatabaseError, DisallowedHost):
+        pages = None
+    if pages is None:
+        return [LOCAL_OFFER, PLAN, STRATEGIES, HAVE_YOUR_SAY]
+    strategies = STRATEGIES if STRATEGIES.href in pages else None
+    sections = [pages.pop(LOCAL_OFFER.href, None), PLAN, strategies, HAVE_YOUR_SAY]
+    return [*filter(None, sections), *(link for link in pages.values() if not is_reserved(link.href))]
+
+
+def _menu_pages(home: Page) -> dict[str, Link]:
+    children = Page.objects.child_of(home).live().in_menu().filter(view_restrictions=None).order_by("path")
+    return {f"/{slug}/": Link(title, f"/{slug}/") for slug, title in children.values_list("slug", "title")}
+
+
+def footer_links(request: HttpRequest | None) -> list[Link]:
+    """Return the links that editors chose, or the default ones without a request or a database."""
+    try:
+        if request is not None and (footer := FooterSettings.objects.first()):
+            links = []
+            for child in footer.links:
+                if child.block_type == "url":
+                    links.append(Link(child.value["text"], child.value["url"]))
+                elif (page := child.value["page"]) and page.live:
+                    links.append(Link(child.value["text"] or page.title, page.get_url(request)))
+            return links
+    except (DatabaseError, DisallowedHost):
+        pass
+    return [Link(child["value"]["text"], child["value"]["url"]) for child in default_links()]

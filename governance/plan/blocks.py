@@ -1,0 +1,48 @@
+"""The live block that shows progress on a priority of an approved action plan."""
+
+from typing import Any
+
+from django.db.models import QuerySet
+from wagtail import blocks
+
+from governance.models import Priority
+from governance.models.redaction.reader import as_the_public
+from governance.plan import selectors
+from signpost.blocks import LiveBlock
+
+
+def _public_priorities() -> QuerySet[Priority]:
+    return Priority.objects.filter(year__in=selectors.approved_years(), is_removed=False).select_related("year")
+
+
+def _priority_choices() -> list[tuple[str, str]]:
+    priorities = _public_priorities().order_by("-year__start_year", "number")
+    return [(str(priority.pk), f"{priority.year.label}, {priority}") for priority in priorities]
+
+
+class PlanPriorityBlock(LiveBlock):
+    priority = blocks.ChoiceBlock(choices=_priority_choices, help_text="Only approved plans are listed.")
+
+    def snapshot_value(self, value: Any) -> dict[str, Any]:
+        with as_the_public():
+            priority = _public_priorities().filter(pk=value["priority"] or None).first()
+            if priority is None:
+                return {}
+            progress = selectors.priority_progress(priority)
+            return {
+                "title": str(priority),
+                "url": priority.get_absolute_url(),
+                "year": priority.year.label,
+                "description": priority.description,
+                "status": str(progress.status),
+                "status_label": str(progress.status_label),
+                "actions": [
+                    {"title": each.action.title, "status": str(each.status), "status_label": str(each.status_label)}
+                    for each in progress.actions
+                ],
+            }
+
+    class Meta:
+        icon = "tasks"
+        template = "blocks/plan_priority.html"
+        description = "A priority from the action plan, with the status of its actions."
