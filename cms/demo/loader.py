@@ -11,7 +11,7 @@ from django.utils import timezone
 from wagtail.models import Site
 
 import search.indexing.actions
-from cms.demo import accounts
+from cms.demo import accounts, pages
 from cms.demo.dates import resolve, resolve_text
 from cms.demo.governance import (
     boards,
@@ -117,6 +117,8 @@ def _load_records(report: Callable[[str], None]) -> None:
     report("short breaks, and last school year’s report")
     short_breaks.load(today())
     reports.load(today())
+    report("pages")
+    pages.load()
 
 
 def _load_listings(day: date) -> None:
