@@ -35,7 +35,9 @@ def load() -> None:
     home.body = [
         _block("heading", "New to special educational needs?"),
         image_block("park"),
-        _block("paragraph", f'<p><a linktype="page" id="{page.pk}">Find out what to do first</a> and who can help.</p>'),
+        _block(
+            "paragraph", f'<p><a linktype="page" id="{page.pk}">Find out what to do first</a> and who can help.</p>'
+        ),
     ]
     home.save_revision().publish()
 

@@ -2,7 +2,6 @@
 
 from typing import Any
 
-from django.core.exceptions import ValidationError
 from django.core.validators import URLValidator
 from django.urls import reverse
 from wagtail import blocks

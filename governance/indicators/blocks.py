@@ -1,8 +1,11 @@
 """The live block that shows an indicator's chart and figures."""
 
 from base64 import b64encode
+from functools import lru_cache
+from io import BytesIO
 from typing import Any
 
+from PIL import Image
 from wagtail import blocks
 
 from governance.indicators import charts, selectors
@@ -15,6 +18,14 @@ def _indicator_choices() -> list[tuple[str, str]]:
     return [(str(indicator.pk), indicator.title) for indicator in Indicator.objects.public()]
 
 
+@lru_cache(maxsize=32)
+def _data_url(png: bytes) -> str:
+    """Reduce the chart to a small palette, because it is sent inside the page."""
+    output = BytesIO()
+    Image.open(BytesIO(png)).convert("RGB").quantize(32, Image.Quantize.MAXCOVERAGE).save(output, "PNG", optimize=True)
+    return f"data:image/png;base64,{b64encode(output.getvalue()).decode()}"
+
+
 class IndicatorChartBlock(LiveBlock):
     indicator = blocks.ChoiceBlock(choices=_indicator_choices, help_text="Only public indicators are listed.")
 
@@ -25,13 +36,12 @@ class IndicatorChartBlock(LiveBlock):
             if indicator is None:
                 return {}
             series = selectors.get_series(indicator)
-        png = b64encode(charts.render_chart(series, "png")).decode() if series.has_chart else ""
         table = series.table
         return {
             "title": indicator.title,
             "url": indicator.get_absolute_url(),
-            "chart": f"data:image/png;base64,{png}" if png else "",
-            "description": series.description if png else "",
+            "chart": _data_url(charts.render_chart(series, "png")) if series.has_chart else "",
+            "description": series.description if series.has_chart else "",
             "columns": table.columns,
             "rows": table.rows,
             "source": indicator.source,

@@ -26,6 +26,9 @@ RELEASE_1 = Path(__file__).parent / "release_1"
 REBUILT = ("search_note", "wagtailsearch_", "sqlite_")
 # set_up grants each role its permissions again, so these rows get new IDs.
 RENUMBERED = ("wagtailcore_groupcollectionpermission", "wagtailcore_grouppagepermission")
+# Migrations convert these on purpose. tests/cms/test_block_migration.py checks the result.
+CONVERTED_COLUMNS = {("cms_standardpage", "body"), ("wagtailcore_page", "show_in_menus")}
+CONVERTED_REVISIONS = ("standardpage", "localofferpage", "strategiespage")
 
 
 def restore(folder):
@@ -49,7 +52,7 @@ def columns_by_table():
             table: [
                 column.name
                 for column in connection.introspection.get_table_description(cursor, table)
-                if not (table in RENUMBERED and column.name == "id")
+                if not (table in RENUMBERED and column.name == "id") and (table, column.name) not in CONVERTED_COLUMNS
             ]
             for table in connection.introspection.table_names()
             if not table.startswith(REBUILT)
@@ -58,8 +61,13 @@ def columns_by_table():
 
 def rows(table, columns):
     quote = connection.ops.quote_name
+    query = f"SELECT {', '.join(map(quote, columns))} FROM {quote(table)}"
+    if table == "wagtailcore_revision":
+        query += (
+            f" WHERE content_type_id NOT IN (SELECT id FROM django_content_type WHERE model IN {CONVERTED_REVISIONS})"
+        )
     with connection.cursor() as cursor:
-        cursor.execute(f"SELECT {', '.join(map(quote, columns))} FROM {quote(table)}")
+        cursor.execute(query)
         return Counter(map(repr, cursor.fetchall()))
 
 

@@ -1,7 +1,6 @@
 """Ordinary pages and redirects cannot take a governance URL."""
 
 import io
-import json
 from datetime import timedelta
 
 import pytest
