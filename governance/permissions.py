@@ -11,6 +11,7 @@ from django.utils import timezone
 
 from governance.ledger.actors import Actor
 from governance.models import COUNCIL_WIDE, Appointment, Body, Person, Post, Terms
+from signpost.errors import ErrorDetail
 
 # What the screens of governance ask of an account.
 PERMISSION = "governance.view_edition"
@@ -32,14 +33,19 @@ def holds(person: Person, *, post: Post, body: Body | None, on: date) -> bool:
 def shut_out(person: Person) -> str:
     """Why somebody who holds a post cannot act in it on the screens, and who mends that; empty when they can."""
     if person.user is None:
-        return f"{person} cannot sign in here. Link an account to them under “People”."
+        return ErrorDetail(f"{person} cannot sign in. Link an account to them under “People”.", code="no_account")
     if not person.user.is_active:
-        return (
-            f"{person} cannot sign in here: their account is switched off. End the post and give it to somebody else, or ask "
-            "the administrator to switch the account on."
+        return ErrorDetail(
+            f"{person} cannot sign in because their account is deactivated. End their appointment and appoint "
+            "someone else, or ask an administrator to reactivate the account.",
+            code="account_inactive",
         )
     if not person.user.has_perm(PERMISSION):
-        return f"{person} can sign in, but not open these screens. The administrator gives their account its role."
+        return ErrorDetail(
+            f"{person} can sign in but does not have access to the governance screens. Ask an administrator to "
+            "give their account a role.",
+            code="no_governance_access",
+        )
     return ""
 
 
@@ -85,7 +91,12 @@ def lacks(person: Person, *, post: Post, body: Body, on: date) -> list[str]:
     """Why `person` may not act in `post`: a sentence, or nothing."""
     if holds(person, post=post, body=body, on=on):
         return []
-    return [f"Only the {post.label.lower()} of the {body} does this, and you hold no such appointment today."]
+    return [
+        ErrorDetail(
+            f"Only the {post.label.lower()} of the {body} can do this. You do not currently hold that appointment.",
+            code=f"not_{post.value}",
+        )
+    ]
 
 
 def validate_partnership_officer(by: Actor) -> list[str]:
@@ -96,7 +107,7 @@ def validate_partnership_officer(by: Actor) -> list[str]:
         or Appointment.objects.on(timezone.localdate()).filter(person=by, post__in=posts).exists()
     ):
         return []
-    return ["Only a lead officer, clerk or scrutiny officer can do this."]
+    return [ErrorDetail("Only a lead officer, clerk or scrutiny officer can do this.", code="not_partnership_officer")]
 
 
 def _holding(*, post: Post, body: Body | None, on: date) -> QuerySet[Appointment]:

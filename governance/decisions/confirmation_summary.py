@@ -9,7 +9,7 @@ from governance.models.decisions import OUTSIDE_A_MEETING
 from governance.rules import attendance, exempt_information, voting
 from signpost.dates import format_date
 
-NOT_WRITTEN = "Not written down"
+NOT_WRITTEN = "Not recorded"
 
 
 def made_final(decision: Decision) -> list[tuple[str, str]]:
@@ -21,8 +21,8 @@ def made_final(decision: Decision) -> list[tuple[str, str]]:
         ("Outcome", decision.get_outcome_display()),
         (f"{decision.heading_of_words}, word for word", decision.wording),
         ("Reasons", decision.reasons or NOT_WRITTEN),
-        ("Who was there", " ".join(decision.quorum.get("sentences", [])) or NOT_WRITTEN),
-        ("How it was agreed", voting.in_words(decision) or NOT_WRITTEN),
+        ("Attendance", " ".join(decision.quorum.get("sentences", [])) or NOT_WRITTEN),
+        ("Vote", voting.in_words(decision) or NOT_WRITTEN),
         ("Interests", " ".join(attendance.interests_in(decision)) or NOT_WRITTEN),
     ]
     owed = decision.conditions.select_related("owner", "discharger")
@@ -36,8 +36,8 @@ def _about(decision: Decision) -> Iterator[tuple[str, str]]:
     earlier = decision.concerns
     if earlier and decision.kind != Decision.Kind.RESOLUTION:
         day = f" on {format_date(earlier.decided_on)}" if earlier.decided_on else ""
-        was = f"what was decided{day}: {earlier.title}, {earlier.get_outcome_display().lower()}"
-        yield "What it is", f"{decision.get_kind_display()}. It is about {was}."
+        was = f"the decision taken{day}: {earlier.title}, {earlier.get_outcome_display().lower()}"
+        yield "Decision type", f"{decision.get_kind_display()}. This relates to {was}."
 
 
 def _why_private(decision: Decision) -> str:
@@ -49,32 +49,34 @@ def _why_private(decision: Decision) -> str:
 
 def _condition(condition: Condition) -> str:
     """Its words, who must meet it and by when, who says that it is met, and whether the text waits."""
-    owner = condition.owner_title or str(condition.owner or "nobody named")
-    due = f", by {format_date(condition.due_on)}" if condition.due_on else ", by no set day"
+    owner = condition.owner_title or str(condition.owner or "not assigned")
+    due = f", by {format_date(condition.due_on)}" if condition.due_on else ", with no due date"
     says = str(condition.discharger or condition.get_discharging_display())
-    waits = "The text waits until it is met." if condition.suspensive else "The text does not wait for it."
-    return f"{condition.text.rstrip('.')}. To be met by: {owner}{due}. {says} says whether it is met. {waits}"
+    waits = (
+        "The document cannot proceed until it is met."
+        if condition.suspensive
+        else "The document can proceed before it is met."
+    )
+    return f"{condition.text.rstrip('.')}. Owner: {owner}{due}. Signed off by: {says}. {waits}"
 
 
 def _formal(decision: Decision) -> Iterator[tuple[str, str]]:
     """What most decisions have none of."""
     if decision.pin:
-        yield "The text", f"“{decision.pin.title}”, as it stood {when(decision.pin.pinned_at)}"
+        yield "Document", f"“{decision.pin.title}”, version saved {when(decision.pin.pinned_at)}"
     if decision.kind == Decision.Kind.CORRECTION:
-        yield "Who was there when it was decided first", " ".join(decision.quorum_of_outcome.get("sentences", []))
-    yield "Other choices that were considered", decision.alternatives
+        yield "Attendance at the original decision", " ".join(decision.quorum_of_outcome.get("sentences", []))
+    yield "Alternative options considered", decision.alternatives
     yield "Minute", decision.minute_number
     if decision.basis in OUTSIDE_A_MEETING:
         power = decision.authority or (f"“{decision.authorised_by.title}”" if decision.authorised_by else "")
         who = f", {decision.decided_by}" if decision.decided_by else ""
         yield "Decided between meetings", f"{decision.get_basis_display()}{who}" + (f", under {power}" if power else "")
     if decision.effective_on:
-        yield "Has effect from", format_date(decision.effective_on)
+        yield "Effective date", format_date(decision.effective_on)
     if decision.delegates:
-        until = (
-            f", until {format_date(decision.delegates_until)}" if decision.delegates_until else ", until it is ended"
-        )
-        yield "Lets others decide between meetings", f"{Basis(decision.delegates).label}{until}"
+        until = f", until {format_date(decision.delegates_until)}" if decision.delegates_until else ", until revoked"
+        yield "Delegated authority", f"{Basis(decision.delegates).label}{until}"
     if decision.is_key:
         agreed = (
             f" {decision.get_urgency_display()}, agreed by {decision.urgency_agreed_by}." if decision.urgency else ""
@@ -83,5 +85,5 @@ def _formal(decision: Decision) -> Iterator[tuple[str, str]]:
     yield "Conflicts of interest", decision.conflicts
     yield "Dispensations", decision.dispensations
     yield "Taken in private", _why_private(decision)
-    yield "Title that everyone reads", decision.public_title
-    yield "Part that everyone reads", decision.public_wording
+    yield "Public title", decision.public_title
+    yield "Public summary", decision.public_wording

@@ -96,36 +96,39 @@ def sentences(found: Aftermath) -> list[str]:
     if found.is_draft:
         said.append(DRAFT)
     if found.decision.is_for_information:
-        said.append("Noted for information: nothing was decided.")
+        said.append("Noted for information. No decision was taken.")
     if found.decision.delegates:
         until = found.decision.delegates_until
         said.append(
-            f"It lets somebody decide for the {found.decision.body} between its meetings "
-            f"({Basis(found.decision.delegates).label.lower()}), {f'until {format_date(until)}' if until else 'until it is taken back'}."
+            f"This decision delegates authority to act for the {found.decision.body} between meetings "
+            f"({Basis(found.decision.delegates).label.lower()}), "
+            f"{f'until {format_date(until)}' if until else 'until revoked'}."
         )
     for override in found.overrides:
         said.append(
-            f"Two officers agreed on {format_date(timezone.localdate(override.at))} that one person may "
-            f"{override.get_duty_display()} who had another duty in it."
+            f"On {format_date(timezone.localdate(override.at))}, two officers approved a separation of duties "
+            f"exception, allowing someone with another role in this decision to {override.get_duty_display()}."
         )
     if found.days_late:
-        said.append(f"It was recorded {found.days_late} days after it was decided.")
+        said.append(f"This decision was recorded {found.days_late} days after it was taken.")
     if found.corrected_by:
-        holds = "held" if found.rescinded_by else "holds"
-        said.append(f"The minutes were corrected on {_on(found.corrected_by)}: the correction {holds} in its place.")
+        replaces = "replaced" if found.rescinded_by else "replaces"
+        said.append(
+            f"The minutes were corrected on {_on(found.corrected_by)}. The correction {replaces} this decision."
+        )
     if found.rescinded_by:
-        said.append(f"The {found.rescinded_by.body_name} rescinded it on {_on(found.rescinded_by)}.")
+        said.append(f"The {found.rescinded_by.body_name} rescinded this decision on {_on(found.rescinded_by)}.")
     said += _of_call_in(found)
     is_mistake = found.decision.outcome == Outcome.ENTERED_BY_MISTAKE
     if found.effective_on and found.effective_on != found.decision.decided_on and not is_mistake:
-        said.append(f"It has effect from {format_date(found.effective_on)}.")
+        said.append(f"It takes effect on {format_date(found.effective_on)}.")
     return said
 
 
 def _of_call_in(found: Aftermath) -> list[str]:
     said = []
     if _waits_for_its_notice(found):
-        said.append("It has no effect yet: the time in which it can be called in begins when the clerk publishes it.")
+        said.append("This decision is not yet in effect. The call-in period starts when the clerk publishes it.")
     still_to_come = all(each.state == CallInState.REFUSED for each in found.call_ins)
     if found.window and still_to_come and found.window.is_open(timezone.now()):
         closes = timezone.localtime(found.window.closes)
@@ -135,19 +138,23 @@ def _of_call_in(found: Aftermath) -> list[str]:
             case CallInState.REFUSED:
                 # The reason may say what a private decision was about.
                 why = "" if exempt_information.covers(found.decision) else f": {call_in.answer.strip().rstrip('.')}"
-                said.append(f"A request to call it in was not valid{why}.")
+                said.append(f"A call-in request was ruled invalid{why}.")
             case CallInState.RECEIVED if not effective_dates.came_in_time(call_in):
-                said.append("A request to call it in came outside the time for it, and holds nothing up.")
+                said.append(
+                    "A call-in request was received outside the call-in period and does not delay this decision."
+                )
             case CallInState.RECEIVED | CallInState.ACCEPTED | CallInState.TO_COUNCIL:
-                said.append("It was called in and is not carried out until that is answered.")
+                said.append("This decision has been called in and cannot be implemented until the call-in is resolved.")
             case CallInState.UPHELD if call_in.heard_at is None:
-                said.append("It was called in, and stands: the request ended without a hearing.")
+                said.append("This decision was called in and stands. The call-in ended without a hearing.")
             case CallInState.UPHELD:
-                said.append("It was called in and upheld.")
+                said.append("This decision was called in and upheld.")
             case CallInState.REFERRED_BACK:
                 again = found.decided_again_by
-                then = f"; what was decided on {_on(again)} holds" if again else ""
-                said.append(f"Not implemented: it was called in and sent back to be decided again{then}.")
+                then = f". It was replaced by the decision of {_on(again)}" if again else ""
+                said.append(
+                    f"Not implemented: this decision was called in and referred back for reconsideration{then}."
+                )
     return said
 
 
@@ -183,4 +190,4 @@ def _first(
 
 
 def _on(decision: Decision) -> str:
-    return format_date(decision.decided_on) if decision.decided_on else "a day that is not stated"
+    return format_date(decision.decided_on) if decision.decided_on else "an unknown date"

@@ -6,6 +6,7 @@ from datetime import datetime, timedelta
 from django.core.cache import cache
 from django.utils import timezone
 
+from signpost.errors import ErrorDetail
 from signpost.throttling import cache_key, increment, network_of
 
 MOST = 5
@@ -18,8 +19,12 @@ def refusals(address: str) -> list[str]:
     if until is None or until <= timezone.now():
         return []
     return [
-        f"Too many wrong codes came from your connection. Wait until {timezone.localtime(until):%H:%M}, then copy the code "
-        "from the mail and paste it here. Or open the link on another connection, such as a phone’s own."
+        ErrorDetail(
+            "Too many incorrect codes have been entered from your connection. Wait until "
+            f"{timezone.localtime(until):%H:%M}, then copy and paste the code from the email. You can also open "
+            "the link on another connection, such as mobile data.",
+            code="too_many_attempts",
+        )
     ]
 
 

@@ -15,6 +15,7 @@ from governance.ledger.canonical_json import canonical
 from governance.models import CLOSED, OPEN_STATES, Decision, Edition, Passage, Pin, Submission, redacted
 from governance.rules import approval_routes
 from governance.states import HAS_MET, ConditionState, EditionState
+from signpost.errors import ErrorDetail
 
 BEGUN = frozenset({EditionState.ADOPTED, EditionState.IN_FORCE, EditionState.SUPERSEDED, EditionState.LAPSED})
 # Passages in which bodies need not decide again on what they accepted before.
@@ -245,13 +246,17 @@ def refusals(revision: Revision, on: date | None = None) -> list[str]:
     """Why a revision of a governed page may not be published; empty means it may."""
     edition = Edition.objects.filter(page_id=revision.object_id).first()
     if edition is None:
-        return ["No edition in the record has this page."]
+        return [ErrorDetail("This page is not linked to an edition.", code="page_has_no_edition")]
     pin = adopted_pin(edition)
     if pin is None:
-        return ["No text of this edition has been adopted by every body on its route."]
-    reasons = []
+        return [
+            ErrorDetail(
+                "This edition has not been approved at every stage of its approval route.", code="no_adopted_version"
+            )
+        ]
+    reasons: list[str] = []
     if not has_begun(edition, on):
-        reasons.append("The day on which this edition comes into force has not come.")
+        reasons.append(ErrorDetail("This edition has not come into force yet.", code="not_yet_in_force"))
     if canonical(revision.as_object().pinned_content()).decode() != pin.content:
-        reasons.append("This is not the text that was adopted.")
+        reasons.append(ErrorDetail("This is not the version that was adopted.", code="not_adopted_version"))
     return reasons

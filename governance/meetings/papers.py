@@ -16,6 +16,7 @@ from governance.rules import approval_routes, attendance, exempt_information, te
 from governance.rules.notice_periods import ClearDays
 from governance.states import CALLED_OFF
 from signpost.dates import format_date
+from signpost.errors import ErrorDetail
 
 # Sections 100A(6) and 100B(3) of the Local Government Act 1972, for a body whose terms are not entered.
 USUAL_DAYS = 5
@@ -39,11 +40,11 @@ class Notice:
     @property
     def sentence(self) -> str:
         if self.is_published:
-            return f"Published {self.given} clear days before the meeting; {self.days} are needed."
+            return f"Published {self.given} clear days before the meeting; {self.days} are required."
         if self.is_late:
             return (
                 f"The papers were due on {format_date(self.due_on)}, {self.days} clear days before the meeting. "
-                f"Published now they give {self.given}, so the chair’s reason is needed."
+                f"Publishing now gives only {self.given}, so a reason for late publication is required."
             )
         return f"The papers are due on {format_date(self.due_on)}, {self.days} clear days before the meeting."
 
@@ -148,5 +149,10 @@ def faults(paper: Paper) -> list[str]:
     if paper.pin:
         return snapshots.faults(paper.pin)
     if paper.file and not storage.is_intact(paper.file.sha256):
-        return [f"The file of paper {paper.number}, {paper.file.name}, is missing from the store or was changed."]
+        return [
+            ErrorDetail(
+                f"The file for paper {paper.number}, {paper.file.name}, is missing or has been altered.",
+                code="file_damaged",
+            )
+        ]
     return []

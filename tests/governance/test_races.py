@@ -47,7 +47,7 @@ def test_w08_two_recorders_at_once(committed):
 
     assert sorted(type(result).__name__ for result in results) == ["Decision", "Refused"]
     (refused,) = (result for result in results if isinstance(result, Refused))
-    assert "already recorded by the clerk" in refused.reasons[0]
+    assert refused.codes[0] == "already_recorded"
     assert Decision.objects.count() == 1
     assert integrity.verify().is_whole
 

@@ -40,6 +40,8 @@ from governance.rules.notice_periods import LONDON
 from governance.scrutiny.actions import call_in as call_in_actions
 from governance.scrutiny.actions import recommendations
 from governance.states import RESOLVABLE, CallInState, EditionState, Outcome
+from signpost.errors import error_codes
+from tests.errors import raises_code
 from tests.factories.governance import (
     BY,
     adopted,
@@ -94,7 +96,7 @@ def test_scenario_01_a_typo_after_approval_is_never_published_silently(send, wel
 def test_scenario_02_the_second_of_two_officers_learns_what_was_recorded(send, item):
     with clock(timezone.localtime().replace(hour=14, minute=2)):
         record(send, item)
-        refused("already recorded by the clerk at 14:02: approved", record, before=send, agenda_item=item)
+        refused("already_recorded", record, before=send, agenda_item=item)
 
 
 def test_scenario_03_a_meeting_cancelled_after_its_papers_decides_nothing(send, edition, submission):
@@ -104,9 +106,7 @@ def test_scenario_03_a_meeting_cancelled_after_its_papers_decides_nothing(send, 
     agenda_item.refresh_from_db()
 
     assert waiting(edition) == submission
-    assert "The meeting was cancelled, so it decided nothing." in why_not_recorded(
-        agenda_item=agenda_item, by=send.clerk
-    )
+    assert "meeting_called_off" in error_codes(why_not_recorded(agenda_item=agenda_item, by=send.clerk))
 
 
 def test_scenario_04_recorded_three_weeks_late_the_call_in_runs_from_publication(db):
@@ -121,7 +121,7 @@ def test_scenario_04_recorded_three_weeks_late_the_call_in_runs_from_publication
         found = follow_up.of(late)
         assert late.decided_on == held_on.date()
         assert found.days_late == 21
-        assert "It was recorded 21 days after it was decided." in follow_up.sentences(found)
+        assert "This decision was recorded 21 days after it was taken." in follow_up.sentences(found)
         assert found.window.closes == datetime(2026, 3, 30, 16, tzinfo=LONDON)
 
 
@@ -148,7 +148,7 @@ def test_scenario_06_short_of_its_quorum_a_body_only_notes_or_defers(outcome, db
 
     may = outcome in (Outcome.NOTED, Outcome.DEFERRED)
     assert (found == []) is may
-    assert may or "The quorum was not met" in found[0]
+    assert may or found[0].code == "inquorate"
 
 
 @pytest.mark.slow
@@ -297,7 +297,7 @@ def test_scenario_14_a_wrong_outcome_is_corrected_and_stays_struck_through(send)
     wrong = settle(send, record(send, item(send), Outcome.REJECTED))
 
     refused(
-        "What is confirmed stands",
+        "decision_confirmed",
         record,
         before=send,
         agenda_item=wrong.agenda_item,
@@ -386,7 +386,7 @@ def test_scenario_18_scrutiny_unanswered_for_two_months_is_on_both_desks_and_the
     recommendations.answer(action=asked, answer="From May.", answered_on=today, by=executive.clerk)
     assert [each for each in todo.due(executive.clerk) if each.subject == asked] == []
     closing = {"state": MeetingAction.State.DONE, "at_meeting": item(scrutiny).meeting}
-    with pytest.raises(Refused, match="Only the clerk of the Scrutiny does this"):
+    with raises_code(Refused, "not_clerk"):
         action_items.close_action(action=asked, by=executive.clerk, **closing)
     closed = action_items.close_action(action=asked, progress="Noted.", by=scrutiny.clerk, **closing)
     assert (closed.answer, closed.progress) == ("From May.", "Noted.")
@@ -400,7 +400,7 @@ def test_scenario_19_nothing_is_reassigned_in_bulk_without_a_trace(send):
 
     with pytest.raises(UngovernedWrite):
         MeetingAction.objects.filter(body=send.body).update(owner=staying)
-    with pytest.raises(Refused, match="Say why somebody else does it"):
+    with raises_code(Refused, "reason_required"):
         action_items.hand_over(body=send.body, owner=leaving, to=staying, reason=" ", by=send.clerk)
     action_items.hand_over(body=send.body, owner=leaving, to=staying, reason="They left.", by=send.clerk)
 

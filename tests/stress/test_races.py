@@ -76,7 +76,9 @@ def test_two_officers_decide_the_same_item(send, submissions, chance):
 
         decision = Decision.objects.get(agenda_item=agenda_item)
         said = the_loser(results)
-        assert re.search(r"already recorded by the clerk at \d\d:\d\d: " + decision.get_outcome_display().lower(), said)
+        assert re.search(
+            r"already recorded a decision on this item at \d\d:\d\d: " + decision.get_outcome_display().lower(), said
+        )
         assert (decision.outcome == first) == bool(results[1].refused)
         assert Submission.objects.get(pk=submission.pk).state == SubmissionState.DECIDED
         assert entries("decision.recorded") == races
@@ -93,7 +95,7 @@ def test_two_chairs_confirm_the_same_decision(send, submissions):
             lambda decided=decision: confirm.confirm_decision(decision=decided, by=other),
         )
 
-        assert "confirmed it already, at " in the_loser(results)
+        assert "already confirmed this decision at " in the_loser(results)
         assert Confirmation.objects.filter(decision=decision).count() == 1
         assert Submission.objects.filter(passage=submission.passage, stage=2).count() == 1
         assert entries("decision.confirmed") == races
@@ -109,7 +111,7 @@ def test_two_clerks_list_the_same_submission(send, submissions):
             lambda listed=submission: agenda.list_item(meeting=meetings[1], submission=listed, by=other),
         )
 
-        assert "It is scheduled already." in the_loser(results)
+        assert "This submission cannot be added to an agenda" in the_loser(results)
         assert AgendaItem.objects.filter(submission=submission).count() == 1
         assert entries("submission.scheduled") == races
     assert integrity.verify().is_whole
@@ -174,7 +176,7 @@ def test_a_meeting_is_cancelled_while_it_is_said_to_have_been_held(send, submiss
             lambda meeting=agenda_item.meeting: schedule.cancel_meeting(meeting=meeting, reason="Snow.", by=send.clerk),
         )
 
-        assert re.search("The meeting is (held|cancelled) already", the_loser(results))
+        assert "This cannot be done because the meeting’s status is" in the_loser(results)
         held = Meeting.objects.get(pk=agenda_item.meeting_id).state == MeetingState.HELD
         expected = SubmissionState.SCHEDULED if held else SubmissionState.PROPOSED
         assert Submission.objects.get(pk=submission.pk).state == expected

@@ -14,6 +14,7 @@ from governance.models import Decision, Edition, LedgerEntry, Passage
 from governance.rules import approval_routes, effective_dates
 from governance.signals import record_changed
 from governance.states import EditionState
+from signpost.errors import ErrorDetail
 
 
 def adopt_edition(*, passage: Passage, by: Actor) -> Edition:
@@ -37,14 +38,24 @@ def adopt_edition(*, passage: Passage, by: Actor) -> Edition:
 def refusals(*, passage: Passage) -> list[str]:
     """Why the edition is not adopted: which body has not accepted this text."""
     edition = passage.edition
-    reasons = []
+    reasons: list[str] = []
     if edition.state != EditionState.IN_GOVERNANCE:
-        reasons.append(f"{edition} is {edition.get_state_display().lower()}.")
+        reasons.append(
+            ErrorDetail(
+                f"{edition} cannot be adopted because its status is “{edition.get_state_display()}”.",
+                code="edition_not_awaiting_approval",
+            )
+        )
     accepted = approval_status.acceptances(passage)
     missing = [stage for stage in approval_routes.stages(passage) if stage.number not in accepted]
-    reasons.extend(f"The {stage.body_name} has not accepted it." for stage in missing)
+    reasons.extend(
+        ErrorDetail(f"The {stage.body_name} has not approved this edition.", code="stage_not_approved")
+        for stage in missing
+    )
     if not accepted or (not missing and approval_status.accepted_text(passage, accepted) is None):
-        reasons.append("The bodies did not all accept the same text.")
+        reasons.append(
+            ErrorDetail("The boards did not all approve the same version.", code="different_versions_approved")
+        )
     return reasons
 
 
@@ -191,11 +202,24 @@ def refusals_to_bring_into_force(*, edition: Edition) -> list[str]:
     """Why the edition is not in force yet."""
     # What a call-in restores is in force at once; nobody else brings back what was replaced.
     if edition.state != EditionState.ADOPTED:
-        return [f"{edition} is {edition.get_state_display().lower()}, not adopted."]
+        return [
+            ErrorDetail(
+                f"{edition} has not been adopted. Its status is “{edition.get_state_display()}”.",
+                code="edition_not_adopted",
+            )
+        ]
     if edition.effective_on is None:
-        return [f"{edition} is adopted and not in force yet.", *obstacles(edition)]
+        return [
+            ErrorDetail(f"{edition} has been adopted but is not yet in force.", code="no_effective_date"),
+            *obstacles(edition),
+        ]
     if edition.effective_on > timezone.localdate():
-        return [f"{edition} is adopted and comes into force on {edition.effective_on:%-d %B %Y}."]
+        return [
+            ErrorDetail(
+                f"{edition} has been adopted and comes into force on {edition.effective_on:%-d %B %Y}.",
+                code="effective_date_in_future",
+            )
+        ]
     return []
 
 

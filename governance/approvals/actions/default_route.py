@@ -11,6 +11,7 @@ from governance.ledger import chain
 from governance.ledger.actors import Actor
 from governance.models import Body, ImplicationType, LegalKind, Route, RouteStage
 from governance.states import Outcome
+from signpost.errors import ErrorDetail
 
 NAME = "Workshop, then Partnership Board, then Health and Wellbeing Board"
 WORKSHOP_NAME = "Partnership workshop"
@@ -25,7 +26,7 @@ def create_default_route(
     with chain.writing():
         errors = validate_default_route(by=by)
         if partnership_board == health_board:
-            errors.append("Choose two different boards.")
+            errors.append(ErrorDetail("Choose two different boards.", code="same_board"))
         refuse_for(errors or [error for body in boards for error in appointments.refusals_to_keep(by=by, body=body)])
         workshop = {
             "body": workshop_body or _get_or_create_workshop_body(by=by),
@@ -41,7 +42,11 @@ def create_default_route(
 
 def validate_default_route(*, by: Actor) -> list[str]:
     if existing := selectors.workshop_routes().first():
-        return [f"Strategies already have a route that starts with a workshop: “{existing}”."]
+        return [
+            ErrorDetail(
+                f"Strategies already have a route that starts with a workshop: “{existing}”.", code="route_exists"
+            )
+        ]
     return appointments.refusals_to_keep(by=by)
 
 

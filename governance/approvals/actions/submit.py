@@ -19,6 +19,7 @@ from governance.rules import approval_routes, exempt_information
 from governance.rules.types import OPEN, Privacy, columns
 from governance.signals import record_changed
 from governance.states import EDITION_TRANSITIONS, ON_AN_AGENDA, EditionState, SubmissionState
+from signpost.errors import ErrorDetail
 
 
 def submit_edition(
@@ -74,7 +75,12 @@ def refusals(
     """Why `by` may not submit the edition, along `route` when that is chosen."""
     reasons = permissions.lacks(by, post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=timezone.localdate())
     if edition.state != EditionState.DRAFTING:
-        reasons.append(f"{edition} is {edition.get_state_display().lower()}; only a draft is submitted.")
+        reasons.append(
+            ErrorDetail(
+                f"Only a draft can be submitted. The status of {edition} is “{edition.get_state_display()}”.",
+                code="edition_not_draft",
+            )
+        )
     if route:
         reasons += approval_routes.faults(route) + _not_private_so(route, privacy, public_title)
         reasons += _validate_workshop(edition, route)
@@ -83,7 +89,11 @@ def refusals(
 
 def _validate_workshop(edition: Edition, route: Route) -> list[str]:
     if approval_routes.workshop_stage(route) and not edition.workshops.filter(state=Workshop.State.COMPLETED).exists():
-        return ["Complete the workshop first. It is the first stage of this route."]
+        return [
+            ErrorDetail(
+                "Complete the workshop first. It is the first stage of this route.", code="workshop_not_completed"
+            )
+        ]
     return []
 
 
@@ -151,10 +161,15 @@ def refusals_to_take_back(*, edition: Edition, by: Person, reason: str | None = 
     """Why the edition stays before its bodies."""
     reasons = permissions.lacks(by, post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=timezone.localdate())
     if edition.state != EditionState.IN_GOVERNANCE:
-        reasons.append(f"{edition} is {edition.get_state_display().lower()}, so it is before no body.")
+        reasons.append(
+            ErrorDetail(
+                f"{edition} is not awaiting approval. Its status is “{edition.get_state_display()}”.",
+                code="edition_not_awaiting_approval",
+            )
+        )
     reasons += _before_a_body(edition)
     if reason is not None and not reason.strip():
-        reasons.append("Say why it is taken back.")
+        reasons.append(ErrorDetail("Enter a reason for returning it to draft.", code="reason_required"))
     return reasons
 
 
@@ -177,10 +192,15 @@ def refusals_to_withdraw(*, edition: Edition, by: Person, reason: str | None = N
     """Why `by` may not withdraw the edition. Once it is on an agenda, only the body can end it."""
     reasons = permissions.lacks(by, post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=timezone.localdate())
     if EditionState.WITHDRAWN not in EDITION_TRANSITIONS[EditionState(edition.state)]:
-        reasons.append(f"{edition} is {edition.get_state_display().lower()} and cannot be withdrawn.")
+        reasons.append(
+            ErrorDetail(
+                f"{edition} cannot be withdrawn because its status is “{edition.get_state_display()}”.",
+                code="edition_not_withdrawable",
+            )
+        )
     reasons += _before_a_body(edition)
     if reason is not None and not reason.strip():
-        reasons.append("Say why it is withdrawn.")
+        reasons.append(ErrorDetail("Enter a reason for withdrawing it.", code="reason_required"))
     return reasons
 
 
@@ -192,11 +212,15 @@ def _before_a_body(edition: Edition) -> list[str]:
         Q(state__in=ON_AN_AGENDA) | Q(state=SubmissionState.DECIDED, pk__in=unconfirmed.values("submission"))
     )
     return [
-        f"It is on the agenda of the {submission.body}; "
-        + (
-            "ask its clerk to take it off before the papers are out."
-            if submission.state == SubmissionState.SCHEDULED
-            else "ask the body to refer it back."
+        ErrorDetail(
+            f"This edition is on an agenda of the {submission.body}. Ask its clerk to remove the item before the "
+            "agenda is published.",
+            code="on_draft_agenda",
+        )
+        if submission.state == SubmissionState.SCHEDULED
+        else ErrorDetail(
+            f"This edition is being considered by the {submission.body}. Ask for it to be referred back.",
+            code="under_consideration",
         )
         for submission in before_a_body
     ]

@@ -15,8 +15,9 @@ from governance.ledger import chain
 from governance.models import Edition, Person, Post, Route, Workshop
 from governance.rules import approval_routes
 from governance.states import EditionState
+from signpost.errors import ErrorDetail
 
-NO_WORKSHOP_ROUTE = "Choose an approval route that starts with a workshop."
+NO_WORKSHOP_ROUTE = ErrorDetail("Choose an approval route that starts with a workshop.", code="no_workshop_route")
 
 
 def plan_workshop(
@@ -70,7 +71,11 @@ def cancel_workshop(*, workshop: Workshop, reason: str, by: Person) -> Workshop:
     """Remove a workshop from view. It stays in the audit trail, and the draft can have another."""
     with chain.writing():
         workshop = Workshop.objects.select_for_update().get(pk=workshop.pk)
-        errors = [] if reason.strip() else ["Enter a reason for cancelling the workshop."]
+        errors: list[str] = (
+            []
+            if reason.strip()
+            else [ErrorDetail("Enter a reason for cancelling the workshop.", code="reason_required")]
+        )
         refuse_for(validate_cancellation(workshop=workshop, by=by) + errors)
         workshop.state = Workshop.State.CANCELLED
         return chain.keep(workshop, action="workshop.cancelled", by=by, why=reason)
@@ -79,7 +84,7 @@ def cancel_workshop(*, workshop: Workshop, reason: str, by: Person) -> Workshop:
 def validate_planning(*, edition: Edition, by: Person) -> list[str]:
     workshop = selectors.workshop_for(edition)
     if workshop and workshop.is_completed:
-        return ["This draft’s workshop has already been completed."]
+        return [ErrorDetail("This draft’s workshop has already been completed.", code="workshop_already_completed")]
     return validate_completion(edition=edition, by=by)
 
 
@@ -89,18 +94,32 @@ def validate_completion(*, edition: Edition, by: Person) -> list[str]:
     if workshop and workshop.is_completed:
         return errors
     if edition.state != EditionState.DRAFTING:
-        errors.append("A workshop can only be recorded before the draft is submitted for approval.")
+        errors.append(
+            ErrorDetail(
+                "A workshop can only be recorded before the draft is submitted for approval.", code="edition_not_draft"
+            )
+        )
     if not selectors.workshop_routes().exists():
-        errors.append("No approval route starts with a workshop. Ask a clerk to set up the default strategy route.")
+        errors.append(
+            ErrorDetail(
+                "No approval route starts with a workshop. Ask a clerk to set up the default strategy route.",
+                code="no_workshop_route",
+            )
+        )
     return errors
 
 
 def validate_cancellation(*, workshop: Workshop, by: Person) -> list[str]:
     errors = _validate_lead_officer(workshop.edition, by)
     if workshop.state == Workshop.State.CANCELLED:
-        errors.append("This workshop has already been cancelled.")
+        errors.append(ErrorDetail("This workshop has already been cancelled.", code="workshop_already_cancelled"))
     if workshop.is_completed and workshop.edition.state != EditionState.DRAFTING:
-        errors.append("A completed workshop cannot be cancelled once the draft has been submitted for approval.")
+        errors.append(
+            ErrorDetail(
+                "A completed workshop cannot be cancelled once the draft has been submitted for approval.",
+                code="workshop_draft_submitted",
+            )
+        )
     return errors
 
 
@@ -112,15 +131,21 @@ def find_field_errors(
     shared_priorities: str | None = None,
 ) -> dict[str, str]:
     """Return error messages by field name. Leave out the last two arguments for a workshop that is only planned."""
-    errors = {}
+    errors: dict[str, str] = {}
     if organisations is not None and held_on > timezone.localdate():
-        errors["held_on"] = "The date must be today or in the past to complete the workshop."
+        errors["held_on"] = ErrorDetail(
+            "The date must be today or in the past to complete the workshop.", code="date_in_future"
+        )
     if organisations is not None and not organisations.strip():
-        errors["organisations"] = "Enter at least one organisation that attended."
+        errors["organisations"] = ErrorDetail(
+            "Enter at least one organisation that attended.", code="organisations_required"
+        )
     if shared_priorities is not None and not shared_priorities.strip():
-        errors["shared_priorities"] = "Enter at least one shared priority."
+        errors["shared_priorities"] = ErrorDetail("Enter at least one shared priority.", code="priorities_required")
     if draft_due_on and draft_due_on < held_on:
-        errors["draft_due_on"] = "The draft’s due date must be on or after the date of the workshop."
+        errors["draft_due_on"] = ErrorDetail(
+            "The draft’s due date must be on or after the date of the workshop.", code="due_before_workshop"
+        )
     return errors
 
 

@@ -35,6 +35,7 @@ from governance.models.decisions import DecisionQuerySet
 from governance.rules import effective_dates, quorum, terms_of_reference
 from governance.signals import record_changed
 from governance.states import CallInState
+from signpost.errors import ErrorDetail
 
 
 def refusals_to_keep(*, by: Actor, body: Body | None = None) -> list[str]:
@@ -47,7 +48,11 @@ def refusals_to_keep(*, by: Actor, body: Body | None = None) -> list[str]:
         return permissions.lacks(by, post=Post.CLERK, body=body, on=today)
     if Appointment.objects.on(today).filter(post=Post.CLERK, person=by).exists():
         return []
-    return ["Only a clerk keeps the registers, and you hold no such appointment today."]
+    return [
+        ErrorDetail(
+            "Only a clerk can update the registers. You do not currently hold that appointment.", code="not_clerk"
+        )
+    ]
 
 
 def agree_terms(
@@ -114,7 +119,13 @@ def refusals_to_amend_terms(*, mistaken: Terms, by: Person) -> list[str]:
     """Why the terms stay as they were typed: what is confirmed rests on them."""
     reasons = refusals_to_keep(by=by, body=mistaken.body)
     if _rests_on(mistaken):
-        reasons.append("What the body decided under them is confirmed, so they stand. End them, and enter the next.")
+        reasons.append(
+            ErrorDetail(
+                "These terms of reference cannot be changed because decisions have been confirmed under them. End "
+                "them and add new terms.",
+                code="terms_in_use",
+            )
+        )
     return reasons
 
 
@@ -127,8 +138,11 @@ def _called_in_in_time(body: Body) -> set[CallIn]:
 def _would_be_too_late(call_ins: Collection[CallIn]) -> list[str]:
     """What councillors called in stays called in, whatever was typed of the time for it."""
     return [
-        f"{each.decision} was called in within the time that these terms gave. Leave that time as it was typed, or end the "
-        "terms and enter the next."
+        ErrorDetail(
+            f"{each.decision} was called in within the period set by these terms. Leave the call-in period "
+            "unchanged, or end these terms and add new ones.",
+            code="call_in_would_be_late",
+        )
         for each in call_ins
     ]
 
@@ -146,7 +160,7 @@ def _confirmed_under(dated: Terms | Appointment | Membership) -> DecisionQuerySe
 def refusals_of_terms(agreed: Terms) -> list[str]:
     """Terms follow one another, somebody can meet their quorum, and they give the body nothing that its
     kind does not have."""
-    reasons = []
+    reasons: list[str] = []
     if agreed.quorum == Terms.Quorum.RULE:
         # Terms often begin long before they are entered here, and the seats only then.
         today = timezone.localdate()
@@ -157,22 +171,47 @@ def refusals_of_terms(agreed: Terms) -> list[str]:
     powers = terms_of_reference.powers_of(agreed)
     kind = agreed.get_legal_kind_display().lower()
     if agreed.casting_vote and not powers.votes:
-        reasons.append(f"Here nobody votes (the kind of body is {kind}), so there is no casting vote.")
+        reasons.append(
+            ErrorDetail(
+                f"This type of body ({kind}) does not vote, so it cannot have a casting vote.",
+                code="casting_vote_not_applicable",
+            )
+        )
     if agreed.call_in_days and not powers.call_in:
         reasons.append(
-            f"Only decisions of an executive, its members or officers are called in; this body’s kind is {kind}. "
-            "Leave the days for call-in empty."
+            ErrorDetail(
+                f"Only executive decisions can be called in, and this body’s type is {kind}. Leave the call-in "
+                "period blank.",
+                code="call_in_not_applicable",
+            )
         )
     if agreed.call_in_until and not agreed.call_in_days:
-        reasons.append("An hour for call-in needs the number of days, too.")
+        reasons.append(
+            ErrorDetail("Enter the number of call-in days as well as the deadline time.", code="call_in_days_required")
+        )
     if agreed.edition and agreed.edition.document.kind != Document.Kind.TERMS:
-        reasons.append(f"“{agreed.edition}” is not terms of reference. Choose an edition of those.")
+        reasons.append(
+            ErrorDetail(
+                f"“{agreed.edition}” is not a terms of reference document. Choose an edition of the terms of "
+                "reference.",
+                code="not_terms_of_reference",
+            )
+        )
     return reasons + _overlapping(agreed)
 
 
 def _overlapping(agreed: Terms) -> list[str]:
     others = _meanwhile(agreed.body.terms.exclude(pk=agreed.pk), agreed)
-    return [f"The {agreed.body} has other terms in that time. End those first."] if others.exists() else []
+    return (
+        [
+            ErrorDetail(
+                f"The {agreed.body} already has terms of reference for that period. End those first.",
+                code="terms_overlap",
+            )
+        ]
+        if others.exists()
+        else []
+    )
 
 
 def _meanwhile(rows: QuerySet, dated: Dated) -> QuerySet:
@@ -197,8 +236,11 @@ def refusals(*, person: Person, by: Actor) -> list[str]:
     if person != by:
         return []
     return [
-        "Nobody appoints themselves. Ask another clerk to enter it. If there is none, whoever runs the site does it with "
-        "the command “manage.py appoint”."
+        ErrorDetail(
+            "You cannot appoint yourself. Ask another clerk to do it. If there is no other clerk, the site "
+            "administrator can run “manage.py appoint”.",
+            code="self_appointment",
+        )
     ]
 
 
@@ -209,7 +251,11 @@ def _held_already(appointment: Appointment) -> list[str]:
         return []
     where = appointment.body or "council"
     return [
-        f"{appointment.person} is {Post(appointment.post).label.lower()} of the {where} already in that time. End that first."
+        ErrorDetail(
+            f"{appointment.person} is already {Post(appointment.post).label.lower()} of the {where} for that "
+            "period. End that appointment first.",
+            code="appointment_overlap",
+        )
     ]
 
 
@@ -262,7 +308,13 @@ def _seats_themselves(membership: Membership, by: Actor) -> list[str]:
     today, body = timezone.localdate(), membership.body
     if membership.person != by or permissions.holds(membership.person, post=Post.CLERK, body=body, on=today):
         return []
-    return [f"Nobody seats themselves, and you are not clerk of the {body}. Ask another clerk to enter it."]
+    return [
+        ErrorDetail(
+            f"You cannot add yourself as a member because you are not the clerk of the {body}. Ask another "
+            "clerk to do it.",
+            code="self_membership",
+        )
+    ]
 
 
 def amend_member(
@@ -294,7 +346,11 @@ def _withheld(person: Person, public_form: str) -> list[str]:
     if public_form == Membership.PublicForm.SEAT or not is_withheld:
         return []
     return [
-        "Their name is withheld from the public, so only their seat is shown. The monitoring officer must give it back first."
+        ErrorDetail(
+            "This person’s name is withheld from the public, so only their seat can be shown. Ask the "
+            "monitoring officer to lift the restriction first.",
+            code="name_withheld",
+        )
     ]
 
 
@@ -316,7 +372,13 @@ def refusals_to_amend_vote(*, membership: Membership, by: Person) -> list[str]:
     """Why the seat counts as it was typed: the quorum of what is confirmed rests on it."""
     reasons = refusals_to_keep(by=by, body=membership.body)
     if _rests_on(membership):
-        reasons.append("What the body decided since they have this seat is confirmed. End it, and give them another.")
+        reasons.append(
+            ErrorDetail(
+                "This cannot be changed because decisions have been confirmed during this membership. End the "
+                "membership and add a new one.",
+                code="membership_in_use",
+            )
+        )
     return reasons
 
 
@@ -331,7 +393,11 @@ def refusals_of_seat(membership: Membership) -> list[str]:
     label = membership.get_seat_display()
     return [
         *withheld,
-        f"{membership.person} is on the {membership.body} as {label} already in that time. End that first.",
+        ErrorDetail(
+            f"{membership.person} is already on the {membership.body} as {label} for that period. End that "
+            "membership first.",
+            code="membership_overlap",
+        ),
     ]
 
 
@@ -355,7 +421,13 @@ def refusals_to_give(*, held: Appointment | Membership, by: Person) -> list[str]
     has_acted = LedgerEntry.objects.filter(actor=reference(held.person), seq__gt=entered).exists()
     has_come = isinstance(held, Membership) and held.attendance.exists()
     if has_acted or has_come or _rests_on(held):
-        reasons.append(f"The record rests on {held.person} by now, so it says so. End it, and enter the other person.")
+        reasons.append(
+            ErrorDetail(
+                f"This cannot be reassigned because other records now refer to {held.person}. End it and add the "
+                "other person.",
+                code="holder_has_records",
+            )
+        )
     return reasons
 
 
@@ -372,7 +444,12 @@ def end(*, dated: Terms | Appointment | Membership, on: date, by: Actor) -> None
 def _not_theirs_to_keep(dated: Terms | Appointment | Membership, by: Actor) -> list[str]:
     """No clerk has power over who acts for the whole council."""
     if dated.body is None and isinstance(by, Person):
-        return ["Whoever runs the site gives and ends the posts of the whole council, with “manage.py appoint”."]
+        return [
+            ErrorDetail(
+                "Council-wide appointments are made and ended by the site administrator, using “manage.py appoint”.",
+                code="council_wide_post",
+            )
+        ]
     return refusals_to_keep(by=by, body=dated.body)
 
 
@@ -380,19 +457,32 @@ def refusals_to_end(dated: Dated, *, on: date) -> list[str]:
     """What has ended stays as it was, and so does what was decided under terms, and who came in a seat."""
     today = timezone.localdate()
     if dated.valid_to and dated.valid_to < today:
-        return [f"This ended on {dated.valid_to:%-d %B %Y}."]
+        return [ErrorDetail(f"This already ended on {dated.valid_to:%-d %B %Y}.", code="already_ended")]
     if on < dated.valid_from:
-        return [f"This began on {dated.valid_from:%-d %B %Y}, so it cannot end earlier."]
+        return [
+            ErrorDetail(
+                f"The end date cannot be before the start date, {dated.valid_from:%-d %B %Y}.", code="end_before_start"
+            )
+        ]
     if isinstance(dated, Terms) and (decided := _confirmed_under(dated).filter(decided_on__gt=on).first()):
         return [
-            f"What the {dated.body} decided under them on {decided.decided_on:%-d %B %Y} is confirmed. Give that day or a "
-            "later one. If the next terms were agreed from an earlier day on, say so in their clause."
+            ErrorDetail(
+                f"The {dated.body} has a confirmed decision under these terms dated {decided.decided_on:%-d %B %Y}. "
+                "Enter that date or a later one. If the new terms were agreed from an earlier date, note this in "
+                "their clause.",
+                code="end_before_decision",
+            )
         ]
     if isinstance(dated, Membership):
         came = dated.attendance.filter(state=Attendance.State.PRESENT, meeting__starts_at__date__gt=on)
         if last := came.select_related("meeting").order_by("meeting__starts_at").last():
             day = timezone.localdate(last.meeting.starts_at)
-            return [f"{dated.person} came in this seat on {day:%-d %B %Y}. Give that day or a later one."]
+            return [
+                ErrorDetail(
+                    f"{dated.person} attended a meeting in this seat on {day:%-d %B %Y}. Enter that date or a later one.",
+                    code="end_before_attendance",
+                )
+            ]
     return []
 
 

@@ -17,6 +17,7 @@ from governance.models import Body, Person, Route, RouteStage
 from governance.models.bodies import new_salt
 from governance.rules import approval_routes
 from signpost.dates import format_date
+from signpost.errors import ErrorDetail
 
 Row = TypeVar("Row", Person, Body, Route, RouteStage)
 
@@ -65,7 +66,7 @@ def refusals_to_take_off(*, stage: RouteStage, by: Person, reason: str | None = 
     """Why it stays on its route."""
     found = refusals_to_keep(row=stage, by=by) + _taken_off(stage)
     if reason is not None and not reason.strip():
-        found.append("Say why the body is asked no more.")
+        found.append(ErrorDetail("Enter a reason for removing this stage.", code="reason_required"))
     return found
 
 
@@ -144,24 +145,44 @@ def _refusals_of_account(person: Person, by: Person) -> list[str]:
     if person.user_id == before:
         return []
     if person.user_id and person.user_id == by.user_id:
-        return ["Another clerk links your own account."]
+        return [ErrorDetail("You cannot link your own account. Ask another clerk to do it.", code="own_account")]
     if before:
-        return ["Another account acts as this person already, and stays so."]
+        return [
+            ErrorDetail(
+                "This person is already linked to another account. The link cannot be changed.",
+                code="account_already_linked",
+            )
+        ]
     if person.pk is None:
         return []
     if person.appointments.filter(body=None).exists():
         return [
-            "They hold a post for the whole council. Whoever runs the site gives that to an account, with “manage.py appoint”."
+            ErrorDetail(
+                "This person holds a council-wide post. Ask the site administrator to link their account using "
+                "“manage.py appoint”.",
+                code="account_for_council_wide_post",
+            )
         ]
     posts = Body.objects.filter(appointments__person=person).distinct()
     lacking = [body for body in posts if appointments.refusals_to_keep(by=by, body=body)]
-    return [f"They hold a post at the {body}. Ask its clerk to link the account." for body in lacking[:1]]
+    return [
+        ErrorDetail(
+            f"This person holds a post at the {body}. Ask its clerk to link the account.", code="account_for_other_body"
+        )
+        for body in lacking[:1]
+    ]
 
 
 def _taken_off(stage: RouteStage) -> list[str]:
     if stage.taken_off_on is None:
         return []
-    return [f"It was taken off the route on {format_date(stage.taken_off_on)}. Add a stage anew."]
+    return [
+        ErrorDetail(
+            f"This stage was removed from the approval route on {format_date(stage.taken_off_on)}. Add a new "
+            "stage instead.",
+            code="stage_already_removed",
+        )
+    ]
 
 
 def _circles_with(stage: RouteStage) -> list[str]:

@@ -33,6 +33,7 @@ from governance.rules import approval_routes
 from governance.rules.types import Mandate, Resolution
 from governance.signals import record_changed
 from governance.states import HAS_MET, EditionState, Outcome
+from signpost.errors import ErrorDetail
 
 
 def amend_in_meeting(*, agenda_item: AgendaItem, by: Person) -> Pin:
@@ -51,15 +52,26 @@ def refusals_to_amend_in_meeting(*, agenda_item: AgendaItem, by: Person) -> list
     """Why the text of the item cannot be changed to what the body agreed."""
     submission = agenda_item.submission
     if submission is None or submission.pin is None:
-        return ["This item is about no pinned text."]
+        return [ErrorDetail("No document has been submitted for this item.", code="item_has_no_snapshot")]
     edition = submission.passage.edition
     found = _lacks(edition, by)
     if agenda_item.meeting.state not in HAS_MET:
-        found.append("Nothing can be amended before the meeting is marked as held.")
+        found.append(ErrorDetail("Mark the meeting as held before recording an amendment.", code="meeting_not_held"))
     if approval_routes.stage(submission.passage, submission.stage).amending == RouteStage.Amending.NO:
-        found.append(f"By its route the {submission.body} does not change the wording. It refers it back.")
+        found.append(
+            ErrorDetail(
+                f"The approval route does not allow the {submission.body} to amend the text. It can refer the draft "
+                "back instead.",
+                code="amendment_not_allowed",
+            )
+        )
     if Decision.objects.settled().filter(agenda_item=agenda_item).exists():
-        found.append("The decision on this item is confirmed, so its text stands.")
+        found.append(
+            ErrorDetail(
+                "The text cannot be amended because the decision on this item has been confirmed.",
+                code="decision_confirmed",
+            )
+        )
     return found + snapshots.refusals(edition=edition)
 
 
@@ -77,7 +89,7 @@ def amend_under(*, decision: Decision, by: Person) -> Pin:
 def refusals_to_amend_under(*, decision: Decision, by: Person) -> list[str]:
     """Why no text can be changed by leave of that decision."""
     if decision.pin is None:
-        return ["That decision is about no pinned text."]
+        return [ErrorDetail("That decision does not relate to a submitted document.", code="decision_has_no_snapshot")]
     found = _lacks(decision.pin.edition, by)
     return found + _gives_no_leave(decision) + snapshots.refusals(edition=decision.pin.edition)
 
@@ -87,21 +99,34 @@ def refusals_of_text(*, decision: Decision, amended: Pin) -> list[str]:
     newest = amendments.newest_of(decision)
     found = _gives_no_leave(decision) + snapshots.faults(amended)
     if newest is None or amended.amends_id != newest.pk:
-        found.append("That text does not amend the one that stands. Pin it again.")
+        found.append(
+            ErrorDetail(
+                "That amendment is not based on the current version. Save the amended version again.",
+                code="amendment_out_of_date",
+            )
+        )
     return found
 
 
 def _gives_no_leave(decision: Decision) -> list[str]:
     """A body lets its text be changed until another has it before it: that one must see what it decides on."""
     if decision.submission is None:
-        return ["That decision is about no pinned text."]
-    found = []
+        return [ErrorDetail("That decision does not relate to a submitted document.", code="decision_has_no_snapshot")]
+    found: list[str] = []
     if not Decision.objects.holding().filter(pk=decision.pk).exists():
-        found.append("That decision is not confirmed, or no longer holds.")
+        found.append(
+            ErrorDetail(
+                "That decision has not been confirmed or is no longer in effect.", code="decision_not_in_effect"
+            )
+        )
     submission = decision.submission
     if later := submission.passage.submissions.filter(stage__gt=submission.stage).order_by("stage").last():
         found.append(
-            f"The {later.body} has had the text before it since, so the {decision.body} no longer lets it be changed."
+            ErrorDetail(
+                f"The text has since gone to the {later.body}, so it can no longer be changed under the decision of "
+                f"the {decision.body}.",
+                code="later_stage_reached",
+            )
         )
     return found
 
@@ -117,7 +142,7 @@ def correct_text(
     reasons: str,
     basis: Basis = Basis.DELEGATED,
     authority_clause: str = "",
-    alternatives: str = "None: it corrects a slip.",
+    alternatives: str = "None: this corrects a clerical error.",
     outcome: Outcome = Outcome.APPROVED,
     replaces: Decision | None = None,
 ) -> Decision:
@@ -159,7 +184,7 @@ def record_correction_anew(*, replaces: Decision, by: Person, **said: Any) -> De
 def refusals_to_record_correction_anew(*, replaces: Decision, by: Person) -> list[str]:
     """Why `by` does not put right what was recorded of a slip."""
     if replaces.kind != Decision.Kind.RESOLUTION or replaces.submission or not (replaces.pin and replaces.concerns):
-        return ["It corrects no slip in a text."]
+        return [ErrorDetail("This decision is not a correction of a clerical error.", code="not_a_clerical_correction")]
     return decision_base.refusals_to_replace(replaces, by=by) or refusals_to_correct(decision=replaces.concerns, by=by)
 
 
@@ -175,10 +200,18 @@ def refusals_to_correct(
     """Why the text cannot be corrected without asking the bodies again."""
     found = permissions.lacks(by, post=Post.CLERK, body=decision.body, on=timezone.localdate())
     if decision.pin is None or decision.submission is None:
-        return [*found, "That decision is about no pinned text."]
+        return [
+            *found,
+            ErrorDetail("That decision does not relate to a submitted document.", code="decision_has_no_snapshot"),
+        ]
     found += _gives_no_leave(decision) if amended is None else refusals_of_text(decision=decision, amended=amended)
     if decided_by and PinAuthor.objects.filter(pin=amended or decision.pin, person=decided_by).exists():
-        found.append(f"{decided_by} wrote some of this text, so another person must decide on the correction.")
+        found.append(
+            ErrorDetail(
+                f"{decided_by} wrote part of this text, so someone else must approve the correction.",
+                code="decision_maker_is_author",
+            )
+        )
     return found
 
 
@@ -213,13 +246,22 @@ def refusals_to_resubmit(*, edition: Edition, by: Person, reason: str | None = N
     """Why the edition cannot go on where it was referred back."""
     found = _lacks(edition, by)
     if edition.state != EditionState.DRAFTING:
-        found.append(f"{edition} is {edition.get_state_display().lower()}; only a draft is submitted.")
+        found.append(
+            ErrorDetail(
+                f"Only a draft can be submitted. The status of {edition} is “{edition.get_state_display()}”.",
+                code="edition_not_draft",
+            )
+        )
     if referral_of(edition) is None:
         found.append(
-            "It was not referred back by a body that had its text, so all of it is new. Submit it along its route."
+            ErrorDetail(
+                "This draft has not been referred back, so it cannot be resubmitted as a minor change. Submit it "
+                "through the full approval route.",
+                code="not_referred_back",
+            )
         )
     if reason is not None and not reason.strip():
-        found.append("Say what changed, and why that is minor.")
+        found.append(ErrorDetail("Enter what has changed and why the change is minor.", code="reason_required"))
     return found + snapshots.refusals(edition=edition)
 
 
@@ -263,19 +305,29 @@ def refusals_to_judge(*, passage: Passage, by: Person, reason: str | None = None
     """Why `by` may not say whether the change is minor: that is for the clerk of the body that referred it back, who
     wrote none of it."""
     if passage.change != Passage.Change.MINOR:
-        return ["Nobody says of this passage that what changed is minor."]
+        return [ErrorDetail("This was not submitted as a minor change.", code="not_a_minor_change")]
     submission = passage.submissions.select_related("body").order_by("stage").first()
     if submission is None:
-        return ["This passage has no text."]
+        return [ErrorDetail("No version has been submitted in this approval round.", code="round_has_no_snapshot")]
     found = permissions.lacks(by, post=Post.CLERK, body=submission.body, on=timezone.localdate())
     if passage.change_agreed_by_id is not None:
-        found.append("It was agreed already that the change is minor.")
+        found.append(ErrorDetail("The change has already been accepted as minor.", code="minor_change_already_agreed"))
     if submission.state not in OPEN_STATES:
-        found.append(f"The edition is {submission.get_state_display().lower()} already.")
+        found.append(
+            ErrorDetail(
+                f"This submission is no longer open. Its status is “{submission.get_state_display()}”.",
+                code="submission_closed",
+            )
+        )
     if PinAuthor.objects.filter(pin=submission.pin, person=by).exists():
-        found.append("You wrote some of this text, so another person must say whether the change is minor.")
+        found.append(
+            ErrorDetail(
+                "You wrote part of this text, so someone else must decide whether the change is minor.",
+                code="assessor_is_author",
+            )
+        )
     if reason is not None and not reason.strip():
-        found.append("Say what is material in it.")
+        found.append(ErrorDetail("Enter why the change is material.", code="reason_required"))
     return found
 
 

@@ -16,6 +16,7 @@ from governance.rules import approval_routes, effective_dates, resolutions, term
 from governance.rules.types import Resolution, columns
 from governance.signals import record_changed
 from governance.states import CallInState, ConditionState, Outcome, SubmissionState
+from signpost.errors import ErrorDetail
 
 
 def enter_decision(*, decision: Decision, resolution: Resolution, by: Person) -> Decision:
@@ -82,7 +83,13 @@ def _taken_before(planned: PlannedDecision | None, replaces: Decision | None) ->
         return []
     if effective_dates.is_sent_back(planned.decision):
         return []
-    return [f"That entry of the forward plan was taken already: {planned.decision}. Choose its own entry, or none."]
+    return [
+        ErrorDetail(
+            f"That forward plan entry is already linked to a decision: {planned.decision}. Choose a different "
+            "entry, or leave this blank.",
+            code="forward_plan_entry_used",
+        )
+    ]
 
 
 def _not_sent_back(body: Body, resolution: Resolution, replaces: Decision | None) -> list[str]:
@@ -94,10 +101,19 @@ def _not_sent_back(body: Body, resolution: Resolution, replaces: Decision | None
     if effective_dates.sent_back(body, replaces=replaces).filter(pk=earlier.pk).exists():
         return []
     if effective_dates.is_sent_back(earlier):
-        return [f"Another entry decides this again already: {earlier}. Put that entry right, or choose none here."]
+        return [
+            ErrorDetail(
+                f"That decision has already been reconsidered: {earlier}. Correct that record, or leave the earlier "
+                "decision blank.",
+                code="already_reconsidered",
+            )
+        ]
     return [
-        "You chose an earlier decision. Say under “It is” whether the body rescinds it or corrects its minutes, or "
-        "choose none."
+        ErrorDetail(
+            "You selected an earlier decision. Select whether this rescinds it or corrects its minutes, or "
+            "leave the earlier decision blank.",
+            code="decision_kind_required",
+        )
     ]
 
 
@@ -106,17 +122,29 @@ def refusals_to_replace(decision: Decision | None, *, by: Person) -> list[str]:
     it is confirmed."""
     if decision is None:
         return []
-    found = []
+    found: list[str] = []
     if anew := Decision.objects.filter(replaces=decision).first():
         found += not_the_last(anew, decision)
     if decision.is_settled:
-        found.append("The chair has confirmed it. What is confirmed stands; the body may decide anew.")
+        found.append(
+            ErrorDetail(
+                "The chair has confirmed this decision, so it cannot be changed. The committee or board can take a "
+                "new decision.",
+                code="decision_confirmed",
+            )
+        )
     if effective_dates.is_called_in(decision):
         found.append(
-            "It was called in, so it stays as it was published until that is answered. What is sent back is decided again."
+            ErrorDetail(
+                "This decision has been called in and cannot be changed until the call-in is resolved. If it is "
+                "referred back, record a new decision.",
+                code="decision_called_in",
+            )
         )
     if decision.recorded_by_id != by.pk and _is_still_clerk(decision.recorded_by, decision.body):
-        found.append("Only the person who recorded it replaces it.")
+        found.append(
+            ErrorDetail("Only the person who recorded this decision can re-record it.", code="not_the_recorder")
+        )
     return found
 
 
@@ -127,7 +155,12 @@ def _is_still_clerk(person: Person | None, body: Body) -> bool:
 def not_the_last(last: Decision, replaces: Decision) -> list[str]:
     if replaces.pk == last.pk:
         return []
-    return [f"It was recorded anew {when(last.recorded_at)}: {last.get_outcome_display().lower()}."]
+    return [
+        ErrorDetail(
+            f"This decision was re-recorded {when(last.recorded_at)}: {last.get_outcome_display().lower()}.",
+            code="decision_re_recorded",
+        )
+    ]
 
 
 def refusals_of_text(submission: Submission) -> list[str]:
@@ -136,8 +169,11 @@ def refusals_of_text(submission: Submission) -> list[str]:
     found = snapshots.faults(submission.pin) if submission.pin else []
     if passage.change == Passage.Change.MINOR and passage.change_agreed_by_id is None:
         found.append(
-            f"The clerk of the {submission.body} has not agreed yet that what changed is minor. "
-            "Agree to it, or find it material."
+            ErrorDetail(
+                f"The clerk of the {submission.body} has not yet accepted the change as minor. Accept it as minor "
+                "or mark it as material first.",
+                code="minor_change_not_agreed",
+            )
         )
     return found
 

@@ -17,6 +17,7 @@ from governance.models import AgendaItem, Basis, Condition, Decision, KeptFile, 
 from governance.rules import separation_of_duties
 from governance.rules.types import Mandate, Resolution
 from governance.states import ConditionState, Outcome
+from signpost.errors import ErrorDetail
 
 
 def discharge_condition(
@@ -61,7 +62,7 @@ def discharge_condition(
             wording=wording,
             decided_on=decided_on,
             reasons=reasons if agenda_item else reasons or evidence,
-            alternatives="" if agenda_item else "None: the condition says what is asked.",
+            alternatives="" if agenda_item else "None: the condition sets out what is required.",
             minute_number=minute_number,
             kind=Decision.Kind.DISCHARGE,
             concerns=first,
@@ -97,7 +98,7 @@ def record_anew(*, condition: Condition, by: Person, evidence_file: KeptFile | N
 def refusals_to_record_anew(*, condition: Condition, by: Person) -> list[str]:
     """Why `by` does not put right what was recorded of the condition."""
     if condition.discharge is None:
-        return ["Nothing that was recorded of it waits to be confirmed."]
+        return [ErrorDetail("This condition has no record awaiting confirmation.", code="no_discharge_pending")]
     found = decision_base.refusals_to_replace(condition.discharge, by=by)
     return found or refusals(condition=condition, by=by, replaces=condition.discharge)
 
@@ -118,18 +119,36 @@ def refusals(
     first = condition.decision
     found = permissions.lacks(by, post=Post.CLERK, body=first.body, on=timezone.localdate())
     if condition.state != ConditionState.OPEN:
-        found.append(f"This condition is {condition.get_state_display().lower()} already.")
+        found.append(
+            ErrorDetail(
+                f"This condition is no longer open. Its status is “{condition.get_state_display()}”.",
+                code="condition_closed",
+            )
+        )
     if not Decision.objects.holding().filter(pk=first.pk).exists():
-        found.append("The decision it hangs on is not confirmed yet, or no longer holds.")
+        found.append(
+            ErrorDetail(
+                "The decision that set this condition has not been confirmed or is no longer in effect.",
+                code="decision_not_in_effect",
+            )
+        )
     if condition.discharge and condition.discharge != replaces:
-        found.append(f"It was recorded as met {when(condition.discharge.recorded_at)} and waits to be confirmed.")
+        found.append(
+            ErrorDetail(
+                f"This condition was recorded as met {when(condition.discharge.recorded_at)} and is awaiting "
+                "confirmation.",
+                code="discharge_pending",
+            )
+        )
     found += separation_of_duties.refusals_of_owner(by, condition=condition, verb="record")
     if decided_by or agenda_item:
         found += _not_theirs(condition, agenda_item, decided_by, decided_on or timezone.localdate())
     if evidence is not None and not evidence.strip() and evidence_file is None:
-        found.append("Say by what it is met, or attach what shows it.")
+        found.append(ErrorDetail("Describe how the condition was met, or upload evidence.", code="evidence_required"))
     if evidence_file and not file_actions.is_intact(evidence_file):
-        found.append("The evidence is missing from the store or was changed. Attach it again.")
+        found.append(
+            ErrorDetail("The evidence file is missing or has been altered. Upload it again.", code="file_damaged")
+        )
     if amended:
         found += amend.refusals_of_text(decision=first, amended=amended)
     return found
@@ -146,14 +165,33 @@ def _not_theirs(condition: Condition, item: AgendaItem | None, decided_by: Perso
     (section 101(4) of the Local Government Act 1972), as when they have left."""
     body = condition.decision.body
     if item and decided_by:
-        return ["Either the body said so at a meeting, or somebody did between its meetings. Leave one of them empty."]
+        return [
+            ErrorDetail(
+                "Select either the agenda item or the person who decided between meetings, but not both.",
+                code="item_and_decision_maker",
+            )
+        ]
     if item and item.meeting.body_id == body.pk:
         return []
     match condition.discharging:
         case Condition.Discharging.BODY:
-            return [f"The {body} itself says whether this condition is met. Put it on one of its agendas."]
+            return [
+                ErrorDetail(
+                    f"Only the {body} can sign off this condition. Add it to the agenda for one of its meetings.",
+                    code="discharge_reserved_to_body",
+                )
+            ]
         case Condition.Discharging.CHAIR if not (decided_by and delegated.is_chair(decided_by, body, day)):
-            return [f"The chair of the {body} says whether this condition is met."]
+            return [
+                ErrorDetail(
+                    f"This condition must be signed off by the chair of the {body}.", code="discharge_reserved_to_chair"
+                )
+            ]
         case Condition.Discharging.OFFICER if decided_by != condition.discharger:
-            return [f"{condition.discharger} says whether this condition is met."]
+            return [
+                ErrorDetail(
+                    f"This condition must be signed off by {condition.discharger}.",
+                    code="discharge_reserved_to_officer",
+                )
+            ]
     return separation_of_duties.refusals_of_owner(decided_by, condition=condition, verb="say") if decided_by else []

@@ -45,8 +45,14 @@ from governance.rules import (
 )
 from governance.rules.resolutions import refusals_to_put_off, refusals_to_rescind, refusals_without_quorum
 from governance.signals import record_changed
+from signpost.errors import ErrorDetail, error_codes
 
 LINK_HOLDS = timedelta(days=7)
+# These errors say "you" to the chair, so they are reworded for the clerk who sends the link.
+CONFLICTS = {
+    "author_conflict": "{person} helped to write this document, so someone else must confirm the decision.",
+    "interest_conflict": "{person} declared an interest in this item, so someone else must confirm the decision.",
+}
 # Without those that are taken for one another: 32 in all, five bits each.
 _LETTERS = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ"
 # Who may compare a record with the signed sheet.
@@ -84,7 +90,12 @@ def refusals_to_confirm_against_sheet(*, decision: Decision, by: Person, sheet: 
     found = _not_the_manner(decision, Terms.Confirming.SHEET)
     today = timezone.localdate()
     if not any(permissions.holds(by, post=post, body=decision.body, on=today) for post in OFFICERS):
-        found.append(f"Only an officer of the {decision.body} compares it with the signed sheet.")
+        found.append(
+            ErrorDetail(
+                f"Only an officer of the {decision.body} can check the decision against the signed sheet.",
+                code="not_an_officer",
+            )
+        )
     return (
         found
         + (validators.refusals(decision=decision, sheet=sheet) if sheet else [])
@@ -121,10 +132,17 @@ def refusals_to_send_link(*, decision: Decision, by: Person, person: Person | No
     if person is None:
         return found
     if person.user is None or not person.user.email:
-        found.append(f"{person} has no account here, so there is no address that is known to be theirs. Make one.")
+        found.append(
+            ErrorDetail(
+                f"{person} does not have an account with an email address, so the link cannot be sent. Create an "
+                "account for them first.",
+                code="no_email_address",
+            )
+        )
+    errors = _refusals_of_chair(decision, person)
     return found + [
-        sentence.replace("and you are", "and they are").replace("You ", "They ")
-        for sentence in _refusals_of_chair(decision, person)
+        ErrorDetail(CONFLICTS[code].format(person=person), code=code) if code in CONFLICTS else error
+        for error, code in zip(errors, error_codes(errors), strict=True)
     ]
 
 
@@ -147,13 +165,13 @@ def confirm_by_link(*, link: ConfirmationLink, by: Person) -> Confirmation:
 
 def refusals_to_confirm_by_link(*, link: ConfirmationLink, by: Person) -> list[str]:
     """Why the link confirms nothing: it works once, for a time, for one person."""
-    found = []
+    found: list[str] = []
     if link.used_at is not None:
-        found.append(f"This link was used {when(link.used_at)}.")
+        found.append(ErrorDetail(f"This link was used {when(link.used_at)}.", code="link_used"))
     elif link.expires_at <= timezone.now():
-        found.append("This link has ended. Ask the clerk for another.")
+        found.append(ErrorDetail("This link has expired. Ask the clerk for a new one.", code="link_expired"))
     if link.person_id != by.pk:
-        found.append("This link was sent to someone else.")
+        found.append(ErrorDetail("This link was sent to someone else.", code="link_for_someone_else"))
     found += _not_the_manner(link.decision, Terms.Confirming.LINK)
     return found + _refusals_of_chair(link.decision, by)
 
@@ -181,19 +199,35 @@ def without_a_chair(body: Body) -> list[str]:
     """Why no chair can sign in to confirm what the body decided, whoever asks; empty when one can."""
     chairs = delegated.chairs(body, timezone.localdate())
     if not chairs:
-        return [f"The {body} has no chair today, so nobody can confirm this yet. Appoint one on the page of the body."]
+        return [
+            ErrorDetail(
+                f"The {body} does not currently have a chair, so this decision cannot be confirmed. Appoint one on "
+                "its page.",
+                code="no_chair",
+            )
+        ]
     shut_out = [permissions.shut_out(chair) for chair in chairs]
-    return [f"Nobody can confirm this yet: {' '.join(shut_out)}"] if all(shut_out) else []
+    return (
+        [ErrorDetail(f"This decision cannot be confirmed yet. {' '.join(shut_out)}", code="chair_cannot_sign_in")]
+        if all(shut_out)
+        else []
+    )
 
 
 def _not_the_chair(decision: Decision, by: Person) -> list[str]:
     if delegated.is_chair(by, decision.body, timezone.localdate()):
         return []
     if decision.decided_by_id is None:
-        who = f"Only the chair of the {decision.body} confirms this, and you are not appointed to be."
+        who = ErrorDetail(f"Only the chair of the {decision.body} can confirm this decision.", code="not_chair")
         return [who, *without_a_chair(decision.body)]
     if decision.decided_by_id != by.pk:
-        return [f"Only {decision.decided_by}, who decided it, or the chair of the {decision.body} confirms this."]
+        return [
+            ErrorDetail(
+                f"Only {decision.decided_by}, who took this decision, or the chair of the {decision.body} can "
+                "confirm it.",
+                code="not_decision_maker_or_chair",
+            )
+        ]
     return []
 
 
@@ -202,36 +236,68 @@ def _not_the_manner(decision: Decision, manner: Terms.Confirming) -> list[str]:
     if given == manner:
         return []
     usual = given.label[0].lower() + given.label[1:]
-    return [f"Decisions of the {decision.body} are confirmed in another way, as its terms say: {usual}."]
+    return [
+        ErrorDetail(
+            f"The terms of reference of the {decision.body} set a different way of confirming decisions: {usual}.",
+            code="wrong_confirmation_method",
+        )
+    ]
 
 
 def _not_to_be_confirmed(decision: Decision, by: Person) -> list[str]:
-    found = []
+    found: list[str] = []
     if Confirmation.objects.filter(decision=decision).exists():
-        found.append(f"The chair confirmed it already, {when(decision.confirmation.confirmed_at)}.")
+        found.append(
+            ErrorDetail(
+                f"The chair already confirmed this decision {when(decision.confirmation.confirmed_at)}.",
+                code="already_confirmed",
+            )
+        )
     elif decision.is_settled:
-        found.append("It was imported from an earlier record, which needs no confirmation.")
+        found.append(
+            ErrorDetail(
+                "This decision was imported from an earlier record and does not need to be confirmed.",
+                code="imported_decision",
+            )
+        )
     if Decision.objects.filter(replaces=decision).exists():
-        found.append("The clerk has recorded it anew. Confirm the new entry.")
+        found.append(
+            ErrorDetail("This decision has been re-recorded. Confirm the new record.", code="decision_re_recorded")
+        )
     is_rescission = decision.kind == Decision.Kind.RESCISSION
     if is_rescission and Decision.objects.rescinding_what_was_corrected().filter(pk=decision.pk).exists():
         found.append(
-            "The minutes of that decision were corrected since. The clerk must record it again, about the correction."
+            ErrorDetail(
+                "The minutes of the earlier decision have since been corrected. The clerk must re-record this "
+                "decision against the correction.",
+                code="rescinded_decision_corrected",
+            )
         )
     elif _lost_its_ground(decision):
         found.append(
-            "What it is about no longer holds: it was rescinded, corrected or sent back since. Nothing is left to confirm."
+            ErrorDetail(
+                "The earlier decision has since been rescinded, corrected or referred back, so there is nothing to "
+                "confirm.",
+                code="earlier_decision_not_in_effect",
+            )
         )
     item = decision.agenda_item
     if item and exempt_information.is_private(item) and not decision.public_wording.strip():
         found.append(
-            "It was decided in private, and nothing of it is written that anyone may read. The clerk must record it again "
-            "with that part."
+            ErrorDetail(
+                "This decision was taken in private and has no public summary. The clerk must re-record it with one.",
+                code="public_wording_required",
+            )
         )
     if decision.recorded_by_id == by.pk and not separation_of_duties.is_overridden(
         by, duty=Override.Duty.CONFIRM, item=item
     ):
-        found.append("You recorded this decision, so another person must confirm it.")
+        found.append(
+            ErrorDetail(
+                "This decision must be confirmed by someone other than the person who recorded it.",
+                code="confirmer_is_recorder",
+            )
+        )
     found += separation_of_duties.refusals_to_confirm_own(by, decision)
     if decision.pin:
         found += snapshots.faults(decision.pin)
@@ -258,7 +324,10 @@ def _no_longer_possible(decision: Decision) -> list[str]:
         found += refusals_without_quorum(decision.kind, decision.quorum.get("met"))
     if decision.kind == Decision.Kind.CORRECTION and decision.concerns:
         found += refusals_to_put_off(decision.concerns, decision.effective_on)
-    return [f"{sentence} The clerk must record it again." for sentence in found]
+    return [
+        ErrorDetail(f"{error} The clerk must re-record the decision.", code=code)
+        for error, code in zip(found, error_codes(found), strict=True)
+    ]
 
 
 def _counted_otherwise(decision: Decision) -> list[str]:
@@ -273,7 +342,11 @@ def _counted_otherwise(decision: Decision) -> list[str]:
     if not differing:
         return []
     return [
-        f"Since it was recorded, who was there was written down otherwise. {differing} The clerk must record it again."
+        ErrorDetail(
+            f"Attendance has changed since this decision was recorded. {differing} The clerk must re-record the "
+            "decision.",
+            code="attendance_changed",
+        )
     ]
 
 
@@ -284,19 +357,19 @@ def _others(then: list[int], now: list[int]) -> str:
     }
     gone = sorted(names[pk] for pk in set(then) - set(now) if pk in names)
     come = sorted(names[pk] for pk in set(now) - set(then) if pk in names)
-    told = [f"{', '.join(gone)} counted then and not now."] if gone else []
-    return " ".join([*told, *([f"{', '.join(come)} counts now and did not then."] if come else [])])
+    told = [f"No longer counted as present: {', '.join(gone)}."] if gone else []
+    return " ".join([*told, *([f"Now counted as present: {', '.join(come)}."] if come else [])])
 
 
 def _other_figures(then: dict[str, Any], now: dict[str, Any]) -> str:
     said = {
-        "present": "counted for it",
-        "members": "have a vote",
-        "required": "are needed",
-        "met": "the quorum was met",
+        "present": "Members present",
+        "members": "Voting members",
+        "required": "Quorum",
+        "met": "Quorate",
     }
     differing = [
-        f"{words}: {_figure(then.get(name))} then, {_figure(now[name])} now"
+        f"{words}: was {_figure(then.get(name))}, now {_figure(now[name])}"
         for name, words in said.items()
         if now[name] != then.get(name)
     ]

@@ -46,6 +46,7 @@ from governance.rules.types import OPEN, Mandate, Privacy, Resolution, columns
 from governance.signals import record_changed
 from governance.states import DELEGATING, GRANTING, MeetingState, Outcome, SubmissionState
 from signpost.dates import format_date
+from signpost.errors import ErrorDetail
 
 # What the law leaves to somebody between the meetings of a body, by its legal kind. A committee of the council acts
 # together or through an officer (section 101 of the Local Government Act 1972), an executive also through one of its
@@ -198,19 +199,28 @@ def refusals_to_strike_out(*, replaces: Decision, by: Person, reason: str | None
     """Why `by` may not say that nobody made the decision."""
     found = refusals_to_record_anew(replaces=replaces, by=by)
     if replaces.is_mistake:
-        found.append("It says already that nobody decided this.")
+        found.append(ErrorDetail("This record has already been voided.", code="already_void"))
     if reason is not None and not reason.strip():
-        found.append("Say why it is not so.")
+        found.append(ErrorDetail("Enter a reason for voiding this record.", code="reason_required"))
     return found
 
 
 def refusals_to_record_anew(*, replaces: Decision, by: Person) -> list[str]:
     """Why `by` may not record it anew as a decision between meetings."""
     if replaces.basis not in OUTSIDE_A_MEETING:
-        return ["It was decided at a meeting: record it anew there, on its item."]
+        return [
+            ErrorDetail(
+                "This decision was taken at a meeting. Re-record it from its agenda item.", code="decided_at_meeting"
+            )
+        ]
     corrects_a_text = replaces.pin is not None and replaces.submission is None
     if replaces.kind != Decision.Kind.RESOLUTION or corrects_a_text:
-        return ["It is about another decision: record it anew from there."]
+        return [
+            ErrorDetail(
+                "This record relates to another decision. Re-record it from that decision’s page.",
+                code="concerns_other_decision",
+            )
+        ]
     return refusals(body=replaces.body, by=by, submission=replaces.submission, replaces=replaces)
 
 
@@ -237,7 +247,11 @@ def refusals(
             body, mandate, on=day, text=text, concerns=resolution.concerns if resolution else None
         )
         if mandate.decided_by == by:
-            found.append("You decided this yourself, so another officer must record it.")
+            found.append(
+                ErrorDetail(
+                    "You took this decision, so another officer must record it.", code="recorder_is_decision_maker"
+                )
+            )
     if resolution is None:
         return found
     if mandate is not None:
@@ -250,13 +264,19 @@ def refusals(
         on=resolution.decided_on,
     )
     if not _title(title, submission, resolution):
-        found.append("Say what was decided on: give it a title.")
+        found.append(ErrorDetail("Enter a title for the decision.", code="title_required"))
     if submission is None and replaces is None:
         found += _recorded_before(body, _title(title, submission, resolution), resolution, mandate)
     if submission:
         found += _not_waiting(submission, body, resolution.outcome, replaces)
         if submission.access in CLOSED and privacy.access not in CLOSED:
-            found.append("The text is private, so what is decided on it is too: say on which ground, or open it first.")
+            found.append(
+                ErrorDetail(
+                    "The text is exempt or confidential, so the decision must be too. Select the exemption ground, or "
+                    "make the text public first.",
+                    code="exemption_ground_required",
+                )
+            )
         stage = approval_routes.stage(submission.passage, submission.stage)
         if resolution.outcome not in approval_routes.outcomes(stage, quorum_met=None):
             found.append(cannot(body, resolution.outcome))
@@ -267,7 +287,16 @@ def _not_agreed_so(body: Body, mandate: Mandate, resolution: Resolution) -> list
     votes, outcome = resolution.votes, Outcome(resolution.outcome)
     if mandate.basis == Basis.WRITTEN_PROCEDURE:
         return voting.refusals_in_writing(body=body, votes=votes, outcome=outcome, on=resolution.decided_on)
-    return ["One person decided this. Leave the answers of members empty."] if voting.was_voted_on(votes) else []
+    return (
+        [
+            ErrorDetail(
+                "This decision was taken by one person. Leave the members’ responses blank.",
+                code="votes_on_individual_decision",
+            )
+        ]
+        if voting.was_voted_on(votes)
+        else []
+    )
 
 
 def _who_answered(body: Body, mandate: Mandate, resolution: Resolution) -> str:
@@ -283,15 +312,20 @@ def refusals_of_mandate(
     itself leaves to somebody (a condition, a slip in its text) it authorises by that."""
     basis, rests_on = Basis(mandate.basis), mandate.authorised_by
     if basis not in OUTSIDE_A_MEETING:
-        return [f"“{basis.label}” is no basis for a decision between meetings."]
+        return [
+            ErrorDetail(f"“{basis.label}” is not a valid basis for a decision between meetings.", code="invalid_basis")
+        ]
     is_left_to_them = rests_on is not None and rests_on == concerns
     found = _not_in_terms(body, on) or ([] if is_left_to_them else _not_by_law(body, basis, on))
     found += _not_theirs_to_decide(body, mandate, on, is_left_to_them=is_left_to_them)
     found += _not_authorised(body, mandate, on, is_left_to_them=is_left_to_them)
     if text and timezone.localdate(text.pinned_at) > on:
         found.append(
-            f"The text was pinned on {format_date(timezone.localdate(text.pinned_at))}, so nobody decided on it on "
-            f"{format_date(on)}. Put the day right, or decide on it again."
+            ErrorDetail(
+                f"This version was submitted on {format_date(timezone.localdate(text.pinned_at))}, so it cannot "
+                f"have been decided on {format_date(on)}. Correct the date, or take the decision again.",
+                code="decided_before_submission",
+            )
         )
     if mandate.decided_by:
         found += _not_theirs_to_judge(mandate.decided_by, text)
@@ -319,7 +353,16 @@ def _recorded_before(body: Body, title: str, resolution: Resolution, mandate: Ma
         pin=resolution.amended,
     )
     last = same.order_by("pk").last()
-    return [f"This was recorded already, {when(last.recorded_at)}. Find it under “Decisions”."] if last else []
+    return (
+        [
+            ErrorDetail(
+                f"This decision was already recorded {when(last.recorded_at)}. You can find it under “Decisions”.",
+                code="already_recorded",
+            )
+        ]
+        if last
+        else []
+    )
 
 
 def _safe_title(decision: Decision) -> str:
@@ -366,7 +409,11 @@ def _not_in_terms(body: Body, day: date) -> list[str]:
     if first is None or day >= first.valid_from:
         return []
     return [
-        f"The {body} has had terms of reference since {format_date(first.valid_from)}. Nobody could decide for it before."
+        ErrorDetail(
+            f"The terms of reference of the {body} start on {format_date(first.valid_from)}. A decision cannot "
+            "be dated before then.",
+            code="before_terms_of_reference",
+        )
     ]
 
 
@@ -377,34 +424,64 @@ def _not_by_law(body: Body, basis: Basis, day: date) -> list[str]:
     if basis in lawful(body, day):
         return []
     if basis == Basis.CHAIRS_ACTION:
-        why = "Its chair cannot decide for it alone. Record which officer decided, or put it before a meeting."
+        why = (
+            "Its chair cannot take decisions alone. Record the officer who took the decision, or take it to a meeting."
+        )
     elif basis == Basis.WRITTEN_PROCEDURE:
-        why = "It decides in a meeting, not in writing. Record which officer decided, or put it before a meeting."
+        why = (
+            "It cannot take decisions by written procedure. Record the officer who took the decision, or take "
+            "it to a meeting."
+        )
     elif basis == Basis.INDIVIDUAL_EXECUTIVE:
-        why = "Only a member of the executive decides alone (section 9E of the Local Government Act 2000)."
+        why = "Only a member of the executive can take a decision alone (section 9E of the Local Government Act 2000)."
     else:
-        why = "It has no power that it could leave to an officer."
-    named = f"the {body} is a {kind.label.lower()}" if kind else f"what kind of body the {body} is, is not recorded"
-    return [f"“{basis.label}” is not open here: {named}. {why}"]
+        why = "It has no powers to delegate to an officer."
+    named = f"the {body} is a {kind.label.lower()}" if kind else f"the legal status of the {body} has not been recorded"
+    return [
+        ErrorDetail(f"“{basis.label}” is not available because {named}. {why}", code=f"unlawful_{basis.name.lower()}")
+    ]
 
 
 def _not_theirs_to_decide(body: Body, mandate: Mandate, day: date, *, is_left_to_them: bool) -> list[str]:
     """Who decides on which basis."""
     basis, decided_by = mandate.basis, mandate.decided_by
     if basis == Basis.WRITTEN_PROCEDURE:
-        return ["In a written procedure all members decide. Leave out who decided."] if decided_by else []
+        return (
+            [
+                ErrorDetail(
+                    "A written procedure is decided by all members. Leave the decision maker blank.",
+                    code="decision_maker_in_written_procedure",
+                )
+            ]
+            if decided_by
+            else []
+        )
     if decided_by is None:
-        return ["Say who decided."]
+        return [ErrorDetail("Select who took the decision.", code="decision_maker_required")]
     if basis == Basis.CHAIRS_ACTION and not is_chair(decided_by, body, day):
-        return [f"Only the chair of the {body} takes such action, and {decided_by} did not chair it that day."]
+        return [
+            ErrorDetail(
+                f"Only the chair of the {body} can take chair’s action. {decided_by} was not the chair on that date.",
+                code="decision_maker_not_chair",
+            )
+        ]
     if basis == Basis.INDIVIDUAL_EXECUTIVE:
         is_member = body.memberships.on(day).filter(person=decided_by).exists()
         if not (is_member and resolutions.is_executive(body, day)):
-            return [f"Only a member of the executive decides alone, and {decided_by} was none of the {body} that day."]
+            return [
+                ErrorDetail(
+                    f"Only a member of the executive can take a decision alone. {decided_by} was not an executive "
+                    f"member of the {body} on that date.",
+                    code="decision_maker_not_executive",
+                )
+            ]
     if basis == Basis.DELEGATED and not is_left_to_them and not is_officer(decided_by, body, day):
         return [
-            f"Only an officer of the {body} decides under delegated powers, and {decided_by} held no such post on "
-            f"{format_date(day)}. Appoint them first, or name who decided."
+            ErrorDetail(
+                f"Only an officer of the {body} can use delegated powers, and {decided_by} was not one on "
+                f"{format_date(day)}. Record their appointment first, or select the officer who took the decision.",
+                code="decision_maker_not_officer",
+            )
         ]
     return []
 
@@ -437,25 +514,52 @@ def _not_authorised(body: Body, mandate: Mandate, day: date, *, is_left_to_them:
     if rests_on is None:
         if mandate.clause.strip():
             return []
-        return ["Say what gives the power: the resolution that delegates it, or the clause of the constitution."]
+        return [
+            ErrorDetail(
+                "Give the authority for this decision: either the delegating resolution or the clause of the "
+                "constitution.",
+                code="authority_required",
+            )
+        ]
     if mandate.clause.strip():
-        return ["Say one thing that gives the power: the resolution or the clause. Leave the other empty."]
-    found = []
+        return [
+            ErrorDetail(
+                "Give either the delegating resolution or the clause of the constitution, but not both.",
+                code="two_authorities",
+            )
+        ]
+    found: list[str] = []
     if rests_on.body_id != body.pk:
         found.append(
-            f"That is a resolution of the {rests_on.body}, which cannot give away the power of the {body}. Choose one "
-            "of its own, or name the clause of the constitution."
+            ErrorDetail(
+                f"That is a resolution of the {rests_on.body}, which cannot delegate the powers of the {body}. "
+                "Choose one of its own resolutions, or enter the clause of the constitution.",
+                code="delegation_by_other_body",
+            )
         )
     if not _held_on(rests_on, day):
-        found.append("The resolution that should give the power is not confirmed, or no longer holds.")
+        found.append(
+            ErrorDetail(
+                "The delegating resolution has not been confirmed or is no longer in effect.",
+                code="delegation_not_in_effect",
+            )
+        )
     if rests_on.outcome not in (GRANTING if is_left_to_them else DELEGATING):
         found.append(
-            f"That resolution reads “{rests_on.get_outcome_display().lower()}”, so it gives no power. Choose one that "
-            "was approved."
+            ErrorDetail(
+                f"The outcome of that resolution was “{rests_on.get_outcome_display().lower()}”, so it does not "
+                "delegate any power. Choose one that was approved.",
+                code="delegation_not_approved",
+            )
         )
     since = max(filter(None, (rests_on.decided_on, rests_on.effective_on)), default=None)
     if since is not None and day < since:
-        found.append(f"That resolution gives the power from {format_date(since)}, and this was decided before.")
+        found.append(
+            ErrorDetail(
+                f"That delegation starts on {format_date(since)}, after the date of this decision.",
+                code="delegation_not_started",
+            )
+        )
     return found if is_left_to_them else found + _not_delegated(rests_on, mandate.basis, day)
 
 
@@ -471,22 +575,39 @@ def _not_delegated(resolution: Decision, basis: Basis, day: date) -> list[str]:
     """A resolution delegates what it says that it delegates, and for as long."""
     if not resolution.delegates:
         return [
-            "That resolution delegates nothing by what was recorded of it. Choose the one that gives the power, or name "
-            "the clause of the constitution."
+            ErrorDetail(
+                "That resolution does not record a delegation. Choose the delegating resolution, or enter the "
+                "clause of the constitution.",
+                code="no_delegation",
+            )
         ]
     if resolution.delegates != basis:
         given = Basis(resolution.delegates).label.lower()
-        return [f"That resolution gives power for “{given}”, not for “{Basis(basis).label.lower()}”."]
+        return [
+            ErrorDetail(
+                f"That resolution authorises “{given}”, not “{Basis(basis).label.lower()}”.",
+                code="delegation_for_other_basis",
+            )
+        ]
     if resolution.delegates_until and day > resolution.delegates_until:
         return [
-            f"That resolution gave the power until {format_date(resolution.delegates_until)}. Ask the body for another."
+            ErrorDetail(
+                f"That delegation expired on {format_date(resolution.delegates_until)}. Ask the committee or board "
+                "to renew it.",
+                code="delegation_expired",
+            )
         ]
     return []
 
 
 def _not_theirs_to_judge(decided_by: Person, pin: Pin | None) -> list[str]:
     if separation_of_duties.refusals_of_author(decided_by, duty=Override.Duty.RECORD, pin=pin, item=None):
-        return [f"{decided_by} wrote some of this text, so another person must decide on it."]
+        return [
+            ErrorDetail(
+                f"{decided_by} wrote part of this text, so someone else must take the decision.",
+                code="decision_maker_is_author",
+            )
+        ]
     return []
 
 
@@ -494,14 +615,27 @@ def _not_waiting(submission: Submission, body: Body, outcome: Outcome, replaces:
     """Between meetings a body decides on what is on no agenda yet; its chair may also let go what is on one."""
     found = decision_base.refusals_of_text(submission)
     if submission.body_id != body.pk:
-        found.append(f"It waits for the {submission.body}, not for the {body}.")
+        found.append(
+            ErrorDetail(f"This was submitted to the {submission.body}, not the {body}.", code="submitted_to_other_body")
+        )
     if replaces is not None:
         return found
     waiting = OPEN_STATES if outcome == Outcome.WITHDRAWN else (SubmissionState.PROPOSED,)
     if submission.state in OPEN_STATES and submission.state not in waiting:
-        found.append(f"It is on an agenda of the {body}, which decides on it there. Take it off the agenda first.")
+        found.append(
+            ErrorDetail(
+                f"This is on the agenda for a meeting of the {body}. To decide it between meetings, remove it from "
+                "the agenda first.",
+                code="submission_on_agenda",
+            )
+        )
     elif submission.state not in waiting:
         last = submission.decisions.standing().order_by("-pk").first()
         outcome_then = f": {last.get_outcome_display().lower()}, recorded {when(last.recorded_at)}" if last else ""
-        found.append(f"It is {submission.get_state_display().lower()} already{outcome_then}.")
+        found.append(
+            ErrorDetail(
+                f"This submission is no longer open. Its status is “{submission.get_state_display()}”{outcome_then}.",
+                code="submission_closed",
+            )
+        )
     return found

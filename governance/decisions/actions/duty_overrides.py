@@ -12,6 +12,7 @@ from governance.ledger import chain
 from governance.models import AgendaItem, Decision, Override, OverrideProposal, Person, Post
 from governance.rules import agenda
 from governance.signals import record_changed
+from signpost.errors import ErrorDetail
 
 OFFICERS = (Post.CLERK, Post.LEAD_OFFICER, Post.SCRUTINY_OFFICER, Post.MONITORING_OFFICER)
 # For how long another officer can agree.
@@ -48,15 +49,24 @@ def refusals_to_propose(
     """Why `by` may not ask for it."""
     found = _not_an_officer(by, agenda_item) + agenda.refusals(agenda_item)
     if person == by:
-        found.append("You would do both duties, so two other officers must ask and agree.")
+        found.append(
+            ErrorDetail(
+                "You cannot request an override for yourself. Two other officers must request and approve it.",
+                code="override_for_self",
+            )
+        )
     if reason is not None and not reason.strip():
-        found.append("Say why nobody else can do it.")
+        found.append(ErrorDetail("Enter why no one else can carry out this duty.", code="reason_required"))
     found += _done_already(agenda_item, duty) if duty else []
     if person and duty:
         found += _agreed_before(agenda_item, person, duty)
         if open_proposals(agenda_item).filter(person=person, duty=duty).exists():
             found.append(
-                f"It was asked for already that {person} may {Override.Duty(duty).label}. Another officer agrees."
+                ErrorDetail(
+                    f"An override allowing {person} to {Override.Duty(duty).label} has already been requested. Another "
+                    "officer must approve it.",
+                    code="override_already_requested",
+                )
             )
     return found
 
@@ -86,19 +96,39 @@ def refusals_to_agree(*, agenda_item: AgendaItem, by: Person, proposal: Override
     found = _not_an_officer(by, agenda_item) + agenda.refusals(agenda_item)
     if proposal is None:
         return (
-            found if open_proposals(agenda_item).exists() else [*found, "Nobody has asked for it, or the time is over."]
+            found
+            if open_proposals(agenda_item).exists()
+            else [
+                *found,
+                ErrorDetail("No override has been requested, or the request has expired.", code="no_override_request"),
+            ]
         )
     if proposal.agenda_item_id != agenda_item.pk:
-        found.append("That was asked for on another item.")
+        found.append(ErrorDetail("That override was requested for a different item.", code="override_for_other_item"))
     if proposal.expires_at <= timezone.now():
-        found.append("The time to agree to this is over. Another officer must ask for it anew.")
+        found.append(
+            ErrorDetail(
+                "This request has expired. Another officer must request the override again.",
+                code="override_request_expired",
+            )
+        )
     if proposal.asked_by == by:
-        found.append("Two officers agree to this. You asked for it, so another must agree.")
+        found.append(
+            ErrorDetail(
+                "You requested this override, so another officer must approve it.", code="approver_is_requester"
+            )
+        )
     if proposal.person == by:
-        found.append("You would do both duties, so another officer must agree.")
+        found.append(
+            ErrorDetail("This override is for you, so another officer must approve it.", code="approver_is_subject")
+        )
     if not _is_officer(proposal.asked_by, agenda_item):
         found.append(
-            f"{proposal.asked_by}, who asked for it, is no officer of the {agenda_item.meeting.body} any more."
+            ErrorDetail(
+                f"{proposal.asked_by}, who requested this override, is no longer an officer of the "
+                f"{agenda_item.meeting.body}.",
+                code="requester_no_longer_officer",
+            )
         )
     duty = Override.Duty(proposal.duty)
     return found + _agreed_before(agenda_item, proposal.person, duty) + _done_already(agenda_item, duty)
@@ -123,7 +153,12 @@ def waiting_for(officer: Person) -> list[OverrideProposal]:
 def _agreed_before(item: AgendaItem, person: Person, duty: Override.Duty) -> list[str]:
     if not Override.objects.filter(agenda_item=item, person=person, duty=duty).exists():
         return []
-    return [f"It was agreed already that {person} may {Override.Duty(duty).label}."]
+    return [
+        ErrorDetail(
+            f"An override allowing {person} to {Override.Duty(duty).label} has already been approved.",
+            code="override_already_approved",
+        )
+    ]
 
 
 def _done_already(item: AgendaItem, duty: Override.Duty) -> list[str]:
@@ -131,13 +166,24 @@ def _done_already(item: AgendaItem, duty: Override.Duty) -> list[str]:
     standing = Decision.objects.standing().filter(agenda_item=item).first()
     if duty == Override.Duty.DISCHARGE or standing is None or not standing.is_settled:
         return []
-    return ["What was decided on this item is recorded and confirmed, so nobody has to do two duties on it."]
+    return [
+        ErrorDetail(
+            "The decision on this item has been recorded and confirmed, so no override is needed.",
+            code="override_not_needed",
+        )
+    ]
 
 
 def _not_an_officer(person: Person, item: AgendaItem) -> list[str]:
     if _is_officer(person, item):
         return []
-    return [f"Only officers of the {item.meeting.body} agree to this. You hold no such post today."]
+    return [
+        ErrorDetail(
+            f"Only officers of the {item.meeting.body} can request or approve an override. You do not currently "
+            "hold such a post.",
+            code="not_an_officer",
+        )
+    ]
 
 
 def _is_officer(person: Person, item: AgendaItem) -> bool:

@@ -9,6 +9,7 @@ from governance.ledger import chain
 from governance.models import Decision, DecisionNotice, Person, Post
 from governance.rules import exempt_information
 from governance.signals import record_changed
+from signpost.errors import ErrorDetail
 
 
 def publish_notice(*, decision: Decision, by: Person) -> DecisionNotice:
@@ -29,11 +30,23 @@ def refusals(*, decision: Decision, by: Person) -> list[str]:
     """Why the decision is not published."""
     found = permissions.lacks(by, post=Post.CLERK, body=decision.body, on=timezone.localdate())
     if notice := DecisionNotice.objects.filter(decision=decision).first():
-        found.append(f"It was published on {timezone.localtime(notice.published_at):%-d %B %Y at %H:%M}.")
+        found.append(
+            ErrorDetail(
+                f"This decision was published on {timezone.localtime(notice.published_at):%-d %B %Y at %H:%M}.",
+                code="already_published",
+            )
+        )
     if Decision.objects.filter(replaces=decision).exists():
-        found.append("It was recorded anew. Publish the new entry.")
+        found.append(
+            ErrorDetail("This decision has been re-recorded. Publish the new record.", code="decision_re_recorded")
+        )
     if item := decision.agenda_item:
         found += exempt_information.refusals_to_publish_outcome(item)
         if exempt_information.is_private(item) and not decision.public_wording.strip():
-            found.append("It was decided in private: write the part of the resolution that anyone may read.")
+            found.append(
+                ErrorDetail(
+                    "This decision was taken in private. Add a public summary of the resolution before publishing it.",
+                    code="public_wording_required",
+                )
+            )
     return found

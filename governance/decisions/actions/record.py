@@ -46,6 +46,7 @@ from governance.states import (
     SubmissionState,
 )
 from signpost.dates import format_date
+from signpost.errors import ErrorDetail
 
 
 def record_decision(
@@ -101,7 +102,7 @@ def refusals(
     found += exempt_information.refusals_to_record(item, resolution.public_wording if resolution else None)
     found += _recorded_before(item, by=by, replaces=replaces)
     if submission and submission.pk != item.submission_id:
-        found.append("That edition is not what this item is about.")
+        found.append(ErrorDetail("That edition is not the subject of this item.", code="edition_not_for_item"))
     text = decision_base.text_of(item.submission, resolution)
     found += separation_of_duties.refusals(by, duty=Override.Duty.RECORD, pin=text, item=item)
     found += _not_before_the_body(item.submission, replaces) + _as_open_as_its_text(item)
@@ -110,7 +111,12 @@ def refusals(
     if resolution is None:
         return found
     if item.submission and resolution.kind != Decision.Kind.RESOLUTION:
-        found.append("This item is about an edition. Put this on an item of its own.")
+        found.append(
+            ErrorDetail(
+                "This item is for a decision on an edition. Record this under a separate agenda item.",
+                code="separate_item_required",
+            )
+        )
     found += _not_possible(item, resolution)
     found += _holds_up_what_went_on(resolution) + _went_on_since_it_was_met(resolution)
     found += _says_what_is_private(item, resolution.concerns)
@@ -124,17 +130,24 @@ def cautions(*, agenda_item: AgendaItem) -> list[str]:
     pin = agenda_item.submission.pin if agenda_item.submission else None
     if pin is None:
         return []
-    found = []
+    found: list[str] = []
     if snapshots.is_as_erased(pin):
         found.append(
-            "Words were erased from the text since it was put before the body. Everyone reads a notice in their place. "
-            "For a text without it, record that the body refers it back."
+            ErrorDetail(
+                "Personal data has been erased from this text since it was submitted, and readers will see a "
+                "notice in its place. To approve a version without the notice, record the outcome as referred back.",
+                code="snapshot_erased",
+            )
         )
     if attendance.comes_after(pin.pinned_at, agenda_item):
         pinned = timezone.localtime(pin.pinned_at)
         found.append(
-            f"The text was pinned on {format_date(pinned.date())} at {pinned:%H:%M}, after the body took this item. The "
-            "public page will say so. If the body had another text before it, have that one pinned."
+            ErrorDetail(
+                f"This version was submitted on {format_date(pinned.date())} at {pinned:%H:%M}, after the item was "
+                "taken. The public page will say so. If members considered a different version, ask for that "
+                "version to be submitted.",
+                code="snapshot_after_item",
+            )
         )
     return found
 
@@ -143,7 +156,13 @@ def _as_open_as_its_text(item: AgendaItem) -> list[str]:
     """A decision at a meeting is as private as its item, whatever becomes of the text later."""
     if item.submission is None or item.submission.access not in CLOSED or exempt_information.is_private(item):
         return []
-    return ["The text is private, so what is decided on it is too. Take this item in private, on the same ground."]
+    return [
+        ErrorDetail(
+            "The text is exempt or confidential, so the decision must be too. Take this item in private on the "
+            "same ground.",
+            code="exempt_text_in_public_item",
+        )
+    ]
 
 
 def _says_what_is_private(item: AgendaItem, concerns: Decision | None) -> list[str]:
@@ -153,7 +172,12 @@ def _says_what_is_private(item: AgendaItem, concerns: Decision | None) -> list[s
         return []
     if exempt_information.was_taken_in_private(concerns):
         return []
-    return ["That decision is about one that was taken in private. Take this item in private too, on the same ground."]
+    return [
+        ErrorDetail(
+            "That decision relates to one taken in private. Take this item in private on the same ground.",
+            code="exempt_decision_in_public_item",
+        )
+    ]
 
 
 def _holds_up_what_went_on(resolution: Resolution) -> list[str]:
@@ -167,8 +191,12 @@ def _holds_up_what_went_on(resolution: Resolution) -> list[str]:
         return []
     met = list(first.conditions.filter(state=ConditionState.MET))
     return [
-        f"Condition {number}: the edition went on from there, so it cannot wait for this. If it was met, write it in the "
-        "words that it had; else say that the edition does not wait for it, or have the body rescind the decision."
+        ErrorDetail(
+            f"Condition {number}: the edition has already moved on, so it cannot be held for this condition. If "
+            "the condition was met, keep its original wording. Otherwise, record that the edition does not "
+            "wait for it, or ask the committee or board to rescind the decision.",
+            code="condition_cannot_suspend",
+        )
         for number, each in enumerate(resolution.conditions, start=1)
         if each.suspensive and not any(condition.says(each.text) for condition in met)
     ]
@@ -186,8 +214,11 @@ def _went_on_since_it_was_met(resolution: Resolution) -> list[str]:
     if stays_met or approval_status.waits_for_conditions(condition.decision):
         return []
     return [
-        f"The edition went on when condition {condition.number} was met, so it cannot wait for it again. Have the body "
-        f"rescind the decision on which it hangs: {condition.decision}."
+        ErrorDetail(
+            f"The edition moved on when condition {condition.number} was met, so the condition cannot be "
+            f"reopened. Ask the committee or board to rescind the decision that set it: {condition.decision}.",
+            code="condition_cannot_reopen",
+        )
     ]
 
 
@@ -199,19 +230,39 @@ def _not_held(item: AgendaItem) -> list[str]:
         case MeetingState.ADJOURNED if item.taken_at is not None:
             return []
         case MeetingState.ADJOURNED:
-            return ["The meeting broke off. Say when this item was taken, if it was taken before that."]
+            return [
+                ErrorDetail(
+                    "The meeting was adjourned. If this item was taken before the adjournment, record the time it was "
+                    "taken.",
+                    code="item_time_required",
+                )
+            ]
         case MeetingState.SCHEDULED | MeetingState.PUBLISHED:
-            return ["Nothing can be recorded before the meeting is marked as held."]
-    return [f"The meeting was {meeting.get_state_display().lower()}, so it decided nothing."]
+            return [ErrorDetail("Mark the meeting as held before recording a decision.", code="meeting_not_held")]
+    return [
+        ErrorDetail(
+            f"A decision cannot be recorded because the meeting’s status is “{meeting.get_state_display()}”.",
+            code="meeting_called_off",
+        )
+    ]
 
 
 def _recorded_before(item: AgendaItem, *, by: Person, replaces: Decision | None) -> list[str]:
     """One decision an item; the recorder may replace the last one until it is confirmed."""
     last = Decision.objects.standing().filter(agenda_item=item).first()
     if last is None:
-        return [] if replaces is None else ["There is no decision on this item to replace."]
+        return (
+            []
+            if replaces is None
+            else [ErrorDetail("There is no decision on this item to replace.", code="no_decision_to_replace")]
+        )
     if replaces is None:
-        return [f"This item was already recorded by the clerk {when(last.recorded_at)}: {last.resolved}."]
+        return [
+            ErrorDetail(
+                f"The clerk already recorded a decision on this item {when(last.recorded_at)}: {last.resolved}.",
+                code="already_recorded",
+            )
+        ]
     return decision_base.not_the_last(last, replaces) or decision_base.refusals_to_replace(last, by=by)
 
 
@@ -221,16 +272,27 @@ def _put_right_from_its_condition(replaces: Decision | None, resolution: Resolut
         return []
     if resolution and resolution.kind == Decision.Kind.DISCHARGE:
         return []
-    return ["It says whether a condition is met. Record it anew from there, under “What came of it”."]
+    return [
+        ErrorDetail(
+            "This decision records whether a condition was met. Re-record it from that condition, on the page "
+            "of the original decision.",
+            code="re_record_from_condition",
+        )
+    ]
 
 
 def _not_before_the_body(submission: Submission | None, replaces: Decision | None) -> list[str]:
     if submission is None:
         return []
     expected = (SubmissionState.DECIDED,) if replaces else ON_AN_AGENDA
-    found = []
+    found: list[str] = []
     if submission.state not in expected:
-        found.append(f"The edition is {submission.get_state_display().lower()}, so this item cannot decide on it.")
+        found.append(
+            ErrorDetail(
+                f"A decision cannot be recorded because the submission’s status is “{submission.get_state_display()}”.",
+                code="submission_not_on_agenda",
+            )
+        )
     return found + decision_base.refusals_of_text(submission)
 
 
@@ -240,14 +302,23 @@ def _not_as_pinned(item: AgendaItem, amended: Pin | None) -> list[str]:
         return []
     submission = item.submission
     if submission is None:
-        return [] if amended.amends_id else ["That text amends none."]
+        return [] if amended.amends_id else [ErrorDetail("That version is not an amendment.", code="not_an_amendment")]
     found = snapshots.faults(amended)
     if amended.amends_id != submission.pin_id:
-        found.append("That text does not amend the one that was before the body. Pin it again.")
+        found.append(
+            ErrorDetail(
+                "That amendment is not based on the version considered at the meeting. Save the amended version again.",
+                code="amendment_of_other_version",
+            )
+        )
     stage = approval_routes.stage(submission.passage, submission.stage)
     if stage.amending == RouteStage.Amending.NO:
         found.append(
-            f"By its route the {item.meeting.body} does not change the wording. Record that it refers it back."
+            ErrorDetail(
+                f"The approval route does not allow the {item.meeting.body} to amend the text. Record the outcome "
+                "as referred back.",
+                code="amendment_not_allowed",
+            )
         )
     return found
 
@@ -271,8 +342,17 @@ def _no_quorum(item: AgendaItem, resolution: Resolution) -> list[str]:
         recommended = item.recommendation.strip()
         if present.met is False and recommended and resolution.wording.strip() == recommended:
             return [
-                "The quorum was not met, so the body cannot have resolved what was recommended. Write down what was noted, "
-                "or until when it is put off."
+                ErrorDetail(
+                    "The meeting was inquorate for this item, so the recommendation cannot have been agreed. Record "
+                    "what was noted, or the date it was deferred to.",
+                    code="inquorate_recommendation",
+                )
             ]
         return []
-    return [f"The quorum was not met, so the item can only be noted or deferred. {' '.join(present.sentences)}"]
+    return [
+        ErrorDetail(
+            "The meeting was inquorate for this item, so it can only be noted or deferred. "
+            f"{' '.join(present.sentences)}",
+            code="inquorate",
+        )
+    ]

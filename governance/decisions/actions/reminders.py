@@ -17,6 +17,7 @@ from governance.ledger.serializers import instant, subject_of
 from governance.models import Condition, LedgerEntry, MeetingAction, Person, Post
 from governance.states import ConditionState
 from signpost.dates import format_date
+from signpost.errors import ErrorDetail
 
 # How long nobody is reminded of the same thing again.
 REST = timedelta(days=7)
@@ -50,7 +51,11 @@ def remind(*, by: Actor) -> Reminded:
 def refusals(*, owed: MeetingAction | Condition, on: date) -> list[str]:
     """Why nobody is reminded of it now."""
     last = owed.chased_on if isinstance(owed, MeetingAction) else _last_reminder(owed)
-    return ["Its owner was reminded of it in the last seven days."] if last and on - last < REST else []
+    return (
+        [ErrorDetail("The owner has been sent a reminder in the last 7 days.", code="recently_reminded")]
+        if last and on - last < REST
+        else []
+    )
 
 
 def _overdue(on: date) -> Iterator[MeetingAction]:
@@ -72,8 +77,8 @@ def _of_action(action: MeetingAction, by: Actor) -> bool | None:
         action.chased_on = today
         chain.keep(action, action="action.chased", by=by)
         where = emails.address(reverse("governance_admin:own-papers"))
-        how = f"Say here how far it is, or tell the clerk of that body:\n\n{where}"
-        emails.tell(asked, f"Something you were asked to do is overdue: {action.body}", f"{_day(action.due_on)}{how}")
+        how = f"Please update its progress here, or contact the clerk:\n\n{where}"
+        emails.tell(asked, f"Overdue action: {action.body}", f"{_day(action.due_on)}{how}")
     return True
 
 
@@ -88,14 +93,14 @@ def _of_condition(condition: Condition, by: Actor) -> bool | None:
         chain.keep(condition, action=CHASED, by=by)
         emails.tell(
             [condition.owner] if condition.owner else [],
-            f"A condition you own falls due: {condition.decision.body}",
-            f"{_day(condition.due_on)}Please tell the clerk of that body how it stands.",
+            f"A condition assigned to you is due: {condition.decision.body}",
+            f"{_day(condition.due_on)}Please send the clerk a progress update.",
         )
     return True
 
 
 def _day(due_on: date | None) -> str:
-    return f"Its day is {format_date(due_on)}. " if due_on else ""
+    return f"The due date is {format_date(due_on)}. " if due_on else ""
 
 
 def _can_be_told(owner: Person | None) -> bool:

@@ -17,6 +17,7 @@ from governance.ledger.actors import Actor
 from governance.models import CLOSED, Appointment, Body, Document, Edition, Person, Post, Submission
 from governance.signals import record_changed
 from governance.states import EditionState
+from signpost.errors import ErrorDetail
 
 _BETWEEN_YEARS = re.compile(r"[/–—]")
 
@@ -43,11 +44,16 @@ def create_document(
 def refusals_of_document(*, slug: str, overseen_by: Body | None = None, by: Actor | None = None) -> list[str]:
     """Why there can be no such document, or why `by` may not enter it: the lead officer of the body that
     oversees it does, or a command."""
-    reasons = []
+    reasons: list[str] = []
     if isinstance(by, Person) and overseen_by is not None:
         reasons += permissions.lacks(by, post=Post.LEAD_OFFICER, body=overseen_by, on=timezone.localdate())
     if Document.objects.filter(slug=slug).exists():
-        reasons.append(f"There is a document at “{slug}” already.")
+        reasons.append(
+            ErrorDetail(
+                f"A document with the slug “{slug}” already exists. Choose a different slug.",
+                code="document_slug_taken",
+            )
+        )
     return reasons
 
 
@@ -79,8 +85,11 @@ def refusals_to_amend_document(*, document: Document, by: Person, overseen_by: B
     private = Submission.objects.filter(passage__edition__document=document, access__in=CLOSED)
     if overseen_by and overseen_by != document.overseen_by and private.exists():
         reasons.append(
-            f"Some of its text is private, and everybody at the {overseen_by} would read it from then on. Begin a new "
-            "document there instead."
+            ErrorDetail(
+                f"This document contains exempt or confidential text, which everyone at the {overseen_by} would "
+                "then be able to read. Create a new document for that body instead.",
+                code="document_has_exempt_text",
+            )
         )
     return reasons
 
@@ -123,13 +132,19 @@ def refusals(
     *, document: Document, slug: str, page: Page | None = None, predecessor: Edition | None = None
 ) -> list[str]:
     """Why there can be no such edition of `document`."""
-    reasons = []
+    reasons: list[str] = []
     if document.editions.filter(slug=slug).exists():
-        reasons.append(f"{document} has an edition at “{slug}” already.")
+        reasons.append(
+            ErrorDetail(f"{document} already has an edition with the slug “{slug}”.", code="edition_slug_taken")
+        )
     if page and Edition.objects.filter(page_id=page.pk).exists():
-        reasons.append("That page holds another edition. Each edition has a page of its own.")
+        reasons.append(
+            ErrorDetail("That page belongs to another edition. Each edition needs its own page.", code="page_in_use")
+        )
     if predecessor and predecessor.document_id != document.pk:
-        reasons.append("An edition follows another of the same document.")
+        reasons.append(
+            ErrorDetail("The previous edition must belong to the same document.", code="predecessor_of_other_document")
+        )
     return reasons
 
 
@@ -159,14 +174,34 @@ def refusals_to_begin(*, by: Person, document: Document | None = None, period: s
     today = timezone.localdate()
     if document is None:
         leads = Appointment.objects.on(today).filter(person=by, post=Post.LEAD_OFFICER).exists()
-        return [] if leads else ["Only a lead officer begins an edition, and you hold no such appointment today."]
+        return (
+            []
+            if leads
+            else [
+                ErrorDetail(
+                    "Only a lead officer can create an edition. You do not currently hold that appointment.",
+                    code="not_lead_officer",
+                )
+            ]
+        )
     reasons = permissions.lacks(by, post=Post.LEAD_OFFICER, body=document.overseen_by, on=today)
     if shelf_for(page_model_for(document)) is None:
-        reasons.append("There is no page yet under which the editions stand. Run manage.py set_up.")
+        reasons.append(
+            ErrorDetail(
+                "The index page for these documents does not exist yet. Ask the site administrator to run "
+                "“manage.py set_up”.",
+                code="no_index_page",
+            )
+        )
     if period is None:
         return reasons
     if not _address_of(period):
-        return [*reasons, "Give the period in letters or figures: it becomes part of the address."]
+        return [
+            *reasons,
+            ErrorDetail(
+                "The period must include letters or numbers, because it is used in the URL.", code="invalid_period"
+            ),
+        ]
     return reasons + refusals(document=document, slug=_free_address(document, period))
 
 
@@ -186,7 +221,11 @@ def refusals_to_amend_edition(*, edition: Edition, by: Person, title: str | None
     reasons = permissions.lacks(by, post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=timezone.localdate())
     if title is not None and title != edition.title and edition.passages.exists():
         reasons.append(
-            "It was put before its bodies under this title, so that stays. The next edition can have another."
+            ErrorDetail(
+                "The title cannot be changed because this edition has been submitted for approval. You can give "
+                "the next edition a different title.",
+                code="title_locked",
+            )
         )
     return reasons
 
@@ -227,7 +266,7 @@ def _empty_page(document: Document, *, title: str, slug: str, by: Person) -> Pag
     page = model(title=title, slug=slug, live=False, owner=by.user)
     shelf = shelf_for(model)
     if shelf is None:
-        raise LookupError("There is no page under which the editions stand.")
+        raise LookupError("The index page for these documents does not exist.")
     shelf.add_child(instance=page)
     page.save_revision(user=by.user)
     return page
@@ -246,9 +285,17 @@ def place_on_page(*, edition: Edition, page: Page, by: Actor) -> Edition:
 
 def refusals_to_place(*, edition: Edition, page: Page) -> list[str]:
     """Why the edition cannot be drafted on `page`."""
-    reasons = []
+    reasons: list[str] = []
     if edition.state != EditionState.DRAFTING:
-        reasons.append(f"{edition} is {edition.get_state_display().lower()}, so its page stays the one it has.")
+        reasons.append(
+            ErrorDetail(
+                f"The page can only be changed for a draft. The status of {edition} is "
+                f"“{edition.get_state_display()}”.",
+                code="edition_not_draft",
+            )
+        )
     if Edition.objects.filter(page_id=page.pk).exclude(pk=edition.pk).exists():
-        reasons.append("That page holds another edition. Each edition has a page of its own.")
+        reasons.append(
+            ErrorDetail("That page belongs to another edition. Each edition needs its own page.", code="page_in_use")
+        )
     return reasons

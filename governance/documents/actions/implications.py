@@ -12,6 +12,7 @@ from governance.exceptions import refuse_for
 from governance.ledger import chain
 from governance.models import Body, Document, Edition, Implication, ImplicationType, Person, Post
 from governance.states import EditionState
+from signpost.errors import ErrorDetail
 
 # While it can still be decided on; what was decided stands as it was then.
 OPEN = (EditionState.DRAFTING, EditionState.IN_GOVERNANCE)
@@ -48,9 +49,19 @@ def refusals(*, edition: Edition, by: Person) -> list[str]:
     overseen_by = edition.document.overseen_by
     reasons = permissions.lacks(by, post=Post.LEAD_OFFICER, body=overseen_by, on=timezone.localdate())
     if edition.state not in OPEN:
-        reasons.append(f"It is {edition.get_state_display().lower()}: what it means stands as it was decided on.")
+        reasons.append(
+            ErrorDetail(
+                "The implications can no longer be changed because the edition’s status is "
+                f"“{edition.get_state_display()}”.",
+                code="implications_locked",
+            )
+        )
     if not implications.of_edition(edition):
-        reasons.append("No body asks for it in its papers.")
+        reasons.append(
+            ErrorDetail(
+                "No committee or board requires implications for this document.", code="no_implications_required"
+            )
+        )
     return reasons
 
 
@@ -64,15 +75,29 @@ def refusals_of_words(
     signed_off_on: date | None,
 ) -> list[str]:
     """Why it cannot be set out so."""
-    reasons = []
+    reasons: list[str] = []
     if bool(text) == bool(none_needed_because):
-        reasons.append("Say what it means, or why nothing needs to be said: one of the two.")
+        reasons.append(
+            ErrorDetail(
+                "Enter either the implications or the reason why there are none, but not both.",
+                code="implication_text_or_reason",
+            )
+        )
     if not signed_off_by_post or signed_off_on is None:
-        reasons.append("Say which post signed it off, and when.")
+        reasons.append(
+            ErrorDetail(
+                "Enter the job title of the officer who signed this off, and the date.", code="sign_off_required"
+            )
+        )
     elif signed_off_on > timezone.localdate():
-        reasons.append("It cannot have been signed off on a day to come.")
+        reasons.append(ErrorDetail("The sign-off date must be today or in the past.", code="sign_off_in_future"))
     if kind not in [each.kind for each in implications.of_edition(edition)]:
-        reasons.append(f"No body asks for “{kind}” in papers on this document.")
+        reasons.append(
+            ErrorDetail(
+                f"No committee or board requires “{kind}” implications for this document.",
+                code="implication_not_required",
+            )
+        )
     return reasons
 
 
@@ -97,10 +122,12 @@ def refusals_to_ask(*, body: Body, by: Person, name: str | None = None, document
     """Why its papers do not set it out from now on: the clerk of the body says so."""
     reasons = permissions.lacks(by, post=Post.CLERK, body=body, on=timezone.localdate())
     if name is not None and not slugify(name):
-        reasons.append("Give it a name, such as “Equality” or “Finance”.")
+        reasons.append(ErrorDetail("Enter a name, such as “Equality” or “Finance”.", code="name_required"))
     if (
         name is not None
         and body.implication_types.filter(name__iexact=name.strip(), document_kind=document_kind).exists()
     ):
-        reasons.append(f"The {body} asks for “{name.strip()}” already.")
+        reasons.append(
+            ErrorDetail(f"The {body} already requires “{name.strip()}” implications.", code="implication_type_exists")
+        )
     return reasons

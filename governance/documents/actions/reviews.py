@@ -12,6 +12,7 @@ from governance.ledger.actors import Actor
 from governance.models import Edition, Person, Post
 from governance.signals import record_changed
 from governance.states import EditionState
+from signpost.errors import ErrorDetail
 
 
 def set_review(*, edition: Edition, review_by: date, by: Person) -> Edition:
@@ -50,9 +51,11 @@ def refusals_to_end(
     """Why its review goes on. One that finds something to change ends with the next edition."""
     found = refusals(edition=edition, by=by, review_by=review_by)
     if edition.under_review_since is None:
-        found.append("No review of it is under way.")
+        found.append(ErrorDetail("This edition is not under review.", code="not_under_review"))
     if reason is not None and not reason.strip():
-        found.append("Say what was found, and why it stays as it is.")
+        found.append(
+            ErrorDetail("Enter the findings of the review and why no change is needed.", code="reason_required")
+        )
     return found
 
 
@@ -69,9 +72,15 @@ def refusals(*, edition: Edition, by: Person, review_by: date | None = None) -> 
     """Why `by` may not say when the edition is reviewed."""
     found = permissions.lacks(by, post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=timezone.localdate())
     if edition.state not in (EditionState.ADOPTED, EditionState.IN_FORCE):
-        found.append(f"{edition} is {edition.get_state_display().lower()}; only an edition in force is reviewed.")
+        found.append(
+            ErrorDetail(
+                f"Only an edition in force can be reviewed. The status of {edition} is "
+                f"“{edition.get_state_display()}”.",
+                code="edition_not_in_force",
+            )
+        )
     if review_by is not None and review_by < timezone.localdate():
-        found.append("That day is past. Give one to come.")
+        found.append(ErrorDetail("The review date must be today or in the future.", code="date_in_past"))
     return found
 
 
@@ -79,7 +88,12 @@ def refusals_to_begin(*, edition: Edition, by: Person) -> list[str]:
     """Why `by` may not begin the review."""
     found = refusals(edition=edition, by=by)
     if edition.under_review_since:
-        found.append(f"It is under review since {edition.under_review_since:%-d %B %Y}.")
+        found.append(
+            ErrorDetail(
+                f"This edition has been under review since {edition.under_review_since:%-d %B %Y}.",
+                code="already_under_review",
+            )
+        )
     return found
 
 

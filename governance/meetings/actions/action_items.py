@@ -12,6 +12,7 @@ from governance.ledger import chain
 from governance.models import AgendaItem, Body, Meeting, MeetingAction, Person, Post
 from governance.rules import agenda, double_submit
 from governance.states import HAS_MET
+from signpost.errors import ErrorDetail
 
 CLOSED_AS = frozenset({MeetingAction.State.DONE, MeetingAction.State.DROPPED})
 
@@ -55,14 +56,14 @@ def refusals(
 ) -> list[str]:
     """Why nothing is asked of anybody. The owner is a person, or the post that the public reads."""
     if body is None:
-        return ["Say which body asks for it."]
+        return [ErrorDetail("Select the committee or board that requested the action.", code="body_required")]
     reasons = _lacks(body, by) + (agenda.refusals(agenda_item) if agenda_item else [])
     if agenda_item and agenda_item.meeting.state not in HAS_MET:
-        reasons.append("Nothing was asked for before the meeting was held. Mark it as held first.")
+        reasons.append(ErrorDetail("Mark the meeting as held before adding actions.", code="meeting_not_held"))
     if text is not None and not text.strip():
-        reasons.append("Say what is to be done.")
+        reasons.append(ErrorDetail("Enter a description of the action.", code="text_required"))
     if owner_title is not None and owner is None and not owner_title.strip():
-        reasons.append("Say who does it: a person, or a post.")
+        reasons.append(ErrorDetail("Select an owner for the action, or enter a job title.", code="owner_required"))
     return reasons
 
 
@@ -77,9 +78,9 @@ def report_progress(*, action: MeetingAction, progress: str, by: Person) -> Meet
 
 def refusals_to_report(*, action: MeetingAction, by: Person, progress: str | None = None) -> list[str]:
     """Why `by` does not say how far it is."""
-    reasons = [] if action.owner_id == by.pk else _lacks(action.body, by)
+    reasons: list[str] = [] if action.owner_id == by.pk else _lacks(action.body, by)
     if progress is not None and not progress.strip():
-        reasons.append("Say how far it is.")
+        reasons.append(ErrorDetail("Enter a progress update.", code="progress_required"))
     return reasons + closed(action)
 
 
@@ -106,16 +107,28 @@ def refusals_to_close(
     """Why it stays open. The body closes it at a meeting, never its owner alone."""
     reasons = _lacks(action.body, by) + closed(action)
     if state is not None and state not in CLOSED_AS:
-        reasons.append("Say whether it is done or dropped.")
+        reasons.append(
+            ErrorDetail("Select whether the action has been completed or dropped.", code="closing_state_required")
+        )
     if at_meeting and at_meeting.body_id != action.body_id:
-        reasons.append(f"The {action.body} closes it, not the {at_meeting.body}.")
+        reasons.append(
+            ErrorDetail(
+                f"This action must be closed by the {action.body}, not the {at_meeting.body}.",
+                code="meeting_of_other_body",
+            )
+        )
     if at_meeting and at_meeting.state not in HAS_MET:
-        reasons.append("It is closed at a meeting that was held. Choose that one.")
+        reasons.append(ErrorDetail("Select a meeting that has been held.", code="meeting_not_held"))
     noted_at = action.agenda_item.meeting if action.agenda_item else None
     if at_meeting and noted_at and at_meeting.starts_at < noted_at.starts_at:
-        reasons.append(f"It was asked for later, at {noted_at}. Choose that meeting, or one after it.")
+        reasons.append(
+            ErrorDetail(
+                f"This action was raised later, at {noted_at}. Select that meeting or a later one.",
+                code="meeting_before_action",
+            )
+        )
     if state == MeetingAction.State.DROPPED and progress is not None and not (progress.strip() or action.progress):
-        reasons.append("Say why it is no longer wanted.")
+        reasons.append(ErrorDetail("Enter a reason for dropping the action.", code="reason_required"))
     return reasons
 
 
@@ -137,13 +150,17 @@ def refusals_to_hand_over(
     """Why it all stays with whom it is."""
     reasons = _lacks(body, by)
     if owner is None and not body.actions.filter(state=MeetingAction.State.OPEN, owner__isnull=False).exists():
-        reasons.append(f"Nobody named has anything to do for the {body}.")
+        reasons.append(
+            ErrorDetail(f"The {body} has no open actions assigned to a named person.", code="no_assigned_actions")
+        )
     if owner and not owned(body, owner).exists():
-        reasons.append(f"{owner} has nothing left to do for the {body}.")
+        reasons.append(ErrorDetail(f"{owner} has no open actions for the {body}.", code="owner_has_no_actions"))
     if owner and owner == to:
-        reasons.append(f"It is with {owner} already. Choose who takes it over.")
+        reasons.append(
+            ErrorDetail(f"These actions are already assigned to {owner}. Select a different owner.", code="same_owner")
+        )
     if reason is not None and not reason.strip():
-        reasons.append("Say why somebody else does it from now on.")
+        reasons.append(ErrorDetail("Enter a reason for reassigning the actions.", code="reason_required"))
     return reasons
 
 
@@ -165,7 +182,7 @@ def refusals_to_remind(*, action: MeetingAction, by: Person) -> list[str]:
     """Why nobody is reminded of it now."""
     reasons = _lacks(action.body, by) + closed(action)
     if action.chased_on == timezone.localdate():
-        reasons.append("Its owner was reminded today already.")
+        reasons.append(ErrorDetail("The owner has already been sent a reminder today.", code="already_reminded"))
     return reasons
 
 
@@ -177,4 +194,8 @@ def closed(action: MeetingAction) -> list[str]:
     """Why nothing is changed in it any more."""
     if action.state == MeetingAction.State.OPEN:
         return []
-    return [f"It is {action.get_state_display().lower()} already."]
+    return [
+        ErrorDetail(
+            f"This action has already been marked as {action.get_state_display().lower()}.", code="action_closed"
+        )
+    ]

@@ -31,6 +31,7 @@ from governance.states import (
     MeetingState,
     SubmissionState,
 )
+from signpost.errors import ErrorDetail
 
 
 def list_item(
@@ -107,21 +108,48 @@ def refusals_to_list(
     reasons = refusals(body=meeting.body, by=by)
     reasons += _agenda_stands(meeting, urgent_reason)
     if title is not None and not title.strip():
-        reasons.append("Give the item a title.")
+        reasons.append(ErrorDetail("Enter a title for the item.", code="title_required"))
     if title and number is None and submission is None and (there := meeting.agenda.filter(title=title).first()):
         reasons.append(
-            f"“{title}” is on this agenda already, as item {there.number}. If the body takes both, give this one another title."
+            ErrorDetail(
+                f"“{title}” is already on this agenda as item {there.number}. If this is a separate item, give it a "
+                "different title.",
+                code="duplicate_item_title",
+            )
         )
     if number is not None and (there := meeting.agenda.filter(number=number).first()):
-        reasons.append(f"Item {number} is “{there.title}” already. Choose another number.")
+        reasons.append(
+            ErrorDetail(
+                f"Item {number} is already used for “{there.title}”. Choose a different number.",
+                code="item_number_taken",
+            )
+        )
     if submission and submission.body_id != meeting.body_id:
-        reasons.append(f"It waits for the {submission.body}, not for the {meeting.body}.")
+        reasons.append(
+            ErrorDetail(
+                f"This was submitted to the {submission.body}, not the {meeting.body}.", code="submitted_to_other_body"
+            )
+        )
     if submission and Decision.objects.unconfirmed().filter(submission=submission).exists():
-        reasons.append("What was decided on it is not confirmed yet. If it was put off, list it after that.")
+        reasons.append(
+            ErrorDetail(
+                "The last decision on this submission has not been confirmed. If it was deferred, add it to the "
+                "agenda once the decision is confirmed.",
+                code="decision_unconfirmed",
+            )
+        )
     elif submission and submission.state != SubmissionState.PROPOSED:
-        reasons.append(f"It is {submission.get_state_display().lower()} already.")
+        reasons.append(
+            ErrorDetail(
+                "This submission cannot be added to an agenda because its status is "
+                f"“{submission.get_state_display()}”.",
+                code="submission_not_waiting",
+            )
+        )
     if submission and meeting.state == MeetingState.REPORTED:
-        reasons.append("A meeting that is known only from a paper decides nothing here.")
+        reasons.append(
+            ErrorDetail("A submission cannot be added to a historic meeting record.", code="historic_meeting")
+        )
     return reasons
 
 
@@ -173,14 +201,26 @@ def refusals_to_amend(
     reasons = refusals(body=meeting.body, by=by) + agenda_rules.refusals(agenda_item)
     reasons += _is_decided(agenda_item)
     if not _is_being_written(meeting):
-        reasons.append("The agenda is out, so it stands. Say what has changed in a paper or in the minutes.")
+        reasons.append(
+            ErrorDetail(
+                "The agenda has been published and cannot be changed. Record the change in a paper or in the minutes.",
+                code="agenda_published",
+            )
+        )
     if title is not None and not title.strip():
-        reasons.append("Give the item a title.")
+        reasons.append(ErrorDetail("Enter a title for the item.", code="title_required"))
     if number is not None and not meeting.agenda.filter(number=number).exists():
-        reasons.append(f"The agenda has {meeting.agenda.count()} items. Choose the place of one of them.")
+        reasons.append(
+            ErrorDetail(
+                f"Enter an item number between 1 and {meeting.agenda.count()}.", code="item_number_out_of_range"
+            )
+        )
     if number is not None and (decided := _between(agenda_item, number).filter(decisions__isnull=False).first()):
         reasons.append(
-            f"What was decided on item {decided.number} is recorded under that number, so nothing moves past it."
+            ErrorDetail(
+                f"This move would renumber item {decided.number}, which already has a recorded decision.",
+                code="decided_item_renumbered",
+            )
         )
     return reasons
 
@@ -219,13 +259,21 @@ def refusals_to_take_off(*, agenda_item: AgendaItem, by: Person, reason: str | N
     is_settled = not _is_being_written(meeting)
     if is_settled and meeting.state in {MeetingState.PUBLISHED, *HAS_MET}:
         reasons.append(
-            "The agenda is out, so the item stays on it. If it is not taken after all, record at the meeting that it "
-            "is withdrawn, and why."
+            ErrorDetail(
+                "The agenda has been published, so this item cannot be removed. If it is not considered, record it "
+                "as withdrawn at the meeting and give the reason.",
+                code="agenda_published",
+            )
         )
     elif is_settled:
-        reasons.append(f"The meeting is {meeting.get_state_display().lower()}; its agenda stands.")
+        reasons.append(
+            ErrorDetail(
+                f"The agenda cannot be changed because the meeting’s status is “{meeting.get_state_display()}”.",
+                code="agenda_locked",
+            )
+        )
     if reason is not None and not reason.strip():
-        reasons.append("Say why it comes off.")
+        reasons.append(ErrorDetail("Enter a reason for removing the item.", code="reason_required"))
     return reasons
 
 
@@ -240,7 +288,11 @@ def _is_being_written(meeting: Meeting) -> bool:
 def _is_decided(item: AgendaItem) -> list[str]:
     if not item.decisions.exists():
         return []
-    return [f"What was decided on item {item.number} is recorded, so the item stands."]
+    return [
+        ErrorDetail(
+            f"Item {item.number} cannot be changed because a decision has been recorded on it.", code="item_decided"
+        )
+    ]
 
 
 def _agenda_stands(meeting: Meeting, urgent_reason: str | None) -> list[str]:
@@ -255,15 +307,32 @@ def _agenda_stands(meeting: Meeting, urgent_reason: str | None) -> list[str]:
             return []
         case MeetingState.PUBLISHED:
             return [
-                "The papers are out, and too few clear days are left for another item. "
-                "Say why the chair takes it as urgent, or list it for the next meeting."
+                ErrorDetail(
+                    "The agenda has been published and there are not enough clear days to add an item. Enter the "
+                    "chair’s reason for urgency, or add it to the next meeting.",
+                    code="urgent_reason_required",
+                )
             ]
         case MeetingState.HELD if has_reason or meeting.papers_published_at is None:
             if meeting.minutes.exclude(state=Minutes.State.DRAFT).exists():
-                return ["The minutes are confirmed; its agenda stands."]
+                return [
+                    ErrorDetail(
+                        "The agenda cannot be changed because the minutes have been confirmed.",
+                        code="minutes_confirmed",
+                    )
+                ]
             return []
     if meeting.state == MeetingState.HELD:
         return [
-            "The meeting was held. Say why the chair took the item without notice, or list it for the next meeting."
+            ErrorDetail(
+                "The meeting has been held. Enter the chair’s reason for taking this item without notice, or add "
+                "it to the next meeting.",
+                code="urgent_reason_required_after_meeting",
+            )
         ]
-    return [f"The meeting is {meeting.get_state_display().lower()}; its agenda stands."]
+    return [
+        ErrorDetail(
+            f"The agenda cannot be changed because the meeting’s status is “{meeting.get_state_display()}”.",
+            code="agenda_locked",
+        )
+    ]

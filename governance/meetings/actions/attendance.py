@@ -17,6 +17,7 @@ from governance.rules import agenda, terms_of_reference
 from governance.rules import attendance as attendance_rules
 from governance.rules.attendance import Stretch
 from governance.states import MeetingState
+from signpost.errors import ErrorDetail
 
 # A meeting at which nobody was: there is no attendance to record.
 DID_NOT_MEET = frozenset({MeetingState.CANCELLED, MeetingState.POSTPONED, MeetingState.REPORTED})
@@ -80,9 +81,16 @@ def refusals(
     """Why the attendance may not be recorded so; without a membership, why nobody's may."""
     reasons = _lacks(meeting, by) + _stands(meeting)
     if meeting.state in DID_NOT_MEET:
-        reasons.append(f"The meeting is {meeting.get_state_display().lower()}, so no attendance is recorded.")
+        reasons.append(
+            ErrorDetail(
+                f"Attendance cannot be recorded because the meeting’s status is “{meeting.get_state_display()}”.",
+                code="meeting_called_off",
+            )
+        )
     elif meeting.starts_at > timezone.now():
-        reasons.append("The meeting has not begun yet: record who came once it has.")
+        reasons.append(
+            ErrorDetail("Attendance cannot be recorded until the meeting has started.", code="meeting_not_started")
+        )
     if membership:
         reasons += _not_of_the_day(meeting, membership)
         reasons += _refusals_of_place(meeting, membership, state, in_place_of)
@@ -103,12 +111,20 @@ def refusals_to_take(*, agenda_item: AgendaItem, by: Person, taken_at: time | No
     """Why the item was not taken then: a meeting takes nothing before it begins."""
     reasons = refusals_to_write_up(agenda_item=agenda_item, by=by)
     if agenda_item.meeting.starts_at > timezone.now():
-        reasons.append("The meeting has not begun yet: write down when the item was taken once it was.")
+        reasons.append(
+            ErrorDetail(
+                "The time of an item cannot be recorded until the meeting has started.", code="meeting_not_started"
+            )
+        )
     begins = attendance_rules.begins_at(agenda_item.meeting)
     if taken_at is not None and attendance_rules.since_start(taken_at, begins) < timedelta():
         reasons.append(
-            f"The meeting began at {begins:%H:%M}, so it had taken nothing at {taken_at:%H:%M}. Put the time right. A time "
-            "before six in the morning is of the night after a meeting that begins at noon or later."
+            ErrorDetail(
+                f"The meeting started at {begins:%H:%M}, so the item cannot have been taken at {taken_at:%H:%M}. "
+                "Check the time. If a meeting starts at noon or later, a time before 06:00 is treated as the next "
+                "day.",
+                code="taken_before_start",
+            )
         )
     return reasons + _to_come(agenda_item.meeting, taken_at)
 
@@ -159,17 +175,25 @@ def refusals_of_interest(
     reasons = refusals_to_write_up(agenda_item=agenda_item, by=by)
     meeting = agenda_item.meeting
     if membership.body_id != meeting.body_id:
-        reasons.append(f"{membership.person} has no seat on the {meeting.body}.")
+        reasons.append(ErrorDetail(f"{membership.person} is not a member of the {meeting.body}.", code="not_a_member"))
     else:
         reasons += _not_of_the_day(meeting, membership)
     if dispensation.strip() and dispensation_by is None:
-        reasons.append("Say who granted the dispensation.")
+        reasons.append(ErrorDetail("Select who granted the dispensation.", code="dispensation_grantor_required"))
     if dispensation_by and not dispensation.strip():
-        reasons.append("Say what the dispensation is for and until when.")
+        reasons.append(
+            ErrorDetail("Enter what the dispensation covers and when it expires.", code="dispensation_details_required")
+        )
     if dispensation_by and not permissions.has_held(
         dispensation_by, post=Post.MONITORING_OFFICER, body=meeting.body, until=attendance_rules.day_of(meeting)
     ):
-        reasons.append(f"{dispensation_by} was not appointed monitoring officer by then, who grants dispensations.")
+        reasons.append(
+            ErrorDetail(
+                f"Dispensations are granted by the monitoring officer. {dispensation_by} had not been appointed to "
+                "that post by the date of the meeting.",
+                code="grantor_not_monitoring_officer",
+            )
+        )
     return reasons
 
 
@@ -192,9 +216,19 @@ def refusals_to_take_back(*, interest: Interest, by: Person, reason: str | None 
     """Why the interest stays as it was entered."""
     found = _lacks(interest.agenda_item.meeting, by)
     if interest.taken_back_on:
-        found.append("It was taken back already. Declare it anew if the member declared it after all.")
+        found.append(
+            ErrorDetail(
+                "This declaration has already been withdrawn. If the member did declare the interest, record it again.",
+                code="interest_already_withdrawn",
+            )
+        )
     if reason is not None and not reason.strip():
-        found.append("Say why it is taken back, such as “entered for the wrong member”.")
+        found.append(
+            ErrorDetail(
+                "Enter a reason for withdrawing the declaration, such as “recorded for the wrong member”.",
+                code="reason_required",
+            )
+        )
     return found
 
 
@@ -203,9 +237,20 @@ def refusals_to_write_up(*, agenda_item: AgendaItem, by: Person) -> list[str]:
     meeting = agenda_item.meeting
     reasons = _lacks(meeting, by) + agenda.refusals(agenda_item)
     if meeting.state in DID_NOT_MEET:
-        reasons.append(f"The meeting is {meeting.get_state_display().lower()}, so nobody was there for this item.")
+        reasons.append(
+            ErrorDetail(
+                "Nothing can be recorded for this item because the meeting’s status is "
+                f"“{meeting.get_state_display()}”.",
+                code="meeting_called_off",
+            )
+        )
     if Confirmation.objects.filter(decision__agenda_item=agenda_item).exists():
-        reasons.append("The chair has confirmed the decision on this item, so what led to it stands.")
+        reasons.append(
+            ErrorDetail(
+                "This item’s record cannot be changed because the chair has confirmed the decision.",
+                code="decision_confirmed",
+            )
+        )
     return reasons
 
 
@@ -215,7 +260,12 @@ def _lacks(meeting: Meeting, by: Person) -> list[str]:
 
 def _stands(meeting: Meeting) -> list[str]:
     if meeting.minutes.exclude(state=Minutes.State.DRAFT).exists():
-        return ["The minutes of this meeting are confirmed, so its attendance stands. Correct the minutes instead."]
+        return [
+            ErrorDetail(
+                "Attendance cannot be changed because the minutes have been confirmed. Correct the minutes instead.",
+                code="minutes_confirmed",
+            )
+        ]
     return []
 
 
@@ -233,14 +283,17 @@ def _count_otherwise(meeting: Meeting, confirmed: dict[AgendaItem, set[int]]) ->
     """For which confirmed decisions somebody else would count now. While the meeting goes on members come and leave;
     where no time is written down for an item, whoever counted for it may have left since."""
     came = {each.person for each in attendance_rules.of_meeting(meeting)}
-    found = []
+    found: list[str] = []
     for item, then in confirmed.items():
         now = _counting(item)
         gone = then - now if item.taken_at else then - came
         if gone or now - then:
             found.append(
-                f"The chair has confirmed the decision on item {item.number}, and others would count for it then. "
-                "Who was there for it stands."
+                ErrorDetail(
+                    f"This would change who was present for item {item.number}. The chair has confirmed that decision, "
+                    "so its attendance cannot be changed.",
+                    code="attendance_affects_confirmed_decision",
+                )
             )
     return found
 
@@ -248,7 +301,12 @@ def _count_otherwise(meeting: Meeting, confirmed: dict[AgendaItem, set[int]]) ->
 def _not_of_the_day(meeting: Meeting, membership: Membership) -> list[str]:
     if attendance_rules.members(meeting).filter(pk=membership.pk).exists():
         return []
-    return [f"{membership.person} held no such seat on the {meeting.body} that day."]
+    return [
+        ErrorDetail(
+            f"{membership.person} did not hold this seat on the {meeting.body} on the date of the meeting.",
+            code="not_a_member_on_date",
+        )
+    ]
 
 
 def _refusals_of_place(
@@ -256,19 +314,48 @@ def _refusals_of_place(
 ) -> list[str]:
     """Who is a substitute says for whom, and each member has one at most."""
     if not membership.substitute:
-        return [f"{membership.person} has a seat of their own, and stands in for nobody."] if in_place_of else []
+        return (
+            [
+                ErrorDetail(
+                    f"{membership.person} is a member in their own right and cannot attend as a substitute.",
+                    code="not_a_substitute",
+                )
+            ]
+            if in_place_of
+            else []
+        )
     if state != Attendance.State.PRESENT:
         return []
     allowed = terms_of_reference.in_force(meeting.body, attendance_rules.day_of(meeting))
     if allowed is None or not allowed.substitutes:
-        return [f"By the terms of the {meeting.body} nobody sends a substitute."]
+        return [
+            ErrorDetail(
+                f"The terms of reference of the {meeting.body} do not allow substitutes.",
+                code="substitutes_not_allowed",
+            )
+        ]
     if in_place_of is None:
-        return [f"{membership.person} is a substitute: say in whose place they sat."]
+        return [
+            ErrorDetail(
+                f"{membership.person} is a substitute. Select the member they attended for.",
+                code="substituted_member_required",
+            )
+        ]
     if not attendance_rules.voting_seats(meeting).filter(pk=in_place_of.pk).exists():
-        return [f"{in_place_of.person} held no seat with a vote that day, so nobody stands in for them."]
+        return [
+            ErrorDetail(
+                f"{in_place_of.person} was not a voting member on the date of the meeting, so cannot have a "
+                "substitute.",
+                code="substituted_member_not_voting",
+            )
+        ]
     others = meeting.attendance.filter(in_place_of=in_place_of, state=Attendance.State.PRESENT)
     if others.exclude(membership=membership).exists():
-        return [f"Somebody else sat in the place of {in_place_of.person} already."]
+        return [
+            ErrorDetail(
+                f"Another substitute has already been recorded for {in_place_of.person}.", code="already_substituted"
+            )
+        ]
     return []
 
 
@@ -280,7 +367,10 @@ def _to_come(meeting: Meeting, *times: time | None) -> list[str]:
     if ahead is None:
         return []
     return [
-        f"It is {timezone.localtime():%H:%M} now, so nothing can have happened at {ahead:%H:%M} yet. Put the time right."
+        ErrorDetail(
+            f"{ahead:%H:%M} is in the future (it is now {timezone.localtime():%H:%M}). Check the time.",
+            code="time_in_future",
+        )
     ]
 
 
@@ -291,14 +381,23 @@ def _out_of_order(stretches: Sequence[Stretch], begins: time) -> list[str]:
         for each in stretches
     ]
     if any(left is not None and left <= timedelta() for _, left in times):
-        return [f"They left before the meeting began, at {begins:%H:%M}: check the times."]
+        return [
+            ErrorDetail(
+                f"The leaving time must be after the meeting started at {begins:%H:%M}.", code="left_before_start"
+            )
+        ]
     if any(arrived is not None and left is not None and left <= arrived for arrived, left in times):
-        return ["They left before they arrived: check the times."]
+        return [ErrorDetail("The leaving time must be after the arrival time.", code="left_before_arrival")]
     for (_, left), (arrived, _) in pairwise(times):
         if left is None or arrived is None:
-            return ["Who came back left before, and came at some time: fill in both."]
+            return [
+                ErrorDetail(
+                    "For a member who left and returned, enter both the time they left and the time they returned.",
+                    code="return_times_incomplete",
+                )
+            ]
         if arrived < left:
-            return ["They came back before they left: check the times."]
+            return [ErrorDetail("The return time must be after the leaving time.", code="returned_before_leaving")]
     return []
 
 

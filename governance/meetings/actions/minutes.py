@@ -27,6 +27,7 @@ from governance.models.decisions import DecisionQuerySet
 from governance.models.redaction.boilerplate import is_stock
 from governance.rules import exempt_information
 from governance.states import HAS_MET, MeetingState
+from signpost.errors import ErrorDetail
 
 _LETTERS_ALONE = re.compile(r"\W+")
 
@@ -46,12 +47,18 @@ def refusals(*, meeting: Meeting, by: Person, text: str | None = None) -> list[s
     """Why the draft is not written."""
     reasons = _lacks(meeting, by)
     if meeting.state not in {*HAS_MET, MeetingState.INQUORATE}:
-        reasons.append("Minutes are written once the meeting was held. Mark it as held first.")
+        reasons.append(ErrorDetail("Mark the meeting as held before writing the minutes.", code="meeting_not_held"))
     if text is not None and not text.strip():
-        reasons.append("The minutes say nothing yet. Start from the record, or write them.")
+        reasons.append(
+            ErrorDetail(
+                "The minutes are empty. Start from the generated draft, or write your own.", code="text_required"
+            )
+        )
     written = latest(meeting)
     if written and written.state != Minutes.State.DRAFT:
-        reasons.append("The minutes are confirmed. Correct them instead.")
+        reasons.append(
+            ErrorDetail("The minutes have been confirmed. Record a correction instead.", code="minutes_confirmed")
+        )
     return reasons + _gives_away(meeting, text or "")
 
 
@@ -68,7 +75,7 @@ def refusals_to_publish(*, minutes: Minutes, by: Person) -> list[str]:
     """Why the draft is not published."""
     reasons = _lacks(minutes.meeting, by)
     if not minutes.is_unpublished:
-        reasons.append("Everyone reads these minutes already.")
+        reasons.append(ErrorDetail("These minutes have already been published.", code="minutes_already_published"))
     return reasons + _written_before_it_was_private(minutes)
 
 
@@ -86,7 +93,12 @@ def refusals_to_sign(*, minutes: Minutes, by: Person, signed: KeptFile | None = 
     a version, and a file, of its own."""
     reasons = _lacks(minutes.meeting, by) + _replaced(minutes)
     if minutes.signed_id:
-        reasons.append("The signed minutes are here already. Correct the minutes if they are wrong.")
+        reasons.append(
+            ErrorDetail(
+                "The signed minutes have already been uploaded. If they are wrong, record a correction.",
+                code="signed_minutes_exist",
+            )
+        )
     return reasons + _not_whole(signed)
 
 
@@ -109,9 +121,13 @@ def refusals_to_confirm(
     """Why the minutes are not confirmed."""
     reasons = _lacks(minutes.meeting, by)
     if minutes.state != Minutes.State.DRAFT:
-        reasons.append("The minutes are confirmed already. Correct them instead.")
+        reasons.append(
+            ErrorDetail(
+                "The minutes have already been confirmed. Record a correction instead.", code="minutes_confirmed"
+            )
+        )
     if signed and minutes.signed_id:
-        reasons.append("The signed minutes are here already.")
+        reasons.append(ErrorDetail("The signed minutes have already been uploaded.", code="signed_minutes_exist"))
     reasons += _written_before_it_was_private(minutes)
     return reasons + _not_at(minutes.meeting, at_meeting) + _not_whole(signed)
 
@@ -160,12 +176,22 @@ def refusals_to_correct(
     """Why the minutes are not corrected."""
     reasons = _lacks(minutes.meeting, by) + _replaced(minutes)
     if minutes.state == Minutes.State.DRAFT:
-        reasons.append("The minutes are a draft. Write them anew; only what is confirmed is corrected.")
+        reasons.append(
+            ErrorDetail(
+                "Only confirmed minutes can be corrected. These are still a draft, so edit them instead.",
+                code="minutes_not_confirmed",
+            )
+        )
     has_another_file = signed is not None and (minutes.signed is None or signed.sha256 != minutes.signed.sha256)
     if text is not None and text.strip() == minutes.text.strip() and not has_another_file:
-        reasons.append("The text is the same as before. Change what was wrong, or attach the right signed minutes.")
+        reasons.append(
+            ErrorDetail(
+                "The text has not changed. Make the correction, or upload the correct signed minutes.",
+                code="minutes_unchanged",
+            )
+        )
     if correction is not None and not correction.strip():
-        reasons.append("Say what was corrected.")
+        reasons.append(ErrorDetail("Enter a description of the correction.", code="correction_required"))
     reasons += _gives_away(minutes.meeting, text or "")
     return reasons + _not_at(minutes.meeting, at_meeting) + _not_whole(signed)
 
@@ -191,14 +217,27 @@ def refusals_to_file_record(
     """Why nothing is said of an official record elsewhere."""
     reasons = _lacks(meeting, by)
     if meeting.body.official_record != Body.OfficialRecord.ELSEWHERE:
-        reasons.append(f"The official record of the {meeting.body} is kept here.")
+        reasons.append(
+            ErrorDetail(
+                f"The official record of the {meeting.body} is held on this site.", code="official_record_held_here"
+            )
+        )
     if address is not None and not address and signed is None:
-        reasons.append("Give the address of the official record, or attach the signed minutes.")
+        reasons.append(
+            ErrorDetail(
+                "Enter the URL of the official record, or upload the signed minutes.", code="official_record_required"
+            )
+        )
     if address and not address.startswith("https://"):
-        reasons.append("Give the address that begins with https://, so that readers reach the record safely.")
+        reasons.append(ErrorDetail("The URL must start with https://.", code="url_not_https"))
     written = latest(meeting) if signed else None
     if written and written.signed_id:
-        reasons.append("The signed minutes are here already. Correct the minutes if they are wrong.")
+        reasons.append(
+            ErrorDetail(
+                "The signed minutes have already been uploaded. If they are wrong, record a correction.",
+                code="signed_minutes_exist",
+            )
+        )
     return reasons + (_written_before_it_was_private(written) if written else []) + _not_whole(signed)
 
 
@@ -212,10 +251,10 @@ def behind(minutes: Minutes) -> str:
     if private := closed_since(minutes):
         found.append(private)
     if Attendance.history.filter(meeting=minutes.meeting_id, history_date__gt=minutes.written_at).exists():
-        found.append("it was last recorded who came")
+        found.append("attendance was last updated")
     if Interest.history.filter(agenda_item__meeting=minutes.meeting_id, history_date__gt=minutes.written_at).exists():
-        found.append("an interest was last recorded")
-    return f"Put the minutes right, which were written before {' and before '.join(found)}" if found else ""
+        found.append("the last declaration of interest was recorded")
+    return f"Update the minutes, which were written before {' and before '.join(found)}" if found else ""
 
 
 def closed_since(minutes: Minutes) -> str:
@@ -229,7 +268,16 @@ def closed_since(minutes: Minutes) -> str:
 def _written_before_it_was_private(minutes: Minutes) -> list[str]:
     """Why these words are neither published nor confirmed: from then on everyone reads them as they are."""
     private = closed_since(minutes)
-    return [f"They were written before {private}. Write them anew first: everyone reads them."] if private else []
+    return (
+        [
+            ErrorDetail(
+                f"These minutes were written before {private}. Minutes are public, so update them first.",
+                code="minutes_predate_private_session",
+            )
+        ]
+        if private
+        else []
+    )
 
 
 def _gives_away(meeting: Meeting, text: str) -> list[str]:
@@ -241,8 +289,11 @@ def _gives_away(meeting: Meeting, text: str) -> list[str]:
         private += [each.wording for each in item.decisions.standing() if not is_stock(each.wording.casefold())]
         if any(words and words in bare and not _is_told(meeting, words) for words in map(_bare, private)):
             found.append(
-                f"Item {item.number} was taken in private, and everyone reads the minutes. Give its public title, and the "
-                "part of what was resolved that anyone may read."
+                ErrorDetail(
+                    f"Item {item.number} was taken in private and the minutes are public. Use only its public title and "
+                    "the public part of the resolution.",
+                    code="minutes_disclose_exempt_item",
+                )
             )
     return found
 
@@ -265,7 +316,7 @@ def missing(minutes: Minutes) -> str:
     if minutes.state != Minutes.State.CONFIRMED or not minutes.text:
         return ""
     items = _items(each for each in _decided_since(minutes) if not _says(minutes.text, each))
-    return f"Correct the minutes, which lack the words of the decision on {items}" if items else ""
+    return f"Correct the minutes, which do not include the resolution on {items}" if items else ""
 
 
 def _decided_since(minutes: Minutes) -> DecisionQuerySet:
@@ -305,7 +356,9 @@ def _lacks(meeting: Meeting, by: Person) -> list[str]:
 
 def _replaced(minutes: Minutes) -> list[str]:
     if minutes.state == Minutes.State.CORRECTED:
-        return ["These minutes were corrected since. Open the version that stands."]
+        return [
+            ErrorDetail("These minutes have since been corrected. Open the current version.", code="minutes_superseded")
+        ]
     return []
 
 
@@ -315,13 +368,24 @@ def _not_at(meeting: Meeting, at_meeting: Meeting | None) -> list[str]:
     if at_meeting is None:
         return []
     if at_meeting.body_id != meeting.body_id:
-        return [f"The {meeting.body} confirms its own minutes, not the {at_meeting.body}."]
+        return [
+            ErrorDetail(
+                f"These minutes must be confirmed by the {meeting.body}, not the {at_meeting.body}.",
+                code="meeting_of_other_body",
+            )
+        ]
     if at_meeting.state not in HAS_MET or at_meeting.starts_at <= meeting.starts_at:
-        return ["Minutes are confirmed at a later meeting that was held. Choose that one."]
+        return [
+            ErrorDetail(
+                "Minutes are confirmed at a later meeting. Select one that has been held.", code="not_a_later_meeting"
+            )
+        ]
     return []
 
 
 def _not_whole(signed: KeptFile | None) -> list[str]:
     if signed and not file_actions.is_intact(signed):
-        return [f"The file {signed.name} is missing from the store or was changed. Choose it again."]
+        return [
+            ErrorDetail(f"The file {signed.name} is missing or has been altered. Upload it again.", code="file_damaged")
+        ]
     return []

@@ -27,6 +27,7 @@ from governance.redaction import actions as redaction_actions
 from governance.rules import agenda, exempt_information
 from governance.signals import record_changed
 from governance.states import HAS_MET, OUTCOMES_WITHOUT_QUORUM, TO_COME, MeetingState, SubmissionState
+from signpost.errors import ErrorDetail
 
 
 def attach_paper(
@@ -71,13 +72,24 @@ def refusals(
     meeting = agenda_item.meeting
     reasons = _lacks(meeting, by) + agenda.refusals(agenda_item) + _takes_none(meeting)
     if Decision.objects.settled().filter(agenda_item=agenda_item).exists():
-        reasons.append(f"What was decided on item {agenda_item.number} is confirmed, so its papers stand.")
+        reasons.append(
+            ErrorDetail(
+                f"The papers for item {agenda_item.number} cannot be changed because its decision has been confirmed.",
+                code="decision_confirmed",
+            )
+        )
     if title is not None and not title.strip():
-        reasons.append("Give the paper a title.")
+        reasons.append(ErrorDetail("Enter a title for the paper.", code="title_required"))
     if file and pin:
-        reasons.append("A paper is a pinned text or a file, not both.")
+        reasons.append(
+            ErrorDetail(
+                "A paper can be either a submitted version or an uploaded file, but not both.", code="file_and_snapshot"
+            )
+        )
     if pin and (agenda_item.submission is None or agenda_item.submission.pin_id != pin.pk):
-        reasons.append("That text is not what this item decides on.")
+        reasons.append(
+            ErrorDetail("That version is not the one submitted for this item.", code="snapshot_not_for_item")
+        )
     if file:
         reasons += _twice(agenda_item, file)
     return reasons
@@ -97,7 +109,12 @@ def refusals_to_supply(*, paper: Paper, by: Person, file: KeptFile | None = None
     """Why the paper does not get its file now."""
     reasons = refusals(agenda_item=paper.agenda_item, by=by, file=file)
     if not papers.is_to_follow(paper):
-        reasons.append(f"Paper {paper.number} is here already. Correct it instead.")
+        reasons.append(
+            ErrorDetail(
+                f"Paper {paper.number} has already been uploaded. Issue a correction instead.",
+                code="paper_already_supplied",
+            )
+        )
     return reasons
 
 
@@ -125,13 +142,28 @@ def refusals_to_correct(*, paper: Paper, by: Person, file: KeptFile | None = Non
     submission."""
     reasons = refusals(agenda_item=paper.agenda_item, by=by, file=file)
     if paper.pin_id:
-        reasons.append("This is the very text that the body decides on. Withdraw the edition and submit it anew.")
+        reasons.append(
+            ErrorDetail(
+                "This paper is the version submitted for decision. To change it, withdraw the edition and resubmit it.",
+                code="paper_is_submitted_version",
+            )
+        )
     if Paper.objects.filter(replaces=paper).exists():
-        reasons.append(f"Paper {paper.number} was corrected already. Correct the new one.")
+        reasons.append(
+            ErrorDetail(
+                f"Paper {paper.number} has already been corrected. Correct the latest version instead.",
+                code="paper_superseded",
+            )
+        )
     if papers.is_to_follow(paper):
-        reasons.append(f"Paper {paper.number} is to follow: nothing is there to correct.")
+        reasons.append(
+            ErrorDetail(
+                f"Paper {paper.number} is marked “to follow”, so there is nothing to correct yet.",
+                code="paper_to_follow",
+            )
+        )
     if why is not None and not why.strip():
-        reasons.append("Say what was wrong with it.")
+        reasons.append(ErrorDetail("Enter a reason for the correction.", code="reason_required"))
     return reasons
 
 
@@ -189,9 +221,11 @@ def refusals_to_publish(*, meeting: Meeting, by: Person, short_notice_reason: st
     """Why the papers do not go out now."""
     reasons = _lacks(meeting, by) + _takes_none(meeting)
     if not meeting.agenda.exists():
-        reasons.append("Nothing is on the agenda yet. List its items first.")
+        reasons.append(ErrorDetail("The agenda is empty. Add items before publishing it.", code="agenda_empty"))
     if meeting.papers_published_at and not has_news(meeting):
-        reasons.append("All its papers are public already.")
+        reasons.append(
+            ErrorDetail("All the papers for this meeting have already been published.", code="papers_already_published")
+        )
     for paper in papers.standing(meeting):
         reasons += papers.faults(paper)
     for item in meeting.agenda.filter(access__in=CLOSED).order_by("number"):
@@ -201,7 +235,9 @@ def refusals_to_publish(*, meeting: Meeting, by: Person, short_notice_reason: st
     late = papers.notice(meeting, at=timezone.now())
     reason = None if _has_begun(meeting) else short_notice_reason
     if reason is not None and not reason.strip() and late.is_late:
-        reasons.append(f"{late.sentence} Give it, as the chair agreed.")
+        reasons.append(
+            ErrorDetail(f"{late.sentence} Enter the reason agreed by the chair.", code="late_reason_required")
+        )
     return reasons
 
 
@@ -211,7 +247,11 @@ def _decided_before(meeting: Meeting) -> list[str]:
     decided = before.exclude(outcome__in=OUTCOMES_WITHOUT_QUORUM).values("agenda_item__title")
     again = meeting.agenda.filter(title__in=decided, decisions=None).order_by("number")
     return [
-        f"Item {each.number} was decided on before the meeting broke off. Take it off the agenda." for each in again
+        ErrorDetail(
+            f"Item {each.number} was decided before the meeting was adjourned. Remove it from the agenda.",
+            code="item_decided_before_adjournment",
+        )
+        for each in again
     ]
 
 
@@ -219,7 +259,12 @@ def _takes_none(meeting: Meeting) -> list[str]:
     """Why no paper of it is attached or made public. What was tabled at a meeting is, once somebody is back at a desk."""
     if meeting.state in TO_COME | HAS_MET:
         return []
-    return [f"The meeting is {meeting.get_state_display().lower()}, so its papers stand."]
+    return [
+        ErrorDetail(
+            f"The papers cannot be changed because the meeting’s status is “{meeting.get_state_display()}”.",
+            code="papers_locked",
+        )
+    ]
 
 
 def _has_begun(meeting: Meeting) -> bool:
@@ -237,7 +282,12 @@ def _next_number(meeting: Meeting) -> int:
 def _twice(item: AgendaItem, file: KeptFile) -> list[str]:
     for paper in papers.standing(item.meeting):
         if paper.agenda_item_id == item.pk and paper.file and paper.file.sha256 == file.sha256:
-            return [f"Paper {paper.number} is the very same file. Choose the one you meant."]
+            return [
+                ErrorDetail(
+                    f"This file has already been uploaded as paper {paper.number}. Check that you chose the right file.",
+                    code="duplicate_file",
+                )
+            ]
     return []
 
 

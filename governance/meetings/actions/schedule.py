@@ -36,6 +36,7 @@ from governance.states import (
     SubmissionState,
 )
 from signpost.dates import format_date
+from signpost.errors import ErrorDetail
 
 # Outside of these a year is a slip of the pen, and what is entered stays for good.
 EARLIEST = date(1900, 1, 1)
@@ -58,11 +59,19 @@ def refusals_to_schedule(*, body: Body, starts_at: datetime, by: Person, in_the_
     day = timezone.localdate(starts_at)
     if day < timezone.localdate() and not in_the_past:
         reasons.append(
-            f"{format_date(timezone.localdate(starts_at))} is past. Choose another day, or say that the meeting was held already."
+            ErrorDetail(
+                f"{format_date(timezone.localdate(starts_at))} is in the past. Choose another date, or confirm that "
+                "the meeting has already been held.",
+                code="date_in_past",
+            )
         )
     if in_the_past and starts_at > timezone.now():
         reasons.append(
-            f"{format_date(timezone.localdate(starts_at))} is still to come, so the meeting cannot have been held already."
+            ErrorDetail(
+                f"{format_date(timezone.localdate(starts_at))} is in the future, so the meeting cannot already have "
+                "been held.",
+                code="held_date_in_future",
+            )
         )
     return reasons + _meets_then(body, starts_at)
 
@@ -85,17 +94,37 @@ def refusals_to_amend_meeting(*, meeting: Meeting, by: Person, starts_at: dateti
     """Why the meeting is where and when it was said to be."""
     reasons = refusals(body=meeting.body, by=by)
     if meeting.state not in TO_COME:
-        reasons.append(f"The meeting is {meeting.get_state_display().lower()}, so its day and place stand.")
+        reasons.append(
+            ErrorDetail(
+                "The date and venue cannot be changed because the meeting’s status is "
+                f"“{meeting.get_state_display()}”.",
+                code="meeting_locked",
+            )
+        )
     if starts_at is None or starts_at == meeting.starts_at:
         return reasons
     if meeting.state == MeetingState.PUBLISHED:
         reasons.append(
-            "The papers are out and name its day and hour. Put it off, or cancel it and schedule another with its items."
+            ErrorDetail(
+                "The date and time cannot be changed because the agenda has been published. Postpone the meeting, "
+                "or cancel it and move its items to a new one.",
+                code="agenda_published",
+            )
         )
     if meeting.attendance.exists() or meeting.agenda.filter(taken_at__isnull=False).exists():
-        reasons.append("Who came then, or when an item was taken, is recorded, so it has begun.")
+        reasons.append(
+            ErrorDetail(
+                "The date and time cannot be changed because attendance or item times have been recorded.",
+                code="meeting_started",
+            )
+        )
     if meeting.starts_at > timezone.now() and timezone.localdate(starts_at) < timezone.localdate():
-        reasons.append(f"{format_date(timezone.localdate(starts_at))} is past. Choose another day.")
+        reasons.append(
+            ErrorDetail(
+                f"{format_date(timezone.localdate(starts_at))} is in the past. Choose another date.",
+                code="date_in_past",
+            )
+        )
     return reasons + _meets_then(meeting.body, starts_at)
 
 
@@ -121,9 +150,14 @@ def refusals_to_report(*, body: Body, starts_at: datetime, source: str, by: Pers
     """Why the meeting is not entered from a paper."""
     reasons = refusals(body=body, by=by) + _meets_then(body, starts_at)
     if not source.strip():
-        reasons.append("Say which paper the meeting is known from.")
+        reasons.append(ErrorDetail("Enter the source document for this meeting.", code="source_required"))
     if starts_at > timezone.now():
-        reasons.append(f"{format_date(timezone.localdate(starts_at))} is still to come. Schedule the meeting instead.")
+        reasons.append(
+            ErrorDetail(
+                f"{format_date(timezone.localdate(starts_at))} is in the future. Schedule the meeting instead.",
+                code="historic_date_in_future",
+            )
+        )
     return reasons
 
 
@@ -140,7 +174,7 @@ def refusals_to_hold(*, meeting: Meeting, by: Person) -> list[str]:
     """Why `by` may not say that the meeting took place."""
     reasons = refusals(body=meeting.body, by=by) + _may_become(meeting, MeetingState.HELD)
     if meeting.starts_at > timezone.now():
-        reasons.append("The meeting has not begun yet.")
+        reasons.append(ErrorDetail("The meeting has not started yet.", code="meeting_not_started"))
     for item in (
         meeting.agenda.filter(access__in=CLOSED).exclude(state=ItemState.TAKEN_OFF).select_related("meeting__body")
     ):
@@ -161,7 +195,12 @@ def refusals_to_take_back_held(*, meeting: Meeting, by: Person, reason: str | No
     """Why it stays said that the meeting was held: what was done at it is recorded."""
     reasons = refusals(body=meeting.body, by=by)
     if meeting.state != MeetingState.HELD:
-        reasons.append(f"The meeting is {meeting.get_state_display().lower()}.")
+        reasons.append(
+            ErrorDetail(
+                f"The meeting is not marked as held. Its status is “{meeting.get_state_display()}”.",
+                code="meeting_not_held",
+            )
+        )
     done_there = (
         meeting.agenda.filter(Q(decisions__isnull=False) | Q(taken_at__isnull=False)),
         meeting.minutes.all(),
@@ -170,9 +209,13 @@ def refusals_to_take_back_held(*, meeting: Meeting, by: Person, reason: str | No
         CallIn.objects.filter(heard_at=meeting),
     )
     if any(found.exists() for found in done_there):
-        reasons.append("What was done at the meeting is recorded, so it took place.")
+        reasons.append(
+            ErrorDetail(
+                "This cannot be undone because business has been recorded for the meeting.", code="meeting_has_records"
+            )
+        )
     if reason is not None and not reason.strip():
-        reasons.append("Say how that came about.")
+        reasons.append(ErrorDetail("Enter why the meeting was marked as held by mistake.", code="reason_required"))
     return reasons
 
 
@@ -192,9 +235,14 @@ def refusals_to_call_off(*, meeting: Meeting, state: MeetingState, by: Person, r
     """Why `by` may not cancel or postpone the meeting, or call it inquorate."""
     reasons = refusals(body=meeting.body, by=by) + _may_become(meeting, state)
     if state == MeetingState.INQUORATE and meeting.starts_at > timezone.now():
-        reasons.append("The meeting has not begun yet, so nobody knows who comes. Cancel or postpone it.")
+        reasons.append(
+            ErrorDetail(
+                "A meeting cannot be marked as inquorate before it starts. Cancel or postpone it instead.",
+                code="meeting_not_started",
+            )
+        )
     if reason is not None and not reason.strip():
-        reasons.append("Say why.")
+        reasons.append(ErrorDetail("Enter a reason.", code="reason_required"))
     return reasons
 
 
@@ -233,13 +281,17 @@ def refusals_to_adjourn(
     """Why the meeting does not go on another day."""
     reasons = refusals(body=meeting.body, by=by)
     if meeting.state in TO_COME:
-        reasons.append("Mark the meeting as held first: only a meeting that has begun is adjourned.")
+        reasons.append(ErrorDetail("Mark the meeting as held before adjourning it.", code="meeting_not_held"))
     else:
         reasons += _may_become(meeting, MeetingState.ADJOURNED)
     if meeting.minutes.exclude(state=Minutes.State.DRAFT).exists():
-        reasons.append("Its minutes are confirmed, so it did not break off.")
+        reasons.append(
+            ErrorDetail(
+                "The meeting cannot be adjourned because its minutes have been confirmed.", code="minutes_confirmed"
+            )
+        )
     if reason is not None and not reason.strip():
-        reasons.append("Say why.")
+        reasons.append(ErrorDetail("Enter a reason for the adjournment.", code="reason_required"))
     return reasons + _not_on(meeting, starts_at)
 
 
@@ -259,15 +311,32 @@ def refusals_to_relist(*, meeting: Meeting, by: Person, onto: Meeting | None = N
     """Why its items do not go onto that agenda."""
     reasons = refusals(body=meeting.body, by=by)
     if meeting.state not in {*CALLED_OFF, MeetingState.ADJOURNED}:
-        reasons.append(f"The meeting is {meeting.get_state_display().lower()}, so its items stay where they are.")
+        reasons.append(
+            ErrorDetail(
+                f"The items cannot be carried forward because the meeting’s status is “{meeting.get_state_display()}”.",
+                code="items_not_movable",
+            )
+        )
     if meeting.continued_as:
-        reasons.append(f"Its items are on another agenda already: {meeting.continued_as}.")
+        reasons.append(
+            ErrorDetail(
+                f"The items have already been carried forward to {meeting.continued_as}.", code="items_already_moved"
+            )
+        )
     if onto is None:
         return reasons
     if onto.body_id != meeting.body_id:
-        reasons.append(f"The items are for the {meeting.body}, not for the {onto.body}.")
+        reasons.append(
+            ErrorDetail(f"These items are for the {meeting.body}, not the {onto.body}.", code="meeting_of_other_body")
+        )
     if onto.state != MeetingState.SCHEDULED:
-        reasons.append(f"That meeting is {onto.get_state_display().lower()}. Choose one whose papers are not out yet.")
+        reasons.append(
+            ErrorDetail(
+                f"That meeting’s status is “{onto.get_state_display()}”. Choose a meeting whose agenda has not been "
+                "published.",
+                code="target_meeting_not_scheduled",
+            )
+        )
     return reasons
 
 
@@ -284,7 +353,7 @@ def refusals_to_relist_anew(*, meeting: Meeting, by: Person, starts_at: datetime
     """Why no meeting is made for what it left undone."""
     reasons = refusals_to_relist(meeting=meeting, by=by)
     if not left_undone(meeting):
-        reasons.append("It left nothing undone.")
+        reasons.append(ErrorDetail("There are no outstanding items to carry forward.", code="no_outstanding_items"))
     if starts_at is not None:
         # Who may not convene the body has been told so already.
         reasons += [
@@ -359,20 +428,38 @@ def _move(item: AgendaItem, onto: Meeting, *, by: Person) -> AgendaItem:
 def _may_become(meeting: Meeting, state: MeetingState) -> list[str]:
     if state in MEETING_TRANSITIONS[MeetingState(meeting.state)]:
         return []
-    return [f"The meeting is {meeting.get_state_display().lower()} already."]
+    return [
+        ErrorDetail(
+            f"This cannot be done because the meeting’s status is “{meeting.get_state_display()}”.",
+            code="invalid_meeting_transition",
+        )
+    ]
 
 
 def _meets_then(body: Body, starts_at: datetime) -> list[str]:
     day = timezone.localdate(starts_at)
     if not EARLIEST <= day <= timezone.localdate() + FURTHEST:
-        return [f"Look at the year: the {body} does not meet on {format_date(day)}."]
+        return [
+            ErrorDetail(
+                f"Check the year: {format_date(day)} is too far in the past or future for a meeting of the {body}.",
+                code="date_out_of_range",
+            )
+        ]
     if dates.is_skipped(starts_at):
         return [
-            f"The clocks go forward in that night, so there is no {starts_at:%H:%M} on {format_date(day)}. "
-            "Choose a time before 01:00 or from 02:00 on."
+            ErrorDetail(
+                f"The clocks go forward on {format_date(day)}, so there is no {starts_at:%H:%M}. Choose a time "
+                "before 01:00, or 02:00 or later.",
+                code="time_does_not_exist",
+            )
         ]
     if body.meetings.filter(starts_at=starts_at).exclude(state__in=CALLED_OFF).exists():
-        return [f"The {body} meets then already. Open that meeting, or choose another time."]
+        return [
+            ErrorDetail(
+                f"The {body} already has a meeting at that time. Open that meeting, or choose another time.",
+                code="duplicate_meeting",
+            )
+        ]
     return []
 
 
@@ -382,4 +469,6 @@ def _not_on(meeting: Meeting, starts_at: datetime | None) -> list[str]:
         return []
     if starts_at > max(meeting.starts_at, timezone.now()):
         return _meets_then(meeting.body, starts_at)
-    return ["The other day must be still to come, and after the day of this meeting."]
+    return [
+        ErrorDetail("The new date must be in the future and after the date of this meeting.", code="new_date_too_early")
+    ]

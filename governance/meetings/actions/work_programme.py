@@ -16,6 +16,7 @@ from governance.models import AgendaItem, Body, Decision, Meeting, Person, Post,
 from governance.redaction import actions as redaction_actions
 from governance.rules import agenda, double_submit, exempt_information
 from governance.states import Outcome
+from signpost.errors import ErrorDetail
 
 
 def plan_item(
@@ -82,9 +83,14 @@ def refusals_to_refer(
     if to is None:
         return reasons
     if to.pk == sender.pk:
-        reasons.append(f"It is with the {sender} already. Add it to the work programme instead.")
+        reasons.append(
+            ErrorDetail(
+                f"This item is already with the {sender}. Add it to the work programme instead.",
+                code="referred_to_same_body",
+            )
+        )
     if WorkItem.objects.filter(body=to, arose_from=agenda_item).exclude(state=WorkItem.State.DROPPED).exists():
-        reasons.append(f"It was referred to the {to} already.")
+        reasons.append(ErrorDetail(f"This item has already been referred to the {to}.", code="already_referred"))
     return reasons + _faults(to, None, None, wanted_by)
 
 
@@ -126,7 +132,12 @@ def refusals_to_list(*, work_item: WorkItem, by: Person, meeting: Meeting | None
     if meeting is None:
         return reasons + permissions.lacks(by, post=Post.CLERK, body=work_item.body, on=timezone.localdate())
     if meeting.body_id != work_item.body_id:
-        reasons.append(f"It is in the work programme of the {work_item.body}, not of the {meeting.body}.")
+        reasons.append(
+            ErrorDetail(
+                f"This item is on the work programme of the {work_item.body}, not the {meeting.body}.",
+                code="work_item_of_other_body",
+            )
+        )
     return reasons + agenda_actions.refusals_to_list(meeting=meeting, by=by, urgent_reason="")
 
 
@@ -140,7 +151,7 @@ def refusals_to_draft(*, meeting: Meeting, by: Person) -> list[str]:
     """Why nothing that was planned goes on the agenda."""
     reasons = agenda_actions.refusals_to_list(meeting=meeting, by=by, urgent_reason="")
     if not work_programme.planned_for(meeting).exists():
-        reasons.append("Nothing is planned for it.")
+        reasons.append(ErrorDetail("The work programme has no items for this meeting.", code="nothing_planned"))
     return reasons
 
 
@@ -168,7 +179,7 @@ def refusals_to_take_again(*, meeting: Meeting, by: Person) -> list[str]:
     """Why nothing of an earlier meeting goes on the agenda."""
     reasons = agenda_actions.refusals_to_list(meeting=meeting, by=by, urgent_reason="")
     if not work_programme.taken_before(meeting).items:
-        reasons.append("There is nothing of an earlier meeting to take again.")
+        reasons.append(ErrorDetail("There are no items to copy from an earlier meeting.", code="nothing_to_copy"))
     return reasons
 
 
@@ -186,27 +197,47 @@ def refusals_to_drop(*, work_item: WorkItem, by: Person, reason: str | None = No
     reasons = permissions.lacks(by, post=Post.CLERK, body=work_item.body, on=timezone.localdate())
     reasons += _no_longer_planned(work_item)
     if reason is not None and not reason.strip():
-        reasons.append("Say why it is not taken.")
+        reasons.append(
+            ErrorDetail("Enter a reason for removing the item from the work programme.", code="reason_required")
+        )
     return reasons
 
 
 def _no_longer_planned(work_item: WorkItem) -> list[str]:
     match work_item.state:
         case WorkItem.State.LISTED:
-            return [f"It is on an agenda already: {work_item.meeting}."]
+            return [
+                ErrorDetail(f"This item is already on the agenda for {work_item.meeting}.", code="work_item_on_agenda")
+            ]
         case WorkItem.State.DROPPED:
-            return ["It was dropped. Plan it anew if it is wanted after all."]
+            return [
+                ErrorDetail(
+                    "This item was removed from the work programme. Add it again if it is still needed.",
+                    code="work_item_dropped",
+                )
+            ]
     return []
 
 
 def _faults(body: Body, title: str | None, meeting: Meeting | None, wanted_by: date | None) -> list[str]:
-    reasons = []
+    reasons: list[str] = []
     if title is not None and not title.strip():
-        reasons.append("Say what is to be taken.")
+        reasons.append(ErrorDetail("Enter a title for the item.", code="title_required"))
     if meeting and meeting.body_id != body.pk:
-        reasons.append(f"That is a meeting of the {meeting.body}, not of the {body}.")
+        reasons.append(
+            ErrorDetail(f"That is a meeting of the {meeting.body}, not the {body}.", code="meeting_of_other_body")
+        )
     if meeting and meeting.state not in schedule.TO_COME:
-        reasons.append(f"That meeting is {meeting.get_state_display().lower()}. Choose one to come.")
+        reasons.append(
+            ErrorDetail(
+                f"That meeting’s status is “{meeting.get_state_display()}”. Choose an upcoming meeting.",
+                code="meeting_not_upcoming",
+            )
+        )
     if wanted_by and wanted_by < timezone.localdate():
-        reasons.append("That day is past. Say by when it is wanted, or leave it open.")
+        reasons.append(
+            ErrorDetail(
+                "The target date must be today or in the future. You can also leave it blank.", code="date_in_past"
+            )
+        )
     return reasons

@@ -140,7 +140,7 @@ def record(clerk: Page) -> None:
     assert clerk.locator("[data-saved]").inner_text().startswith("Not saved yet.")
     press(item.get_by_role("button", name="Record"))
     clerk.get_by_text("The chair can confirm it now.").wait_for()
-    clerk.get_by_text("You recorded this decision, so another person must confirm it.").wait_for()
+    clerk.get_by_text("must be confirmed by someone other than the person who recorded it").wait_for()
     checks.accessible_once_still(clerk)
 
 

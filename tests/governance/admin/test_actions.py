@@ -310,7 +310,7 @@ def test_two_duties_are_asked_for_and_agreed_by_two_officers_each_signed_in(send
     done(clerk, "item", agenda_item, "override", **typed)
     proposal = OverrideProposal.objects.get()
     own = clerk.post(address("item", agenda_item, "agree-override"), {"proposal": proposal.pk})
-    assert "so another must agree" in officers.text(own)
+    assert "You requested this override" in officers.text(own)
     second = signed_in(other, "Governance officer")
     assert "The reason: One officer." in officers.text(second.get(address("item", agenda_item, "agree-override")))
     done(second, "item", agenda_item, "agree-override", proposal=proposal.pk)
@@ -386,7 +386,9 @@ def test_what_a_member_of_the_executive_decided_alone_is_recorded_whole_put_righ
     }
     clerk = signed_in(executive.clerk, "Governance officer")
     done(clerk, "body", executive.body, "decide", **typed)
-    assert "This was recorded already" in officers.text(clerk.post(address("body", executive.body, "decide"), typed))
+    assert "This decision was already recorded" in officers.text(
+        clerk.post(address("body", executive.body, "decide"), typed)
+    )
 
     first = Decision.objects.get()
     offered = officers.text(clerk.get(address("decision", first, "anew")))
@@ -479,7 +481,7 @@ def test_what_was_typed_of_a_document_and_its_edition_is_put_right(send, wellbei
     done(lead, "document", edition.document, "put-right", title="The SEND Strategy", overseen_by=wellbeing.body.pk)
 
     edition.refresh_from_db()
-    assert "under this title, so that stays" in officers.text(renamed)
+    assert "The title cannot be changed" in officers.text(renamed)
     assert (edition.period, edition.period_ends.isoformat()) == ("2026 to 2029", "2029-12-31")
     assert (edition.document.title, edition.document.overseen_by) == ("The SEND Strategy", wellbeing.body)
     submit.take_back_edition(edition=edition, reason="It is theirs now.", by=wellbeing.lead)
@@ -493,14 +495,14 @@ def test_how_the_public_reads_a_member_is_put_right_but_not_past_the_monitoring_
     assert seat.public_name == "Ada Lovelace"
 
     withheld = redaction_actions.withhold(subject=seat, ground=Withholding.Ground.PERSONAL, by=monitoring)
-    assert "Their name is withheld" in officers.text(
+    assert "name is withheld from the public" in officers.text(
         clerk.post(address("membership", seat, "put-right"), {"public_form": "name"})
     )
-    assert "Their name is withheld" in officers.text(
+    assert "name is withheld from the public" in officers.text(
         clerk.post(address("membership", seat, "put-right"), {"public_form": "post", "post_title": "Leader"})
     )
     refused(
-        "Their name is withheld",
+        "name_withheld",
         appointments.seat_member,
         person=seat.person,
         body=making.board("Schools Forum").body,
@@ -525,7 +527,7 @@ def test_whether_a_member_votes_is_put_right_until_something_rests_on_it(send, c
     assert (seat.voting, seat.substitute) == (True, False)
 
     making.settle(send, making.record(send, making.item(send)))
-    assert "is confirmed. End it" in officers.text(clerk.post(address("membership", seat, "vote"), {}))
+    assert "End the membership and add a new one" in officers.text(clerk.post(address("membership", seat, "vote"), {}))
 
 
 @pytest.mark.slow
@@ -541,11 +543,11 @@ def test_a_post_or_seat_of_the_wrong_person_is_given_to_another_at_once(send, cl
         assert held.person == meant
     assert not permissions.holds(wrong, post=Post.CLERK, body=send.body, on=today)
 
-    assert "Nobody appoints themselves" in officers.text(
+    assert "You cannot appoint yourself" in officers.text(
         clerk.post(address("appointment", post, "give"), {"person": send.clerk.pk})
     )
     making.settle(send, making.record(send, making.item(send)))
-    assert "The record rests on" in officers.text(
+    assert "other records now refer to" in officers.text(
         clerk.post(address("appointment", post, "give"), {"person": wrong.pk})
     )
 
@@ -564,7 +566,7 @@ def test_terms_that_were_typed_wrong_are_put_right_until_something_rests_on_them
 
     assert making.settle(forum, making.record(forum, agenda_item)).quorum["met"]
     stands = officers.text(clerk.get(address("terms", typed_wrong, "put-right")))
-    assert "What the body decided under them is confirmed" in stands
+    assert "decisions have been confirmed under them" in stands
 
 
 @pytest.mark.slow
@@ -604,7 +606,7 @@ def test_what_stands_in_the_way_stands_in_the_place_of_the_form(send, wellbeing)
 
     page = officers.text(stranger.get(address("decision", decision, "publish")))
 
-    assert "Only the clerk of the SEND Board does this" in page
+    assert "Only the clerk of the SEND Board can do this" in page
 
 
 def test_what_was_typed_is_kept_when_it_is_refused(send, clerk):
@@ -623,7 +625,7 @@ def test_what_was_typed_is_kept_when_it_is_refused(send, clerk):
 
     assert sent.status_code == 422
     assert "Approved as it was put." in officers.text(sent)
-    assert "Say what gives the power" in officers.text(sent)
+    assert "Give the authority for this decision" in officers.text(sent)
 
 
 def test_every_act_names_what_its_function_takes():

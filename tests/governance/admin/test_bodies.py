@@ -33,7 +33,7 @@ def test_a_clerk_appoints_someone_and_it_is_in_the_ledger(cast, clerk, newcomer)
     assert Appointment.objects.get(person=newcomer).post == "vice_chair"
     assert officers.entries() == before + 1
     assert "Rowan Clerk made an appointment: Noor Vice, vice chair of SEND Board." in officers.text(response)
-    assert "Noor Vice cannot sign in here. Link an account to them" in officers.text(response)
+    assert "Noor Vice cannot sign in. Link an account to them" in officers.text(response)
 
 
 def test_the_page_of_a_body_says_who_appoints_a_clerk_where_the_only_one_cannot_sign_in(cast, clerk):
@@ -45,7 +45,7 @@ def test_the_page_of_a_body_says_who_appoints_a_clerk_where_the_only_one_cannot_
     shown = officers.text(lead.get(inspect(cast.board)))
 
     assert "The clerk of any other body appoints one here" in shown
-    assert "their account is switched off" in shown
+    assert "their account is deactivated" in shown
 
 
 def test_nobody_appoints_themselves(cast, clerk):
@@ -53,7 +53,7 @@ def test_nobody_appoints_themselves(cast, clerk):
 
     response = clerk.post(reverse("governance_admin:appointment-new", args=[cast.board.pk]), sent)
 
-    assert "Nobody appoints themselves." in officers.text(response)
+    assert "You cannot appoint yourself." in officers.text(response)
     assert not Appointment.objects.filter(person=cast.clerk, post="chair").exists()
 
 
@@ -62,7 +62,7 @@ def test_only_the_clerk_keeps_the_registers(cast, newcomer):
     address = reverse("governance_admin:appointment-new", args=[cast.board.pk])
     before = officers.entries()
 
-    assert "Only the clerk of the SEND Board does this" in officers.text(chair.get(address))
+    assert "Only the clerk of the SEND Board can do this" in officers.text(chair.get(address))
     chair.post(address, {"person": newcomer.pk, "post": "clerk", "valid_from": "2026-01-01"})
 
     assert officers.entries() == before
@@ -96,7 +96,7 @@ def test_composite_terms_are_entered_once_the_old_ones_ended(cast, clerk):
     clerk.post(address, sent | {"at_least": "7", "seat_nhs": "1"})
 
     assert "Say how many members at least" in officers.text(incomplete)
-    assert "has other terms in that time" in officers.text(overlapping)
+    assert "already has terms of reference for that period" in officers.text(overlapping)
     agreed = Terms.objects.get(quorum="rule")
     assert agreed.quorum_rule == {"at_least": 7, "among_them": [{"seat": "nhs", "at_least": 1}]}
     assert (agreed.confirming, agreed.papers_days, agreed.substitutes) == (Terms.Confirming.SHEET, 3, True)
@@ -128,8 +128,8 @@ def test_a_clerk_adds_a_person_and_nobody_becomes_another(cast, clerk):
     theirs = clerk.post(edit, {"name": "Rowan Chair", "organisation": "", "user": ""})
 
     assert added.history.get().history_user_id == cast.clerk.user.pk
-    assert "Another clerk links your own account." in officers.text(mine)
-    assert "Another account acts as this person already" in officers.text(theirs)
+    assert "You cannot link your own account." in officers.text(mine)
+    assert "already linked to another account" in officers.text(theirs)
     cast.chair.refresh_from_db()
     assert cast.chair.user is not None
 
@@ -243,7 +243,7 @@ def test_who_holds_a_post_at_two_boards_is_linked_to_an_account_by_the_clerk_of_
 
     newcomer.refresh_from_db()
     assert newcomer.user is None
-    assert "They hold a post at the Schools Forum. Ask its clerk" in said
+    assert "This person holds a post at the Schools Forum. Ask its clerk" in said
 
 
 def test_a_body_is_entered_by_its_name_alone(clerk):

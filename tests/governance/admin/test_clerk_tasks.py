@@ -151,7 +151,7 @@ def test_confirmed_minutes_that_lack_what_was_recorded_after_them_are_corrected(
     settle(send, record(send, late, wording="That it be approved, and sent to schools."))
 
     found = [each.sentence for each in todo.due(send.clerk) if each.action == "Correct"]
-    assert found == [f"Correct the minutes, which lack the words of the decision on item 1: {late.meeting}"]
+    assert found == [f"Correct the minutes, which do not include the resolution on item 1: {late.meeting}"]
 
     minutes_actions.correct_minutes(
         minutes=minutes,
@@ -173,7 +173,7 @@ def test_minutes_are_put_right_after_it_was_put_right_who_came(send):
     making.attend(listed, send.clerk, member)
 
     assert [each.action for each in todo.due(send.clerk)] == ["Put right"]
-    assert minutes_actions.behind(minutes).endswith("written before it was last recorded who came")
+    assert minutes_actions.behind(minutes).endswith("written before attendance was last updated")
     minutes_actions.write_minutes(meeting=listed.meeting, text="Asha Nurse came.", by=send.clerk)
     assert told(send.clerk) == []
 
@@ -279,14 +279,14 @@ def test_what_can_be_called_in_is_due_until_it_is_published(db):
     edition.refresh_from_db()
     assert [each.subject for each in todo.due(executive.clerk) if each.action == "Publish"] == [decision]
     assert "is not published yet" in blockers.of(edition)[0]
-    assert "It has no effect yet" in " ".join(follow_up.sentences(follow_up.of(decision)))
+    assert "not yet in effect" in " ".join(follow_up.sentences(follow_up.of(decision)))
 
     publish.publish_notice(decision=decision, by=executive.clerk)
 
     edition.refresh_from_db()
     assert told(executive.clerk) == []
     assert "It waits for" in blockers.of(edition)[0]
-    assert "It has no effect yet" not in " ".join(follow_up.sentences(follow_up.of(decision)))
+    assert "not yet in effect" not in " ".join(follow_up.sentences(follow_up.of(decision)))
 
 
 def test_a_chair_who_confirms_by_a_link_is_sent_one(db):

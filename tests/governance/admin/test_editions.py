@@ -53,7 +53,7 @@ def test_the_same_period_twice_is_refused_and_what_was_typed_is_kept(lead, editi
 
     response = lead.post(reverse("governance_admin:edition-new"), sent)
 
-    assert "has an edition at “2026” already" in officers.text(response)
+    assert "already has an edition with the slug “2026”" in officers.text(response)
     assert "Another strategy" in officers.text(response)
     assert Edition.objects.count() == 1
 
@@ -76,7 +76,7 @@ def test_a_lead_officer_enters_a_document_of_their_own_body_only(cast, lead):
     refused = lead.post(reverse("governance_admin:document-new"), sent | {"overseen_by": foreign.pk})
     lead.post(reverse("governance_admin:document-new"), sent | {"overseen_by": cast.board.pk})
 
-    assert "Only the lead officer of the Another board does this" in officers.text(refused)
+    assert "Only the lead officer of the Another board can do this" in officers.text(refused)
     assert Document.objects.get(slug="area-sef").overseen_by == cast.board
 
 
@@ -87,7 +87,7 @@ def test_only_a_lead_officer_begins_an_edition(cast, edition):
     shown = officers.text(clerk.get(reverse("governance_admin:edition-new")))
     clerk.post(reverse("governance_admin:edition-new"), sent)
 
-    assert "Only a lead officer begins an edition" in shown
+    assert "Only a lead officer can create an edition" in shown
     assert Edition.objects.count() == 1
 
 
@@ -123,7 +123,7 @@ def test_the_clerk_is_told_why_they_cannot_submit(cast, edition):
 
     clerk.post(reverse("governance_admin:edition-submit", args=[edition.pk]), {"route": cast.route.pk})
 
-    assert "Only the lead officer of the SEND Board does this, and you hold no such appointment today." in shown
+    assert "Only the lead officer of the SEND Board can do this. You do not currently hold that appointment." in shown
     edition.refresh_from_db()
     assert edition.state == EditionState.DRAFTING
 
@@ -153,8 +153,8 @@ def test_the_clerk_puts_it_on_an_agenda(cast, edition):
     assert ">15 January 2030, 18:00</option>" in offered  # two of one day are told apart
 
     assert Meeting.objects.get().agenda.get().submission.passage.edition == edition
-    assert "It is scheduled already." in officers.text(again)
-    assert "Nothing can be recorded before the meeting is marked as held." in officers.text(response)
+    assert "This submission cannot be added to an agenda" in officers.text(again)
+    assert "Mark the meeting as held before recording a decision." in officers.text(response)
 
 
 def test_it_is_withdrawn_with_a_reason_only(lead, edition):
@@ -216,7 +216,7 @@ def test_every_act_that_is_not_possible_stands_there_with_its_reason(lead, editi
     shown = officers.text(lead.get(page(edition)))
 
     assert "What cannot happen now, and why" in shown
-    assert "<dt>Bring into force</dt><dd>Strategy 2026 is drafting, not adopted.</dd>" in shown
+    assert "<dt>Bring into force</dt><dd>Strategy 2026 has not been adopted." in shown
     assert "<dt>Resubmit with minor changes</dt><dd>It was not referred back" in shown
 
 

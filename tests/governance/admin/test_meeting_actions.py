@@ -119,16 +119,16 @@ def test_the_papers_go_out_from_the_meetings_page(clerk, coming):
 
     assert Paper.objects.get().published_at
     shown = officers.text(clerk.get(page(coming)))
-    assert "clear days before the meeting; 5 are needed." in shown
-    assert "All its papers are public already." in shown
+    assert "clear days before the meeting; 5 are required." in shown
+    assert "All the papers for this meeting have already been published." in shown
 
 
 @pytest.mark.slow
 def test_what_cannot_happen_stands_with_its_reason_before_anyone_tries(clerk, coming):
     shown = officers.text(clerk.get(page(coming)))
 
-    assert "<dt>Say that it was held</dt><dd>The meeting has not begun yet.</dd>" in shown
-    assert "<dt>Too few came</dt><dd>The meeting has not begun yet" in shown
+    assert "<dt>Say that it was held</dt><dd>The meeting has not started yet.</dd>" in shown
+    assert "<dt>Too few came</dt><dd>The meeting has not started yet" in shown
     assert "<dt>Adjourn it to another day</dt><dd>Mark the meeting as held first" in shown
 
 
@@ -178,7 +178,7 @@ def test_a_cancelled_meeting_is_relisted_with_a_day_and_an_hour_when_the_diary_i
     assert "Schedule another meeting with its items" in shown
     assert "Put its items on another agenda" not in shown
     refused = do(clerk, coming, "relist-anew", day="1926-01-01", begins="18:00")
-    assert "is past. Choose another day" in officers.text(refused)
+    assert "is in the past. Choose another date" in officers.text(refused)
     assert Meeting.objects.count() == 1
     response = do(clerk, coming, "relist-anew", day=f"{day}", begins="18:00")
 
@@ -203,7 +203,7 @@ def test_putting_a_meeting_off_into_the_night_of_a_clock_change_is_said_as_sched
     refused = officers.text(do(clerk, coming, "postpone", day=f"{spring}", begins="01:30", reason="Snow"))
     done = do(clerk, coming, "postpone", day=f"{autumn}", begins="01:30", reason="Snow")
 
-    assert f"there is no 01:30 on {spring.day} March {year}" in refused
+    assert f"on {spring.day} March {year}, so there is no 01:30" in refused
     assert f'value="{spring}"' in refused
     assert "01:30 comes twice: the first is entered" in officers.text(done)
 
@@ -232,7 +232,7 @@ def test_an_item_is_taken_off_until_the_agenda_is_out_and_the_page_says_what_the
     assert "It comes in May." in officers.text(line)
     agenda.list_item(meeting=coming, title="The budget", by=cast.clerk)
     do(clerk, coming, "publish")
-    assert "record at the meeting that it is withdrawn, and why" in officers.text(clerk.get(page(coming)))
+    assert "record it as withdrawn at the meeting" in officers.text(clerk.get(page(coming)))
 
 
 def test_an_item_is_taken_in_private_with_what_everyone_may_read(clerk, coming):
@@ -381,7 +381,7 @@ def test_what_someone_else_recorded_first_keeps_every_field_for_copying(cast, cl
     )
 
     shown = officers.text(response)
-    assert "already recorded by the clerk at" in shown
+    assert "already recorded a decision on this item at" in shown
     for kept in ("Families asked.", "12a", "Costs are shown.", 'value="3"', "Works there"):
         assert kept in shown
 
@@ -499,7 +499,7 @@ def test_for_a_record_elsewhere_only_what_was_decided_is_asked(cast, elsewhere, 
 
     record(clerk, item, outcome="noted", taken_at="", minute_number="14")
     refused = do(clerk, meeting, "record", address="http://moderngov.example.org/mgMinutes.aspx?MId=3")
-    assert "Give the address that begins with https://" in officers.text(refused)
+    assert "The URL must start with https://" in officers.text(refused)
     do(clerk, meeting, "record", address="https://moderngov.example.org/mgMinutes.aspx?MId=3", signed=upload(b"signed"))
 
     assert Decision.objects.get().minute_number == "14"

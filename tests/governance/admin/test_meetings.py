@@ -114,10 +114,10 @@ def test_bad_input_is_named_and_kept(cast, clerk):
 def test_a_meeting_that_has_not_begun_cannot_be_held(cast, clerk):
     meeting = schedule.schedule_meeting(body=cast.board, starts_at=timezone.now() + timedelta(days=3), by=cast.clerk)
 
-    assert "The meeting has not begun yet." in officers.text(clerk.get(page(meeting)))
+    assert "The meeting has not started yet." in officers.text(clerk.get(page(meeting)))
     response = clerk.post(reverse("governance_admin:meeting-hold", args=[meeting.pk]), follow=True)
 
-    assert "The meeting has not begun yet." in officers.text(response)
+    assert "The meeting has not started yet." in officers.text(response)
     assert Meeting.objects.get().state == MeetingState.SCHEDULED
 
 
@@ -236,7 +236,7 @@ def test_an_item_that_came_up_at_the_meeting_is_added_with_the_chairs_reason(cas
     adds = reverse("governance_admin:meeting-items", args=[item.meeting_id])
     shown = officers.text(clerk.get(page(item.meeting)))
     assert f'action="{adds}"' in shown
-    assert "Say why the chair took the item without notice" in shown
+    assert "reason for taking this item without notice" in shown
 
     clerk.post(adds, {"title": "A burst pipe", "access": "open", "urgent_reason": "A school is closed."})
 
@@ -251,7 +251,7 @@ def test_an_item_sent_twice_is_on_the_agenda_once(clerk, meeting):
     again = officers.text(clerk.post(address, {"title": "Budget", "access": "open"}, follow=True))
 
     assert meeting.agenda.filter(title="Budget").count() == 1
-    assert "“Budget” is on this agenda already, as item 2." in again
+    assert "“Budget” is already on this agenda as item 2." in again
 
 
 @pytest.mark.slow
@@ -262,7 +262,7 @@ def test_the_page_of_a_past_meeting_asks_for_no_papers_before_it(clerk, meeting)
 @pytest.mark.slow
 def test_who_records_a_decision_after_the_minutes_were_written_is_told_beside_them(cast, clerk, item):
     minutes_actions.write_minutes(meeting=item.meeting, text="It was not agreed.", by=cast.clerk)
-    told = "Put the minutes right, which were written before the decision on item 1 was recorded."
+    told = "Update the minutes, which were written before the decision on item 1 was recorded."
     assert told not in officers.text(clerk.get(page(item.meeting)))
 
     clerk.post(reverse("governance_admin:item", args=[item.pk]), decision_on(item))
@@ -312,7 +312,7 @@ def test_the_quorum_is_worked_out_for_what_is_being_typed(clerk, meeting, member
 def test_nothing_can_be_recorded_before_the_meeting_is_held(clerk, meeting):
     shown = officers.text(clerk.get(page(meeting)))
 
-    assert "Nothing can be recorded before the meeting is marked as held." in shown
+    assert "Mark the meeting as held before recording a decision." in shown
     assert 'name="record"' not in shown
 
 
@@ -320,7 +320,7 @@ def test_nothing_can_be_recorded_before_the_meeting_is_held(clerk, meeting):
 def test_the_clerk_is_told_of_a_chair_whose_account_has_no_role(clerk, item):
     recorded = clerk.post(reverse("governance_admin:item", args=[item.pk]), decision_on(item), follow=True)
 
-    assert "can sign in, but not open these screens" in officers.text(recorded)
+    assert "does not have access to the governance screens" in officers.text(recorded)
 
 
 def test_the_clerk_records_and_the_chair_confirms(cast, clerk, item):
@@ -348,7 +348,7 @@ def test_the_clerk_is_told_that_nobody_can_confirm_where_there_is_no_chair(cast,
     shown = officers.text(recorded)
     assert Decision.objects.exists()
     assert "The chair can confirm it now" not in shown
-    assert shown.count("has no chair today, so nobody can confirm this yet. Appoint one") == 2
+    assert shown.count("does not currently have a chair") == 2
 
 
 @pytest.mark.slow
@@ -358,7 +358,7 @@ def test_the_clerk_is_told_that_the_chair_confirms(cast, clerk, item):
     shown = officers.text(clerk.get(page(item.meeting)))
     refused = clerk.post(reverse("governance_admin:decision-confirm", args=[Decision.objects.get().pk]), follow=True)
 
-    assert "You recorded this decision, so another person must confirm it." in shown
+    assert "must be confirmed by someone other than the person who recorded it" in shown
     assert "Only the chair" in officers.text(refused)
     assert not Decision.objects.settled().exists()
 
@@ -397,7 +397,7 @@ def test_a_member_with_an_interest_who_left_does_not_count(clerk, item, members)
 
     shown = officers.text(response)
     assert Interest.objects.get().left_room
-    assert "The quorum was not met, so the item can only be noted or deferred." in shown
+    assert "inquorate for this item, so it can only be noted or deferred." in shown
     assert "No NHS representative was present." in shown
     assert "Resolved: that it be approved." in shown
     assert not Decision.objects.exists()
@@ -444,7 +444,7 @@ def test_what_someone_else_recorded_first_is_said_and_what_was_typed_is_kept(cas
     response = clerk.post(reverse("governance_admin:item", args=[item.pk]), decision_on(item, wording="As I heard it."))
 
     shown = officers.text(response)
-    assert f"already recorded by the clerk at {clock:%H:%M}: approved" in shown
+    assert f"already recorded a decision on this item at {clock:%H:%M}: approved" in shown
     assert "As I heard it." in shown
     assert Decision.objects.count() == 1
 

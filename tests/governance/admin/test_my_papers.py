@@ -142,7 +142,7 @@ def test_what_they_typed_of_an_action_that_was_closed_meanwhile_is_still_there(c
     )
 
     assert sent.status_code == 422
-    assert "It is done already." in officers.text(sent)
+    assert "This action has already been marked as" in officers.text(sent)
     assert "Two have answered.</textarea>" in officers.text(sent)
 
 

@@ -13,6 +13,8 @@ from governance.exceptions import Refused
 from governance.meetings.actions import schedule
 from governance.models import Condition, Decision, Edition, Route, Submission
 from governance.states import EditionState, Outcome, SubmissionState
+from signpost.errors import error_codes
+from tests.errors import raises_code
 from tests.factories.governance import (
     BY,
     cabinet,
@@ -142,11 +144,11 @@ def test_too_few_to_begin_leaves_the_edition_waiting(send, edition, submission):
 def test_adoption_needs_every_body_on_the_same_text(send, wellbeing, edition, submission):
     passage = submission.passage
 
-    assert adopt.refusals(passage=passage) == [
-        "The SEND Board has not accepted it.",
-        "The Health and Wellbeing Board has not accepted it.",
-        "The bodies did not all accept the same text.",
-    ]
+    errors = adopt.refusals(passage=passage)
+
+    assert error_codes(errors) == ["stage_not_approved", "stage_not_approved", "different_versions_approved"]
+    assert "SEND Board" in errors[0]
+    assert "Health and Wellbeing Board" in errors[1]
     with pytest.raises(Refused):
         adopt.adopt_edition(passage=passage, by=send.chair)
     decide(send, edition)
@@ -168,12 +170,12 @@ class TestSubmitting:
     def test_only_the_lead_officer_of_the_overseeing_body_submits(self, send, route):
         edition = draft(send, slug="2030")
 
-        with pytest.raises(Refused, match="Only the lead officer of the SEND Board"):
+        with raises_code(Refused, "not_lead_officer"):
             submit_actions.submit_edition(edition=edition, route=route, by=send.clerk)
         assert submit_actions.refusals(edition=edition, route=route, by=send.lead) == []
 
     def test_an_edition_is_on_one_route_at_a_time(self, send, route, edition, submission):
-        with pytest.raises(Refused, match="only a draft is submitted"):
+        with raises_code(Refused, "edition_not_draft"):
             submit(edition, route, send)
 
     @pytest.mark.slow
@@ -188,7 +190,7 @@ class TestSubmitting:
 
         assert (waits.state, rejected.state) == (EditionState.ADOPTED, EditionState.REJECTED)
         for edition in (waits, rejected):
-            with pytest.raises(Refused, match="only a draft is submitted"):
+            with raises_code(Refused, "edition_not_draft"):
                 submit(edition, route, send)
 
     def test_a_route_names_bodies(self, send):
@@ -201,7 +203,7 @@ class TestSubmitting:
         assert snapshots.refusals(edition=bare) == ["Bare has no page, so there is no text to put before a body."]
 
     def test_it_can_be_withdrawn_until_it_is_on_an_agenda(self, send, edition, submission):
-        with pytest.raises(Refused, match="Say why"):
+        with raises_code(Refused, "reason_required"):
             submit_actions.withdraw_edition(edition=edition, reason="", by=send.lead)
 
         withdrawn = submit_actions.withdraw_edition(edition=edition, reason="The law changed.", by=send.lead)

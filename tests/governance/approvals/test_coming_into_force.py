@@ -13,6 +13,7 @@ from governance.imports.actions import historic
 from governance.ledger.actors import Command
 from governance.models import Decision, Route
 from governance.states import EditionState, Outcome
+from tests.errors import raises_code
 from tests.factories.governance import (
     BY,
     adopted,
@@ -39,7 +40,7 @@ def test_it_waits_for_the_day_that_the_route_says(send, wellbeing):
 
     assert edition.state == EditionState.ADOPTED
     assert edition.effective_on == timezone.localdate() + timedelta(days=14)
-    with pytest.raises(Refused, match="comes into force on"):
+    with raises_code(Refused, "effective_date_in_future"):
         adopt.bring_into_force(edition=edition, by=Command("tests"))
 
 
@@ -107,7 +108,7 @@ def test_nobody_brings_back_what_was_replaced(send):
     after.refresh_from_db()
     assert after.state == EditionState.LAPSED
 
-    with pytest.raises(Refused, match="is superseded, not adopted"):
+    with raises_code(Refused, "edition_not_adopted"):
         adopt.bring_into_force(edition=before, by=BY)
 
 

@@ -21,6 +21,7 @@ from governance.reports import briefing_note
 from governance.rules import approval_routes
 from governance.rules.types import Privacy
 from governance.states import EditionState, Outcome
+from tests.errors import raises_code
 from tests.factories import governance as making
 from tests.governance.support import approval_rounds, officers
 
@@ -64,7 +65,7 @@ def test_a_strategy_starts_at_the_workshop_and_cannot_skip_it(cast, draft, defau
     assert states(draft) == ["here", "ahead", "ahead", "ahead"]
     workshops.plan_workshop(edition=draft, held_on=HELD_ON, by=cast.lead)
 
-    with pytest.raises(Refused, match="Complete the workshop first"):
+    with raises_code(Refused, "workshop_not_completed"):
         submit.submit_edition(edition=draft, route=default, by=cast.lead)
 
 
@@ -105,9 +106,9 @@ def test_bad_details_are_refused(cast, draft, changes, error):
 
 
 def test_only_the_lead_officer_records_it_and_only_on_a_workshop_route(cast, draft):
-    with pytest.raises(Refused, match="lead officer"):
+    with raises_code(Refused, "not_lead_officer"):
         workshops.complete_workshop(edition=draft, by=cast.chair, **DETAILS)
-    with pytest.raises(Refused, match="starts with a workshop"):
+    with raises_code(Refused, "no_workshop_route"):
         complete(draft, cast, route=cast.route)
 
 
@@ -117,7 +118,7 @@ def test_it_can_be_cancelled_until_the_draft_is_submitted_and_corrected_afterwar
 
     second = complete(draft, cast)
     submit.submit_edition(edition=draft, route=default, by=cast.lead)
-    with pytest.raises(Refused, match="cannot be cancelled"):
+    with raises_code(Refused, "workshop_draft_submitted"):
         workshops.cancel_workshop(workshop=second, reason="Too late.", by=cast.lead)
     assert complete(draft, cast, venue="Town hall") == second
 
@@ -132,7 +133,7 @@ def test_a_workshop_must_come_first_and_be_followed_by_a_board(cast, default):
 
 
 def test_the_default_route_is_created_once(cast):
-    with pytest.raises(Refused, match="already have a route"):
+    with raises_code(Refused, "route_exists"):
         default_route.create_default_route(partnership_board=cast.board, health_board=cast.wellbeing, by=cast.clerk)
 
 

@@ -13,6 +13,7 @@ from governance.bodies.actions import appointments, registers
 from governance.exceptions import Refused
 from governance.models import LegalKind, Post, Seat, Terms
 from governance.rules import terms_of_reference as terms_of_bodies
+from tests.errors import raises_code
 from tests.factories.governance import BY, LONG_AGO, attend, board, item, member, person, record, settle
 from tests.governance.support.rejections import refused
 
@@ -40,7 +41,7 @@ def test_a_post_is_held_from_its_first_day_to_its_last(send, days, holds):
 
 
 def test_nobody_appoints_themselves(send):
-    with pytest.raises(Refused, match=r"Nobody appoints themselves\. Ask another clerk"):
+    with raises_code(Refused, "self_appointment"):
         appointments.appoint(person=send.clerk, body=send.body, post=Post.CHAIR, valid_from=LONG_AGO, by=send.clerk)
 
 
@@ -50,9 +51,9 @@ def test_the_clerk_of_another_body_gives_themselves_no_seat_on_one_that_has_no_c
     seat = {"body": body, "seat": Seat.SCHOOL, "valid_from": LONG_AGO, "by": send.clerk}
     another = appointments.seat_member(person=person("A head teacher"), **seat)
 
-    with pytest.raises(Refused, match="Nobody seats themselves"):
+    with raises_code(Refused, "self_membership"):
         appointments.seat_member(person=send.clerk, **seat)
-    with pytest.raises(Refused, match="Nobody seats themselves"):
+    with raises_code(Refused, "self_membership"):
         appointments.give_to_another(held=another, person=send.clerk, by=send.clerk)
 
 
@@ -62,7 +63,7 @@ def test_a_body_whose_only_clerk_left_is_given_another_by_the_clerk_of_any_body(
 
     today = {"on": timezone.localdate(), "by": wellbeing.clerk}
     assert asked() == []
-    refused("Only the clerk of the SEND Board", appointments.end, dated=send.chair.appointments.get(), **today)
+    refused("not_clerk", appointments.end, dated=send.chair.appointments.get(), **today)
 
     send.clerk.user.is_active = False
     send.clerk.user.save()
@@ -73,7 +74,7 @@ def test_a_body_whose_only_clerk_left_is_given_another_by_the_clerk_of_any_body(
         person=newcomer, body=send.body, post=Post.CLERK, valid_from=timezone.localdate(), by=wellbeing.clerk
     )
     assert asked() == []
-    refused("Only the clerk of the SEND Board", appointments.end, dated=send.chair.appointments.get(), **today)
+    refused("not_clerk", appointments.end, dated=send.chair.appointments.get(), **today)
 
 
 def test_an_end_before_the_beginning_is_refused(send):
@@ -91,7 +92,7 @@ def test_an_end_before_the_beginning_is_refused(send):
 def test_terms_follow_one_another(send):
     again = {"body": send.body, "legal_kind": LegalKind.PARTNERSHIP, "by": BY}
     today = timezone.localdate()
-    with pytest.raises(Refused, match="End those first"):
+    with raises_code(Refused, "terms_overlap"):
         appointments.agree_terms(**again, valid_from=today)
 
     appointments.end(dated=send.body.terms.get(), on=today - timedelta(days=1), by=BY)
@@ -117,7 +118,7 @@ def test_what_has_ended_stays_ended(send):
     yesterday = timezone.localdate() - timedelta(days=1)
     appointments.end(dated=post, on=yesterday, by=BY)
 
-    with pytest.raises(Refused, match="This ended on"):
+    with raises_code(Refused, "already_ended"):
         appointments.end(dated=post, on=timezone.localdate(), by=BY)
 
 
@@ -129,9 +130,9 @@ def test_what_was_decided_under_terms_or_by_who_came_in_a_seat_lets_neither_end_
     settle(send, record(send, agenda_item))
     the_day_before = today - timedelta(days=2)
 
-    with pytest.raises(Refused, match="If the next terms were agreed from an earlier day on, say so in their clause"):
+    with raises_code(Refused, "end_before_decision"):
         appointments.end(dated=send.body.terms.get(), on=the_day_before, by=BY)
-    with pytest.raises(Refused, match="Ada came in this seat"):
+    with raises_code(Refused, "end_before_attendance"):
         appointments.end(dated=seat, on=the_day_before, by=BY)
 
     for dated in (send.body.terms.get(), seat):
@@ -190,16 +191,16 @@ def test_a_quorum_is_compared_with_the_seats_of_today_though_its_terms_are_older
 @pytest.mark.parametrize(
     ("terms", "said"),
     [
-        ({"call_in_days": 5}, "Only decisions of an executive"),
-        ({"call_in_until": time(16)}, "needs the number of days"),
-        ({"legal_kind": LegalKind.INDIVIDUAL_MEMBER, "casting_vote": True}, "there is no casting vote"),
+        ({"call_in_days": 5}, "call_in_not_applicable"),
+        ({"call_in_until": time(16)}, "call_in_days_required"),
+        ({"legal_kind": LegalKind.INDIVIDUAL_MEMBER, "casting_vote": True}, "casting_vote_not_applicable"),
         ({"legal_kind": LegalKind.EXECUTIVE, "call_in_days": 5, "call_in_until": time(16)}, ""),
         ({"casting_vote": True, "substitutes": True}, ""),
     ],
 )
 def test_terms_give_a_body_nothing_that_its_kind_does_not_have(send, terms, said):
     if said:
-        with pytest.raises(Refused, match=said):
+        with raises_code(Refused, said):
             in_force_from_now(send.body, **terms)
     else:
         assert in_force_from_now(send.body, **terms)
@@ -208,7 +209,7 @@ def test_terms_give_a_body_nothing_that_its_kind_does_not_have(send, terms, said
 def test_nobody_holds_the_same_seat_twice_at_a_time(send):
     seat = {"person": person("A member"), "body": send.body, "by": BY}
     first = appointments.seat_member(**seat, seat=Seat.NHS, valid_from=LONG_AGO)
-    with pytest.raises(Refused, match="as NHS representative already in that time"):
+    with raises_code(Refused, "membership_overlap"):
         appointments.seat_member(**seat, seat=Seat.NHS, valid_from=timezone.localdate())
 
     appointments.seat_member(**seat, seat=Seat.PARENT_CARER, valid_from=timezone.localdate())
@@ -221,7 +222,7 @@ def test_nobody_holds_the_same_post_twice_at_a_time(send):
     told = {"person": person("Deputy"), "body": send.body, "post": Post.VICE_CHAIR, "by": BY}
     first = appointments.appoint(valid_from=LONG_AGO, **told)
 
-    with pytest.raises(Refused, match="Deputy is vice chair of the SEND Board already in that time"):
+    with raises_code(Refused, "appointment_overlap"):
         appointments.appoint(valid_from=timezone.localdate(), **told)
 
     appointments.end(dated=first, on=timezone.localdate(), by=BY)
@@ -258,7 +259,7 @@ def test_the_command_appoints_a_monitoring_officer_for_the_whole_council(db, cap
 
 def test_no_clerk_ends_a_post_of_the_whole_council_and_the_command_does(send, monitoring):
     held = monitoring.appointments.get()
-    with pytest.raises(Refused, match="Whoever runs the site gives and ends"):
+    with raises_code(Refused, "council_wide_post"):
         appointments.end(dated=held, on=timezone.localdate(), by=send.clerk)
 
     call_command("appoint", monitoring.user.email, post=Post.MONITORING_OFFICER, end=True)

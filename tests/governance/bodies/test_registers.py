@@ -15,6 +15,7 @@ from governance.exceptions import Refused
 from governance.exports import minutes
 from governance.meetings.actions import schedule
 from governance.models import Body, Decision, LedgerEntry, Meeting, Person, Post, RouteStage
+from tests.errors import raises_code
 from tests.factories import governance as making
 from tests.governance.support import officers
 
@@ -90,7 +91,7 @@ def test_the_clerk_of_another_body_changes_neither_a_body_nor_its_route(send, we
     stage.accepts = ["noted"]
 
     for row in (send.body, along, stage, RouteStage(route=along, number=2, body=wellbeing.body, accepts=["noted"])):
-        with pytest.raises(Refused, match="clerk of the SEND Board"):
+        with raises_code(Refused, "not_clerk"):
             registers.enter(row=row, by=wellbeing.clerk)
 
     assert Body.objects.get(pk=send.body.pk).official_record == Body.OfficialRecord.HERE
@@ -100,7 +101,7 @@ def test_the_clerk_of_another_body_changes_neither_a_body_nor_its_route(send, we
 def test_nobody_takes_the_place_of_who_holds_a_post(send):
     send.chair.user = account("another")
 
-    with pytest.raises(Refused, match="Another account acts as this person already"):
+    with raises_code(Refused, "account_already_linked"):
         registers.enter(row=send.chair, by=send.clerk)
 
 
@@ -109,7 +110,7 @@ def test_no_clerk_gives_an_account_the_posts_of_the_whole_council(send, monitori
     monitoring.refresh_from_db()
     monitoring.user = account("friend")
 
-    with pytest.raises(Refused, match="They hold a post for the whole council"):
+    with raises_code(Refused, "account_for_council_wide_post"):
         registers.enter(row=monitoring, by=send.clerk)
 
 

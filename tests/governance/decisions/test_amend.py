@@ -17,6 +17,7 @@ from governance.ledger import chain
 from governance.models import Decision, Passage, RouteStage
 from governance.public import selectors as public_selectors
 from governance.states import EditionState, Outcome, SubmissionState
+from signpost.errors import error_codes
 from tests import databases
 from tests.factories.governance import (
     BY,
@@ -88,10 +89,7 @@ class TestMinorAndMaterial:
         to_judge = f"Decide whether the change to {edition} is minor ({wellbeing.body})"
 
         assert to_judge in [each.sentence for each in todo.due(wellbeing.clerk)]
-        assert any(
-            "has not agreed yet that what changed is minor" in sentence
-            for sentence in why_not_recorded(agenda_item=agenda_item, by=wellbeing.clerk)
-        )
+        assert "minor_change_not_agreed" in error_codes(why_not_recorded(agenda_item=agenda_item, by=wellbeing.clerk))
 
         amend_actions.agree_minor(passage=agenda_item.submission.passage, by=wellbeing.clerk)
         agenda_item.refresh_from_db()
@@ -129,23 +127,23 @@ class TestMinorAndMaterial:
     def test_only_the_clerk_of_the_body_that_referred_it_judges(self, send, wellbeing, edition, submission, post):
         passage = resubmitted(send, edition).passage
 
-        refused("Only the clerk", amend_actions.agree_minor, passage=passage, by=getattr(wellbeing, post))
-        refused("Only the clerk", amend_actions.agree_minor, passage=passage, by=send.clerk)
+        refused("not_clerk", amend_actions.agree_minor, passage=passage, by=getattr(wellbeing, post))
+        refused("not_clerk", amend_actions.agree_minor, passage=passage, by=send.clerk)
 
     def test_only_the_lead_officer_says_that_it_is_minor(self, send, wellbeing, edition, submission):
         refused(
-            "Only the lead officer",
+            "not_lead_officer",
             amend_actions.resubmit_as_minor,
             edition=edition,
             reason="A slip.",
             by=wellbeing.clerk,
         )
-        refused("why that is minor", amend_actions.resubmit_as_minor, edition=edition, reason=" ", by=send.lead)
+        refused("reason_required", amend_actions.resubmit_as_minor, edition=edition, reason=" ", by=send.lead)
 
     def test_a_first_draft_is_no_minor_change(self, send):
         first = draft(send, slug="2030")
 
-        refused("was not referred back", amend_actions.resubmit_as_minor, edition=first, reason="A slip.", by=send.lead)
+        refused("not_referred_back", amend_actions.resubmit_as_minor, edition=first, reason="A slip.", by=send.lead)
 
     @pytest.mark.slow
     def test_a_second_minor_change_follows_the_first(self, send, wellbeing, edition, submission):
@@ -175,7 +173,7 @@ def test_a_pin_that_says_it_amends_another_stands_for_nothing_by_that(send, well
     agenda_item = item(wellbeing, asked)
     decision = record(wellbeing, agenda_item)
     refused(
-        "did not all accept the same text",
+        "different_versions_approved",
         settle_or_refuse,
         before=wellbeing,
         decision=decision,
@@ -276,13 +274,13 @@ class TestInTheMeeting:
         agenda_item = item(send, waiting(edition))
         write(edition, AMENDED, author=send.lead)
 
-        refused("It refers it back", amend_actions.amend_in_meeting, agenda_item=agenda_item, by=send.lead)
+        refused("amendment_not_allowed", amend_actions.amend_in_meeting, agenda_item=agenda_item, by=send.lead)
 
     def test_nothing_is_amended_before_the_meeting(self, send, edition, submission):
         agenda_item = item(send, submission, held=False)
 
         refused(
-            "before the meeting is marked as held",
+            "meeting_not_held",
             amend_actions.amend_in_meeting,
             agenda_item=agenda_item,
             by=send.lead,
@@ -294,7 +292,7 @@ class TestInTheMeeting:
 
         found = why_not_recorded(agenda_item=agenda_item, by=send.clerk, amended=stranger)
 
-        assert found == ["That text does not amend the one that was before the body. Pin it again."]
+        assert error_codes(found) == ["amendment_of_other_version"]
 
     def test_who_wrote_the_amended_words_does_not_record_them(self, send, edition, submission):
         agenda_item = item(send, submission)
@@ -366,7 +364,7 @@ class TestASlip:
 
         refusals = delegated.refusals_to_record_anew(replaces=decision, by=wellbeing.clerk)
 
-        assert refusals == ["It is about another decision: record it anew from there."]
+        assert error_codes(refusals) == ["concerns_other_decision"]
 
     @pytest.mark.slow
     def test_recorded_otherwise_than_it_was_decided_it_is_put_right_until_it_is_confirmed(
@@ -390,7 +388,7 @@ class TestASlip:
 
         assert approval_status.public_pin(edition) == submission.pin
         assert not Decision.objects.unconfirmed().exists()
-        refused("confirmed it", amend_actions.record_correction_anew, replaces=anew, by=wellbeing.clerk, **said)
+        refused("decision_confirmed", amend_actions.record_correction_anew, replaces=anew, by=wellbeing.clerk, **said)
 
     def test_a_draft_that_nobody_decided_on_is_never_shown(self, send, edition, submission, approved):
         write(edition, "Every chlid is heard.", author=send.lead)
@@ -402,14 +400,14 @@ class TestASlip:
         first = Decision.objects.get(body=send.body)
         write(edition, "Every child is heard!", author=send.lead)
 
-        refused("has had the text before it since", amend_actions.amend_under, decision=first, by=send.lead)
+        refused("later_stage_reached", amend_actions.amend_under, decision=first, by=send.lead)
 
     def test_who_wrote_it_does_not_decide_on_it(self, send, wellbeing, edition, submission, approved):
         write(edition, "Every child is heard!", author=send.lead)
         amended = amend_actions.amend_under(decision=approved, by=send.lead)
 
         refused(
-            "wrote some of this text",
+            "decision_maker_is_author",
             self.corrected,
             wellbeing=wellbeing,
             approved=approved,
@@ -443,6 +441,4 @@ def test_the_page_can_be_written_only_when_its_body_has_met(send, edition, submi
 def test_a_board_that_is_no_body_of_the_route_lets_nothing_be_changed(send, edition, submission):
     stranger = board("Another board")
 
-    refused(
-        "Only the lead officer", amend_actions.amend_in_meeting, agenda_item=item(send, submission), by=stranger.lead
-    )
+    refused("not_lead_officer", amend_actions.amend_in_meeting, agenda_item=item(send, submission), by=stranger.lead)

@@ -155,7 +155,9 @@ def test_at_the_last_stage_it_holds_up_the_adoption(send, wellbeing, edition, su
     decide(send, edition)
     owed = approved_with(wellbeing, edition, suspensive=True, discharging=Condition.Discharging.CHAIR)
     assert edition.state == EditionState.IN_GOVERNANCE
-    assert adopt.refusals(passage=submission.passage) == ["The Health and Wellbeing Board has not accepted it."]
+    (error,) = adopt.refusals(passage=submission.passage)
+    assert error.code == "stage_not_approved"
+    assert "Health and Wellbeing Board" in error
 
     meet(wellbeing, owed)
 
@@ -207,7 +209,7 @@ def test_the_named_officer_says_it(send, edition, submission):
     owed = approved_with(send, edition, discharging=Condition.Discharging.OFFICER, discharger=finance)
 
     refused(
-        "Finance officer says whether this condition is met",
+        "discharge_reserved_to_officer",
         conditions.discharge_condition,
         condition=owed,
         wording="Met.",
@@ -224,7 +226,7 @@ def test_the_body_says_it_at_a_meeting(send, edition, submission):
     recording = {"condition": owed, "wording": "Met.", "evidence": "A letter.", "by": send.clerk}
 
     refused(
-        "The SEND Board itself says",
+        "discharge_reserved_to_body",
         conditions.discharge_condition,
         decided_on=timezone.localdate(),
         decided_by=send.chair,
@@ -264,7 +266,7 @@ def test_it_needs_evidence_words_or_a_file(send, edition, submission):
     owed = approved_with(send, edition, discharging=Condition.Discharging.CHAIR)
 
     refused(
-        "Say by what it is met",
+        "evidence_required",
         conditions.discharge_condition,
         condition=owed,
         wording="Met.",
@@ -292,10 +294,10 @@ def test_it_is_met_once_and_not_before_it_is_confirmed(send, edition, submission
     owed.refresh_from_db()
     assert owed.state == ConditionState.OPEN
 
-    refused("waits to be confirmed", conditions.discharge_condition, **recording | {"condition": owed})
+    refused("discharge_pending", conditions.discharge_condition, **recording | {"condition": owed})
     settle(send, first)
     owed.refresh_from_db()
-    refused("is met already", conditions.discharge_condition, **recording | {"condition": owed})
+    refused("condition_closed", conditions.discharge_condition, **recording | {"condition": owed})
 
 
 @pytest.mark.slow
@@ -331,7 +333,7 @@ def test_once_another_body_has_the_text_it_no_longer_changes(send, wellbeing, ed
     owed = approved_with(send, edition, suspensive=False)
     write(edition, "Every child is heard, at a cost that is agreed.", author=send.lead)
 
-    refused("has had the text before it since", amend.amend_under, decision=owed.decision, by=send.lead)
+    refused("later_stage_reached", amend.amend_under, decision=owed.decision, by=send.lead)
 
 
 def test_the_register_says_what_is_due_and_what_is_late(send, edition, submission):
@@ -420,7 +422,7 @@ def test_what_the_edition_waited_for_is_not_found_unmet_once_it_went_on(send, ed
     owed = approved_with(send, edition, suspensive=True, discharging=Condition.Discharging.CHAIR)
     taking_back = {"kind": Decision.Kind.RESCISSION, "concerns": meet(send, owed), "reasons": "It was another letter."}
 
-    refused("The edition went on when condition 1 was met", record, before=send, agenda_item=item(send), **taking_back)
+    refused("condition_cannot_reopen", record, before=send, agenda_item=item(send), **taking_back)
 
 
 @pytest.mark.slow

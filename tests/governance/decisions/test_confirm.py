@@ -151,7 +151,7 @@ class TestByLink:
         shown = officers.text(client.post(*last_mail()))
 
         assert "Correction of the minutes." in shown
-        assert f"It is about what was decided on {first.decided_on:%-d %B %Y}: {first.title}, approved." in shown
+        assert f"This relates to the decision taken on {first.decided_on:%-d %B %Y}: {first.title}, approved." in shown
 
     @pytest.mark.parametrize("typed", ["", "ABCD-EFGH-JKLM-NPQR", "\x00"])
     def test_without_its_code_nothing_is_shown_or_confirmed(self, client, sent, typed):
@@ -181,7 +181,7 @@ class TestByLink:
 
         assert resting.status_code == 429
         until = timezone.localtime(now + throttling.REST)
-        assert f"Wait until {until:%H:%M}, then copy the code" in officers.text(resting)
+        assert f"Wait until {until:%H:%M}, then copy and paste the code" in officers.text(resting)
         assert not Confirmation.objects.filter(decision=decision).exists()
         assert elsewhere.status_code == 200
         with clock(now + throttling.REST):
@@ -252,7 +252,7 @@ class TestByLink:
 
     def test_the_chair_does_not_sign_in_instead(self, by_link):
         refused(
-            "confirmed in another way, as its terms say: the chair confirms by a link",
+            "wrong_confirmation_method",
             confirm.confirm_decision,
             decision=record(by_link, item(by_link)),
             by=by_link.chair,
@@ -270,15 +270,15 @@ class TestByLink:
         decision = record(by_link, item(by_link))
         sending = {"decision": decision, "by": by_link.clerk}
 
-        refused("Only the clerk", confirm.send_link, **sending | {"by": send.clerk, "person": by_link.chair})
-        refused("Only the chair of the Link Board", confirm.send_link, person=send.chair, **sending)
-        refused("no address that is known to be theirs", confirm.send_link, person=person("A guest"), **sending)
+        refused("not_clerk", confirm.send_link, **sending | {"by": send.clerk, "person": by_link.chair})
+        refused("not_chair", confirm.send_link, person=send.chair, **sending)
+        refused("no_email_address", confirm.send_link, person=person("A guest"), **sending)
 
     def test_where_the_chair_signs_in_no_link_is_sent(self, send):
         decision = record(send, item(send))
 
         refused(
-            "confirmed in another way, as its terms say: the chair signs in",
+            "wrong_confirmation_method",
             confirm.send_link,
             decision=decision,
             person=send.chair,
@@ -303,7 +303,7 @@ class TestBySheet:
 
     def test_not_who_recorded_it(self, by_sheet, decision, sheet):
         refused(
-            "You recorded this decision",
+            "confirmer_is_recorder",
             confirm.confirm_against_sheet,
             decision=decision,
             sheet=sheet,
@@ -324,7 +324,7 @@ class TestBySheet:
 
     def test_not_an_officer_of_another_body(self, send, decision, sheet):
         refused(
-            "Only an officer of the Sheet Board",
+            "not_an_officer",
             confirm.confirm_against_sheet,
             decision=decision,
             sheet=sheet,
@@ -333,7 +333,7 @@ class TestBySheet:
 
     def test_not_where_the_chair_signs_in(self, send, sheet):
         refused(
-            "confirmed in another way",
+            "wrong_confirmation_method",
             confirm.confirm_against_sheet,
             decision=record(send, item(send)),
             sheet=sheet,
@@ -342,7 +342,7 @@ class TestBySheet:
 
     def test_the_chair_does_not_sign_in_instead(self, by_sheet, decision):
         refused(
-            "confirmed in another way, as its terms say: a second officer confirms against the signed sheet",
+            "wrong_confirmation_method",
             confirm.confirm_decision,
             decision=decision,
             by=by_sheet.chair,
@@ -410,9 +410,9 @@ class TestWhoWasThere:
         attend(agenda_item, three.clerk, third)
 
         (sentence,) = confirm.refusals_to_confirm(decision=decision, by=three.chair)
-        assert f"{second.person.name} counted then and not now." in sentence
-        assert f"{third.person.name} counts now and did not then." in sentence
-        assert sentence.endswith("The clerk must record it again.")
+        assert f"No longer counted as present: {second.person.name}." in sentence
+        assert f"Now counted as present: {third.person.name}." in sentence
+        assert sentence.code == "attendance_changed"
 
     def test_recorded_again_it_can_be_confirmed(self, three):
         first, second, _ = three.members
@@ -449,10 +449,10 @@ class TestWhoeverConfirmsReadsAllThatItMakesFinal:
         today = timezone.localdate()
         parts = [
             "Approved with conditions",
-            "That the finance officer agrees to the costs. To be met by: Director of Education, by "
+            "That the finance officer agrees to the costs. Owner: Director of Education, by "
             f"{today + timedelta(days=30):%-d %B %Y}. The body says whether it is met. The text waits until it is met.",
-            f"Has effect from {today + timedelta(days=3):%-d %B %Y}",
-            "Lets others decide between meetings Chair’s action between meetings, until it is ended",
+            f"Effective date {today + timedelta(days=3):%-d %B %Y}",
+            "Delegated authority Chair’s action between meetings, until revoked",
             "It cannot be changed afterwards",
         ]
         assert [part for part in parts if part not in shown] == []

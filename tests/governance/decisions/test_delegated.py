@@ -153,12 +153,10 @@ def test_it_rests_on_a_clause_or_on_a_resolution_that_holds(send):
     delegation = record(send, item(send), delegates=Basis.CHAIRS_ACTION)
     resting = {"clause": "", "authorised_by": delegation}
 
-    refused("Say what gives the power", decide_between_meetings, **deciding_for(send, clause=" "))
-    refused("is not confirmed, or no longer holds", decide_between_meetings, **deciding_for(send, **resting))
+    refused("authority_required", decide_between_meetings, **deciding_for(send, clause=" "))
+    refused("delegation_not_in_effect", decide_between_meetings, **deciding_for(send, **resting))
     settle(send, delegation)
-    refused(
-        "Say one thing that gives the power", decide_between_meetings, **deciding_for(send, authorised_by=delegation)
-    )
+    refused("two_authorities", decide_between_meetings, **deciding_for(send, authorised_by=delegation))
     assert decided(send, **resting).authorised_by == delegation
 
 
@@ -170,7 +168,7 @@ class TestTheResolutionThatGivesThePower:
         delegation = settle(wellbeing, record(wellbeing, item(wellbeing), delegates=Basis.CHAIRS_ACTION))
 
         refused(
-            "That is a resolution of the Health and Wellbeing Board",
+            "delegation_by_other_body",
             decide_between_meetings,
             **self.resting_on(send, delegation),
         )
@@ -179,7 +177,7 @@ class TestTheResolutionThatGivesThePower:
     def test_it_was_carried(self, send, outcome):
         delegation = settle(send, record(send, item(send), outcome))
 
-        refused("so it gives no power", decide_between_meetings, **self.resting_on(send, delegation))
+        refused("delegation_not_approved", decide_between_meetings, **self.resting_on(send, delegation))
 
     @pytest.mark.slow
     def test_what_is_not_carried_gives_none_and_none_ends_before_it_began(self, client, send):
@@ -199,13 +197,13 @@ class TestTheResolutionThatGivesThePower:
     def test_it_delegates_something(self, send):
         delegation = settle(send, record(send, item(send)))
 
-        refused("That resolution delegates nothing", decide_between_meetings, **self.resting_on(send, delegation))
+        refused("no_delegation", decide_between_meetings, **self.resting_on(send, delegation))
 
     def test_it_delegates_on_this_basis(self, send):
         delegation = settle(send, record(send, item(send), delegates=Basis.DELEGATED))
 
         refused(
-            "That resolution gives power for “under delegated authority”",
+            "delegation_for_other_basis",
             decide_between_meetings,
             **self.resting_on(send, delegation),
         )
@@ -215,7 +213,7 @@ class TestTheResolutionThatGivesThePower:
         the_day_before = delegation.decided_on - timedelta(days=1)
 
         refused(
-            "and this was decided before",
+            "delegation_not_started",
             decide_between_meetings,
             **self.resting_on(send, delegation, decided_on=the_day_before),
         )
@@ -226,7 +224,7 @@ class TestTheResolutionThatGivesThePower:
             send, record(send, item(send, days_ago=9), delegates=Basis.CHAIRS_ACTION, delegates_until=until)
         )
 
-        refused("That resolution gave the power until", decide_between_meetings, **self.resting_on(send, delegation))
+        refused("delegation_expired", decide_between_meetings, **self.resting_on(send, delegation))
         assert decided(send, clause="", authorised_by=delegation, decided_on=until)
 
     def test_nor_once_it_was_taken_back(self, send):
@@ -234,7 +232,7 @@ class TestTheResolutionThatGivesThePower:
         rescission = {"kind": Decision.Kind.RESCISSION, "concerns": delegation, "reasons": "Not wanted."}
         settle(send, record(send, item(send), **rescission))
 
-        refused("or no longer holds", decide_between_meetings, **self.resting_on(send, delegation))
+        refused("delegation_not_in_effect", decide_between_meetings, **self.resting_on(send, delegation))
 
     def test_what_was_decided_before_it_was_taken_back_is_still_recorded(self, send):
         delegation = settle(send, record(send, item(send, days_ago=9), delegates=Basis.CHAIRS_ACTION))
@@ -252,13 +250,13 @@ def test_who_decided_confirms_it_and_its_recorder_does_not(send):
     officer = an_officer(send, "Director of Education")
     decision = decided(send, basis=Basis.DELEGATED, decided_by=officer)
 
-    refused("Only Director of Education, who decided it", confirm.confirm_decision, decision=decision, by=send.lead)
+    refused("not_decision_maker_or_chair", confirm.confirm_decision, decision=decision, by=send.lead)
     assert confirm.confirm_decision(decision=decision, by=officer)
 
 
 def test_its_recorder_did_not_decide_it(send):
     refused(
-        "You decided this yourself, so another officer must record it",
+        "recorder_is_decision_maker",
         decide_between_meetings,
         **deciding_for(send, basis=Basis.DELEGATED, decided_by=send.clerk),
     )
@@ -267,7 +265,7 @@ def test_its_recorder_did_not_decide_it(send):
 def test_only_an_officer_of_the_body_decides_under_delegated_powers(send, wellbeing):
     for nobody in (person("A stranger"), wellbeing.lead, send.chair):
         refused(
-            "Only an officer of the SEND Board decides under delegated powers",
+            "decision_maker_not_officer",
             decide_between_meetings,
             **deciding_for(send, basis=Basis.DELEGATED, decided_by=nobody),
         )
@@ -280,7 +278,7 @@ def test_an_officer_whose_post_began_later_had_no_power_then(send):
     delegated = {"basis": Basis.DELEGATED, "decided_by": officer}
 
     refused(
-        "held no such post",
+        "decision_maker_not_officer",
         decide_between_meetings,
         **deciding_for(send, **delegated, decided_on=today - timedelta(days=1)),
     )
@@ -289,14 +287,18 @@ def test_an_officer_whose_post_began_later_had_no_power_then(send):
 
 def test_nobody_decides_for_a_body_that_has_no_terms_yet(send):
     refused(
-        "has had terms of reference since",
+        "before_terms_of_reference",
         decide_between_meetings,
         **deciding_for(send, decided_on=LONG_AGO - timedelta(days=1)),
     )
 
 
 def test_in_a_written_procedure_nobody_decides_alone(send):
-    refused("all members decide", decide_between_meetings, **deciding_for(send, basis=Basis.WRITTEN_PROCEDURE))
+    refused(
+        "decision_maker_in_written_procedure",
+        decide_between_meetings,
+        **deciding_for(send, basis=Basis.WRITTEN_PROCEDURE),
+    )
 
 
 def in_writing(before, **answers):
@@ -348,12 +350,12 @@ def test_a_written_procedure_that_failed_is_recorded_as_deferred_with_its_answer
 @pytest.mark.parametrize(
     ("kind", "basis", "because"),
     [
-        (LegalKind.COUNCIL_COMMITTEE, Basis.CHAIRS_ACTION, "Its chair cannot decide for it alone"),
-        (LegalKind.COUNCIL_COMMITTEE, Basis.WRITTEN_PROCEDURE, "It decides in a meeting, not in writing"),
-        (LegalKind.SCRUTINY, Basis.CHAIRS_ACTION, "Its chair cannot decide for it alone"),
-        (LegalKind.EXECUTIVE, Basis.WRITTEN_PROCEDURE, "It decides in a meeting, not in writing"),
-        (LegalKind.PARTNERSHIP, Basis.INDIVIDUAL_EXECUTIVE, "Only a member of the executive decides alone"),
-        (LegalKind.WORKSHOP, Basis.DELEGATED, "It has no power that it could leave to an officer"),
+        (LegalKind.COUNCIL_COMMITTEE, Basis.CHAIRS_ACTION, "unlawful_chairs_action"),
+        (LegalKind.COUNCIL_COMMITTEE, Basis.WRITTEN_PROCEDURE, "unlawful_written_procedure"),
+        (LegalKind.SCRUTINY, Basis.CHAIRS_ACTION, "unlawful_chairs_action"),
+        (LegalKind.EXECUTIVE, Basis.WRITTEN_PROCEDURE, "unlawful_written_procedure"),
+        (LegalKind.PARTNERSHIP, Basis.INDIVIDUAL_EXECUTIVE, "unlawful_individual_executive"),
+        (LegalKind.WORKSHOP, Basis.DELEGATED, "unlawful_delegated"),
     ],
 )
 def test_what_is_open_follows_from_the_legal_kind_of_the_body(db, kind, basis, because):
@@ -524,10 +526,10 @@ class TestInPrivate:
 def test_each_basis_has_who_decides(send):
     stranger = person("A stranger")
 
-    refused("Only the chair of the SEND Board", decide_between_meetings, **deciding_for(send, decided_by=stranger))
-    refused("Say who decided", decide_between_meetings, **deciding_for(send, decided_by=None))
-    refused("is no basis", decide_between_meetings, **deciding_for(send, basis=Basis.MEETING))
-    refused("is no basis", decide_between_meetings, **deciding_for(send, basis=Basis.IMPORTED))
+    refused("decision_maker_not_chair", decide_between_meetings, **deciding_for(send, decided_by=stranger))
+    refused("decision_maker_required", decide_between_meetings, **deciding_for(send, decided_by=None))
+    refused("invalid_basis", decide_between_meetings, **deciding_for(send, basis=Basis.MEETING))
+    refused("invalid_basis", decide_between_meetings, **deciding_for(send, basis=Basis.IMPORTED))
     assert decided(send, basis=Basis.WRITTEN_PROCEDURE, decided_by=None)
 
 
@@ -536,16 +538,16 @@ def test_only_a_member_of_the_executive_decides_alone(send):
     seat = member(portfolio.body, Seat.COUNCILLOR, "Councillor Ada")
     alone = {"basis": Basis.INDIVIDUAL_EXECUTIVE, "decided_by": seat.person, "alternatives": "None."}
 
-    refused("Only a member of the executive decides alone", decide_between_meetings, **deciding_for(send, **alone))
+    refused("decision_maker_not_executive", decide_between_meetings, **deciding_for(send, **alone))
     assert decided(portfolio, **alone).basis == Basis.INDIVIDUAL_EXECUTIVE
 
 
 def test_only_the_clerk_records_it_and_not_of_the_future(send, wellbeing):
     tomorrow = timezone.localdate() + timedelta(days=1)
 
-    refused("Only the clerk", decide_between_meetings, **deciding_for(send, by=wellbeing.clerk))
+    refused("not_clerk", decide_between_meetings, **deciding_for(send, by=wellbeing.clerk))
     refused("has not come yet", decide_between_meetings, **deciding_for(send, decided_on=tomorrow))
-    refused("give it a title", decide_between_meetings, **deciding_for(send, title=" "))
+    refused("title_required", decide_between_meetings, **deciding_for(send, title=" "))
 
 
 class TestOnAnEdition:
@@ -553,7 +555,7 @@ class TestOnAnEdition:
         yesterday = timezone.localdate() - timedelta(days=1)
 
         refused(
-            "The text was pinned on",
+            "decided_before_submission",
             decide_between_meetings,
             **deciding_for(send, submission=submission, decided_on=yesterday),
         )
@@ -570,7 +572,7 @@ class TestOnAnEdition:
         submission.refresh_from_db()
 
         refused(
-            "Take it off the agenda first",
+            "submission_on_agenda",
             decide_between_meetings,
             **deciding_for(send, submission=submission),
         )
@@ -595,14 +597,14 @@ class TestOnAnEdition:
 
     def test_of_another_body_it_is_not(self, wellbeing, submission):
         refused(
-            "It waits for the SEND Board",
+            "submitted_to_other_body",
             decide_between_meetings,
             **deciding_for(wellbeing, submission=submission),
         )
 
     def test_who_wrote_it_does_not_decide_on_it(self, send, submission):
         refused(
-            "wrote some of this text",
+            "decision_maker_is_author",
             decide_between_meetings,
             **deciding_for(send, submission=submission, basis=Basis.DELEGATED, decided_by=send.lead),
         )

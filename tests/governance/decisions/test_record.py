@@ -91,7 +91,7 @@ def test_recorded_at_is_the_clock(send, item):
 def test_nothing_is_recorded_before_the_meeting_was_held(send, submission):
     item = on_the_agenda(send, submission, held=False)
 
-    refused("before the meeting is marked as held", record_decision, **recording(send, item))
+    refused("meeting_not_held", record_decision, **recording(send, item))
 
     schedule.hold_meeting(meeting=item.meeting, by=send.clerk)
     assert why_not_recorded(agenda_item=AgendaItem.objects.get(pk=item.pk), by=send.clerk) == []
@@ -102,23 +102,23 @@ def test_a_cancelled_meeting_decided_nothing(send, submission):
     schedule.cancel_meeting(meeting=item.meeting, reason="Snow.", by=send.clerk)
     item = AgendaItem.objects.get(pk=item.pk)
 
-    refused("The meeting was cancelled, so it decided nothing", record_decision, **recording(send, item))
+    refused("meeting_called_off", record_decision, **recording(send, item))
 
 
 @pytest.mark.parametrize("post", ["lead", "chair"])
 def test_only_the_clerk_records(send, item, post):
-    refused("Only the clerk of the SEND Board", record_decision, **recording(send, item, by=getattr(send, post)))
+    refused("not_clerk", record_decision, **recording(send, item, by=getattr(send, post)))
 
 
 def test_the_clerk_of_another_board_does_not_record(send, wellbeing, item):
-    refused("Only the clerk of the SEND Board", record_decision, **recording(send, item, by=wellbeing.clerk))
+    refused("not_clerk", record_decision, **recording(send, item, by=wellbeing.clerk))
 
 
 def test_a_clerk_whose_appointment_has_ended_does_not_record(send, item):
     yesterday = timezone.localdate() - timedelta(days=1)
     appointments.end(dated=send.clerk.appointments.get(), on=yesterday, by=BY)
 
-    refused("Only the clerk of the SEND Board", record_decision, **recording(send, item))
+    refused("not_clerk", record_decision, **recording(send, item))
 
 
 def test_who_wrote_some_of_the_text_does_not_record(send, route):
@@ -146,7 +146,7 @@ def test_a_second_recorder_is_told_what_was_recorded(send, item):
     with clock(timezone.localtime().replace(hour=14, minute=2)):
         record_decision(**recording(send, item))
         refused(
-            "already recorded by the clerk at 14:02: approved",
+            "already_recorded",
             record_decision,
             **recording(send, item, outcome=Outcome.REJECTED),
         )
@@ -168,7 +168,7 @@ def test_the_wording_is_needed(send, item):
 def test_another_edition_is_not_what_the_item_is_about(send, route, item):
     other = submit(draft(send, slug="other"), route, send)
 
-    refused("not what this item is about", record_decision, **recording(send, item, submission=other))
+    refused("edition_not_for_item", record_decision, **recording(send, item, submission=other))
 
 
 def test_who_is_asked_to_endorse_cannot_approve(send):
@@ -185,7 +185,7 @@ def test_a_board_short_of_its_quorum_cannot_decide(send, outcome):
     item = on_the_agenda(short, submit(draft(send, slug="2030"), along(short), send))
     attend(item, short.clerk, short.members[0])
 
-    refused("The quorum was not met", record_decision, **recording(short, item, outcome=outcome))
+    refused("inquorate", record_decision, **recording(short, item, outcome=outcome))
     item.submission.refresh_from_db()
     assert item.submission.state == SubmissionState.SCHEDULED
 
@@ -221,13 +221,13 @@ def test_what_was_recommended_is_not_what_too_few_noted(client, db):
 
     assert form["wording"].value() == ""
     refused(
-        "the body cannot have resolved what was recommended",
+        "inquorate_recommendation",
         record_decision,
         **recording(short, listed, outcome=Outcome.NOTED, wording="That it be granted. "),
     )
     decision = record(short, listed, Outcome.NOTED, wording="The report was noted.")
     page = client.get(decision.get_absolute_url()).content.decode()
-    assert "Noted for information: nothing was decided." in page
+    assert "Noted for information. No decision was taken." in page
     assert "What was noted" in page
     assert "Agreed by the partnership" not in page
 
@@ -266,7 +266,7 @@ def test_until_it_is_confirmed_the_recorder_replaces_an_entry_and_both_stay(send
 
     assert list(Decision.objects.standing()) == [second]
     assert Decision.objects.count() == 2
-    refused("The clerk has recorded it anew", confirm.confirm_decision, decision=first, by=send.chair)
+    refused("decision_re_recorded", confirm.confirm_decision, decision=first, by=send.chair)
     confirm.confirm_decision(decision=second, by=send.chair)
 
 
@@ -288,10 +288,10 @@ def test_only_its_recorder_replaces_an_entry_and_only_the_last(send, item):
     deputy = board("Another board").clerk
     appointments.appoint(person=deputy, body=send.body, post=Post.CLERK, valid_from=LONG_AGO, by=BY)
 
-    refused("Only the person who recorded it", record_decision, **recording(send, item, by=deputy, replaces=first))
+    refused("not_the_recorder", record_decision, **recording(send, item, by=deputy, replaces=first))
 
     record(send, item, Outcome.DEFERRED, replaces=first)
-    refused("It was recorded anew at", record_decision, **recording(send, item, replaces=first))
+    refused("decision_re_recorded", record_decision, **recording(send, item, replaces=first))
 
 
 def test_what_is_confirmed_stands(send, item):
@@ -299,7 +299,7 @@ def test_what_is_confirmed_stands(send, item):
     confirm.confirm_decision(decision=decision, by=send.chair)
 
     refused(
-        "What is confirmed stands",
+        "decision_confirmed",
         record_decision,
         **recording(send, item, replaces=decision, outcome=Outcome.REJECTED),
     )
@@ -323,7 +323,7 @@ def test_the_vice_chair_confirms_in_the_chairs_place(send, item, wellbeing):
 @pytest.mark.parametrize("post", ["lead", "clerk"])
 def test_nobody_else_confirms(send, item, post):
     refused(
-        "Only the chair of the SEND Board",
+        "not_chair",
         confirm.confirm_decision,
         decision=record(send, item),
         by=getattr(send, post),
@@ -332,15 +332,13 @@ def test_nobody_else_confirms(send, item, post):
 
 
 def test_the_chair_of_another_board_does_not_confirm(send, wellbeing, item):
-    refused(
-        "Only the chair of the SEND Board", confirm.confirm_decision, decision=record(send, item), by=wellbeing.chair
-    )
+    refused("not_chair", confirm.confirm_decision, decision=record(send, item), by=wellbeing.chair)
 
 
 def test_the_recorder_does_not_confirm_even_as_chair(send, item):
     appointments.appoint(person=send.clerk, body=send.body, post=Post.CHAIR, valid_from=LONG_AGO, by=BY)
 
-    refused("You recorded this decision", confirm.confirm_decision, decision=record(send, item), by=send.clerk)
+    refused("confirmer_is_recorder", confirm.confirm_decision, decision=record(send, item), by=send.clerk)
 
 
 def test_an_author_does_not_confirm_even_as_chair(send, route):
@@ -361,7 +359,7 @@ def test_it_is_confirmed_once(send, item):
     decision = record(send, item)
     confirm.confirm_decision(decision=decision, by=send.chair)
 
-    refused("The chair confirmed it already", confirm.confirm_decision, decision=decision, by=send.chair)
+    refused("already_confirmed", confirm.confirm_decision, decision=decision, by=send.chair)
 
 
 def test_who_sat_there_stands_once_the_chair_has_confirmed(send, item):
@@ -370,7 +368,7 @@ def test_who_sat_there_stands_once_the_chair_has_confirmed(send, item):
     confirm.confirm_decision(decision=record(send, item), by=send.chair)
 
     refused(
-        "Who was there for it stands",
+        "attendance_affects_confirmed_decision",
         attendance.record_attendance,
         meeting=item.meeting,
         membership=seat,
@@ -385,7 +383,7 @@ def test_what_the_chair_confirms_is_what_was_counted(send, item):
     decision = record(send, item)
     attendance.record_attendance(meeting=item.meeting, membership=seat, state="absent", by=send.clerk)
 
-    refused("A member counted then and not now", confirm.confirm_decision, decision=decision, by=send.chair)
+    refused("attendance_changed", confirm.confirm_decision, decision=decision, by=send.chair)
 
     again = record(send, item, replaces=decision)
     assert confirm.confirm_decision(decision=again, by=send.chair).decision.quorum["present"] == 0
@@ -412,7 +410,7 @@ def test_the_clerk_is_told_before_recording_that_the_text_was_pinned_after_the_i
     other = on_the_agenda(send)
 
     (sentence,) = record_actions.cautions(agenda_item=late)
-    assert "after the body took this item. The public page will say so." in sentence
+    assert sentence.code == "snapshot_after_item"
     assert record_actions.cautions(agenda_item=other) == []
 
 
@@ -462,7 +460,7 @@ def test_nobody_is_added_to_those_who_counted_for_a_confirmed_item(send, item):
     confirm.confirm_decision(decision=record(send, item), by=send.chair)
 
     refused(
-        "Who was there for it stands",
+        "attendance_affects_confirmed_decision",
         attendance.record_attendance,
         meeting=item.meeting,
         membership=head,

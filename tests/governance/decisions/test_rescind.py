@@ -20,6 +20,7 @@ from governance.meetings.actions import schedule
 from governance.models import AgendaItem, Condition, Decision, RouteStage, Seat, Submission
 from governance.rules import resolutions
 from governance.states import ConditionState, EditionState, Outcome, SubmissionState
+from signpost.errors import error_codes
 from tests import databases
 from tests.factories.governance import (
     attend,
@@ -98,7 +99,7 @@ def test_what_waited_to_be_confirmed_while_the_decision_was_rescinded_changes_no
     later(send, first, RESCISSION)
 
     for waits in (met, again, corrected):
-        refused("no longer holds", confirm.confirm_decision, decision=waits, by=send.chair)
+        refused("earlier_decision_not_in_effect", confirm.confirm_decision, decision=waits, by=send.chair)
 
     assert first.conditions.get().state == ConditionState.LAPSED
     in_a_year = timezone.localdate() + timedelta(days=365)
@@ -191,7 +192,7 @@ class TestRescission:
         assert list(Decision.objects.standing().filter(pk__in=[first.pk, second.pk]).order_by("pk")) == [first, second]
         found = follow_up.of(first)
         assert (found.rescinded_by, found.is_struck_through) == (second, True)
-        assert any("SEND Board rescinded it on" in sentence for sentence in follow_up.sentences(found))
+        assert any("SEND Board rescinded this decision on" in sentence for sentence in follow_up.sentences(found))
 
     def test_while_another_body_has_the_edition_it_goes_back_to_its_authors(self, send, wellbeing, edition, submission):
         first = decide(send, edition)
@@ -281,7 +282,7 @@ class TestRescission:
         """Else a clerk who chose the decision and not the kind would believe that it is rescinded."""
         first = settle(send, record(send, item(send)))
 
-        refused("Say under “It is” whether", record_decision, **recording(send, concerns=first))
+        refused("decision_kind_required", record_decision, **recording(send, concerns=first))
 
     def test_only_the_same_body_and_only_what_is_confirmed(self, send, wellbeing):
         unconfirmed = record(send, item(send))
@@ -292,7 +293,7 @@ class TestRescission:
             refused("is not confirmed yet", record_decision, **of_send | kind, concerns=unconfirmed)
             refused("Only the SEND Board", record_decision, **of_wellbeing | kind, concerns=confirmed)
             refused("Say which decision", record_decision, **of_send | kind)
-            refused("Say why the body", record_decision, **of_send | kind | {"reasons": " "}, concerns=confirmed)
+            refused("reason_required", record_decision, **of_send | kind | {"reasons": " "}, concerns=confirmed)
 
     @pytest.mark.slow
     def test_what_no_longer_holds_is_not_taken_back_again(self, send):
@@ -307,7 +308,7 @@ class TestRescission:
         first = decide(send, edition)
         rescinded = record(send, item(send), **about(first, RESCISSION))
         corrected = later(send, first, CORRECTION, wording="That it be approved, with thanks.")
-        refused("record it again, about the correction", confirm.confirm_decision, decision=rescinded, by=send.chair)
+        refused("rescinded_decision_corrected", confirm.confirm_decision, decision=rescinded, by=send.chair)
         assert "Record it again, about the corrected decision" in todo.due(send.clerk)[0].sentence
 
         again = record(send, rescinded.agenda_item, replaces=rescinded, **about(corrected, RESCISSION))
@@ -443,7 +444,7 @@ class TestCorrection:
         )
         later(send, wrong, CORRECTION, conditional, conditions=[owed], wording="Resolved: that it be approved.")
 
-        assert [sentence[:30] for sentence in found] == ["Condition 2: the edition went "]
+        assert [(error.code, error[:12]) for error in found] == [("condition_cannot_suspend", "Condition 2:")]
         edition.refresh_from_db()
         assert (edition.state, approval_status.public_pin(edition)) == (EditionState.IN_FORCE, submission.pin)
         assert decision_selectors.conditions() == []
@@ -517,7 +518,7 @@ class TestCorrection:
 
         found = why_not_recorded(agenda_item=agenda_item, by=wellbeing.clerk, kind=CORRECTION, concerns=first)
 
-        assert "This item is about an edition. Put this on an item of its own." in found
+        assert "separate_item_required" in error_codes(found)
 
 
 def nothing(send, wellbeing, edition):

@@ -107,15 +107,15 @@ def test_its_text_waits_for_the_body_as_before_once_that_is_confirmed(send, well
 def test_its_recorder_says_so_and_who_is_said_to_have_decided_confirms_it(send, submission):
     decision = decided(send, submission=submission)
 
-    refused("Only the clerk", delegated.strike_out, replaces=decision, reason=WHY, by=send.lead)
-    refused("Say why it is not so", delegated.strike_out, replaces=decision, reason=" ", by=send.clerk)
+    refused("not_clerk", delegated.strike_out, replaces=decision, reason=WHY, by=send.lead)
+    refused("reason_required", delegated.strike_out, replaces=decision, reason=" ", by=send.clerk)
     mistake = struck_out(send, decision)
 
-    refused("You recorded this decision", confirm.confirm_decision, decision=mistake, by=send.clerk)
-    refused("The clerk has recorded it anew", confirm.confirm_decision, decision=decision, by=send.chair)
-    refused("It says already", delegated.strike_out, replaces=mistake, reason=WHY, by=send.clerk)
+    refused("confirmer_is_recorder", confirm.confirm_decision, decision=mistake, by=send.clerk)
+    refused("decision_re_recorded", confirm.confirm_decision, decision=decision, by=send.chair)
+    refused("already_void", delegated.strike_out, replaces=mistake, reason=WHY, by=send.clerk)
     settle(send, mistake)
-    refused("The chair has confirmed it", delegated.strike_out, replaces=mistake, reason=WHY, by=send.clerk)
+    refused("decision_confirmed", delegated.strike_out, replaces=mistake, reason=WHY, by=send.clerk)
 
 
 def test_who_wrote_the_text_does_not_confirm_it(send, wellbeing, route):
@@ -129,8 +129,8 @@ def test_who_wrote_the_text_does_not_confirm_it(send, wellbeing, route):
 
 
 def test_what_a_meeting_decided_or_its_chair_confirmed_is_not_struck_out(send):
-    refused("decided at a meeting", delegated.strike_out, replaces=record(send, item(send)), reason=WHY, by=send.clerk)
-    refused("has confirmed it", delegated.strike_out, replaces=settle(send, decided(send)), reason=WHY, by=send.clerk)
+    refused("decided_at_meeting", delegated.strike_out, replaces=record(send, item(send)), reason=WHY, by=send.clerk)
+    refused("decision_confirmed", delegated.strike_out, replaces=settle(send, decided(send)), reason=WHY, by=send.clerk)
 
 
 def test_everyone_reads_that_nobody_decided_it(client, send, submission):

@@ -12,6 +12,7 @@ from governance.documents.actions import implications
 from governance.exceptions import Refused
 from governance.meetings.actions import agenda, papers, schedule
 from governance.models import Document, Implication, ImplicationType, LedgerEntry
+from tests.errors import raises_code
 from tests.factories import governance as making
 from tests.governance.support import approval_rounds, officers
 
@@ -80,15 +81,15 @@ def test_why_nothing_needs_to_be_said_is_said(cast, edition, equality):
 @pytest.mark.parametrize(
     ("said", "because"),
     [
-        ({"text": " "}, "Say what it means, or why nothing needs to be said"),
-        ({"none_needed_because": "It changes nothing."}, "one of the two"),
-        ({"signed_off_by_post": ""}, "Say which post signed it off"),
-        ({"signed_off_on": None}, "Say which post signed it off"),
-        ({"signed_off_on": date(2100, 1, 1)}, "on a day to come"),
+        ({"text": " "}, "implication_text_or_reason"),
+        ({"none_needed_because": "It changes nothing."}, "implication_text_or_reason"),
+        ({"signed_off_by_post": ""}, "sign_off_required"),
+        ({"signed_off_on": None}, "sign_off_required"),
+        ({"signed_off_on": date(2100, 1, 1)}, "sign_off_in_future"),
     ],
 )
 def test_it_is_signed_off_by_a_post_on_a_day(cast, edition, equality, said, because):
-    with pytest.raises(Refused, match=because):
+    with raises_code(Refused, because):
         set_out(cast, edition, equality, **said)
     assert not Implication.objects.exists()
 
@@ -101,9 +102,9 @@ def test_it_is_asked_for_by_body_and_kind_of_document(cast, edition):
 
 
 def test_only_the_clerk_of_a_body_says_what_its_papers_set_out(cast, edition):
-    with pytest.raises(Refused, match="Only the clerk"):
+    with raises_code(Refused, "not_clerk"):
         implications.ask_for(body=cast.board, name="Finance", by=cast.lead)
-    with pytest.raises(Refused, match="asks for “equality” already"):
+    with raises_code(Refused, "implication_type_exists"):
         implications.ask_for(body=cast.board, name="equality", by=cast.clerk)
 
 

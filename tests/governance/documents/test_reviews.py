@@ -76,18 +76,18 @@ def test_the_review_begins_by_itself_in_good_time_and_once(in_force):
 
 
 def test_the_lead_officer_begins_it_earlier(in_force, send):
-    refused("Only the lead officer", reviews.begin_review, edition=in_force, by=send.clerk)
+    refused("not_lead_officer", reviews.begin_review, edition=in_force, by=send.clerk)
 
     begun = reviews.begin_review(edition=in_force, by=send.lead)
 
-    refused("It is under review since", reviews.begin_review, edition=begun, by=send.lead)
+    refused("already_under_review", reviews.begin_review, edition=begun, by=send.lead)
 
 
 def test_a_review_that_changes_nothing_ends_and_the_next_one_comes(in_force, send):
     ending = {"reason": "It serves as it is.", "review_by": timezone.localdate() + timedelta(days=365), "by": send.lead}
-    refused("No review of it is under way", reviews.end_review, edition=in_force, **ending)
+    refused("not_under_review", reviews.end_review, edition=in_force, **ending)
     begun = reviews.begin_review(edition=in_force, by=send.lead)
-    refused("Say what was found", reviews.end_review, edition=begun, **ending | {"reason": " "})
+    refused("reason_required", reviews.end_review, edition=begun, **ending | {"reason": " "})
     with clock(timezone.now() + timedelta(days=400)):
         assert any(each.action == "Close review" for each in todo.due(send.lead))
 
@@ -101,7 +101,7 @@ def test_a_review_that_changes_nothing_ends_and_the_next_one_comes(in_force, sen
 def test_its_day_is_one_to_come(in_force, send):
     yesterday = timezone.localdate() - timedelta(days=1)
 
-    refused("Give one to come", reviews.set_review, edition=in_force, review_by=yesterday, by=send.lead)
+    refused("date_in_past", reviews.set_review, edition=in_force, review_by=yesterday, by=send.lead)
 
 
 @pytest.mark.parametrize(

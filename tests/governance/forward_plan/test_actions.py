@@ -226,7 +226,7 @@ def test_bad_entries_are_refused(executive, send):
     )
     refused("Swap them", forward_plan_actions.plan_decision, decide_to=today - timedelta(days=1), **usual)
     refused("in private", forward_plan_actions.plan_decision, in_private=True, **usual)
-    refused("Only the clerk", forward_plan_actions.plan_decision, **usual | {"by": send.clerk})
+    refused("not_clerk", forward_plan_actions.plan_decision, **usual | {"by": send.clerk})
 
 
 def test_notice_is_given_once_and_says_why_it_is_urgent(executive):
@@ -297,7 +297,7 @@ def test_what_has_taken_an_entry_keeps_it(executive):
 
     (sentence,) = why_not(executive, Formalities(is_key=True, planned=PlannedDecision.objects.get()))
 
-    assert "was taken already" in sentence
+    assert sentence.code == "forward_plan_entry_used"
     again = record(executive, first.agenda_item, formalities=formal, replaces=first, **WHY)
     assert PlannedDecision.objects.get().decision == again
 

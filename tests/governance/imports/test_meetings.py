@@ -16,6 +16,7 @@ from governance.imports.actions.meetings import import_meeting
 from governance.models import Attendance, Body, Decision, Meeting, Person, Seat
 from governance.states import MeetingState, Outcome
 from signpost.inputs.exceptions import UnreadableInputError
+from tests.errors import raises_code
 from tests.factories.governance import BY, member
 
 GET_MEETING = b"""<?xml version="1.0" encoding="utf-8"?>
@@ -128,7 +129,7 @@ def test_another_committees_meeting_is_refused(elsewhere):
 
 
 def test_only_the_clerk_or_a_command_imports(elsewhere):
-    with pytest.raises(Refused, match="Only the clerk"):
+    with raises_code(Refused, "not_clerk"):
         import_meeting(
             published=moderngov.read(GET_MEETING),
             body=elsewhere,

@@ -16,6 +16,7 @@ from governance.models import AgendaItem, Attendance, Interest, LedgerEntry, Leg
 from governance.rules import attendance as attendance_rules
 from governance.rules import quorum
 from governance.rules.attendance import Stretch
+from tests.errors import raises_code
 from tests.factories.governance import BY, LONG_AGO, attend, board, clock, item, member, person
 
 RULE = {"at_least": 2, "among_them": [{"seat": Seat.NHS, "at_least": 1}]}
@@ -73,7 +74,7 @@ def stand_in(agenda_item, clerk, membership, place, **told):
 def test_attendance_is_recorded_once_the_meeting_has_begun(send):
     meeting = schedule.schedule_meeting(body=send.body, starts_at=timezone.now() + timedelta(hours=1), by=send.clerk)
 
-    with pytest.raises(Refused, match="has not begun yet: record who came once it has"):
+    with raises_code(Refused, "meeting_not_started"):
         attendance.record_attendance(
             meeting=meeting, membership=send.members[0], state=Attendance.State.PRESENT, by=send.clerk
         )
@@ -85,7 +86,7 @@ def test_no_attendance_is_recorded_of_a_meeting_at_which_nobody_was(send):
     meeting = item(send, held=False).meeting
     schedule.cancel_meeting(meeting=meeting, reason="Snow.", by=send.clerk)
 
-    with pytest.raises(Refused, match="The meeting is cancelled, so no attendance is recorded"):
+    with raises_code(Refused, "meeting_called_off"):
         attendance.record_attendance(
             meeting=meeting, membership=send.members[0], state=Attendance.State.PRESENT, by=send.clerk
         )
@@ -130,9 +131,9 @@ def test_only_the_item_for_which_a_member_was_gone_is_inquorate(send):
 def test_an_interest_of_the_wrong_member_is_taken_back_and_counts_for_nothing(send, agenda_item):
     attend(agenda_item, send.clerk, *send.members)
     entered = attendance.declare_interest(agenda_item=agenda_item, membership=send.members[0], by=send.clerk)
-    with pytest.raises(Refused, match="Say why it is taken back"):
+    with raises_code(Refused, "reason_required"):
         attendance.take_back_interest(interest=entered, reason=" ", by=send.clerk)
-    with pytest.raises(Refused, match="Only the clerk"):
+    with raises_code(Refused, "not_clerk"):
         attendance.take_back_interest(interest=entered, reason="Wrong member.", by=send.chair)
 
     attendance.take_back_interest(interest=entered, reason="Entered for the wrong member.", by=send.clerk)
@@ -141,7 +142,7 @@ def test_an_interest_of_the_wrong_member_is_taken_back_and_counts_for_nothing(se
     assert not agenda_item.interests.standing().exists()
     entry = LedgerEntry.objects.latest("seq")
     assert entry.action == "interest.taken_back"
-    with pytest.raises(Refused, match="taken back already"):
+    with raises_code(Refused, "interest_already_withdrawn"):
         attendance.take_back_interest(interest=entered, reason="Again.", by=send.clerk)
 
     attendance.declare_interest(agenda_item=agenda_item, membership=send.members[0], by=send.clerk)
@@ -151,12 +152,12 @@ def test_an_interest_of_the_wrong_member_is_taken_back_and_counts_for_nothing(se
 @pytest.mark.parametrize(
     ("stretches", "said"),
     [
-        ([Stretch(time(14, 10))], "fill in both"),
-        ([Stretch(time(14, 10), time(14))], "left before they arrived"),
+        ([Stretch(time(14, 10))], "return_times_incomplete"),
+        ([Stretch(time(14, 10), time(14))], "left_before_arrival"),
     ],
 )
 def test_stretches_are_in_order(send, agenda_item, stretches, said):
-    with pytest.raises(Refused, match=said):
+    with raises_code(Refused, said):
         attendance.record_attendance(
             meeting=agenda_item.meeting,
             membership=send.members[0],
@@ -167,7 +168,7 @@ def test_stretches_are_in_order(send, agenda_item, stretches, said):
 
 
 def test_who_comes_back_comes_after_they_left(send, agenda_item):
-    with pytest.raises(Refused, match="came back before they left"):
+    with raises_code(Refused, "returned_before_leaving"):
         attendance.record_attendance(
             meeting=agenda_item.meeting,
             membership=send.members[0],
@@ -218,7 +219,7 @@ def test_a_substitute_takes_over_from_a_member_who_leaves(send, agenda_item):
 
 
 def test_a_substitute_who_came_says_for_whom(send, agenda_item):
-    with pytest.raises(Refused, match="say in whose place they sat"):
+    with raises_code(Refused, "substituted_member_required"):
         stand_in(agenda_item, send.clerk, substitute(send.body), None)
 
 
@@ -226,14 +227,14 @@ def test_each_member_has_one_substitute_at_most(send, agenda_item):
     nurse = send.members[0]
     stand_in(agenda_item, send.clerk, substitute(send.body), nurse)
 
-    with pytest.raises(Refused, match="Somebody else sat in the place of"):
+    with raises_code(Refused, "already_substituted"):
         stand_in(agenda_item, send.clerk, substitute(send.body, name="Another"), nurse)
 
 
 def test_a_member_stands_in_for_nobody(send, agenda_item):
     nurse, head, _ = send.members
 
-    with pytest.raises(Refused, match="has a seat of their own"):
+    with raises_code(Refused, "not_a_substitute"):
         stand_in(agenda_item, send.clerk, head, nurse)
 
 
@@ -242,7 +243,7 @@ def test_where_the_terms_know_no_substitutes_nobody_stands_in():
     forum = board("Forum", rule=RULE, seats=SEATS)
     deputy = substitute(forum.body)
 
-    with pytest.raises(Refused, match="By the terms of the Forum nobody sends a substitute"):
+    with raises_code(Refused, "substitutes_not_allowed"):
         stand_in(item(forum), forum.clerk, deputy, forum.members[0])
 
 
@@ -282,7 +283,7 @@ def test_a_dispensation_of_the_monitoring_officer_lets_them_take_part():
     attend(agenda_item, council.clerk, *council.members)
     officer = person("The monitoring officer")
     granted = {"dispensation": "To vote on the strategy, until May 2027.", "dispensation_by": officer}
-    with pytest.raises(Refused, match="was not appointed monitoring officer by then"):
+    with raises_code(Refused, "grantor_not_monitoring_officer"):
         declare(agenda_item, council.clerk, council.members[0], **granted)
 
     appointments.appoint(person=officer, body=None, post=Post.MONITORING_OFFICER, valid_from=LONG_AGO, by=BY)
@@ -295,8 +296,8 @@ def test_a_dispensation_of_the_monitoring_officer_lets_them_take_part():
 @pytest.mark.parametrize(
     ("told", "said"),
     [
-        ({"dispensation": "To vote."}, "Say who granted"),
-        ({"dispensation_by": True}, "Say what the dispensation is for"),
+        ({"dispensation": "To vote."}, "dispensation_grantor_required"),
+        ({"dispensation_by": True}, "dispensation_details_required"),
     ],
 )
 def test_a_dispensation_is_told_whole(told, said):
@@ -304,14 +305,14 @@ def test_a_dispensation_is_told_whole(told, said):
     if "dispensation_by" in told:
         told = {"dispensation_by": person("The monitoring officer")}
 
-    with pytest.raises(Refused, match=said):
+    with raises_code(Refused, said):
         declare(item(council), council.clerk, council.members[0], **told)
 
 
 def test_an_interest_is_of_a_member_of_the_day(send, agenda_item):
     later = member(send.body, Seat.VOLUNTARY, "Not yet", valid_from=timezone.localdate() + timedelta(days=1))
 
-    with pytest.raises(Refused, match="held no such seat on the SEND Board that day"):
+    with raises_code(Refused, "not_a_member_on_date"):
         attendance.declare_interest(agenda_item=agenda_item, membership=later, by=send.clerk)
 
 
@@ -357,7 +358,7 @@ def test_attendance_stands_once_the_minutes_are_confirmed(send, agenda_item):
     next_one = item(send).meeting
     minutes_actions.confirm_minutes(minutes=minutes, at_meeting=next_one, by=send.clerk)
 
-    with pytest.raises(Refused, match="minutes of this meeting are confirmed, so its attendance stands"):
+    with raises_code(Refused, "minutes_confirmed"):
         attend(agenda_item, send.clerk, send.members[0])
 
 
@@ -375,9 +376,9 @@ def test_nobody_declares_an_interest_at_a_meeting_that_was_cancelled(send):
     listed = item(send, held=False)
     schedule.cancel_meeting(meeting=listed.meeting, reason="Snow.", by=send.clerk)
 
-    with pytest.raises(Refused, match="nobody was there for this item"):
+    with raises_code(Refused, "meeting_called_off"):
         attendance.declare_interest(agenda_item=listed, membership=send.members[0], by=send.clerk)
-    with pytest.raises(Refused, match="nobody was there for this item"):
+    with raises_code(Refused, "meeting_called_off"):
         attendance.take_item(agenda_item=listed, taken_at=TAKEN_AT, by=send.clerk)
 
 
@@ -420,9 +421,7 @@ def of_an_evening(send, *, begins=time(19)):
 def test_an_item_is_not_taken_before_its_meeting_began(send, begins, taken_at):
     item = of_an_evening(send, begins=begins)
 
-    with pytest.raises(
-        Refused, match=f"The meeting began at {begins:%H:%M}, so it had taken nothing .* Put the time right"
-    ):
+    with raises_code(Refused, "taken_before_start"):
         attendance.take_item(agenda_item=item, taken_at=taken_at, by=send.clerk)
 
     attendance.take_item(agenda_item=item, taken_at=begins, by=send.clerk)
@@ -465,15 +464,15 @@ def test_the_form_reads_times_past_midnight_in_the_same_order(send, arrived, lef
 @pytest.mark.parametrize(
     ("told", "because"),
     [
-        ({"left_at": time(18)}, "left before the meeting began, at 19:00"),
-        ({"arrived_at": time(0, 30), "left_at": time(23)}, "left before they arrived"),
-        ({"left_at": time(0, 30), "came_back": [Stretch(time(23))]}, "came back before they left"),
+        ({"left_at": time(18)}, "left_before_start"),
+        ({"arrived_at": time(0, 30), "left_at": time(23)}, "left_before_arrival"),
+        ({"left_at": time(0, 30), "came_back": [Stretch(time(23))]}, "returned_before_leaving"),
     ],
 )
 def test_times_past_midnight_are_in_order(send, told, because):
     item = of_an_evening(send)
 
-    with pytest.raises(Refused, match=because):
+    with raises_code(Refused, because):
         attendance.record_attendance(
             meeting=item.meeting,
             membership=send.members[0],
@@ -515,9 +514,9 @@ def test_nothing_of_a_meeting_is_written_down_before_it_happened(send):
         schedule.hold_meeting(meeting=meeting, by=send.clerk)
         found = AgendaItem.objects.get(pk=listed.pk)
         for told in ({"arrived_at": time(23)}, {"left_at": time(23)}):
-            with pytest.raises(Refused, match="It is 16:29 now, so nothing can have happened at 23:00 yet"):
+            with raises_code(Refused, "time_in_future"):
                 attend(found, send.clerk, send.members[0], **told)
-        with pytest.raises(Refused, match="nothing can have happened at 23:58 yet"):
+        with raises_code(Refused, "time_in_future"):
             attendance.take_item(agenda_item=found, taken_at=time(23, 58), by=send.clerk)
         attendance.take_item(agenda_item=found, taken_at=time(16, 29), by=send.clerk)
 

@@ -22,6 +22,7 @@ from governance.meetings.actions import agenda, papers, schedule
 from governance.models import Access, AgendaItem, KeptFile, Paper
 from governance.states import MeetingState, SubmissionState
 from signpost.inputs import limits
+from tests.errors import raises_code
 from tests.factories.files import pdf
 from tests.factories.governance import BY, clock, draft, item, record, settle, submit
 from tests.properties import examples
@@ -80,7 +81,7 @@ def test_papers_are_public_from_their_publication_on(send, meeting, submission, 
     assert (published.state, published.papers_published_at) == (MeetingState.PUBLISHED, IN_TIME)
     assert submission.state == SubmissionState.PUBLISHED
     assert [paper.title for paper in meeting_papers.public(published)] == ["report.txt", "Strategy 2026"]
-    assert meeting_papers.notice(published).sentence == "Published 5 clear days before the meeting; 5 are needed."
+    assert meeting_papers.notice(published).sentence == "Published 5 clear days before the meeting; 5 are required."
 
 
 def test_papers_that_come_late_need_the_chairs_reason(send, meeting, listed):
@@ -104,7 +105,7 @@ def test_a_paper_to_follow_is_public_once_it_is_here(send, meeting, listed):
 
     supplied = meeting_papers.public(meeting).get()
     assert supplied.is_supplementary
-    with pytest.raises(Refused, match="Correct it instead"):
+    with raises_code(Refused, "paper_already_supplied"):
         papers.supply_paper(paper=supplied, file=report(send.clerk, b"More."), by=send.clerk)
 
 
@@ -120,7 +121,7 @@ def test_what_was_tabled_at_the_meeting_is_public_once_it_is_published(send, mai
     assert published.state == MeetingState.HELD
     assert [each.title for each in meeting_papers.public(meeting)] == ["report.txt"]
     assert not mailoutbox
-    with pytest.raises(Refused, match="All its papers are public already"):
+    with raises_code(Refused, "papers_already_published"):
         papers.publish_papers(meeting=meeting, by=send.clerk)
 
 
@@ -128,7 +129,7 @@ def test_nothing_joins_the_papers_of_a_decision_that_is_confirmed(send):
     decided = item(send)
     settle(send, record(send, decided))
 
-    with pytest.raises(Refused, match="What was decided on item 1 is confirmed, so its papers stand"):
+    with raises_code(Refused, "decision_confirmed"):
         papers.attach_paper(agenda_item=decided, file=report(send.clerk), by=send.clerk)
 
 
@@ -144,7 +145,7 @@ def test_a_corrected_paper_is_another_and_the_old_one_is_kept(send, meeting, lis
     assert [paper.number for paper in meeting_papers.standing(meeting)] == [corrected.number]
     assert {paper.number for paper in meeting_papers.public(meeting)} == {wrong.number, corrected.number}
     assert storage.is_intact(wrong.file.sha256)
-    with pytest.raises(Refused, match="was corrected already"):
+    with raises_code(Refused, "paper_superseded"):
         papers.correct_paper(paper=wrong, file=report(send.clerk, b"Again."), why="Page 4.", by=send.clerk)
 
 
@@ -154,16 +155,13 @@ def test_a_correction_says_why_and_is_another_file(send, meeting, listed):
     with pytest.raises(Refused) as refusal:
         papers.correct_paper(paper=wrong, file=report(send.clerk), why=" ", by=send.clerk)
 
-    assert refusal.value.reasons == [
-        "Paper 1 is the very same file. Choose the one you meant.",
-        "Say what was wrong with it.",
-    ]
+    assert refusal.value.codes == ["duplicate_file", "reason_required"]
 
 
 def test_the_pinned_text_is_not_corrected_as_a_paper(send, meeting, submission):
     agenda.list_item(meeting=meeting, submission=submission, by=send.clerk)
 
-    with pytest.raises(Refused, match="the very text that the body decides on"):
+    with raises_code(Refused, "paper_is_submitted_version"):
         papers.correct_paper(
             paper=Paper.objects.get(), file=report(send.clerk), why="A word is missing.", by=send.clerk
         )
@@ -195,18 +193,18 @@ def test_a_private_item_is_published_with_its_lawful_public_part_only(send, meet
 
 
 def test_an_empty_agenda_and_a_meeting_that_was_called_off_publish_nothing(send, meeting):
-    with pytest.raises(Refused, match="Nothing is on the agenda yet"):
+    with raises_code(Refused, "agenda_empty"):
         publish(meeting, send.clerk)
     schedule.cancel_meeting(meeting=meeting, reason="Snow.", by=send.clerk)
 
-    with pytest.raises(Refused, match="The meeting is cancelled, so its papers stand"):
+    with raises_code(Refused, "papers_locked"):
         publish(meeting, send.clerk)
 
 
 def test_only_the_clerk_circulates(send, meeting, listed):
-    with pytest.raises(Refused, match="Only the clerk of the SEND Board"):
+    with raises_code(Refused, "not_clerk"):
         publish(meeting, send.chair)
-    with pytest.raises(Refused, match="Only the clerk of the SEND Board"):
+    with raises_code(Refused, "not_clerk"):
         papers.attach_paper(agenda_item=listed, file=report(send.clerk), by=send.lead)
 
 
@@ -216,7 +214,7 @@ def test_after_the_papers_an_item_needs_its_clear_days_or_the_chairs_reason(send
         agenda.list_item(meeting=meeting, title="In time", by=send.clerk)
 
     with clock(TOO_LATE):
-        with pytest.raises(Refused, match="Say why the chair takes it as urgent"):
+        with raises_code(Refused, "urgent_reason_required"):
             agenda.list_item(meeting=meeting, title="Too late", by=send.clerk)
         urgent = agenda.list_item(
             meeting=meeting, title="Too late", urgent_reason="A school closes on Friday.", by=send.clerk

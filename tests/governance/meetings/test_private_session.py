@@ -36,6 +36,8 @@ from governance.models import (
 from governance.rules import attendance, exempt_information
 from governance.rules.types import Privacy, Resolution
 from governance.states import EditionState, Outcome
+from signpost.errors import error_codes
+from tests.errors import raises_code
 from tests.factories import governance as making
 from tests.factories.files import pdf
 from tests.factories.governance import record_decision
@@ -128,14 +130,14 @@ def test_minutes_written_before_an_item_was_taken_in_private_say_its_public_part
     assert minutes_actions.behind(minutes).endswith("which were written before item 2 was taken in private")
     next_one = making.item(committee).meeting
     refused(
-        "Write them anew first",
+        "minutes_predate_private_session",
         minutes_actions.confirm_minutes,
         minutes=minutes,
         at_meeting=next_one,
         by=committee.clerk,
     )
     refused(
-        "Give its public title",
+        "minutes_disclose_exempt_item",
         minutes_actions.write_minutes,
         meeting=secret.meeting,
         text=minutes.text,
@@ -247,7 +249,7 @@ def test_that_a_condition_is_met_is_private_when_it_was_written_into_private_min
     assert {f"decision:{met.pk}", f"condition:{condition.pk}"} <= visibility.grounds().keys()
     taking_back = {"kind": Decision.Kind.RESCISSION, "concerns": met, "by": committee.clerk}
     refused = making.why_not_recorded(agenda_item=making.item(committee), **taking_back)
-    assert "Take this item in private too" in " ".join(refused)
+    assert "exempt_decision_in_public_item" in error_codes(refused)
 
 
 def test_what_came_off_an_agenda_in_private_stays_private_in_the_work_programme(committee):
@@ -381,7 +383,7 @@ def test_nothing_is_decided_in_public_on_a_private_text(committee):
 
     found = making.why_not_recorded(agenda_item=AgendaItem.objects.get(pk=item.pk), by=committee.clerk)
 
-    assert "Take this item in private" in " ".join(found)
+    assert "exempt_text_in_public_item" in error_codes(found)
 
 
 def test_the_ground_of_what_was_decided_in_private_is_still_put_right(committee, secret):
@@ -422,7 +424,7 @@ def test_what_anyone_may_read_of_a_private_decision_is_at_its_address_in_the_reg
 def test_nothing_is_recorded_of_a_private_item_without_what_anyone_may_read(committee, secret):
     secret = close(committee, secret)
 
-    with pytest.raises(Refused, match="the part of the resolution that anyone may read"):
+    with raises_code(Refused, "public_wording_required"):
         making.record(committee, secret, public_wording=" ")
     decision = making.record(committee, secret)
     waiting = [each.sentence for each in todo.due(committee.clerk)]
@@ -448,7 +450,7 @@ def test_a_draft_that_became_private_is_recorded_again_before_it_is_confirmed(co
     decision = making.record(committee, secret)
     close(committee, secret)
 
-    with pytest.raises(Refused, match="record it again"):
+    with raises_code(Refused, "public_wording_required"):
         making.settle(committee, decision)
 
 
@@ -516,7 +518,11 @@ def test_a_scan_confirms_no_minutes_that_were_written_before_an_item_was_taken_i
     scan = file_actions.keep_file(name="signed.pdf", data=pdf("the minutes"), by=elsewhere.clerk)
 
     refused(
-        "Write them anew", minutes_actions.file_official_record, meeting=item.meeting, signed=scan, by=elsewhere.clerk
+        "minutes_predate_private_session",
+        minutes_actions.file_official_record,
+        meeting=item.meeting,
+        signed=scan,
+        by=elsewhere.clerk,
     )
 
 
@@ -532,7 +538,7 @@ def test_the_agenda_of_a_meeting_called_off_closes_no_text_that_was_decided_on_i
 
 
 def test_only_the_clerk_closes_an_item(send, committee, secret):
-    with pytest.raises(Refused, match="Only the clerk"):
+    with raises_code(Refused, "not_clerk"):
         private_session.close_item(agenda_item=secret, by=send.clerk, **EXEMPT)
 
 
@@ -660,7 +666,7 @@ def test_what_is_decided_between_meetings_on_a_private_text_says_on_which_ground
 
     refusals = delegated.refusals(body=committee.body, submission=submission, resolution=resolution, by=committee.clerk)
 
-    assert "The text is private, so what is decided on it is too" in " ".join(refusals)
+    assert "exemption_ground_required" in error_codes(refusals)
 
 
 @pytest.mark.slow

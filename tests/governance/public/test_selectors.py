@@ -131,7 +131,7 @@ def test_the_record_warns_of_what_is_draft_and_late(send, edition, submission):
 
     notices = public_selectors.public_record(record(send, listed))["notice"]
 
-    assert notices[:2] == ["Draft, not yet confirmed.", "It was recorded 30 days after it was decided."]
+    assert notices[:2] == ["Draft, not yet confirmed.", "This decision was recorded 30 days after it was taken."]
     assert "after it was decided on" in notices[2]
 
 

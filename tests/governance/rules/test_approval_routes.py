@@ -11,6 +11,7 @@ from governance.models import RouteStage
 from governance.rules import approval_routes
 from governance.rules.approval_routes import Stage
 from governance.states import RESOLVABLE, Outcome
+from tests.errors import raises_code
 from tests.factories import governance as making
 
 
@@ -96,7 +97,7 @@ def test_a_stage_taken_off_is_asked_no_more_and_what_is_under_way_keeps_its_rout
     stage = route.stages.get(body=wellbeing.body)
     submission.passage.refresh_from_db()
     before = submission.passage.stages
-    with pytest.raises(Refused, match="Say why the body is asked no more"):
+    with raises_code(Refused, "reason_required"):
         registers.take_off(stage=stage, reason=" ", by=send.clerk)
 
     registers.take_off(stage=stage, reason="It only hears of it.", by=send.clerk)
@@ -116,9 +117,9 @@ def test_a_stage_taken_off_leaves_its_number_and_is_changed_no_more(send, wellbe
     stage = route.stages.get(body=wellbeing.body)
     off = registers.take_off(stage=stage, reason="Not asked.", by=send.clerk)
 
-    with pytest.raises(Refused, match="Add a stage anew"):
+    with raises_code(Refused, "stage_already_removed"):
         registers.take_off(stage=off, reason="Again.", by=send.clerk)
-    with pytest.raises(Refused, match="Add a stage anew"):
+    with raises_code(Refused, "stage_already_removed"):
         registers.enter(row=off, by=send.clerk)
     put_on(route, wellbeing, stage.number)
 
@@ -128,7 +129,7 @@ def test_a_stage_taken_off_leaves_its_number_and_is_changed_no_more(send, wellbe
 def test_only_a_clerk_of_a_body_on_it_takes_a_stage_off(send, wellbeing):
     stage = making.route(send).stages.get()
 
-    with pytest.raises(Refused, match="clerk of the SEND Board"):
+    with raises_code(Refused, "not_clerk"):
         registers.take_off(stage=stage, reason="Not asked.", by=wellbeing.clerk)
 
 

@@ -80,7 +80,7 @@ def test_the_recorder_may_then_confirm(send):
     agenda_item = item(send)
     appointments.appoint(person=send.clerk, body=send.body, post="vice_chair", valid_from=LONG_AGO, by=BY)
     decision = record(send, agenda_item)
-    refused("You recorded this decision", confirm.confirm_decision, decision=decision, by=send.clerk)
+    refused("confirmer_is_recorder", confirm.confirm_decision, decision=decision, by=send.clerk)
 
     overridden(send, agenda_item, Override.Duty.CONFIRM)
 
@@ -93,7 +93,7 @@ def test_it_is_said_of_the_decision_for_good_and_in_a_register(send, written_by_
 
     assert found.overrides == (override,)
     said = " ".join(follow_up.sentences(found))
-    assert "Two officers agreed" in said
+    assert "two officers approved" in said
     assert "Clerk" not in said, "names are inside only"
     assert list(decision_selectors.overrides(body=send.body)) == [override]
 
@@ -110,22 +110,22 @@ def test_an_interest_nobody_overrides(send):
 def test_it_is_asked_for_by_an_officer_who_is_not_the_one_and_with_a_reason(send, wellbeing, written_by_the_clerk):
     item_of = {"send": send, "agenda_item": written_by_the_clerk}
 
-    refused("You would do both duties", proposed, **item_of, by=send.clerk)
-    refused("Only officers of the SEND Board", proposed, **item_of, by=wellbeing.clerk)
-    refused("Only officers of the SEND Board", proposed, **item_of, by=send.chair)
-    refused("Say why nobody else can do it", proposed, **item_of, reason=" ")
+    refused("override_for_self", proposed, **item_of, by=send.clerk)
+    refused("not_an_officer", proposed, **item_of, by=wellbeing.clerk)
+    refused("not_an_officer", proposed, **item_of, by=send.chair)
+    refused("reason_required", proposed, **item_of, reason=" ")
     proposed(send, written_by_the_clerk)
-    refused("It was asked for already", proposed, **item_of)
+    refused("override_already_requested", proposed, **item_of)
 
 
 def test_another_officer_agrees_who_is_not_the_one_either(send, wellbeing, written_by_the_clerk):
     agreeing = {"agenda_item": written_by_the_clerk, "proposal": proposed(send, written_by_the_clerk)}
 
-    refused("so another must agree", duty_overrides.agree_override, **agreeing, by=send.lead)
-    refused("so another officer must agree", duty_overrides.agree_override, **agreeing, by=send.clerk)
-    refused("Only officers of the SEND Board", duty_overrides.agree_override, **agreeing, by=wellbeing.clerk)
+    refused("approver_is_requester", duty_overrides.agree_override, **agreeing, by=send.lead)
+    refused("approver_is_subject", duty_overrides.agree_override, **agreeing, by=send.clerk)
+    refused("not_an_officer", duty_overrides.agree_override, **agreeing, by=wellbeing.clerk)
     refused(
-        "on another item",
+        "override_for_other_item",
         duty_overrides.agree_override,
         **agreeing | {"agenda_item": item(send)},
         by=officer(send, "Scrutiny officer", "scrutiny_officer"),
@@ -144,7 +144,7 @@ def test_it_must_be_agreed_within_a_week(send, written_by_the_clerk):
     agreeing = {"agenda_item": written_by_the_clerk, "proposal": proposal, "by": other}
 
     with clock(timezone.now() + timedelta(days=7, minutes=1)):
-        refused("The time to agree to this is over", duty_overrides.agree_override, **agreeing)
+        refused("override_request_expired", duty_overrides.agree_override, **agreeing)
         assert not duty_overrides.open_proposals(written_by_the_clerk).exists()
     assert duty_overrides.agree_override(**agreeing)
 
@@ -158,8 +158,8 @@ def test_it_is_agreed_once(send, written_by_the_clerk):
     }
     duty_overrides.agree_override(**agreeing)
 
-    refused("It was agreed already", duty_overrides.agree_override, **agreeing)
-    refused("It was agreed already", proposed, send=send, agenda_item=written_by_the_clerk)
+    refused("override_already_approved", duty_overrides.agree_override, **agreeing)
+    refused("override_already_approved", proposed, send=send, agenda_item=written_by_the_clerk)
 
 
 def test_nothing_is_said_of_a_decision_that_two_persons_made_already(send, written_by_the_clerk):
@@ -168,9 +168,9 @@ def test_nothing_is_said_of_a_decision_that_two_persons_made_already(send, writt
     decision = settle(send, record(send, written_by_the_clerk, by=other))
 
     asked = {"send": send, "agenda_item": written_by_the_clerk}
-    refused("recorded and confirmed", proposed, **asked, duty=Override.Duty.CONFIRM)
+    refused("override_not_needed", proposed, **asked, duty=Override.Duty.CONFIRM)
     refused(
-        "recorded and confirmed",
+        "override_not_needed",
         duty_overrides.agree_override,
         agenda_item=written_by_the_clerk,
         proposal=proposal,
@@ -186,7 +186,7 @@ def test_who_asked_must_still_be_an_officer(send, written_by_the_clerk):
     appointments.end(dated=send.lead.appointments.get(), on=timezone.localdate() - timedelta(days=1), by=BY)
 
     refused(
-        "is no officer of the SEND Board any more",
+        "requester_no_longer_officer",
         duty_overrides.agree_override,
         agenda_item=written_by_the_clerk,
         proposal=proposal,
@@ -207,5 +207,5 @@ def test_everyone_finds_the_decisions_in_which_one_person_did_two_duties(send, w
     assert "One person did two duties" in page
     assert [each["id"] for each in listed] == [flagged.pk]
     assert len(table.splitlines()) == 2
-    assert "Two officers agreed" in client.get(flagged.get_absolute_url()).content.decode()
+    assert "two officers approved" in client.get(flagged.get_absolute_url()).content.decode()
     assert client.get("/decisions.json", {"duties": "none"}).json()["decisions"] == []

@@ -199,7 +199,7 @@ class TestBeforeAnyCallIn:
 
     def test_it_is_published_once_by_the_clerk(self, executive, scrutiny, published):
         refused("It was published on 30 April 2026", publish.publish_notice, decision=published, by=executive.clerk)
-        refused("Only the clerk", publish.publish_notice, decision=published, by=scrutiny.clerk)
+        refused("not_clerk", publish.publish_notice, decision=published, by=scrutiny.clerk)
 
 
 class TestARequest:
@@ -246,7 +246,7 @@ class TestARequest:
         assert edition_of(published).effective_on == may(9).date()
         with clock(may(7)):
             told = follow_up.sentences(follow_up.of(published))
-        assert "A request to call it in was not valid: One signature." in told
+        assert "A call-in request was ruled invalid: One signature." in told
         assert "It can be called in until 16:00 on 8 May 2026." in told
 
     def test_only_councillors_sign_and_none_of_the_executive(self, executive, published):
@@ -377,7 +377,10 @@ class TestTheAnswer:
         assert (edition.state, edition.effective_on) == (EditionState.IN_FORCE, may(20).date())
         found = follow_up.of(Decision.objects.get(pk=published.pk))
         assert found.is_struck_through
-        assert any(sentence.startswith("Not implemented: it was called in") for sentence in follow_up.sentences(found))
+        assert any(
+            sentence.startswith("Not implemented: this decision was called in")
+            for sentence in follow_up.sentences(found)
+        )
         assert follow_up.of(again).effective_on == may(20).date()
         assert integrity.verify().is_whole
 
@@ -587,7 +590,7 @@ class TestTheAnswer:
             "does not hear this call-in", call_in_actions.answer_call_in, heard_at=other, by=send.clerk, **answering
         )
         refused(
-            "Only the clerk of the Scrutiny Board",
+            "not_clerk",
             call_in_actions.answer_call_in,
             heard_at=Meeting.objects.get(pk=planned.pk),
             by=executive.clerk,
@@ -605,7 +608,7 @@ class TestTheAnswer:
 
         edition = edition_of(published)
         assert (edition.state, edition.effective_on) == (EditionState.IN_FORCE, may(12).date())
-        assert "It was called in, and stands: the request ended without a hearing." in told
+        assert "This decision was called in and stands. The call-in ended without a hearing." in told
         assert not decision_selectors.call_ins_open().exists()
 
     def test_it_is_answered_once(self, executive, scrutiny, published, call_in):

@@ -14,6 +14,7 @@ from governance.plan.actions import content, years
 from governance.scrutiny import selectors
 from governance.scrutiny.actions import questions, recommendations
 from governance.states import EditionState
+from tests.errors import raises_code
 from tests.factories import governance as making
 from tests.governance.support import officers
 
@@ -93,7 +94,7 @@ def test_an_unanswered_question_needs_a_deadline_after_the_meeting(committee, it
 
 def test_only_a_scrutiny_boards_officers_record_questions(beginning, committee, item):
     cabinet = beginning["cabinet"]
-    with pytest.raises(Refused, match="clerk or scrutiny officer"):
+    with raises_code(Refused, "not_partnership_officer"):
         ask(item, cabinet.clerk)
     with pytest.raises(Refused, match="not a scrutiny board"):
         ask(making.item(cabinet), cabinet.clerk)

@@ -6,11 +6,13 @@ import pytest
 
 from governance.exceptions import Refused
 from governance.models import LedgerEntry
+from tests.errors import raises_code
 
 
 def refused(because, act, **arguments):
-    """That `act` is refused with that sentence, and that nothing was written."""
+    """That `act` is refused with that error code or sentence, and that nothing was written."""
     entries = LedgerEntry.objects.count()
-    with pytest.raises(Refused, match=re.escape(because)):
+    is_code = re.fullmatch("[a-z_]+", because)
+    with raises_code(Refused, because) if is_code else pytest.raises(Refused, match=re.escape(because)):
         act(**arguments)
     assert LedgerEntry.objects.count() == entries
