@@ -96,7 +96,7 @@ def test_scenario_01_a_typo_after_approval_is_never_published_silently(send, wel
 def test_scenario_02_the_second_of_two_officers_learns_what_was_recorded(send, item):
     with clock(timezone.localtime().replace(hour=14, minute=2)):
         record(send, item)
-        refused("already_recorded", record, before=send, agenda_item=item)
+        assert "14:02: approved" in refused("already_recorded", record, before=send, agenda_item=item)
 
 
 def test_scenario_03_a_meeting_cancelled_after_its_papers_decides_nothing(send, edition, submission):

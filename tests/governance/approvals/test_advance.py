@@ -214,7 +214,7 @@ class TestSubmitting:
     def test_on_an_agenda_only_the_body_lets_it_go(self, send, edition, submission):
         item(send, submission, held=False)
 
-        with pytest.raises(Refused, match="It is on the agenda of the SEND Board"):
+        with raises_code(Refused, "on_draft_agenda"):
             submit_actions.withdraw_edition(edition=edition, reason="The law changed.", by=send.lead)
 
     @pytest.mark.slow
@@ -226,10 +226,10 @@ class TestSubmitting:
         decide(send, edition, outcome)
         agenda_item = item(send, waiting(edition))
 
-        with pytest.raises(Refused, match="It is on the agenda of the SEND Board"):
+        with raises_code(Refused, "on_draft_agenda"):
             leave(edition=edition, reason="The law changed.", by=send.lead)
         record(send, agenda_item)
-        with pytest.raises(Refused, match="It is on the agenda of the SEND Board"):
+        with raises_code(Refused, "under_consideration"):
             leave(edition=edition, reason="The law changed.", by=send.lead)
 
     def test_between_two_bodies_it_can_be_withdrawn(self, send, edition, submission):

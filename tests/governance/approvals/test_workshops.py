@@ -93,14 +93,14 @@ def test_other_routes_and_other_kinds_of_document_need_no_workshop(cast, draft):
 @pytest.mark.parametrize(
     ("changes", "error"),
     [
-        ({"held_on": date(2999, 1, 1)}, "today or in the past"),
-        ({"organisations": " \n"}, "at least one organisation"),
-        ({"shared_priorities": ""}, "at least one shared priority"),
-        ({"draft_due_on": HELD_ON - timedelta(days=1)}, "on or after the date of the workshop"),
+        ({"held_on": date(2999, 1, 1)}, "date_in_future"),
+        ({"organisations": " \n"}, "organisations_required"),
+        ({"shared_priorities": ""}, "priorities_required"),
+        ({"draft_due_on": HELD_ON - timedelta(days=1)}, "due_before_workshop"),
     ],
 )
 def test_bad_details_are_refused(cast, draft, changes, error):
-    with pytest.raises(Refused, match=error):
+    with raises_code(Refused, error):
         complete(draft, cast, **changes)
     assert not Workshop.objects.exists()
 

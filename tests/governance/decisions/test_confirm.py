@@ -450,7 +450,8 @@ class TestWhoeverConfirmsReadsAllThatItMakesFinal:
         parts = [
             "Approved with conditions",
             "That the finance officer agrees to the costs. Owner: Director of Education, by "
-            f"{today + timedelta(days=30):%-d %B %Y}. The body says whether it is met. The text waits until it is met.",
+            f"{today + timedelta(days=30):%-d %B %Y}. Signed off by: The body. "
+            "The document cannot proceed until it is met.",
             f"Effective date {today + timedelta(days=3):%-d %B %Y}",
             "Delegated authority Chair’s action between meetings, until revoked",
             "It cannot be changed afterwards",

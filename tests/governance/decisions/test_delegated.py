@@ -589,8 +589,8 @@ class TestOnAnEdition:
     def test_it_is_decided_once(self, send, submission):
         decided(send, submission=submission)
 
-        refused(
-            "It is decided already: approved",
+        assert ": approved" in refused(
+            "submission_closed",
             decide_between_meetings,
             **deciding_for(send, submission=submission),
         )

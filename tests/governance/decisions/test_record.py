@@ -145,7 +145,7 @@ def test_who_declared_an_interest_does_not_record(send, item):
 def test_a_second_recorder_is_told_what_was_recorded(send, item):
     with clock(timezone.localtime().replace(hour=14, minute=2)):
         record_decision(**recording(send, item))
-        refused(
+        assert "14:02: approved" in refused(
             "already_recorded",
             record_decision,
             **recording(send, item, outcome=Outcome.REJECTED),
@@ -383,7 +383,8 @@ def test_what_the_chair_confirms_is_what_was_counted(send, item):
     decision = record(send, item)
     attendance.record_attendance(meeting=item.meeting, membership=seat, state="absent", by=send.clerk)
 
-    refused("attendance_changed", confirm.confirm_decision, decision=decision, by=send.chair)
+    message = refused("attendance_changed", confirm.confirm_decision, decision=decision, by=send.chair)
+    assert "A member" in message
 
     again = record(send, item, replaces=decision)
     assert confirm.confirm_decision(decision=again, by=send.chair).decision.quorum["present"] == 0

@@ -21,6 +21,7 @@ from governance.exceptions import Refused
 from governance.models import Decision, LedgerEntry, Submission
 from governance.states import EditionState, Outcome, SubmissionState
 from tests.databases import ROOT
+from tests.errors import raises_code
 from tests.factories import governance as making
 from tests.governance.support import governed_page, officers
 from tests.governance.support.approval_rounds import body_of, decide, page_of, submit
@@ -231,7 +232,7 @@ def test_w08_who_comes_second_is_told_what_was_recorded_and_nothing_changes(db):
     making.record(forum, item, Outcome.APPROVED)
     entries = LedgerEntry.objects.count()
 
-    with pytest.raises(Refused, match=r"already recorded by the clerk at \d\d:\d\d: approved"):
+    with raises_code(Refused, "already_recorded"):
         making.record(forum, item, Outcome.REJECTED)
 
     assert LedgerEntry.objects.count() == entries

@@ -85,8 +85,9 @@ def test_papers_are_public_from_their_publication_on(send, meeting, submission, 
 
 
 def test_papers_that_come_late_need_the_chairs_reason(send, meeting, listed):
-    with pytest.raises(Refused, match="were due on 3 September 2030, 5 clear days before the meeting"):
+    with raises_code(Refused, "late_reason_required") as raised:
         publish(meeting, send.clerk, at=TOO_LATE, short_notice_reason=" ")
+    assert "were due on 3 September 2030, 5 clear days before the meeting" in str(raised.value)
 
     late = publish(meeting, send.clerk, at=TOO_LATE, short_notice_reason="The figures came on Tuesday.")
 
@@ -338,6 +339,7 @@ def test_the_route_of_an_edition_may_ask_for_more_notice_than_the_terms(send, me
     agenda.list_item(meeting=meeting, submission=submit(draft(send, slug="2030"), route, send), by=send.clerk)
 
     assert meeting_papers.notice(meeting).days == 10
-    with pytest.raises(Refused, match="10 clear days before the meeting"):
+    with raises_code(Refused, "late_reason_required") as raised:
         publish(meeting, send.clerk)
+    assert "10 clear days before the meeting" in str(raised.value)
     assert publish(meeting, send.clerk, short_notice_reason="The figures came late.").short_notice_reason

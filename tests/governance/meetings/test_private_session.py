@@ -221,9 +221,7 @@ def test_what_was_decided_in_private_is_corrected_again_on_a_private_item_alone(
     again = making.item(committee)
     asked = {"by": committee.clerk, "concerns": corrected, "public_wording": "A slip was put right.", **correcting}
 
-    assert [each[:53] for each in making.why_not_recorded(agenda_item=again, **asked)] == [
-        "That decision is about one that was taken in private."
-    ]
+    assert error_codes(making.why_not_recorded(agenda_item=again, **asked)) == ["exempt_decision_in_public_item"]
     close(committee, again)
     assert making.why_not_recorded(agenda_item=AgendaItem.objects.get(pk=again.pk), **asked) == []
 

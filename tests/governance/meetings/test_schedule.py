@@ -590,7 +590,7 @@ def test_an_edition_taken_off_waits_for_another_agenda_or_goes_back_to_its_draft
     meeting = meeting_of(send, days=20)
     listed = agenda_actions.list_item(meeting=meeting, submission=submission, by=send.clerk)
     edition.refresh_from_db()
-    with pytest.raises(Refused, match="ask its clerk to take it off before the papers are out"):
+    with raises_code(Refused, "on_draft_agenda"):
         submit.take_back_edition(edition=edition, reason="The wrong text.", by=send.lead)
 
     agenda_actions.take_off_item(agenda_item=listed, reason="It comes in May.", by=send.clerk)

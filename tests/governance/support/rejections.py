@@ -10,9 +10,10 @@ from tests.errors import raises_code
 
 
 def refused(because, act, **arguments):
-    """That `act` is refused with that error code or sentence, and that nothing was written."""
+    """That `act` is refused with that error code or sentence, and that nothing was written. Return the message."""
     entries = LedgerEntry.objects.count()
     is_code = re.fullmatch("[a-z_]+", because)
-    with raises_code(Refused, because) if is_code else pytest.raises(Refused, match=re.escape(because)):
+    with raises_code(Refused, because) if is_code else pytest.raises(Refused, match=re.escape(because)) as raised:
         act(**arguments)
     assert LedgerEntry.objects.count() == entries
+    return str(raised.value)
