@@ -74,7 +74,10 @@ from modelsearch import index  # noqa: E402
 from modelsearch.abstract_models import TextIDGenericRelation  # noqa: E402
 from modelsearch.backends import get_search_backend  # noqa: E402
 
+from cms.demo import area as demo_area  # noqa: E402
 from search import bootstrap  # noqa: E402
+from search.areas.actions import replace_area, replace_place_names  # noqa: E402
+from search.areas.place_names import read_place_names  # noqa: E402
 from search.backends.embedded.backend import EmbeddedEngine  # noqa: E402
 from search.documents import SearchDocument  # noqa: E402
 from search.lib import analysis as our_words  # noqa: E402
@@ -164,6 +167,8 @@ def embedded(listings: list[Listing]) -> Engine:
 def asked_by_a_family() -> Engine:
     """The index of `embedded`, asked as the results page asks."""
     bootstrap.set_up()
+    replace_area(demo_area.build_area())
+    replace_place_names(read_place_names(demo_area.PLACE_NAMES))
 
     def ask(asked: Question) -> int:
         with while_answering():

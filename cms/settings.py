@@ -205,6 +205,7 @@ LOGIN_REDIRECT_URL = "wagtailadmin_home"
 ACCOUNT_ADAPTER = "cms.accounts.adapter.AccountAdapter"
 ACCOUNT_FORMS = {"reset_password": "cms.accounts.forms.ResetPasswordForm"}
 ACCOUNT_CHANGE_EMAIL = True  # one address per account, replaced once the new one is confirmed
+ACCOUNT_LOGIN_ON_PASSWORD_RESET = True  # two-factor authentication still applies
 ACCOUNT_REAUTHENTICATION_REQUIRED = True
 ACCOUNT_USER_MODEL_USERNAME_FIELD = None
 ACCOUNT_LOGIN_METHODS = {"email"}

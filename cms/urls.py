@@ -36,6 +36,7 @@ urlpatterns = [
     ),
     path("health/live", views.live),
     path("health/ready", views.ready),
+    path("brand.css", views.brand_css, name="brand_css"),
     path("robots.txt", sitemaps.robots),
     path("sitemap.xml", sitemap, {"sitemaps": sitemaps.SITEMAPS}, name="sitemap"),
     path("local-offer/", include("localoffer.urls")),

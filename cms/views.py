@@ -2,12 +2,33 @@
 
 from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.template import loader
-from django.views.decorators.cache import never_cache
+from django.views.decorators.cache import cache_control, never_cache
 from django.views.decorators.csrf import requires_csrf_token
 from django.views.decorators.http import require_safe
 
 from cms import health
+from cms.templating.environment import site_settings
 from governance import middleware
+from signpost.colours import BLACK, WHITE, mix
+
+
+@require_safe
+@cache_control(max_age=24 * 60 * 60)
+def brand_css(request: HttpRequest) -> HttpResponse:
+    """Override the colours in frontend/scss/_brand.scss. The content security policy forbids inline styles."""
+    colour = site_settings(request).theme_colour
+    tint = mix(colour, WHITE, 0.94)
+    properties = {
+        "govuk-brand-colour": colour,
+        "govuk-template-background-colour": tint,
+        "govuk-surface-background-colour": tint,
+        "govuk-surface-border-colour": mix(colour, WHITE, 0.65),
+        "site-deep-colour": mix(colour, BLACK, 0.25),
+        "site-tint-colour": tint,
+        "site-line-colour": mix(colour, WHITE, 0.78),
+    }
+    declarations = "".join(f"--{name}:{value};" for name, value in properties.items())
+    return HttpResponse(f":root{{{declarations}}}", content_type="text/css")
 
 
 @require_safe

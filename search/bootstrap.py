@@ -6,7 +6,7 @@ from collections.abc import Callable
 
 from django.db import transaction
 
-from search import geography
+from search.areas.actions import load_postcodes
 from search.crisis import detection as crisis_detection
 from search.lib.analysis import DATA
 from search.lib.data_files import lines, rows
@@ -15,10 +15,10 @@ from search.synonyms.actions import publish
 
 
 def set_up(progress: Callable[[str], object] = lambda what: None) -> None:
-    """Loads the area's postcodes and places, the national crisis contacts, and synonyms with questions to try
+    """Loads the postcodes of the site's area, the national crisis contacts, and synonyms with questions to try
     them on, where they are missing."""
     progress("postcodes")
-    geography.load_postcodes()
+    load_postcodes()
     progress("crisis contacts")
     set_up_crisis_contacts()
     progress("synonyms")

@@ -55,10 +55,29 @@ class Note(models.Model):
         return f"{self.source} {self.document_id}"
 
 
+class CouncilArea(models.Model):
+    """The area that the site serves. There is one row, or none until `set_up --area` has been run."""
+
+    # ONS district codes: one for most councils, several for a county.
+    codes = models.JSONField(default=list)
+    # Councils whose postcodes are loaded too. With none, every postcode that starts with `postcode_letters` is loaded.
+    neighbours = models.JSONField(default=list)
+    postcode_letters = models.JSONField(default=list)
+    # Postcode districts in the area, and those in the area or a neighbour.
+    districts = models.JSONField(default=list)
+    nearby_districts = models.JSONField(default=list)
+
+    class Meta:
+        default_permissions = ()
+
+    def __str__(self) -> str:
+        return ", ".join(self.codes)
+
+
 class Postcode(models.Model):
     """A postcode of our area, so that nobody else learns which one a family typed."""
 
-    code = models.CharField(max_length=7, primary_key=True, help_text="Capitals without a space, such as CV61AA.")
+    code = models.CharField(max_length=7, primary_key=True, help_text="Capitals without a space, such as SW1A1AA.")
     latitude = models.FloatField()
     longitude = models.FloatField()
     council = models.CharField(max_length=9, blank=True, help_text="The local authority's official code.")
@@ -78,6 +97,8 @@ class KnownPlace(models.Model):
         SECTOR = "sector", "Postcode sector"
         DISTRICT = "district", "District or town"
         LANDMARK = "landmark", "Landmark"
+
+    NAMED_KINDS = (Kind.DISTRICT, Kind.LANDMARK)
 
     key = models.CharField(max_length=100, primary_key=True, help_text="As typed, without case and punctuation.")
     name = models.CharField(max_length=100)

@@ -3,7 +3,7 @@ database for tests that must really commit (races, servers, browsers)."""
 
 import gc
 import os
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 
 import hypothesis
@@ -16,6 +16,11 @@ from django.test import override_settings
 from django.utils import timezone
 from hypothesis.internal.constants_ast import Constants
 
+from cms.demo import area as demo_area
+from cms.models import SiteSettings
+from search.areas import current
+from search.areas.place_names import read_place_names
+from search.models import CouncilArea
 from tests import databases
 from tests.properties import examples
 
@@ -83,6 +88,38 @@ def static_files_as_they_are() -> Iterator[None]:
         STORAGES={**settings.STORAGES, "staticfiles": storage}, WHITENOISE_USE_FINDERS=True, WHITENOISE_AUTOREFRESH=True
     ):
         yield
+
+
+@pytest.fixture(scope="session", autouse=True)
+def coventry() -> Iterator[Callable[[], current.Area]]:
+    """Serve the demo's area without a query, so that tests of the parser and the index need no database.
+
+    Yields the real reader.
+    """
+    stored, places = demo_area.build_area(), read_place_names(demo_area.PLACE_NAMES)
+    area = current.Area(
+        name=demo_area.NAME,
+        codes=tuple(stored.codes),
+        postcodes=tuple(stored.postcode_letters),
+        districts=tuple(stored.districts),
+        place_words=frozenset(word for place in places for key in place.keys[::2] for word in key.split()),
+    )
+    read_area = current.read_area
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(current, "read_area", lambda: area)
+        current.clear_cache()
+        yield read_area
+
+
+@pytest.fixture
+def no_area(coventry, db, monkeypatch) -> Iterator[None]:
+    """A site with no area yet, which reads its area from the database as a real site does."""
+    monkeypatch.setattr(current, "read_area", coventry)
+    CouncilArea.objects.all().delete()
+    SiteSettings.objects.all().delete()
+    current.clear_cache()
+    yield
+    current.clear_cache()
 
 
 @pytest.fixture(scope="session")

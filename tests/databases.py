@@ -175,6 +175,7 @@ def site() -> None:
     from cms.accounts.groups import make_roles
     from cms.bootstrap.legal_pages import make_legal_pages
     from cms.bootstrap.site import make_home, make_strategies
+    from cms.demo import area
     from localoffer.bootstrap import set_up
 
     call_command("migrate", verbosity=0, interactive=False)
@@ -183,6 +184,8 @@ def site() -> None:
     make_legal_pages(home)
     set_up()
     make_roles()
+    area.build_area().save()
+    area.save_name()
 
 
 def demonstration() -> None:

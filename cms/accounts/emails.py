@@ -17,16 +17,18 @@ from cms.models import User
 logger = logging.getLogger(__name__)
 
 
+def make_password_link(user: User) -> str:
+    """Return a single-use link for choosing a password."""
+    key = {"uidb36": user_pk_to_url_str(user), "key": default_token_generator.make_token(user)}
+    return settings.SITE_URL + reverse("account_reset_password_from_key", kwargs=key)
+
+
 def send_password_link(user: User) -> bool:
     """Email a single-use link for choosing a password. Return whether the mail server accepted it.
 
     The email is an invitation if the user has no password yet.
     """
-    key = {"uidb36": user_pk_to_url_str(user), "key": default_token_generator.make_token(user)}
-    context = {
-        "link": settings.SITE_URL + reverse("account_reset_password_from_key", kwargs=key),
-        "days": settings.PASSWORD_RESET_TIMEOUT // (24 * 60 * 60),
-    }
+    context = {"link": make_password_link(user), "days": settings.PASSWORD_RESET_TIMEOUT // (24 * 60 * 60)}
     if user.has_usable_password():
         return _send(user.email, "Reset your Signpost password", "password_link", context)
     return _send(user.email, "Set up your Signpost account", "invitation", context)

@@ -1,5 +1,6 @@
-"""Makes an empty council site ready: tables, static files, page tree, vocabularies, roles, search
-index and the area's places. Adds no content, and changes nothing when it is run again."""
+"""Prepare a site: tables, static files, page tree, vocabularies, roles and search index.
+
+Adds no content, and changes nothing when it is run again."""
 
 from collections.abc import Callable
 from urllib.parse import urlsplit
@@ -42,9 +43,9 @@ def fill(report: Report) -> None:
         make_legal_pages(home)
     report("vocabularies, terms and holidays")
     localoffer.bootstrap.set_up()
-    report("postcodes, places and crisis contacts")
+    report("postcodes and crisis contacts")
     search.bootstrap.set_up()
-    report("guards of the record")
+    report("database triggers")
     governance.bootstrap.set_up()
     report("roles")
     with transaction.atomic():

@@ -11,7 +11,7 @@ from django.utils import timezone
 from wagtail.models import Site
 
 import search.indexing.actions
-from cms.demo import accounts, pages
+from cms.demo import accounts, area, pages
 from cms.demo.dates import resolve, resolve_text
 from cms.demo.governance import (
     boards,
@@ -51,6 +51,10 @@ from signpost.resources import package_path
 
 FILES = package_path("cms.demo", "data")
 SOURCE = "demonstration"
+NOTICE = (
+    "Demonstration, not Coventry City Council. Services, people, meetings, votes, decisions and figures are "
+    "invented, except those from the Department for Education or a public paper of 13 March 2025."
+)
 
 
 def load(report: Callable[[str], None]) -> bool:
@@ -58,15 +62,19 @@ def load(report: Callable[[str], None]) -> bool:
     site = SiteSettings.for_site(Site.objects.get(is_default_site=True))
     if site.demonstration:
         return False
+    report("postcodes and places")
+    area.load()
+    site.refresh_from_db()
     with outbox.gathering():
         _load_records(report)
     report("search index")
     search.indexing.actions.bring_up_to_date()
     with transaction.atomic():
         site.demonstration = True
+        site.demonstration_notice = NOTICE
         site.site_name = "Coventry SEND"
         site.council_name = "Coventry (demonstration)"
-        site.council_area_code = "E08000026"
+        site.council_area_code = area.CODE
         site.contact_phone = "01632 960999"
         site.contact_hours = "Monday to Friday, 9am to 5pm"
         site.contact_email = "send@example.org"

@@ -87,7 +87,7 @@ class HomePage(Page):
     example = models.CharField(
         "search hint",
         max_length=160,
-        default="For example: swimming near CV6, help with sleep, how to ask for an EHC plan",
+        default="For example: swimming on Saturdays, help with sleep, how to ask for an EHC plan",
     )
     body = ContentField(blank=True, help_text="Shown below the links to browse by age and need.")
 

@@ -1,40 +1,84 @@
-"""What differs from council to council and stands on every page."""
+"""Site settings: the council's names, branding and contact details."""
 
+import math
+import re
+from functools import cached_property
+from typing import Any
+
+from django.core.exceptions import ValidationError
 from django.core.validators import RegexValidator
-from django.db import models
+from django.db import DatabaseError, models
 from wagtail.admin.panels import FieldPanel, MultiFieldPanel
 from wagtail.contrib.settings.models import BaseSiteSetting, register_setting
+from wagtail.images import get_image_model_string
+from wagtail.images.shortcuts import get_rendition_or_not_found
 
-DEMONSTRATION_WORDS = (
-    "Demonstration, not Coventry City Council. Services, people, meetings, votes, decisions and figures are "
-    "invented, except those from the Department for Education or a public paper of 13 March 2025."
-)
+from signpost.colours import WHITE, contrast_ratio
+
+DEFAULT_DEMO_NOTICE = "This is a demonstration site. Do not rely on the information on it."
+DEFAULT_COLOUR = "#0b4f5c"
+MIN_CONTRAST = 4.5  # WCAG 2.2 success criterion 1.4.3
+
+
+def validate_brand_colour(colour: str) -> None:
+    """Check that white text is readable on the colour."""
+    if not re.fullmatch(r"#[0-9a-fA-F]{6}", colour):
+        raise ValidationError("Enter a # and 6 letters or digits, like #1d70b8.", code="invalid_colour")
+    ratio = contrast_ratio(colour, WHITE)
+    if ratio < MIN_CONTRAST:
+        raise ValidationError(
+            f"Choose a darker colour. White text on this one has a contrast of {math.floor(ratio * 10) / 10}:1, "
+            f"and needs at least {MIN_CONTRAST}:1.",
+            code="low_contrast",
+        )
 
 
 @register_setting(icon="cog")
 class SiteSettings(BaseSiteSetting):
-    """Names and contacts of this council's site, and whether it is only a demonstration."""
+    """The settings that make the site one council's own."""
 
-    site_name = models.CharField("name of the site", max_length=80, default="SEND Local Offer")
-    council_name = models.CharField("name of the council", max_length=120, default="The council")
+    site_name = models.CharField("site name", max_length=80, default="SEND Local Offer")
+    council_name = models.CharField("council name", max_length=120, default="The council")
+    area_name = models.CharField(
+        max_length=80, blank=True, help_text="The city, borough or county as families know it. Used in search results."
+    )
     council_area_code = models.CharField(
-        "area code of the council",
+        "council’s ONS code",
         max_length=9,
         blank=True,
-        validators=[RegexValidator(r"^E[0-9]{8}$", "Enter a capital E and 8 digits, like E08000026.")],
-        help_text="The ONS code, for example E08000026. Indicators show this area beside its region and England.",
+        validators=[RegexValidator(r"^E[0-9]{8}$", "Enter a capital E and 8 digits, like E06000023.")],
+        help_text="For example, E06000023. Indicators compare this area with its region and England.",
+    )
+    logo = models.ForeignKey(
+        get_image_model_string(),
+        null=True,
+        blank=True,
+        on_delete=models.SET_NULL,
+        related_name="+",
+        help_text="Shown on a white background beside the site name.",
+    )
+    brand_colour = models.CharField(
+        max_length=7,
+        blank=True,
+        validators=[validate_brand_colour],
+        help_text="For example, #1d70b8. It must be dark enough for white text. Leave blank for teal.",
     )
     contact_phone = models.CharField("phone", max_length=40, blank=True)
     contact_hours = models.CharField(
-        "when the phone is answered", max_length=120, blank=True, help_text="For example: Monday to Friday, 9am to 5pm"
+        "opening hours", max_length=120, blank=True, help_text="For example: Monday to Friday, 9am to 5pm"
     )
-    contact_email = models.EmailField("e-mail", blank=True)
+    contact_email = models.EmailField("email address", blank=True)
     contact_address = models.TextField("postal address", blank=True)
     mark_text = models.CharField(
-        "words at the foot of every page", max_length=240, blank=True, help_text="For example who runs this site."
+        "footer text", max_length=240, blank=True, help_text="For example, who runs this site."
     )
     demonstration = models.BooleanField(
-        default=False, help_text="Shows the demonstration banner on every page and keeps search engines away."
+        "demonstration site",
+        default=False,
+        help_text="Shows a banner on every page and asks search engines not to index the site.",
+    )
+    demonstration_notice = models.CharField(
+        "banner text", max_length=240, blank=True, help_text="Leave blank for the standard wording."
     )
 
     panels = [
@@ -42,11 +86,12 @@ class SiteSettings(BaseSiteSetting):
             [
                 FieldPanel("site_name"),
                 FieldPanel("council_name"),
+                FieldPanel("area_name"),
                 FieldPanel("council_area_code"),
-                FieldPanel("mark_text"),
             ],
-            "Names",
+            "Council",
         ),
+        MultiFieldPanel([FieldPanel("logo"), FieldPanel("brand_colour"), FieldPanel("mark_text")], "Branding"),
         MultiFieldPanel(
             [
                 FieldPanel("contact_phone"),
@@ -54,18 +99,31 @@ class SiteSettings(BaseSiteSetting):
                 FieldPanel("contact_email"),
                 FieldPanel("contact_address"),
             ],
-            "Contact",
+            "Contact details",
         ),
-        FieldPanel("demonstration"),
+        MultiFieldPanel([FieldPanel("demonstration"), FieldPanel("demonstration_notice")], "Demonstration"),
     ]
 
     class Meta:
-        verbose_name = "name, contacts and demonstration"
+        verbose_name = "site settings"
+        verbose_name_plural = "site settings"
 
     def __str__(self) -> str:
         return self.site_name
 
     @property
     def demonstration_words(self) -> str:
-        """What the banner says; the same words stand in every export of a demonstration."""
-        return DEMONSTRATION_WORDS
+        """The text of the demo banner, which exports repeat."""
+        return self.demonstration_notice or DEFAULT_DEMO_NOTICE
+
+    @property
+    def theme_colour(self) -> str:
+        return self.brand_colour or DEFAULT_COLOUR
+
+    @cached_property
+    def header_logo(self) -> Any:
+        """The logo's rendition, or None. Error pages show the header too, so a database failure is not raised."""
+        try:
+            return get_rendition_or_not_found(self.logo, "max-320x80") if self.logo else None
+        except DatabaseError:
+            return None

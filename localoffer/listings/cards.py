@@ -10,7 +10,7 @@ from localoffer.schedules.descriptions import is_to_come, one_off_day, pattern, 
 from localoffer.schedules.occurrences import last_day
 from localoffer.schedules.timetable import cancelled
 from search import geography
-from search.lib.area import area
+from search.areas.current import area
 from signpost.dates import format_weekday_day_month
 
 LONGEST_SUMMARY = 220
@@ -114,15 +114,15 @@ def _when(schedule: Schedule) -> str:
 
 
 def outside(service: Service) -> str:
-    """`Outside Coventry`, when every place it has is."""
+    """Return "Outside" and the area's name if none of the listing's venues is in the area."""
     locations = [place.location for place in service.places.all()]
     known = [location for location in locations if location.outcode]
     own = area().districts
-    if not known or service.reach != "place" or any(location.outcode in own for location in known):
+    if not own or not known or service.reach != "place" or any(location.outcode in own for location in known):
         return ""
     if not any(geography.has_district(location.outcode) for location in known):
         return ""  # a slip: nobody knows where it is
-    return f"Outside {area().name}"
+    return f"Outside {area().label}"
 
 
 def places(service: Service) -> str:
@@ -154,6 +154,5 @@ def _way(part: Phone | Contact) -> str:
 
 
 def is_around(location: Location) -> bool:
-    """Whether a place is in the area or next to it: its postcode starts with the same letters."""
-    letters = location.outcode[: 2 if location.outcode[1:2].isalpha() else 1]
-    return letters in area().postcodes
+    """Return whether a venue is in the area or next to it. On a site with no area, every venue counts."""
+    return not area().codes or area().is_nearby(location.outcode)

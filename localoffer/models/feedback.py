@@ -244,7 +244,7 @@ class PaperRequest(models.Model):
         limit_choices_to={"vocabulary__code": "need", "merged_into": None},
     )
     age = models.PositiveSmallIntegerField(null=True, blank=True, validators=[MaxValueValidator(25)])
-    area = models.CharField("postcode district", max_length=4, blank=True, help_text="For example CV6.")
+    area = models.CharField("postcode district", max_length=4, blank=True, help_text="For example, SW1A.")
     large_print = models.BooleanField(default=False)
     send_to = models.TextField(
         "where to send it", blank=True, help_text="It is erased 28 days after you say that it was sent."

@@ -15,8 +15,8 @@ from localoffer.models import LocationType, Organization, Reach, Schedule, Servi
 from localoffer.models.services import ServiceQuerySet, secrets_of_organization
 from localoffer.privacy.masking import masked_organization, said_of
 from localoffer.schedules.occurrences import DAYS
+from search.areas.current import area
 from search.documents import Point
-from search.lib.area import area
 from search.models import Postcode
 from signpost.geo import METRES_PER_MILE, miles_between
 
@@ -153,7 +153,7 @@ def serving(postcode: Postcode) -> Q:
     the postcode, its district, or (where it lies there) the council's area."""
     outcode = OUTCODE.sub("", postcode.code)
     named = Q(service_areas__name__iregex=rf"(^|[^a-z0-9]){outcode}([^a-z0-9]|$)")
-    if postcode.council in ("", area().code):
+    if area().name and postcode.council in ("", *area().codes):
         named |= Q(service_areas__name__icontains=area().name)
     listings = Service.objects.filter(Q(service_areas__isnull=True) | Q(reach=Reach.NATIONAL) | named)
     return Q(pk__in=listings.values("pk"))

@@ -27,7 +27,7 @@ from localoffer.oruk.selectors import organizations
 from localoffer.oruk.send_text import of_access, of_time, with_words
 from localoffer.privacy.masking import masked, masked_organization, said_of
 from localoffer.taxonomy.identifiers import EXPORTED, term_id, term_shape
-from search.lib.area import area
+from search.areas.current import area
 
 Values = dict[str, Any]
 Part = Service | ServiceAtLocation
@@ -329,7 +329,7 @@ def addresses(place: Location) -> list[Values]:
             "region": "" if secret else place.region,
             "address_type": place.location_type,
             "country": place.country or COUNTRY,
-            "city": place.city or area().name,
+            "city": Required(place.city or area().name),
             # Required by the standard, so they stand even where there is nothing to say.
             "address_1": Required("" if secret else place.address_1),
             "state_province": Required("" if secret else place.state_province),

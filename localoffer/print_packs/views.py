@@ -29,9 +29,9 @@ class PackForm(forms.Form):
     area = forms.RegexField(
         r"^\s*[A-Za-z]{1,2}[0-9][A-Za-z0-9]?\s*$",
         label="First half of the postcode",
-        help_text="For example, CV6",
+        help_text="For example, SW1A",
         required=False,
-        error_messages={"invalid": "Write the first half of a postcode, like CV6."},
+        error_messages={"invalid": "Write the first half of a postcode, like SW1A."},
     )
     large = forms.BooleanField(label="In large print", required=False)
 

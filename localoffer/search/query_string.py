@@ -7,7 +7,7 @@ from urllib.parse import urlencode
 
 from django.urls import reverse
 
-from search.geography import INWARD
+from search.areas.directory import INWARD
 from search.pipeline.parameters import Asked
 
 # "CV6 7yr old" is a district and an age.

@@ -10,9 +10,9 @@ from hashlib import blake2b
 import numpy as np
 from numpy.typing import NDArray
 
+from search.areas.current import area
 from search.documents import SearchDocument
 from search.lib import analysis, data_files
-from search.lib.area import area, place_words
 
 
 @dataclass(frozen=True, slots=True)
@@ -92,7 +92,7 @@ def short_name(title: str, organisation: Name = frozenset()) -> Name:
     """The words of a name, stemmed, without those that say what form it has and in which town it is, unless too little is
     left. That people meet is left out only of what has a name of its own, beside that of its `organisation`."""
     written = _tokens(title) or frozenset({title})
-    short = written - FORMS - MEETINGS - _town()
+    short = written - FORMS - MEETINGS - _town(area().name)
     if not _tells_which(short):
         return written
     beside = short - organisation
@@ -117,22 +117,22 @@ def _tells_which(name: Name) -> bool:
 
 def _is_its_own(name: Name) -> bool:
     """Whether a word of it is no everyday one; ages and numbers are."""
-    return any(word.isalpha() for word in name - _known())
+    return any(word.isalpha() for word in name - _known(area().place_words))
 
 
 @cache
-def _town() -> Name:
-    return _tokens(area().name)
+def _town(name: str) -> Name:
+    return _tokens(name)
 
 
 @cache
-def _known() -> Name:
+def _known(place_words: frozenset[str]) -> Name:
     """Words for what many offer, for whom and where: no name is made of them alone."""
     said = [
         *data_files.lines("things_to_do.txt"),
         *(row["thing"] for row in data_files.rows("things_by_kind.csv")),
         *(f"{row['display_term']} {row['also_said']}" for row in data_files.rows("synonyms.csv")),
-        *place_words(),
+        *place_words,
     ]
     return analysis.commonest().union(*map(_tokens, said))
 

@@ -9,12 +9,12 @@ from functools import cache
 from django.http import QueryDict
 
 from search import geography, registry
+from search.areas.current import area
 from search.crisis import detection as crisis_detection
 from search.documents import FACETS, FACETS_THAT_ADD_UP
 from search.geography import find_place
 from search.lexicon import thesaurus
 from search.lib import analysis, dates
-from search.lib.area import area, place_words
 from search.parser import HAPPENING, MEANING, REFUSED, Knowledge, Part, Understood, understand, vocabulary
 from search.parser.recognisers.governance import asks_about_decisions
 from search.pipeline import spelling
@@ -126,7 +126,7 @@ def read_parameters(parameters: QueryDict) -> Asked:
     parts = tuple(part for part in understood.parts if not hard.settles(part))
     problems += [Problem(note.parameter, note.text) for note in understood.notes]
     if understood.asks_where and not near and not typed["near"]:
-        problems.append(Problem("near", f"Tell us a postcode or a part of {area().name} to see what is near you."))
+        problems.append(Problem("near", f"Tell us a postcode or a part of {area().label} to see what is near you."))
     request = replace(
         SearchRequest(understood.words) if literal else _looked_for(understood, meant),
         question=looked_at,
@@ -160,7 +160,7 @@ def read_parameters(parameters: QueryDict) -> Asked:
 def corrected(text: str) -> spelling.Corrected | None:
     """`text` with its slips mended, but for the words that we understand whatever the index holds; None without any,
     and where mending would take away a danger that it names."""
-    mended = spelling.corrected(text, also_known=_known_words())
+    mended = spelling.corrected(text, also_known=_known_words(area().place_words))
     return None if mended and crisis_detection.is_named(text) and not crisis_detection.is_named(mended.text) else mended
 
 
@@ -238,11 +238,9 @@ def _is_a_name(text: str) -> bool:
 
 
 @cache
-def _known_words() -> frozenset[str]:
+def _known_words(place_words: frozenset[str]) -> frozenset[str]:
     """The folded words that are no slips of the pen, whatever the index holds."""
-    return vocabulary.known_words().union(
-        example_phrases.known_words(), place_words(), crisis_detection.certain_words()
-    )
+    return vocabulary.known_words().union(example_phrases.known_words(), place_words, crisis_detection.certain_words())
 
 
 def _tidy(text: str, longest: int) -> str:
@@ -321,7 +319,7 @@ def _near(typed: str, problems: list[Problem]) -> Near | None:
     place = find_place(typed) if typed else None
     if typed and place is None:
         problems.append(
-            Problem("near", f"We do not know the place “{typed}”. Check the postcode, or try a part of the city.")
+            Problem("near", f"We do not know the place “{typed}”. Check the postcode, or try another place name.")
         )
     return place
 

@@ -89,14 +89,14 @@ def test_the_demonstration_says_so_on_every_page_and_stays_out_of_search_engines
 
     for address in ("/", "/privacy/", "/account/login/", "/no-such-page/"):
         text = client.get(address).content.decode()
-        assert "Demonstration, not Coventry City Council. Services, people, meetings, votes, decisions and" in text
+        assert "This is a demonstration site." in text
         assert '<meta name="robots" content="noindex">' in text
 
 
 def test_a_site_of_its_own_does_not_call_itself_a_demonstration(client, home):
     text = client.get("/").content.decode()
 
-    assert "Demonstration" not in text
+    assert "demonstration" not in text.lower()
     assert "noindex" not in text
 
 

@@ -6,13 +6,15 @@ from pathlib import Path
 import pytest
 from hypothesis import settings
 
-from search import geography, registry
+from cms.demo import area as demo_area
+from search import registry
+from search.areas import directory
+from search.areas.place_names import read_place_names
 from search.backends.base import Engine
 from search.backends.elasticsearch.backend import ClusterEngine
 from search.backends.elasticsearch.client import connect
 from search.backends.embedded.backend import EmbeddedEngine
 from search.documents import SearchDocument
-from search.lib.area import named_places
 from tests import databases
 from tests.properties import examples
 
@@ -124,10 +126,10 @@ def shelf(own_index, only_our_sources) -> Shelf:
 
 
 @pytest.fixture(scope="session")
-def some_rows() -> list[tuple[str, str, str, str]]:
+def some_rows() -> list[directory.Row]:
     """A tenth of the package's postcodes, and those that places are named by."""
-    at = {line["at"].replace(" ", "") for line in named_places()} | {"CV15RR"}
-    rows = [row for row in geography._from_package() if row[0].startswith("CV")]
+    at = {place.postcode.replace(" ", "") for place in read_place_names(demo_area.PLACE_NAMES)} | {"CV15RR"}
+    rows = [row for row in directory.read_package(["CV"]) if row[0].startswith("CV")]
     return [row for number, row in enumerate(rows) if number % 10 == 0 or row[0].replace(" ", "") in at]
 
 
@@ -136,8 +138,8 @@ def standing_places(django_db_setup, django_db_blocker, some_rows) -> Iterator[N
     """Load postcodes and places once for a module, and roll them back when it ends."""
     with django_db_blocker.unblock(), databases.standing():
         with pytest.MonkeyPatch.context() as patch:
-            patch.setattr(geography, "_from_package", lambda: some_rows)
-            geography.load_postcodes()
+            patch.setattr(directory, "read_package", lambda starts: some_rows)
+            demo_area.load()
         yield
 
 

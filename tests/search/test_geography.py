@@ -1,8 +1,10 @@
 import pytest
 
+from cms.demo import area as demo_area
 from search import geography
+from search.areas.actions import load_postcodes
+from search.areas.place_names import read_place_names
 from search.geography import find_place
-from search.lib.area import area, named_places
 from search.models import KnownPlace, LoadedTable, Postcode
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("places")]
@@ -67,7 +69,7 @@ def test_a_district_far_away_is_a_place_that_we_do_not_know():
 
 
 def test_every_named_place_stands_where_a_postcode_is():
-    assert [line["name"] for line in named_places() if not find_place(line["name"])] == []
+    assert [place.name for place in read_place_names(demo_area.PLACE_NAMES) if not find_place(place.name)] == []
 
 
 @pytest.mark.parametrize("outcode", ["CV6", "CV22", "B8", "W1A", "WV99", "BT1", "JE2", "BX9"])
@@ -90,7 +92,7 @@ def test_a_district_stands_at_the_mean_of_its_postcodes():
 
 def test_loading_twice_is_loading_once(django_assert_max_num_queries):
     with django_assert_max_num_queries(3):
-        assert geography.load_postcodes() == Postcode.objects.count() > 2_000
+        assert load_postcodes() == Postcode.objects.count() > 2_000
 
 
 def test_a_newer_directory_takes_the_packages_place(tmp_path):
@@ -99,11 +101,12 @@ def test_a_newer_directory_takes_the_packages_place(tmp_path):
         "pcds,east1m,north1m,lad25cd\nCV1 5RR,433500,279000,E08000026\nCV1 1AA,,,\nM1 1AE,384700,398100,E08000003\n"
     )
 
-    assert geography.load_postcodes(newer) == 1
-    assert geography.load_postcodes() == 1, "set_up must not put the old one back"
+    assert load_postcodes(newer) == 1
+    assert load_postcodes() == 1, "set_up must not put the old one back"
     assert LoadedTable.objects.get(name="postcodes").version.startswith("ONSPD.csv")
     assert find_place("cv1").label == "CV1"
-    assert not KnownPlace.objects.filter(name="Foleshill")
+    assert not find_place("cv6")
+    assert KnownPlace.objects.filter(name="Foleshill"), "place names are kept"
 
 
 @pytest.mark.parametrize("text", ["a,b\n1,2\n", "pcds,east1m,north1m,lad25cd\nM1 1AE,384700,398100,E08000003\n"])
@@ -112,7 +115,7 @@ def test_a_file_without_our_postcodes_is_refused_and_changes_nothing(tmp_path, t
     wrong.write_text(text)
 
     with pytest.raises(ValueError, match=r"no column|no postcode"):
-        geography.load_postcodes(wrong)
+        load_postcodes(wrong)
 
     assert Postcode.objects.count() > 2_000
 
@@ -121,5 +124,5 @@ def test_a_file_without_our_postcodes_is_refused_and_changes_nothing(tmp_path, t
 def test_the_package_holds_all_postcodes_of_the_area():
     LoadedTable.objects.all().delete()
 
-    assert geography.load_postcodes() > 29_000
-    assert set(Postcode.objects.filter(code="CV15RR").values_list("council", flat=True)) == {area().code}
+    assert load_postcodes() > 29_000
+    assert set(Postcode.objects.filter(code="CV15RR").values_list("council", flat=True)) == {demo_area.CODE}

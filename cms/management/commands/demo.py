@@ -3,19 +3,26 @@
 from typing import Any
 
 from django.conf import settings
-from django.core.management.base import BaseCommand
+from django.core.management.base import BaseCommand, CommandError
 from django.urls import reverse
 from tqdm import tqdm
 
+from cms.demo import area
 from cms.demo.accounts import CAST, kept_passwords
 from cms.demo.loader import load
 from cms.demo.localoffer.providers import EMAIL
+from search.models import CouncilArea
 
 
 class Command(BaseCommand):
     help = "Load the demonstration council once: listings, guides, boards, meetings, decisions, accounts."
 
     def handle(self, *args: Any, **options: Any) -> None:
+        if (stored := CouncilArea.objects.first()) and stored.codes != [area.CODE]:
+            raise CommandError(
+                f"This site is set up for {stored}, and the demo is about {area.NAME}. Load it into a separate database.",
+                returncode=2,
+            )
         with tqdm(disable=None, delay=1, bar_format="{desc}", leave=False) as bar:
             was_loaded = load(lambda step: bar.set_description_str(f"Loading the demonstration: {step}"))
         self._say_who_can_sign_in()

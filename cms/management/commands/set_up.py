@@ -1,20 +1,75 @@
-"""`manage.py set_up`: an empty council site, ready to use."""
+"""`manage.py set_up`: prepare a new site, or upgrade an existing one."""
 
+from pathlib import Path
 from typing import Any
 
-from django.core.management.base import BaseCommand
+from django.conf import settings
+from django.core.exceptions import ValidationError
+from django.core.management.base import BaseCommand, CommandError, CommandParser
+from django.core.validators import validate_email
+from django.urls import reverse
 from tqdm import tqdm
 
+import search.indexing.actions
 from cms import checks
+from cms.bootstrap.administrator import create_first_administrator
+from cms.bootstrap.area import configure_area
 from cms.bootstrap.site import set_up
+from search.areas import current
+from search.models import CouncilArea, Postcode
 
 
 class Command(BaseCommand):
-    help = "Make an empty council site: tables, pages, vocabularies, roles, places, search index. No content."
+    help = "Prepare a council's site: tables, pages, vocabularies, roles, postcodes and search index. Safe to repeat."
 
-    def handle(self, *args: Any, **options: Any) -> None:
-        with tqdm(disable=None, delay=1, bar_format="{desc}", leave=False) as bar:
-            set_up(lambda step: bar.set_description_str(f"Setting up: {step}"))
+    def add_arguments(self, parser: CommandParser) -> None:
+        parser.add_argument(
+            "--area",
+            action="append",
+            default=[],
+            metavar="CODE",
+            help="The council's ONS district code, such as E06000023. For a county, repeat it for each district.",
+        )
+        parser.add_argument("--area-name", default="", metavar="NAME", help="The area's name, such as Bristol.")
+        parser.add_argument(
+            "--places",
+            type=Path,
+            metavar="FILE",
+            help="A CSV file of local place names, with name and postcode columns.",
+        )
+        parser.add_argument(
+            "--admin-email", metavar="ADDRESS", help="Create the first administrator and print a one-time sign-in link."
+        )
+
+    def handle(
+        self, *args: Any, area: list[str], area_name: str, places: Path | None, admin_email: str | None, **options: Any
+    ) -> None:
+        try:
+            if admin_email is not None:
+                validate_email(admin_email)
+            with tqdm(disable=None, delay=1, bar_format="{desc}", leave=False) as bar:
+                set_up(lambda step: bar.set_description_str(f"Setting up: {step}"))
+                if area or area_name or places:
+                    bar.set_description_str("Setting up: area")
+                    self._configure_area(area, area_name, places)
+            link = create_first_administrator(admin_email) if admin_email else None
+        except ValidationError as error:
+            raise CommandError("\n".join(error.messages), returncode=2) from error
         self.stdout.write("The site is set up.")
+        if area and (stored := CouncilArea.objects.first()):
+            self.stdout.write(f"Area: {', '.join(stored.codes)}, with {Postcode.objects.count():,} postcodes.")
+            if stored.neighbours:
+                self.stdout.write(f"These include its neighbours: {', '.join(stored.neighbours)}.")
+        if link:
+            days = settings.PASSWORD_RESET_TIMEOUT // (24 * 60 * 60)
+            self.stdout.write(f"To sign in as {admin_email}, open this link within {days} days. It works once.\n{link}")
+        elif admin_email:
+            self.stdout.write(f"{admin_email} can already sign in at {settings.SITE_URL}{reverse('account_login')}")
         if hindrance := checks.hindrance():
             self.stdout.write(f"It does not start yet. {hindrance}")
+
+    def _configure_area(self, codes: list[str], name: str, places: Path | None) -> None:
+        before = current.read_area()
+        configure_area(codes=codes, name=name, places=places)
+        if current.read_area() != before:
+            search.indexing.actions.rebuild()  # the index records which listings are outside the area

@@ -89,7 +89,7 @@ class Places(Part):
 
     def check(self, given: dict[str, Any]) -> None:
         if not WHOLE.fullmatch(given["postcode"].replace(" ", "")):
-            raise ValidationError({"postcode": "Write the whole postcode, for example CV1 5RS."})
+            raise ValidationError({"postcode": "Write the whole postcode, for example SW1A 1AA."})
         if wrong := wrong_with(given["postcode"]):
             raise ValidationError({"postcode": wrong})
 

@@ -8,7 +8,8 @@ from pathlib import Path
 from django.core.management.base import BaseCommand
 from tqdm import tqdm
 
-from search import evaluation, geography
+from search import evaluation
+from search.areas.actions import load_postcodes
 from search.indexing import actions as indexing_actions
 from search.indexing.outbox import NOT_TAKEN
 
@@ -58,7 +59,7 @@ class Command(BaseCommand):
         return 1 if differences else 0
 
     def _postcodes(self, bar: tqdm, *, file: Path, **options: object) -> int:
-        self.stdout.write(f"{geography.load_postcodes(file)} postcodes loaded.")
+        self.stdout.write(f"{load_postcodes(file)} postcodes loaded.")
         return 0
 
     def _evaluate(self, bar: tqdm, *, file: Path, missed: bool, **options: object) -> int:

@@ -87,9 +87,7 @@ def read_places(so_far: SoFar) -> None:
             continue
         if named.near is None:
             so_far.reading.take(span)
-            so_far.notes.append(
-                Note("near", f"We do not know the postcode “{typed}”. Check it, or try a part of the city.")
-            )
+            so_far.notes.append(Note("near", f"We do not know the postcode “{typed}”. Check it, or try a place name."))
         elif (
             typed.lower() == so_far.knowledge.area.lower()
             and "near" not in so_far.reading.words
@@ -110,7 +108,7 @@ def note_unknown_place(so_far: SoFar) -> None:
     """Says so where a question ends with a place that we do not know."""
     if (found := _NEAR_SOMEWHERE.search(so_far.reading.line)) and not _is_a_word(so_far, found[1]):
         so_far.notes.append(
-            Note("near", f"We do not know the place “{found[1]}”. Try a postcode or a part of the city.")
+            Note("near", f"We do not know the place “{found[1]}”. Try a postcode or another place name.")
         )
 
 

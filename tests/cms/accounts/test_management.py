@@ -108,13 +108,13 @@ def test_an_invited_user_chooses_their_own_password(admin):
     assert sign_in(user, NEW_PASSWORD["password1"]).get("/admin/").status_code == 200
 
 
-def test_an_invited_user_is_led_from_the_link_to_signing_in(admin):
+def test_an_invited_user_is_signed_in_after_choosing_a_password(admin):
     invite(admin)
     client, link = Client(), emailed_link()
     form_url = client.get(link).url
 
     assert "Choose a password" in client.get(form_url).text
-    assert 'href="/account/login/">sign in' in client.post(form_url, NEW_PASSWORD, follow=True).text
+    assert client.post(form_url, NEW_PASSWORD, follow=True).request["PATH_INFO"] == "/admin/"
     assert "This link no longer works" in Client().get(link, follow=True).text
 
 

@@ -1,0 +1,1 @@
+"""The council area that the site serves: its postcodes, its neighbours and its place names."""
