@@ -11,8 +11,10 @@ from wagtail import hooks
 
 from cms.accounts import audit
 from cms.accounts.bulk_actions import BULK_ACTIONS
-from cms.admin import dashboard, workflow_reports
+from cms.admin import dashboard, menu, workflow_reports
 
+hooks.register("construct_main_menu", menu.arrange_main_menu)
+hooks.register("construct_settings_menu", menu.arrange_settings_menu)
 hooks.register("construct_reports_menu", workflow_reports.hide_from_the_menu)
 hooks.register("construct_homepage_panels", dashboard.add_crisis_contacts_warning)
 hooks.register("register_log_actions", audit.register_log_actions)
@@ -35,8 +37,10 @@ def starter() -> SafeString:
 def second_step(request: HttpRequest) -> dict[str, Any]:
     return {
         "url": reverse("mfa_index"),
-        "label": "Second step when you sign in",
-        "help_text": "Use an app on your phone as well as your password, and keep codes for when you lose it.",
+        "label": "Two-factor authentication",
+        "help_text": (
+            "Use an authenticator app as well as your password, and save recovery codes in case you lose your phone."
+        ),
     }
 
 

@@ -1,7 +1,7 @@
 """What the directory adds to the editors' admin. Only registers."""
 
 from django.templatetags.static import static
-from django.urls import URLPattern, path, reverse
+from django.urls import URLPattern, path
 from django.utils.html import format_html
 from django.utils.safestring import SafeString
 from wagtail import hooks
@@ -9,15 +9,15 @@ from wagtail.log_actions import LogActionRegistry
 
 from localoffer.admin import dashboard
 from localoffer.admin.bulk_actions import BULK_ACTIONS
+from localoffer.admin.menu import DirectoryViewSetGroup
 from localoffer.admin.viewsets import (
-    DirectoryViewSetGroup,
     LocationChooserViewSet,
     OrganizationChooserViewSet,
     ServiceChooserViewSet,
 )
 from localoffer.admin_base.saved_filters import SavedViewViewSet
 from localoffer.feedback.admin.comments import ACTS
-from localoffer.feedback.admin.safeguarding import AlertListView, AlertMenuItem
+from localoffer.feedback.admin.safeguarding import AlertListView
 from localoffer.reports.admin.annual_reports import ACTS as REPORT_ACTS
 
 hooks.register("construct_homepage_panels", dashboard.add_work_panel)
@@ -32,8 +32,12 @@ def style() -> SafeString:
 
 @hooks.register("register_log_actions")
 def acts(actions: LogActionRegistry) -> None:
-    for code in ("nobody_answered", "came_back", "mend_address"):
-        label = code.replace("_", " ").capitalize()
+    call_outcomes = {
+        "nobody_answered": "No answer",
+        "came_back": "Email bounced",
+        "mend_address": "Email address corrected",
+    }
+    for code, label in call_outcomes.items():
         actions.register_action(f"localoffer.review.{code}", label, label)
     for code, act in ACTS.items():
         actions.register_action(f"localoffer.comment.{code}", act.label, act.label)
@@ -45,11 +49,6 @@ def acts(actions: LogActionRegistry) -> None:
 @hooks.register("register_admin_urls")
 def register_safeguarding_urls() -> list[URLPattern]:
     return [path("safeguarding-alerts/", AlertListView.as_view(), name="safeguarding-alerts")]
-
-
-@hooks.register("register_admin_menu_item")
-def register_safeguarding_menu_item() -> AlertMenuItem:
-    return AlertMenuItem("Safeguarding alerts", reverse("safeguarding-alerts"), icon_name="warning", order=151)
 
 
 @hooks.register("register_admin_viewset")

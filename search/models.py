@@ -129,10 +129,12 @@ class CrisisContact(models.Model):
     slug = models.SlugField(primary_key=True, default=_new_key, editable=False)
     position = models.PositiveSmallIntegerField(null=True, editable=False)  # a new one has none until it is put last
     name = models.CharField(max_length=100)
-    text = models.CharField(max_length=300, help_text="When to use it and how, in plain words.")
+    text = models.CharField(
+        "description", max_length=300, help_text="When and how to use this contact, in plain English."
+    )
     phone = models.CharField(max_length=30, blank=True)
     url = models.URLField("website", blank=True)
-    hours = models.CharField(max_length=100, blank=True)
+    hours = models.CharField("opening hours", max_length=100, blank=True)
     confirmed_on = models.DateField(null=True, blank=True, editable=False)
     confirmed_by = models.ForeignKey(
         settings.AUTH_USER_MODEL, null=True, blank=True, editable=False, on_delete=models.SET_NULL, related_name="+"
@@ -150,7 +152,7 @@ class CrisisContact(models.Model):
         """No number or address may be a placeholder."""
         for name in ("phone", "text", "url"):
             if not_real := placeholder(getattr(self, name)):
-                raise ValidationError({name: f"{not_real} is a placeholder. It reaches nobody."})
+                raise ValidationError({name: f"{not_real} is a placeholder, not a real number."})
 
     @property
     def confirmed(self) -> str:
@@ -173,21 +175,21 @@ class LoadedTable(models.Model):
 class SynonymGroup(models.Model):
     """Words that families use for one thing. What stands here is a draft until it is published."""
 
-    term = models.CharField(max_length=100, unique=True, help_text="The word that most people know.")
+    term = models.CharField(max_length=100, unique=True, help_text="The term that most people know.")
     same = models.TextField(
-        "means the same",
+        "synonyms",
         blank=True,
-        help_text="One a line. Whoever types any of them finds what says any other.",
+        help_text="One per line. A search for any of these also finds the others.",
     )
     narrower = models.TextField(
-        "belongs to it",
+        "narrower terms",
         blank=True,
-        help_text="One a line. Whoever types the word above finds these too, but not the other way round.",
+        help_text="One per line. A search for the main term also finds these, but not the other way round.",
     )
     related = models.TextField(
-        "see also",
+        "related terms",
         blank=True,
-        help_text="One a line. Offered as another thing to search for; never searched for by itself.",
+        help_text="One per line. Suggested as other searches, but not included in the results.",
     )
 
     class Meta:
@@ -199,18 +201,18 @@ class SynonymGroup(models.Model):
     def clean(self) -> None:
         """Every line has to hold one thing that can be searched for, and there has to be a line."""
         if not plain(self.term):
-            raise ValidationError({"term": "This holds no word."})
+            raise ValidationError({"term": "Enter a word or phrase."})
         if SynonymGroup.objects.filter(term__iexact=self.term).exclude(pk=self.pk).exclude(term=self.term).exists():
-            raise ValidationError({"term": "There is a group for this word already. Add to that one."})
+            raise ValidationError({"term": "This term already has a synonym group. Edit that group instead."})
         said = [(name, line) for name in ("same", "narrower", "related") for line in lines(getattr(self, name))]
         if not said:
-            raise ValidationError({"same": "Write at least one other word that families use for it."})
+            raise ValidationError({"same": "Enter at least one synonym, narrower term or related term."})
         for name, line in said:
             if not plain(line):
-                raise ValidationError({name: f"“{line}” holds no word."})
+                raise ValidationError({name: f"“{line}” does not contain a word."})
             if "," in line:
                 raise ValidationError(
-                    {name: f"Put each of “{line}” on a line of its own. Where it is one name, leave the comma out."}
+                    {name: f"Put each term in “{line}” on its own line. If it is a single name, remove the comma."}
                 )
 
 
@@ -236,10 +238,12 @@ class SynonymVersion(models.Model):
 class PracticeQuestion(models.Model):
     """A question that new synonyms are tried on before they are published. No family's own words."""
 
-    text = models.CharField(max_length=200, unique=True)
+    text = models.CharField("query", max_length=200, unique=True)
 
     class Meta:
         ordering = ["text"]
+        verbose_name = "test query"
+        verbose_name_plural = "test queries"
 
     def __str__(self) -> str:
         return self.text

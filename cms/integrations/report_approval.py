@@ -46,7 +46,7 @@ class GoverningPapers:
         if document is None or shelf is None:
             name = Document.Kind(kind).label
             raise NotPlacedError(
-                f"There is no document of the kind “{name}” yet. Ask a lead officer to enter it under Governance, Editions."
+                f"There is no “{name}” document yet. Ask a lead officer to add one in the Governance menu."
             )
         model = editions.page_model_for(document)
         slug = slugify(period.replace("/", "-"))
@@ -74,11 +74,11 @@ class GoverningPapers:
     def standing(self, page: Page) -> Standing:
         edition = Edition.objects.filter(page_id=page.pk).select_related("document").first()
         if edition is None or edition.state == EditionState.DRAFTING:
-            return Standing("No board has been asked to agree it yet.")
+            return Standing("Not yet submitted for approval.")
         if approval_status.is_public(edition):
-            return Standing("The boards have agreed it.", edition.get_absolute_url())
+            return Standing("Approved.", edition.get_absolute_url())
         if edition.state == EditionState.IN_GOVERNANCE:
-            return Standing("It is before the boards, which have not all agreed it yet.")
+            return Standing("Awaiting approval.")
         return Standing("")
 
     def pdf(self, paper: Paper, standing: str, request: HttpRequest) -> bytes | None:

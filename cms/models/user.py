@@ -22,7 +22,7 @@ class User(AbstractUser):
 
     # Django's types know no account without a user name.
     username = None  # type: ignore[assignment]
-    email = models.EmailField("e-mail address", unique=True)
+    email = models.EmailField("email address", unique=True)
 
     USERNAME_FIELD = "email"
     REQUIRED_FIELDS = []

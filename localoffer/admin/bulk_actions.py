@@ -26,7 +26,7 @@ from localoffer.reviews.admin.flag import MAY_BE_WRONG, FlagForm
 class ReasonForm(forms.Form):
     """`reason` is as long as a line of the history."""
 
-    reason = forms.CharField(label="Why", max_length=100, help_text="It stands in the history of each listing.")
+    reason = forms.CharField(label="Reason", max_length=100, help_text="Saved in the history of each listing.")
 
 
 class StatusForm(ReasonForm):
@@ -99,8 +99,8 @@ class BulkActionOnListings(BulkAction):
 
 
 class ChangeStatus(BulkActionOnListings):
-    display_name = "Change the status"
-    aria_label = "Change the status of the ticked listings"
+    display_name = "Change status"
+    aria_label = "Change the status of the selected listings"
     action_type = "status"
     form_class = StatusForm
 
@@ -114,7 +114,7 @@ class ChangeStatus(BulkActionOnListings):
 
 class SayMayBeWrong(BulkActionOnListings):
     display_name = MAY_BE_WRONG
-    aria_label = "Say that the ticked listings may be wrong"
+    aria_label = "Flag the selected listings for checking"
     action_type = "flag"
     form_class = FlagForm
 
@@ -127,7 +127,7 @@ class SuspendNow(BulkActionOnListings):
     """Those that are suspended already, perhaps since the list was read, stay so with the reason they have."""
 
     display_name = SUSPEND
-    aria_label = "Suspend the ticked listings now"
+    aria_label = "Suspend the selected listings now"
     action_type = "suspend"
     classes: ClassVar = {"serious"}
     permission_required = "suspend"

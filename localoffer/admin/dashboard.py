@@ -23,7 +23,7 @@ SETTINGS = "localoffer", "offersettings"
 
 
 class WorkPanel(Component):
-    """“Local Offer: to do”: what waits for somebody today, each a link to the list of just that."""
+    """“Local Offer tasks”: what waits for somebody today, each a link to the list of just that."""
 
     name = "localoffer-work"
     order = 60
@@ -54,13 +54,13 @@ def lines(user: PermissionsMixin, *, today: date) -> Iterator[Line]:
     elif may("localoffer.suspend_service"):
         yield from _listings([work for work in todo.LISTINGS if work.for_moderators], today)
     if may("localoffer.change_webhook") and (count := todo.stopped_webhooks()):
-        yield count, "webhook", "that took no messages and stopped", reverse("webhooks:index")
+        yield count, "webhook", "switched off after failed deliveries", reverse("webhooks:index")
 
 
 def _safeguarding_lines(user: PermissionsMixin) -> Iterator[Line]:
     may = user.has_perm
     if may("localoffer.read_disclosure") and (count := Comment.objects.unread_disclosures().count()):
-        yield count, "comment", "that may speak of danger: read now", f"{reverse('comment:index')}?to_do=unread"
+        yield count, "comment", "referred to safeguarding: read now", f"{reverse('comment:index')}?to_do=unread"
     if may("localoffer.read_disclosure") and (count := SafeguardingAlert.objects.count()):
         yield count, "safeguarding alert", "to read now", reverse("safeguarding-alerts")
     if may("localoffer.read_disclosure") and (count := Comment.objects.unread_flagged().count()):
@@ -72,25 +72,30 @@ def _crisis_contacts(today: date) -> Iterator[Line]:
     """Count the crisis contacts whose check is overdue or due within a month."""
     late = today + crisis_checks.NOTICE
     if count := sum(1 for _ in crisis_checks.refusals(CrisisContact.objects.all(), on=late)):
-        yield count, "number", "for people in danger to check and confirm", reverse("crisis_contacts:confirm")
+        yield count, "crisis contact", "to check and confirm", reverse("crisis_contacts:confirm")
 
 
 def _of_editors(today: date) -> Iterator[Line]:
     for duty in todo.without_an_owner():
-        yield 1, "job", f"to name somebody for: {duty}", reverse("wagtailsettings:edit", args=SETTINGS)
+        yield 1, "role", f"with nobody assigned: {duty}", reverse("wagtailsettings:edit", args=SETTINGS)
     for says, count in todo.calls():
         yield count, "organisation", says, reverse("reviews:index")
     if count := ImportPlan.objects.filter(state__in=UNDECIDED).count():
-        yield count, "import", "to look through", reverse("imports:index")
+        yield count, "import", "to review", reverse("imports:index")
     if count := PaperRequest.objects.to_send().count():
-        yield count, "request", "for paper to send", f"{reverse('paper:index')}?sent_on__isnull=true"
+        yield count, "print request", "to send", f"{reverse('paper:index')}?sent_on__isnull=true"
     for count, noun, says, screen in todo.school_terms(today=today):
         yield count, noun, says, reverse(screen)
     for what, says, screen in todo.papers(today=today):
         yield 1, what, says, reverse(screen)
     for standing, count in checklist().counts.items():
         if count and standing != Standing.COVERED:
-            yield count, "row", f"of the coverage checklist {standing}", reverse("coverage_rows:write_next")
+            yield (
+                count,
+                "requirement",
+                f"marked {standing} on the coverage checklist",
+                reverse("coverage_rows:write_next"),
+            )
     yield from _listings(todo.LISTINGS, today)
     for work, count in todo.waiting(todo.GUIDES, today=today):
         yield count, "guide", work.says, f"{reverse('guides:index')}?to_do={work.code}"

@@ -22,7 +22,7 @@ class WarnedOfSecrets:
     def form_valid(self, form: Any) -> HttpResponse:
         response: HttpResponse = super().form_valid(form)  # type: ignore[misc]  # a mixin
         for said in told(self.object)[:MOST_NAMED]:
-            messages.warning(self.request, f"{said}. Families do not see these words, but take them out.")
+            messages.warning(self.request, f"{said}. This is hidden from the public, but you should remove it.")
         return response
 
 

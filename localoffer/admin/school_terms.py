@@ -30,7 +30,7 @@ class ConfirmTermsView(AdminScreen, TemplateView):
 
     def post(self, request: HttpRequest) -> HttpResponse:
         SchoolTerm.objects.confirm()
-        messages.success(request, "Thank you. Families are no longer told to check these dates.")
+        messages.success(request, "School term dates confirmed. Families are no longer asked to check them.")
         return redirect("schoolterm:index")
 
 

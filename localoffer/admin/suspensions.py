@@ -18,23 +18,23 @@ from localoffer.listings.actions.suspend import lift, suspend
 from localoffer.models import Suspension
 
 SUSPEND = "Suspend now"
-SUSPENDED = "Suspended: why, and lift it"
+SUSPENDED = "Review suspension"
 
 
 class PrivateReasonForm(forms.Form):
     reason = forms.CharField(
-        label="Why",
+        label="Reason",
         max_length=5_000,
         widget=AdminAutoHeightTextInput,
-        help_text="Only people who may suspend listings can read it. Families, providers and other editors cannot.",
-        error_messages={"required": "Write why. Only people who may suspend listings can read it."},
+        help_text="Only staff who can suspend listings can read this. Families, providers and other editors cannot.",
+        error_messages={"required": "Enter a reason. Only staff who can suspend listings can read it."},
     )
 
 
 class SuspendForm(PrivateReasonForm):
     """`act` is what the person read on the button, whatever happened to the listing meanwhile."""
 
-    act = forms.ChoiceField(choices=[("suspend", SUSPEND), ("lift", "Lift it")], widget=forms.HiddenInput)
+    act = forms.ChoiceField(choices=[("suspend", SUSPEND), ("lift", "Lift suspension")], widget=forms.HiddenInput)
 
 
 class SuspendView(ListingScreen):
@@ -62,7 +62,7 @@ class SuspendView(ListingScreen):
         if not self.request.user.is_authenticated:
             raise PermissionDenied
         act, says = {
-            "suspend": (suspend, f"“{self.object}” is suspended. Families read that it is not available."),
+            "suspend": (suspend, f"“{self.object}” is suspended. Families are told that it is not available."),
             "lift": (lift, f"“{self.object}” is no longer suspended."),
         }[form.cleaned_data["act"]]
         try:
@@ -78,5 +78,5 @@ def _names(suspension: Suspension) -> tuple[str, str]:
     """Who suspended and who lifted it, as far as their accounts are still there."""
     keys = suspension.suspended_by, suspension.lifted_by or 0
     people = get_user_model().objects.in_bulk(keys)
-    by, lifted_by = (str(people.get(key, "somebody whose account is gone")) for key in keys)
+    by, lifted_by = (str(people.get(key, "a deleted user")) for key in keys)
     return by, lifted_by

@@ -46,41 +46,41 @@ class Work:
 LISTINGS = (
     Work(
         "unconfirmed",
-        "Details overdue to be confirmed",
-        "overdue to be confirmed",
+        "Overdue for a check",
+        "overdue for a check",
         lambda today: Service.objects.published().not_over(today).filter(rules().overdue(today)),
     ),
     Work(
         "flagged",
-        "Somebody says that they may be wrong",
-        "that may be wrong, somebody says",
+        "Flagged for checking",
+        "flagged for checking",
         lambda today: Service.objects.shown_or_hidden().flagged(),
         for_moderators=True,
     ),
     Work(
         "links",
-        "Links that lead nowhere",
-        "with links that lead nowhere",
+        "Broken links",
+        "with broken links",
         lambda today: Service.objects.published().filter(listings_with_broken_links()),
         for_moderators=True,
     ),
     Work(
         "secrets",
-        "Words that give a secret away",
-        "whose words say a secret address or a private number: families do not see those words",
+        "Confidential details in the text",
+        "with a confidential address or private number in the text (hidden from the public)",
         lambda today: Service.objects.filter(pk__in=who_repeat()),
         for_moderators=True,
     ),
     Work(
         "danger",
-        "May be about danger or abuse",
-        "that may be about danger or abuse: say whether they are",
+        "May be a crisis service",
+        "that may be about danger or abuse: confirm whether this is a crisis service",
         lambda today: Service.objects.published().perhaps_about_danger(),
     ),
     Work(
         "people",
-        "People who did not say that they may be named",
-        "with a person to ask for who has not agreed yet: families do not see them",
+        "Contacts without consent",
+        "with a named contact who has not given consent (contact hidden from the public)",
         lambda today: (
             Service.objects.published()
             .filter(
@@ -92,53 +92,53 @@ LISTINGS = (
     ),
     Work(
         "hidden",
-        "Hidden because they are overdue",
-        "hidden because nobody confirmed their details",
+        "Hidden because overdue",
+        "hidden because the details are overdue for a check",
         lambda today: Service.objects.hidden(),
     ),
     Work(
         "suspended",
         "Suspended",
-        "suspended: families do not see them",
+        "suspended and hidden from the public",
         lambda today: Service.objects.suspended(),
         for_moderators=True,
     ),
     Work(
         "never",
-        "Details never confirmed",
-        "whose details nobody has confirmed yet",
+        "Never confirmed",
+        "never confirmed",
         lambda today: Service.objects.published().not_over(today).never_confirmed(),
     ),
     Work(
         "unmapped",
-        "With words that are none of our needs or topics",
-        "with words of their source that are none of our needs or topics",
+        "Unmapped categories",
+        "with imported categories that are not mapped",
         lambda today: Service.objects.published().with_unmapped_terms(),
     ),
     Work(
         "nowhere",
-        "Under no topic",
-        "under no topic: only a search leads there",
+        "No topic",
+        "with no topic (found only by searching)",
         lambda today: Service.objects.published().not_over(today).exclude(terms__term__vocabulary__code="topic"),
     ),
     Work(
         "gone",
-        "No longer listed by their source",
-        "no longer listed by their source: still running?",
+        "Removed from the source",
+        "removed from the source: check if still running",
         lambda today: Service.objects.published().gone(),
     ),
 )
 GUIDES = (
     Work(
         "links",
-        "Links that lead nowhere",
-        "with links that lead nowhere",
+        "Broken links",
+        "with broken links",
         lambda today: GuidePage.objects.live().filter(pk__in=guides_with_broken_links()),
     ),
     Work(
         "review",
-        "Past the day to check them again",
-        "past the day to check them again",
+        "Overdue for review",
+        "overdue for review",
         lambda today: GuidePage.objects.live().filter(review_by__lt=today),
     ),
 )
@@ -160,24 +160,24 @@ def comments(*, today: date) -> Iterator[tuple[str, str, int]]:
     """The comments that wait for an answer, those past their day, promises that are, and answers to tell by phone: the
     filter's code, how it goes on, how many."""
     for code, says, found in (
-        ("waiting", "to answer", Comment.objects.waiting()),
-        ("overdue", "past the day to answer", Comment.objects.overdue(today)),
-        ("promised", "past the day we promised something: say what changed", Comment.objects.promised(today)),
+        ("waiting", "awaiting a response", Comment.objects.waiting()),
+        ("overdue", "overdue for a response", Comment.objects.overdue(today)),
+        ("promised", "with an overdue action: record what changed", Comment.objects.promised(today)),
     ):
         if count := found.count():
             yield code, says, count
     to_ring = Comment.objects.to_ring_about().aggregate(count=Count("pk"), first=Min("answered_on"))
     if to_ring["count"]:
         goes = to_ring["first"] + timedelta(days=DAYS_CONTACT_IS_KEPT)
-        says = f"answered, to tell by phone before {format_day_month(goes)}: then the first number is deleted"
+        says = f"to follow up by phone before {format_day_month(goes)}, when the first phone number is deleted"
         yield "ring", says, to_ring["count"]
 
 
 def calls() -> Iterator[tuple[str, int]]:
     """Organisations to ring, and those whose address has to be found: how the line goes on, how many."""
     for says, found in (
-        ("to ring about listings", ReviewRequest.objects.to_call()),
-        ("whose e-mail came back: find the right address", ReviewRequest.objects.bounced()),
+        ("to call about listings", ReviewRequest.objects.to_call()),
+        ("with a bounced email: find the correct address", ReviewRequest.objects.bounced()),
     ):
         if count := found.count():
             yield says, count
@@ -186,14 +186,14 @@ def calls() -> Iterator[tuple[str, int]]:
 def from_providers() -> Iterator[tuple[str, str, str, int]]:
     """What providers changed and claim: the noun, how the line goes on, the list of it, how many."""
     for noun, says, address, found in (
-        ("change", "from providers to decide", "changes:index?to_do=waiting", Patch.objects.waiting()),
+        ("change request", "to review", "changes:index?to_do=waiting", Patch.objects.waiting()),
         (
-            "change",
-            "by providers that took effect at once: to look at",
+            "change request",
+            "published automatically, to check",
             "changes:index?to_do=seen",
             Patch.objects.to_look_at(),
         ),
-        ("claim", "of providers to accept or refuse", "claims:index?state=waiting", Claim.objects.waiting()),
+        ("listing claim", "to review", "claims:index?state=waiting", Claim.objects.waiting()),
     ):
         if count := found.count():
             yield noun, says, address, count
@@ -216,10 +216,10 @@ def school_terms(*, today: date) -> Iterator[tuple[int, str, str, str]]:
     """Terms that nobody compared with the council's own, and the next year's, in time before the last one that we know
     ends: how many, of what, how the line goes on, the name of its screen."""
     if count := SchoolTerm.objects.to_confirm().count():
-        yield count, "school term", "to confirm: dates of clubs hang on them", "schoolterm:confirm"
+        yield count, "school term", "to confirm (used for club dates)", "schoolterm:confirm"
     last = SchoolTerm.objects.aggregate(last=Max("ends_on"))["last"]
     if last is None or last <= today + NOTICE_OF_TERMS:
-        known = f"the last term we know ends on {format_date(last)}" if last else "we know no terms"
+        known = f"the last term ends on {format_date(last)}" if last else "there are no term dates"
         yield 1, "school year", f"to add: {known}", "schoolterm:index"
 
 
@@ -229,7 +229,7 @@ def papers(*, today: date) -> Iterator[tuple[str, str, str]]:
     begun = OfferReview.objects.filter(begins=last.begins).exists()
     begun = begun or Comment.objects.received_between(last.first, last.last).exists()
     if begun and not AnnualReport.objects.filter(begins=last.begins).exists():
-        yield "annual report", f"to freeze: {last}", "annual_reports:index"
+        yield "annual report", f"to publish: {last}", "annual_reports:index"
     statement = ShortBreaksStatement.objects.first()
     if statement and statement.is_overdue(today):
-        yield "short breaks statement", "past the day to look at it again", "short_breaks:index"
+        yield "short breaks statement", "overdue for review", "short_breaks:index"

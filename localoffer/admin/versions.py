@@ -61,7 +61,7 @@ class VersionsView(ListingScreen):
         except ActionError as refused:
             messages.error(self.request, str(refused))
         else:
-            messages.success(self.request, f"“{self.object}” is as it was. Look whether it is right.")
+            messages.success(self.request, f"“{self.object}” has been restored. Check that the details are correct.")
         return redirect(reverse("service:versions", args=(self.object.pk,)))
 
 

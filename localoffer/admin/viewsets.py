@@ -12,38 +12,24 @@ from wagtail.admin.ui.tables.pages import PageStatusColumn, PageTitleColumn
 from wagtail.admin.views import generic
 from wagtail.admin.views.generic.chooser import ChosenMultipleView, ChosenView
 from wagtail.admin.viewsets.chooser import ChooserViewSet
-from wagtail.admin.viewsets.model import ModelViewSet, ModelViewSetGroup
+from wagtail.admin.viewsets.model import ModelViewSet
 from wagtail.admin.viewsets.pages import PageListingViewSet
 from wagtail.permissions import policy_registry
 
 from localoffer.admin import todo
-from localoffer.admin.listings import PARTS, ServiceViewSet, WorkFilter
+from localoffer.admin.listings import PARTS, WorkFilter
 from localoffer.admin.privacy_warnings import WarnedOfSecrets
-from localoffer.admin.school_terms import SchoolTermViewSet
 from localoffer.admin_base.concurrent_edits import OpenForm
 from localoffer.admin_base.tables import DayColumn
 from localoffer.admin_base.usage import DeleteView, UsageView, UsedEditView
 from localoffer.admin_base.views import ListViewSet
-from localoffer.coverage.admin import CoverageViewSet
-from localoffer.feedback.admin.comments import CommentViewSet
-from localoffer.imports.admin import ImportViewSet, SourceViewSet, TermMappingViewSet
 from localoffer.models import BankHoliday, GuidePage, Location, Organization, Service, ServiceAtLocation
-from localoffer.print_packs.admin import PaperRequestViewSet
-from localoffer.providers.admin.changes import ChangeRuleViewSet, ChangeViewSet
-from localoffer.providers.admin.claims import ClaimViewSet
-from localoffer.providers.admin.providers import ProviderViewSet
-from localoffer.reports.admin.annual_reports import AnnualReportViewSet, ConsultedGroupViewSet, OfferReviewViewSet
-from localoffer.reports.admin.short_breaks import ShortBreaksViewSet
-from localoffer.reviews.admin.overview import ReviewViewSet
-from localoffer.reviews.admin.rules import ReviewRuleViewSet
-from localoffer.taxonomy.admin import TermViewSet
-from localoffer.webhooks.admin import WebhookMessageViewSet, WebhookViewSet
 
 
 class ServiceAtLocationViewSet(ListViewSet):
     model = ServiceAtLocation
     icon = "site"
-    menu_label = "Listings at places"
+    menu_label = "Listings by venue"
     copy_view_enabled = False
     list_display = ["service", "location"]
     list_select_related = ["service", "location"]
@@ -63,7 +49,7 @@ class OrganizationViewSet(ListViewSet):
     icon = "group"
     menu_label = "Organisations"
     copy_view_enabled = False
-    list_display = ["name", Column("get_sector_display", label="Belongs to", sort_key="sector"), "email"]
+    list_display = ["name", Column("get_sector_display", label="Sector", sort_key="sector"), "email"]
     list_filter = ["sector"]
     search_fields = ["name", "description"]
     search_backend_name = None
@@ -75,7 +61,10 @@ class OrganizationViewSet(ListViewSet):
             FieldPanel("email"),
             FieldPanel("website"),
             InlinePanel(
-                "identifiers", heading="Numbers", label="Number", help_text="Ofsted, CQC, charity or company number."
+                "identifiers",
+                heading="Registration numbers",
+                label="Registration number",
+                help_text="Ofsted, CQC, charity or company number.",
             ),
         ],
         base_form_class=OpenForm,
@@ -97,9 +86,9 @@ class LocationViewSet(ListViewSet):
     delete_view_class = DeleteView
     usage_view_class = UsageView
     icon = "site"
-    menu_label = "Places"
+    menu_label = "Venues"
     copy_view_enabled = False
-    list_display = ["__str__", "city", BooleanColumn("mask_exact_address", label="Address secret")]
+    list_display = ["__str__", "city", BooleanColumn("mask_exact_address", label="Confidential address")]
     search_fields = ["name", "address_1", "postal_code", "city"]
     search_backend_name = None
     edit_handler = ObjectList(
@@ -114,8 +103,8 @@ class LocationViewSet(ListViewSet):
             FieldPanel("organization"),
             InlinePanel(
                 "accessibility",
-                heading="Getting in and being there",
-                label="Access fact",
+                heading="Accessibility",
+                label="Accessibility feature",
                 panels=[
                     FieldRowPanel([FieldPanel("point"), FieldPanel("answer")]),
                     FieldPanel("description"),
@@ -154,7 +143,7 @@ class GuideListingViewSet(PageListingViewSet):
     add_to_admin_menu = False
     columns = [
         PageTitleColumn("title", label="Title", sort_key="title", classname="title"),
-        DayColumn("review_by", label="Check again by", sort_key="review_by"),
+        DayColumn("review_by", label="Review due", sort_key="review_by"),
         PageStatusColumn("status", label="Status", sort_key="live", classname="on-wide-screens"),
     ]
     filterset_class = GuideFilterSet
@@ -169,40 +158,6 @@ class BankHolidayViewSet(ModelViewSet):
     menu_label = "Bank holidays"
     list_display = ["name", "on"]
     form_fields = ["name", "on"]
-
-
-class DirectoryViewSetGroup(ModelViewSetGroup):
-    menu_label = "Local Offer"
-    menu_icon = "list-ul"
-    menu_order = 150
-    items = (
-        ServiceViewSet,
-        ServiceAtLocationViewSet,
-        GuideListingViewSet("guides"),
-        CommentViewSet("comment"),
-        PaperRequestViewSet("paper"),
-        ChangeViewSet("changes"),
-        ClaimViewSet("claims"),
-        ProviderViewSet("providers"),
-        ChangeRuleViewSet("change_rules"),
-        ReviewViewSet("reviews"),
-        ReviewRuleViewSet("review_rules"),
-        CoverageViewSet("coverage_rows"),
-        ShortBreaksViewSet("short_breaks"),
-        AnnualReportViewSet("annual_reports"),
-        OfferReviewViewSet("offer_reviews"),
-        ConsultedGroupViewSet("consulted_groups"),
-        OrganizationViewSet,
-        LocationViewSet,
-        TermViewSet,
-        ImportViewSet("imports"),
-        SourceViewSet,
-        TermMappingViewSet("words"),
-        SchoolTermViewSet,
-        BankHolidayViewSet,
-        WebhookViewSet("webhooks"),
-        WebhookMessageViewSet("webhook_messages"),
-    )
 
 
 class _Chosen(ChosenView):
@@ -240,8 +195,8 @@ class OrganizationChooserViewSet(DirectoryChooserViewSet):
 class LocationChooserViewSet(DirectoryChooserViewSet):
     model = Location
     icon = "site"
-    choose_one_text = "Choose a place"
-    choose_another_text = "Choose another place"
+    choose_one_text = "Choose a venue"
+    choose_another_text = "Choose another venue"
 
 
 class ServiceChooserViewSet(DirectoryChooserViewSet):

@@ -94,5 +94,7 @@ def _said(value: Any) -> Any:
 def _changed_meanwhile(column: Field, stands: Any) -> str:
     named = dict(column.flatchoices).get(stands, stands)
     words = ", ".join(map(str, named)) if isinstance(named, list) else str(named)
-    now = f"Now it says “{words[:300]}”." if words and stands is not None else "Now it is empty."
-    return f"Somebody changed this since you opened the page. {now} Save again to put yours in its place."
+    now = (
+        f"The saved value is now “{words[:300]}”." if words and stands is not None else "The saved value is now blank."
+    )
+    return f"Someone else changed this after you opened the page. {now} Save again to replace it with yours."

@@ -143,8 +143,8 @@ class WholeField(forms.ModelChoiceField):
         super().__init__(
             Term.everything.none(),
             required=False,
-            label="Part of",
-            help_text="Who looks for the whole finds the part too.",
+            label="Parent category",
+            help_text="A search for the parent category also finds this one.",
         )
 
 
@@ -155,7 +155,11 @@ class SourceForm(WagtailAdminModelForm):
         super().__init__(*args, **kwargs)
         if self.instance.pk:
             self.fields["name"].disabled = True
-            self.fields["name"].help_text = "Its listings are known by it, so it stays. Change “Shown as” instead."
+            self.fields[
+                "name"
+            ].help_text = (
+                "The name identifies this source’s listings, so it cannot change. Edit the display name instead."
+            )
 
 
 class TermForm(WagtailAdminModelForm):
@@ -175,14 +179,14 @@ class TermForm(WagtailAdminModelForm):
         code: str = self.cleaned_data["code"]
         taken = Term.everything.filter(code=code, vocabulary=self.cleaned_data.get("vocabulary"))
         if code and taken.exclude(pk=self.instance.pk).exists():
-            raise forms.ValidationError("Another term has or had this code. Choose one that was never used.")
+            raise forms.ValidationError("This code is in use or has been used before. Enter a new code.")
         return code
 
     def clean(self) -> dict[str, Any]:
         cleaned = super().clean() or self.cleaned_data
         parent, vocabulary = cleaned.get("parent"), cleaned.get("vocabulary")
         if parent and vocabulary and parent.vocabulary_id != vocabulary.pk:
-            self.add_error("parent", f"Choose a term of “{vocabulary}”.")
+            self.add_error("parent", f"Choose a category from “{vocabulary}”.")
         elif parent and self.instance.code in parent.codes:
-            self.add_error("parent", "A term is no part of itself, nor of its own parts.")
+            self.add_error("parent", "The parent cannot be this category or one of its subcategories.")
         return cleaned

@@ -49,10 +49,10 @@ def list_at(url_name: str, request: HttpRequest) -> IndexView:
 class SavedViewForm(forms.Form):
     name = forms.CharField(
         max_length=60,
-        help_text="For example “Overdue clubs”. A view that has this name already is replaced.",
-        error_messages={"required": "Give the view a name, for example “Overdue clubs”."},
+        help_text="For example, “Overdue clubs”. This replaces any view with the same name.",
+        error_messages={"required": "Enter a name for the view, for example “Overdue clubs”."},
     )
-    is_shared = forms.BooleanField(label="Show it to everybody who works with this list", required=False)
+    is_shared = forms.BooleanField(label="Share with everyone who uses this list", required=False)
 
     def __init__(self, *args: Any, listing: IndexView, may_share: bool, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -64,9 +64,9 @@ class SavedViewForm(forms.Form):
         said = {"is_shared": False} | self.cleaned_data
         query, name = asked_of(self.listing), said.get("name", "")
         if not query:
-            raise ValidationError("Filter, search or sort the list first. Then save it.")
+            raise ValidationError("Filter, search or sort the list before you save a view.")
         if signs := identifying(f"{name} {self.listing.search_query}"):
-            raise ValidationError(f"A view must not point to one person. Leave out {' and '.join(signs)}.")
+            raise ValidationError(f"A saved view must not identify a person. Remove {' and '.join(signs)}.")
         return said
 
 
@@ -116,7 +116,7 @@ class SavedViewsView(OnSavedViews, FormView):
         SavedView.objects.keep(
             asked_of(self.listing), url_name=self.listing.index_url_name, user=self.request.user, **form.cleaned_data
         )
-        messages.success(self.request, f"“{form.cleaned_data['name']}” now stands above the list.")
+        messages.success(self.request, f"View “{form.cleaned_data['name']}” saved. It appears above the list.")
         return redirect(self.get_success_url())
 
 
@@ -128,7 +128,7 @@ class RemoveView(OnSavedViews, View):
     def post(self, request: HttpRequest, url_name: str, pk: int) -> HttpResponse:
         saved = get_object_or_404(self.removable(), pk=pk)
         saved.delete()
-        messages.success(request, f"“{saved}” is removed.")
+        messages.success(request, f"View “{saved}” removed.")
         return redirect(self.get_success_url())
 
 

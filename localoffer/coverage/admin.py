@@ -19,7 +19,7 @@ class WriteNextView(AdminScreen, TemplateView):
     """What is missing, what is thin, and what each row needs beside what it has."""
 
     model = CoverageRow  # whose permissions guard the screen
-    page_title = "Coverage"
+    page_title = "Coverage checklist"
     header_icon = "tasks"
     template_name = "localoffer/admin/coverage/index.html"
     permission_required = "view"
@@ -27,7 +27,7 @@ class WriteNextView(AdminScreen, TemplateView):
 
     @property
     def header_buttons(self) -> list[Any]:
-        return [HeaderButton("Rows and what each needs", reverse(self.rows_url_name), icon_name="list-ul")]
+        return [HeaderButton("Edit requirements", reverse(self.rows_url_name), icon_name="list-ul")]
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         found = checklist()
@@ -48,12 +48,12 @@ class CoverageViewSet(ModelViewSet):
     model = CoverageRow
     name = "coverage_rows"
     icon = "tasks"
-    menu_label = "Coverage"
+    menu_label = "Coverage checklist"
     copy_view_enabled = False
     list_per_page = 100
     list_display = [
         "code",
-        Column("plain_words", label="In plain words"),
+        Column("plain_words", label="Summary"),
         Column("get_duty_display", label="Duty", classname="on-wide-screens"),
         Column("listings_needed", label="Listings"),
         Column("guides_needed", label="Guides"),

@@ -18,7 +18,7 @@ from search.lib import dates
 LONGEST = 5_000
 FEWEST_FIGURES = 6  # of a phone number
 NO_CONTACT = "Write a whole e-mail address or phone number, or leave the box empty"
-TELL_NOBODY = "Take out names, and whatever else would tell families who somebody is."
+TELL_NOBODY = "Remove names and anything else that could identify someone."
 
 
 class CommentForm(SealedForm):
@@ -72,8 +72,8 @@ class AnswerForm(OpenForm):
         }
         help_texts = {
             "public_words": TELL_NOBODY,
-            "response": f"In plain words. {TELL_NOBODY}",
-            "action": "If nothing will change, say so, and why.",
+            "response": f"Use plain English. {TELL_NOBODY}",
+            "action": "If nothing will change, explain why.",
         }
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
@@ -90,7 +90,7 @@ class AnswerForm(OpenForm):
     def clean_act_by(self) -> date | None:
         day: date | None = self.cleaned_data["act_by"]
         if day and day < dates.today() and day != self.instance.act_by:
-            raise forms.ValidationError("Choose a day that is still to come.")
+            raise forms.ValidationError("Enter today’s date or a future date.", code="past_date")
         return day
 
 
@@ -102,7 +102,7 @@ class DeclineForm(OpenForm):
         fields = ["ground", "response"]
         widgets = {"ground": forms.RadioSelect, "response": AdminAutoHeightTextInput}
         help_texts = {
-            "response": "Only the person who sent it reads this. About their own help: say how to complain, and name SENDIASS."
+            "response": "Only the sender will see this. If it is about their own support, explain how to complain and contact SENDIASS."
         }
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
@@ -120,8 +120,8 @@ class ChangeForm(OpenForm):
         fields = ["changed", "changed_address"]
         widgets = {"changed": AdminAutoHeightTextInput}
         help_texts = {
-            "changed": f"What families see now. {TELL_NOBODY} If nothing did after all, empty it.",
-            "changed_address": "The page of this site, such as /local-offer/guides/short-breaks/.",
+            "changed": f"This will be published. {TELL_NOBODY} Clear the field to remove an earlier update.",
+            "changed_address": "A page on this site, such as /local-offer/guides/short-breaks/.",
         }
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
@@ -132,14 +132,14 @@ class ChangeForm(OpenForm):
     def clean_changed_address(self) -> str:
         address: str = self.cleaned_data["changed_address"].strip()
         if address and (not address.startswith("/") or address.startswith("//") or "\\" in address):
-            raise forms.ValidationError("Write a page of this site: its address after the name of the site.")
+            raise forms.ValidationError("Enter the path of a page on this site, starting with /.", code="external_link")
         return address
 
 
 class AssignForm(forms.Form):
     """Who answers a comment."""
 
-    owner = forms.ModelChoiceField(get_user_model().objects.none(), label="Who answers", empty_label=None)
+    owner = forms.ModelChoiceField(get_user_model().objects.none(), label="Assign to", empty_label=None)
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

@@ -61,8 +61,8 @@ def acknowledge_alert(*, alert: SafeguardingAlert, by: AbstractBaseUser) -> None
 def notify_flagged_comment(comment: Comment, rules: OfferSettings) -> None:
     """Email the moderators about a comment that only a classifier flagged."""
     message = (
-        "An automatic check flagged a comment as a possible safeguarding concern. "
-        f"Read it within {rules.hours_to_acknowledge} hours, then mark it as read or pass it to safeguarding:"
+        "An automatic check flagged a comment as a possible safeguarding concern. Read it within "
+        f"{rules.hours_to_acknowledge} hours, then mark it as read or refer it to safeguarding:"
     )
     for address in _team():
         _tell(address, comment, message)
@@ -70,9 +70,9 @@ def notify_flagged_comment(comment: Comment, rules: OfferSettings) -> None:
 
 def tell_of_danger(held: Comment, rules: OfferSettings) -> None:
     """To the safeguarding mailbox; without one, to everybody who may read it."""
-    within = f"Please read it within {rules.hours_to_acknowledge} hours, and say that you did:"
+    within = f"Read it within {rules.hours_to_acknowledge} hours and mark it as read:"
     for address in [rules.safeguarding_email] if rules.safeguarding_email else _team():
-        _tell(address, held, f"A comment may speak of danger. {within}")
+        _tell(address, held, f"A comment may be a safeguarding concern. {within}")
 
 
 def chase(*, now: datetime) -> int:
@@ -88,7 +88,7 @@ def chase(*, now: datetime) -> int:
     for address in dict.fromkeys([*_team(), rules.safeguarding_email]):
         for held in comments:
             _tell(
-                address, held, "A comment may speak of danger, and nobody has said that they have read it. Read it now:"
+                address, held, "A comment may be a safeguarding concern, and nobody has marked it as read. Read it now:"
             )
         if alert_count:
             _email_alert(address, "Nobody has marked it as read. Read it now:")

@@ -45,11 +45,11 @@ A_PAGE = 25
 # What of a plan is shown: the words of the link, and the rows.
 SHOWN: dict[str, tuple[str, Callable[[PlanRowQuerySet], PlanRowQuerySet]]] = {
     "add": ("To add", lambda rows: rows.filter(kind=RowKind.ADD, duplicates=[])),
-    "duplicates": ("Perhaps here already", lambda rows: rows.probable_duplicates()),
-    "change": ("To change", lambda rows: rows.filter(kind=RowKind.CHANGE, is_guarded=False)),
-    "guarded": ("Checked by a person here", lambda rows: rows.filter(kind=RowKind.CHANGE).guarded()),
-    "gone": ("No longer listed", lambda rows: rows.filter(kind=RowKind.GONE)),
-    "refused": ("Could not be read", lambda rows: rows.filter(kind=RowKind.REFUSED)),
+    "duplicates": ("Possible duplicates", lambda rows: rows.probable_duplicates()),
+    "change": ("To update", lambda rows: rows.filter(kind=RowKind.CHANGE, is_guarded=False)),
+    "guarded": ("Conflicts with local edits", lambda rows: rows.filter(kind=RowKind.CHANGE).guarded()),
+    "gone": ("Removed from source", lambda rows: rows.filter(kind=RowKind.GONE)),
+    "refused": ("Errors", lambda rows: rows.filter(kind=RowKind.REFUSED)),
 }
 
 
@@ -69,7 +69,7 @@ class ReadView(ImportScreen, FormView):
 
     form_class = ReadForm
     template_name = "localoffer/admin/imports/upload.html"
-    page_title = "Read a source"
+    page_title = "New import"
 
     def get_initial(self) -> dict[str, Any]:
         return {"source": self.request.GET.get("source")}
@@ -179,7 +179,7 @@ class PlanView(OnePlan, TemplateView):
 
     def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
         if self.object.state != PlanState.WAITING:
-            messages.error(request, "This import does not wait any more.")
+            messages.error(request, "This import is no longer awaiting review.")
             return redirect("imports:plan", self.object.pk)
         sent = request.POST
         show = sent.get("show", "")
@@ -190,7 +190,7 @@ class PlanView(OnePlan, TemplateView):
         ImportPlan.objects.filter(pk=self.object.pk).update(is_in_hand=True)
         if "apply" in sent:
             return redirect("imports:apply", self.object.pk)
-        messages.success(request, "Your choices are kept.")
+        messages.success(request, "Your choices have been saved.")
         page = sent.get("next_page") or sent.get("page") or "1"
         return redirect(f"{reverse('imports:plan', args=[self.object.pk])}?{urlencode({'show': show, 'page': page})}")
 
@@ -220,7 +220,7 @@ class ActView(OnePlan, TemplateView):
 
 
 class ApplyView(ActView):
-    button = "Apply it"
+    button = "Apply import"
 
     def asks(self) -> list[str]:
         rows = self.object.rows
@@ -230,59 +230,61 @@ class ApplyView(ActView):
         guarded = sum(any(each["guard"] for each in differences) for differences in taken)
         said = [
             (of_kind[RowKind.ADD, Choice.TAKE], "will be added"),
-            (of_kind[RowKind.ADD, Choice.SAME], "will be joined with a listing here, which stays as it is"),
-            (sum(map(bool, taken)), "will be changed"),
-            (guarded, "of these will be changed although a person checked or wrote them here"),
-            (of_kind[RowKind.GONE, Choice.TAKE], "will be noted as no longer listed by their source"),
+            (of_kind[RowKind.ADD, Choice.SAME], "will be linked to an existing listing, which will not change"),
+            (sum(map(bool, taken)), "will be updated"),
+            (guarded, "of these will overwrite details that someone checked or edited here"),
+            (of_kind[RowKind.GONE, Choice.TAKE], "will be marked as removed from the source"),
             (of_kind[RowKind.GONE, Choice.HIDE], "will be hidden from families"),
         ]
         return [f"{count} {'listing' if count == 1 else 'listings'} {words}." for count, words in said if count]
 
     def does(self) -> HttpResponse:
         apply(plan=self.object, by=self.user)
-        messages.success(self.request, "The import is applied. It can be undone here.")
+        messages.success(self.request, "Import applied. You can undo it from this page.")
         return redirect("imports:plan", self.object.pk)
 
 
 class UndoView(ActView):
-    button = "Undo it"
+    button = "Undo import"
 
     def asks(self) -> list[str]:
         return [
-            "What the import added is taken away, and what it changed is as it was before.",
-            "What somebody changed since, runs by now, or commented on is left, and named.",
-            "An address that it made secret stays secret.",
+            "Listings that the import added will be deleted, and its changes will be reversed.",
+            "Listings that have since been edited, claimed or commented on will be skipped and listed.",
+            "Addresses that the import made confidential will stay confidential.",
         ]
 
     def does(self) -> HttpResponse:
         undo(plan=self.object, by=self.user)
-        messages.success(self.request, "The import is undone. What had to be left is named below.")
+        messages.success(self.request, "Import undone. Any skipped listings are shown below.")
         return redirect("imports:plan", self.object.pk)
 
 
 class AskAgainView(ActView):
-    button = "Offer it again"
+    button = "Include skipped changes next time"
 
     def asks(self) -> list[str]:
-        return ["What was left is offered again when this source is read next, though it says the same."]
+        return [
+            "Skipped changes will be included in the next import from this source, even if the source has not changed."
+        ]
 
     def does(self) -> HttpResponse:
         ask_again(plan=self.object, by=self.user)
-        messages.success(self.request, "What was left is offered again when this source is read next.")
+        messages.success(self.request, "Skipped changes will be included in the next import from this source.")
         return redirect("imports:plan", self.object.pk)
 
 
 class DiscardView(ActView):
-    button = "Throw it away"
+    button = "Discard import"
 
     def asks(self) -> list[str]:
-        return ["Nothing of it is applied. The next reading of this source makes a new plan."]
+        return ["No changes will be applied. You can import from this source again later."]
 
     def does(self) -> HttpResponse:
         if self.object.state in (PlanState.APPLYING, PlanState.APPLIED, PlanState.UNDOING, PlanState.UNDONE):
-            raise NotNow("Something of this import was applied: it is kept.")
+            raise NotNow("This import cannot be discarded because part of it has been applied.")
         discard(self.object)
-        messages.success(self.request, "The plan is thrown away.")
+        messages.success(self.request, "Import discarded.")
         return redirect("imports:index")
 
 
@@ -292,9 +294,9 @@ class ImportIndexView(generic.IndexView):
     @cached_property
     def header_buttons(self) -> list[Any]:
         return [
-            HeaderButton("Read a source", reverse("imports:read"), icon_name="download"),
+            HeaderButton("New import", reverse("imports:read"), icon_name="download"),
             HeaderButton("Sources", reverse("source:index"), icon_name="link"),
-            HeaderButton("Words of sources", reverse("words:index"), icon_name="tag"),
+            HeaderButton("Import mappings", reverse("words:index"), icon_name="tag"),
         ]
 
 
@@ -314,9 +316,9 @@ class ImportViewSet(WorkListViewSet):
             TitleColumn("source", label="Source", url_name=self.get_url_name("plan")),
             Column("get_state_display", label="Status", sort_key="state"),
             Column("added", label="To add", classname="on-wide-screens"),
-            Column("changed", label="To change", classname="on-wide-screens"),
-            Column("gone", label="Gone", classname="on-wide-screens"),
-            DateColumn("made_at", label="Read", sort_key="made_at"),
+            Column("changed", label="To update", classname="on-wide-screens"),
+            Column("gone", label="Removed", classname="on-wide-screens"),
+            DateColumn("made_at", label="Date", sort_key="made_at"),
         ]
 
     def get_urlpatterns(self) -> list[URLPattern]:
@@ -340,7 +342,7 @@ class SourceEditView(generic.EditView):
     @cached_property
     def header_more_buttons(self) -> list[Any]:
         url = f"{reverse('imports:read')}?{urlencode({'source': self.object.pk})}"
-        return [*super().header_more_buttons, HeaderButton("Read it now", url, icon_name="download")]
+        return [*super().header_more_buttons, HeaderButton("Import now", url, icon_name="download")]
 
 
 class SourceViewSet(ModelViewSet):
@@ -352,20 +354,20 @@ class SourceViewSet(ModelViewSet):
     list_display = [
         "name",
         "title",
-        Column("get_rhythm_display", label="Read", classname="on-wide-screens"),
-        DayColumn("last_read_on", label="Last read"),
+        Column("get_rhythm_display", label="Schedule", classname="on-wide-screens"),
+        DayColumn("last_read_on", label="Last checked"),
     ]
     edit_handler = ObjectList(
         [
             FieldPanel("name"),
-            MultiFieldPanel([FieldPanel("feed"), FieldPanel("rhythm")], heading="Where it is read"),
+            MultiFieldPanel([FieldPanel("feed"), FieldPanel("rhythm")], heading="Feed"),
             MultiFieldPanel(
                 [
                     FieldPanel("title"),
                     FieldPanel("url"),
                     FieldRowPanel([FieldPanel("licence"), FieldPanel("licence_url")]),
                 ],
-                heading="What families are told of it",
+                heading="Public attribution",
             ),
         ],
         base_form_class=SourceForm,
@@ -376,7 +378,7 @@ class UnknownWordsView(PermissionCheckedMixin, WagtailAdminTemplateMixin, Templa
     """The words of sources that are none of ours, the commonest first, each with a way to say what it means."""
 
     model = TermMapping
-    page_title = "Words we do not know"
+    page_title = "Unmapped categories"
     header_icon = "tag"
     permission_required = "change"
     template_name = "localoffer/admin/imports/unmapped_terms.html"
@@ -393,7 +395,7 @@ class UnknownWordsView(PermissionCheckedMixin, WagtailAdminTemplateMixin, Templa
 class WordIndexView(generic.IndexView):
     @cached_property
     def header_buttons(self) -> list[Any]:
-        unknown = HeaderButton("Words we do not know", reverse("words:unknown"), icon_name="help")
+        unknown = HeaderButton("Unmapped categories", reverse("words:unknown"), icon_name="help")
         return [*super().header_buttons, unknown]
 
 
@@ -406,14 +408,14 @@ class TermMappingViewSet(ModelViewSet):
     model = TermMapping
     name = "words"
     icon = "tag"
-    menu_label = "Words of sources"
+    menu_label = "Import mappings"
     copy_view_enabled = False
     index_view_class = WordIndexView
     add_view_class = WordCreateView
     list_display = [
         "theirs",
-        Column("term", label="Our word, or none of ours"),
-        Column("source", label="From", classname="on-wide-screens"),
+        Column("term", label="Local category"),
+        Column("source", label="Source", classname="on-wide-screens"),
     ]
     search_fields = ["theirs"]
     search_backend_name = None
@@ -436,12 +438,12 @@ def _asks_for_columns(plan: ImportPlan, *, anew: bool) -> bool:
 
 def _to_plan(request: HttpRequest, plan: ImportPlan) -> HttpResponse:
     if plan.state == PlanState.COLUMNS:
-        messages.error(request, "Say which column holds the name of a listing.")
+        messages.error(request, "Choose the column that contains the listing name.")
         return redirect("imports:columns" if plan.file else "imports:plan", plan.pk)
     if plan.state == PlanState.WAITING and is_empty(plan):
         unchanged = plan.unchanged
         discard(plan)
-        messages.success(request, f"Nothing has changed there: {unchanged} listings are as they were.")
+        messages.success(request, f"No changes found. {unchanged} listings are unchanged.")
         return redirect("imports:index")
     return redirect("imports:plan", plan.pk)
 

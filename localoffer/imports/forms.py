@@ -15,27 +15,27 @@ KINDS = (".json", ".ndjson", ".jsonl", *csv_table.ENDINGS)
 class ReadForm(forms.Form):
     """Whose listings, and from where: an upload, or the address the source has."""
 
-    source = forms.ModelChoiceField(Source.objects.all(), help_text="Add a new one under Sources first.")
+    source = forms.ModelChoiceField(Source.objects.all(), help_text="If the source is not listed, add it first.")
     file = forms.FileField(
         required=False,
         validators=[
             FileSizeValidator(limits.MAX_SERVICES_UPLOAD_BYTES, "Ask your technical support team to import it.")
         ],
-        help_text="Open Referral UK or Outpost as JSON, or a table saved as CSV. Left empty, the feed’s address is read.",
+        help_text="Open Referral UK or Outpost JSON, or a CSV file. Leave blank to use the source’s feed URL.",
     )
     asks_again = forms.BooleanField(
-        label="Ask me again what the columns hold",
+        label="Map the columns again",
         required=False,
-        help_text="Of a CSV table, where a column was taken for something that it is not.",
+        help_text="For CSV files. Select this if a column was mapped to the wrong field.",
     )
 
     def clean(self) -> dict[str, Any]:
         values = self.cleaned_data
         file, source = values.get("file"), values.get("source")
         if file and not file.name.lower().endswith(KINDS):
-            self.add_error("file", f"Its name must end with one of {', '.join(KINDS)}.")
+            self.add_error("file", f"The file name must end with one of {', '.join(KINDS)}.")
         elif source and not file and not source.feed and not self.has_error("file"):
-            self.add_error("file", "Choose the file: this source has no address of a feed.")
+            self.add_error("file", "Choose a file. This source has no feed URL.")
         return values
 
 
@@ -47,8 +47,8 @@ class ColumnsForm(forms.Form):
         self.headings = list(columns)
         guessed = csv_table.guessed(self.headings)
         choices = [
-            (csv_table.KEEP, "Something else: keep it, unseen"),
-            (csv_table.SKIP, "Nothing we may keep"),
+            (csv_table.KEEP, "Other: store but do not publish"),
+            (csv_table.SKIP, "Do not import"),
             *((field.code, field.label) for field in csv_table.FIELDS),
         ]
         for number, (heading, samples) in enumerate(columns.items()):
@@ -57,12 +57,12 @@ class ColumnsForm(forms.Form):
                 choices=choices,
                 required=False,
                 initial=remembered.get(heading, guessed[heading]),
-                help_text=f"For example: {' · '.join(samples)}" if samples else "Nothing stands in it.",
+                help_text=f"For example: {' · '.join(samples)}" if samples else "This column is empty.",
             )
 
     def clean(self) -> dict[str, Any]:
         if "name" not in self.columns().values():
-            raise forms.ValidationError("Say which column holds the name of a listing.")
+            raise forms.ValidationError("Choose the column that contains the listing name.")
         return self.cleaned_data
 
     def columns(self) -> dict[str, str]:

@@ -81,8 +81,8 @@ def _twice(value: Any, found: Listing) -> Refused:
     """Why a row is not taken in that is listed already; the id of a table's row may be one that we made."""
     if isinstance(value, TableRow):
         what = "number or code" if value.has_key else "name and postcode"
-        return Refused(what, "the same as in a row above")
-    return Refused("id", f"{found.source_id} stands already in this file")
+        return Refused(what, "duplicates an earlier row")
+    return Refused("id", f"{found.source_id} appears earlier in this file")
 
 
 def _name(value: Any, number: int) -> str:

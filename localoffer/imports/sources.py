@@ -152,7 +152,7 @@ def _walk(base: str, kept: IO[bytes]) -> None:
         found, has_pages = _rows_of(*page)
         if found is None and number == 1:
             # Perhaps an apology. It must not make everything seem gone.
-            raise UnreadableInputError("its first page holds no list of services")
+            raise UnreadableInputError("its first page has no list of services")
         lines = bytearray()
         for row in found or ():
             lines += _line(row) + b"\n"
@@ -166,7 +166,7 @@ def _walk(base: str, kept: IO[bytes]) -> None:
             kept.write(lines)
         if not has_pages:
             return
-    raise UnreadableInputError(f"it goes on for more than {MOST_PAGES} pages")
+    raise UnreadableInputError(f"it has more than {MOST_PAGES} pages")
 
 
 def _line(row: Any) -> bytes:
@@ -214,7 +214,7 @@ class _Answered(UnreadableInputError):
     """A server that answers with an error."""
 
     def __init__(self, address: str, code: int) -> None:
-        super().__init__(f"{address} answers {code}")
+        super().__init__(f"{address} returned HTTP {code}")
         self.code = code
 
 

@@ -23,8 +23,8 @@ def summary(listing: Listing, *, today: date) -> Iterator[tuple[str, str]]:
     said = {
         "Organisation": listing.organisation.values["name"] if listing.organisation else "",
         "Ages": ages(values.get("minimum_age"), values.get("maximum_age"), values.get("maximum_age_with_plan")),
-        "Where": "\n".join(filter(None, map(_where, places))),
-        "When": _when([Schedule(**each) for each in _parts(listing, "schedules")], today),
+        "Location": "\n".join(filter(None, map(_where, places))),
+        "Times": _when([Schedule(**each) for each in _parts(listing, "schedules")], today),
         "Prices": part_shown(CostOption, _parts(listing, "cost_options")),
         "Contacts": "\n".join(map(_contact, [*_parts(listing, "contacts"), *_parts(listing, "phones")])),
     }
@@ -44,7 +44,7 @@ def _where(place: PlaceRow) -> str:
     where = place.location or {}
     postcode = where.get("postal_code") or ""
     address = ", ".join(filter(None, (where.get("name"), where.get("address_1"), where.get("city"), postcode)))
-    secret = "Kept secret from the public" if where.get("mask_exact_address") else ""
+    secret = "Confidential" if where.get("mask_exact_address") else ""
     return ". ".join(filter(None, (address, secret, wrong_with(postcode))))
 
 

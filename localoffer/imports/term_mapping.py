@@ -61,7 +61,7 @@ class Terms:
         known = {code for _, code in self.ids}
         for theirs, ours in mapping.items():
             if ours and ours not in known:
-                raise BadMapping(f"the mapping of “{theirs}” names “{ours}”, which is none of our codes")
+                raise BadMapping(f"the mapping for “{theirs}” uses “{ours}”, which is not a category code")
 
     def is_told(self, name: str) -> bool:
         """Whether editors said what `name` means, be it "none of ours"."""

@@ -149,9 +149,9 @@ class _Checker:
         try:
             end, said = safe_http.follow(link.address, lambda address: self._there(address, link))
         except _KeptAwayError:
-            return _Found(None, "robots.txt asks programs to stay away")
+            return _Found(None, "Not checked: blocked by robots.txt")
         except safe_http.NotReachedError as error:
-            return _Found(False, f"No answer: {error}")
+            return _Found(False, f"No response: {error}")
         leads = said.status < 400 or said.status in _THERE
         return _Found(leads, f"HTTP {said.status}", said.headers if end == link.address else {})
 

@@ -32,7 +32,7 @@ class Ground(models.TextChoices):
 
 
 class CommentState(models.TextChoices):
-    WAITING = "waiting", "Waiting for an answer"
+    WAITING = "waiting", "Awaiting response"
     ANSWERED = "answered", "Answered and published"
     NOT_PUBLISHED = "not_published", "Answered, not published"
     REFERRED = "referred", "With the safeguarding team"
@@ -119,11 +119,11 @@ class Comment(models.Model):
         GuidePage, on_delete=models.SET_NULL, null=True, blank=True, editable=False, related_name="comments"
     )
     about_name = models.CharField("about", max_length=255, editable=False)
-    theme = models.CharField("what about it", max_length=20, choices=Theme)
-    words = models.TextField("what was said", editable=False)
-    contact = models.CharField("how to reach them", max_length=254, blank=True, editable=False)
+    theme = models.CharField("theme", max_length=20, choices=Theme)
+    words = models.TextField("original comment", editable=False)
+    contact = models.CharField("contact details", max_length=254, blank=True, editable=False)
     received_on = models.DateField(editable=False)
-    due_on = models.DateField("answer by", editable=False)
+    due_on = models.DateField("response due", editable=False)
     state = models.CharField(
         "status", max_length=20, choices=CommentState, default=CommentState.WAITING, editable=False
     )
@@ -133,22 +133,22 @@ class Comment(models.Model):
         null=True,
         blank=True,
         related_name="+",
-        verbose_name="who answers",
+        verbose_name="assigned to",
     )
 
-    public_words = models.TextField("the comment as the public reads it", blank=True)
-    response = models.TextField("our answer", blank=True)
-    action = models.TextField("what we will do", blank=True)
-    act_by = models.DateField("when by", null=True, blank=True)
+    public_words = models.TextField("comment to publish", blank=True)
+    response = models.TextField("response", blank=True)
+    action = models.TextField("action we will take", blank=True)
+    act_by = models.DateField("action due", null=True, blank=True)
     answered_on = models.DateField(null=True, editable=False)
     # When whoever left a phone number was told of the answer.
     rung_on = models.DateField(null=True, editable=False)
     # Who decided to publish it, or not to: kept as a number, so that deleting an account rewrites nothing.
     decided_by = models.IntegerField(null=True, editable=False)
-    ground = models.CharField("why it is not published", max_length=20, choices=Ground, blank=True)
+    ground = models.CharField("reason for not publishing", max_length=20, choices=Ground, blank=True)
 
     changed = models.TextField("what changed", blank=True)
-    changed_address = models.CharField("where to see it", max_length=500, blank=True)
+    changed_address = models.CharField("link to the change", max_length=500, blank=True)
     changed_on = models.DateField(null=True, editable=False)
 
     # Set when a classifier detected possible danger and no crisis phrase matched.
@@ -163,7 +163,7 @@ class Comment(models.Model):
     class Meta:
         ordering = ["due_on", "pk"]
         default_permissions = ("view", "change")
-        permissions = [("read_disclosure", "Can read what was passed to the safeguarding team")]
+        permissions = [("read_disclosure", "Can read comments referred to safeguarding")]
         constraints = [
             models.CheckConstraint(
                 condition=~models.Q(state=CommentState.ANSWERED)
@@ -228,12 +228,12 @@ class PaperRequest(models.Model):
         PHONE = "phone", "By phone"
         POST = "post", "By post"
         LIBRARY = "library", "In a library"
-        OTHER = "other", "In another way"
+        OTHER = "other", "Other"
 
-    received_on = models.DateField("asked on", default=timezone.localdate)
+    received_on = models.DateField("date requested", default=timezone.localdate)
     way = models.CharField("how", max_length=10, choices=Way, default=Way.PHONE)
     words = models.TextField(
-        "what they asked for", help_text="Name no child. For example “clubs near us for a boy of 9”."
+        "information requested", help_text="Do not name the child. For example, “clubs near us for a boy of 9”."
     )
     need = models.ForeignKey(
         Term,
@@ -246,17 +246,15 @@ class PaperRequest(models.Model):
     age = models.PositiveSmallIntegerField(null=True, blank=True, validators=[MaxValueValidator(25)])
     area = models.CharField("postcode district", max_length=4, blank=True, help_text="For example, SW1A.")
     large_print = models.BooleanField(default=False)
-    send_to = models.TextField(
-        "where to send it", blank=True, help_text="It is erased 28 days after you say that it was sent."
-    )
-    sent_on = models.DateField("sent on", null=True, blank=True)
+    send_to = models.TextField("postal address", blank=True, help_text="Deleted 28 days after the date sent.")
+    sent_on = models.DateField("date sent", null=True, blank=True)
 
     objects = PaperRequestQuerySet.as_manager()
 
     class Meta:
         ordering = ["sent_on", "received_on", "pk"]
-        verbose_name = "request for paper"
-        verbose_name_plural = "requests for paper"
+        verbose_name = "print request"
+        verbose_name_plural = "print requests"
 
     def __str__(self) -> str:
         return self.words[:60]

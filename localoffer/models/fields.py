@@ -68,7 +68,7 @@ class Lines(models.JSONField):
             each=self.checked,
             required=not self.blank,
             label=kwargs.get("label", self.verbose_name.capitalize()),
-            help_text=self.help_text or "One a line.",
+            help_text=self.help_text or "One per line.",
         )
 
     @staticmethod
@@ -85,4 +85,4 @@ class Dates(Lines):
         try:
             return date.fromisoformat(line).isoformat()
         except ValueError:
-            raise ValidationError(f"“{line}” is not a date. Write it as 2026-11-28.") from None
+            raise ValidationError(f"“{line}” is not a date. Use the format 2026-11-28.") from None

@@ -12,9 +12,9 @@ from localoffer.models.taxonomy import Term
 
 
 class Rhythm(models.TextChoices):
-    BY_HAND = "by_hand", "Only when somebody asks"
-    DAILY = "daily", "Every day"
-    WEEKLY = "weekly", "Every week"
+    BY_HAND = "by_hand", "Manual"
+    DAILY = "daily", "Daily"
+    WEEKLY = "weekly", "Weekly"
 
 
 class Source(models.Model):
@@ -22,25 +22,32 @@ class Source(models.Model):
 
     name = models.CharField(max_length=255, unique=True)
     title = models.CharField(
-        "shown as", max_length=255, blank=True, help_text="For example “Buckinghamshire’s directory, open licence”."
+        "display name",
+        max_length=255,
+        blank=True,
+        help_text="For example, “Buckinghamshire’s directory, open licence”.",
     )
-    url = models.URLField("address", max_length=500, blank=True, help_text="Families can follow it from the listing.")
+    url = models.URLField(
+        "address", max_length=500, blank=True, help_text="Shown as a link on each listing from this source."
+    )
     licence = models.CharField(
-        max_length=255, blank=True, help_text="For example “Open Government Licence v3.0”. It stands on the listing."
+        max_length=255,
+        blank=True,
+        help_text="For example, “Open Government Licence v3.0”. Shown on each listing from this source.",
     )
-    licence_url = models.URLField("address of the licence", max_length=500, blank=True)
+    licence_url = models.URLField("licence URL", max_length=500, blank=True)
     feed = models.URLField(
-        "address of the feed",
+        "feed URL",
         max_length=500,
         blank=True,
-        help_text="Open Referral UK, Outpost’s JSON, or a CSV table. Left empty where somebody uploads a file.",
+        help_text="Open Referral UK, Outpost JSON or CSV. Leave blank if you upload files.",
     )
     rhythm = models.CharField(
-        "read it",
+        "import schedule",
         max_length=10,
         choices=Rhythm,
         default=Rhythm.BY_HAND,
-        help_text="What it would change waits for an editor. Nothing is applied by itself.",
+        help_text="An editor reviews each import. Changes are never applied automatically.",
     )
     # {"Heading of a table": "field"}: what an editor said its columns hold.
     columns = models.JSONField(default=dict, blank=True, editable=False)
@@ -85,8 +92,8 @@ class SourceRecord(models.Model):
 
     class Meta:
         ordering = ["service", "first_seen", "pk"]
-        verbose_name = "source of a listing"
-        verbose_name_plural = "sources of listings"
+        verbose_name = "listing source"
+        verbose_name_plural = "listing sources"
         constraints = [models.UniqueConstraint(fields=["source", "source_id"], name="source_id_once_a_source")]
         indexes = [models.Index(fields=["source", "gone_on"], name="source_record_listed")]
 
@@ -104,43 +111,43 @@ def upload_name(plan: "ImportPlan", name: str) -> str:
 
 
 class PlanState(models.TextChoices):
-    READING = "reading", "Being read"
-    COLUMNS = "columns", "Say what the columns hold"
-    UNREADABLE = "unreadable", "Could not be read"
-    WAITING = "waiting", "Waiting for an editor"
-    APPLYING = "applying", "Being applied"
+    READING = "reading", "Loading"
+    COLUMNS = "columns", "Column mapping needed"
+    UNREADABLE = "unreadable", "Failed"
+    WAITING = "waiting", "Awaiting review"
+    APPLYING = "applying", "Applying"
     APPLIED = "applied", "Applied"
-    UNDOING = "undoing", "Being undone"
+    UNDOING = "undoing", "Undoing"
     UNDONE = "undone", "Undone"
 
 
 class RowKind(models.TextChoices):
     ADD = "add", "To add"
-    CHANGE = "change", "To change"
-    GONE = "gone", "No longer listed"
-    REFUSED = "refused", "Could not be read"
+    CHANGE = "change", "To update"
+    GONE = "gone", "Removed from source"
+    REFUSED = "refused", "Error"
 
 
 class Choice(models.TextChoices):
-    TAKE = "take", "Take it"
-    LEAVE = "leave", "Leave it"
-    SAME = "same", "It is the same as a listing here"
-    HIDE = "hide", "Note it, and hide the listing from families"
+    TAKE = "take", "Accept"
+    LEAVE = "leave", "Skip"
+    SAME = "same", "Link to an existing listing"
+    HIDE = "hide", "Mark as removed and hide the listing"
 
 
 class Outcome(models.TextChoices):
     DONE = "done", "Done"
-    LEFT = "left", "Left"
-    REFUSED = "refused", "Could not be done"
+    LEFT = "left", "Skipped"
+    REFUSED = "refused", "Failed"
     UNDONE = "undone", "Undone"
-    NOT_UNDONE = "not_undone", "Left, because somebody changed it since"
+    NOT_UNDONE = "not_undone", "Not undone: edited since the import"
 
 
 class ImportPlan(models.Model):
     """What one reading of a source would add, change and find gone. The counts are those of the reading."""
 
     source = models.ForeignKey(Source, on_delete=models.CASCADE, related_name="plans")
-    place = models.CharField("read from", max_length=500, blank=True)
+    place = models.CharField("file or URL", max_length=500, blank=True)
     file = models.FileField(upload_to=upload_name, storage=kept_files, blank=True)
     state = models.CharField(max_length=20, choices=PlanState, default=PlanState.READING)
     trouble = models.TextField(blank=True)
@@ -214,8 +221,8 @@ class PlanRow(models.Model):
 
     class Meta:
         ordering = ["pk"]
-        verbose_name = "listing of an import"
-        verbose_name_plural = "listings of an import"
+        verbose_name = "import row"
+        verbose_name_plural = "import rows"
         indexes = [
             models.Index(fields=["plan", "kind"], name="plan_row_kind"),
             models.Index(fields=["plan", "outcome"], name="plan_row_outcome"),
@@ -242,9 +249,9 @@ class TermMapping(models.Model):
         null=True,
         blank=True,
         related_name="words",
-        help_text="Leave it empty where the word means the same wherever it comes from.",
+        help_text="Leave blank to use this mapping for all sources.",
     )
-    theirs = models.CharField("their word", max_length=255)
+    theirs = models.CharField("category in the source", max_length=255)
     term = models.ForeignKey(
         Term,
         on_delete=models.CASCADE,
@@ -252,14 +259,14 @@ class TermMapping(models.Model):
         blank=True,
         related_name="+",
         limit_choices_to={"merged_into": None},
-        verbose_name="our word",
-        help_text="Leave it empty where it is none of ours. It is then no longer shown as unknown.",
+        verbose_name="local category",
+        help_text="Leave blank to ignore this category. It will no longer be listed as unmapped.",
     )
 
     class Meta:
         ordering = ["theirs", "source"]
-        verbose_name = "word of a source"
-        verbose_name_plural = "words of sources"
+        verbose_name = "import mapping"
+        verbose_name_plural = "import mappings"
         constraints = [
             models.UniqueConstraint(fields=["source", "theirs"], name="their_word_once_a_source"),
             models.UniqueConstraint(

@@ -36,12 +36,12 @@ def wrong_with(postcode: str) -> str:
     outcode = outcode_of(postcode)
     if not outcode or geography.has_district(outcode):
         return ""
-    return f"No postcode begins with {outcode}. Check it for a slip."
+    return f"No postcode starts with {outcode}. Check for a typing error."
 
 
 class LocationType(models.TextChoices):
-    PHYSICAL = "physical", "A place one can go to"
-    POSTAL = "postal", "A postal address only"
+    PHYSICAL = "physical", "Physical venue"
+    POSTAL = "postal", "Postal address only"
     VIRTUAL = "virtual", "Online or by phone"
 
 
@@ -58,11 +58,9 @@ class Location(Leaving, Tracked, ClusterableModel):
     """A place. What the public may know of it are the `public_...` properties, and only these."""
 
     id = models.UUIDField(primary_key=True, default=uuid.uuid4, editable=False)
-    location_type = models.CharField(
-        "kind of place", max_length=10, choices=LocationType, default=LocationType.PHYSICAL
-    )
+    location_type = models.CharField("venue type", max_length=10, choices=LocationType, default=LocationType.PHYSICAL)
     name = models.CharField(max_length=255, blank=True)
-    description = models.TextField("finding it", blank=True)
+    description = models.TextField("directions", blank=True)
     attention = models.CharField("for the attention of", max_length=255, blank=True)
     address_1 = models.CharField("street address", max_length=255, blank=True)
     city = models.CharField("town or city", max_length=255, blank=True)
@@ -74,7 +72,7 @@ class Location(Leaving, Tracked, ClusterableModel):
     latitude = models.FloatField(null=True, blank=True, validators=[MinValueValidator(-90), MaxValueValidator(90)])
     longitude = models.FloatField(null=True, blank=True, validators=[MinValueValidator(-180), MaxValueValidator(180)])
     mask_exact_address = models.BooleanField(
-        "keep the address secret",
+        "confidential address",
         default=False,
         help_text="For refuges and people’s homes. The public sees the postcode district only.",
     )
@@ -89,20 +87,17 @@ class Location(Leaving, Tracked, ClusterableModel):
         verbose_name="organisation",
     )
     source = models.CharField(max_length=255, blank=True, editable=False)
-    extra = models.JSONField("what a source says besides", default=dict, blank=True, editable=False)
+    extra = models.JSONField("additional imported data", default=dict, blank=True, editable=False)
 
     objects = LocationQuerySet.as_manager()
     history = History()
 
     class Meta:
         ordering = ["name", "postal_code"]
-        verbose_name = "place"
+        verbose_name = "venue"
 
     def __str__(self) -> str:
-        return (
-            ", ".join(part for part in (self.name, self.address_1, self.postal_code) if part)
-            or "A place without a name"
-        )
+        return ", ".join(part for part in (self.name, self.address_1, self.postal_code) if part) or "Unnamed venue"
 
     def clean(self) -> None:
         super().clean()
@@ -176,11 +171,12 @@ class Answer(models.TextChoices):
 class AccessFact(Tracked):
     """What is known of one point of access at one place, with the provider's own words."""
 
-    location = ParentalKey(Location, on_delete=models.CASCADE, related_name="accessibility")
+    location = ParentalKey(Location, verbose_name="venue", on_delete=models.CASCADE, related_name="accessibility")
     oruk_id = models.UUIDField(default=uuid.uuid4, editable=False)
     # A term of the vocabulary “Access”; none when a source's words could not be told to be one of ours.
     point = models.ForeignKey(
         Term,
+        verbose_name="feature",
         on_delete=models.PROTECT,
         null=True,
         blank=True,
@@ -188,16 +184,16 @@ class AccessFact(Tracked):
         limit_choices_to={"vocabulary__code": "access", "merged_into": None},
     )
     answer = models.CharField(max_length=10, choices=Answer, default=Answer.NOT_ASKED)
-    description = models.TextField("in the provider’s words", blank=True)
+    description = models.TextField("provider’s description", blank=True)
     details = models.TextField(blank=True)
-    url = models.URLField(max_length=500, blank=True)
-    checked_on = models.DateField("checked on", null=True, blank=True, editable=False)
+    url = models.URLField("URL", max_length=500, blank=True)
+    checked_on = models.DateField("date checked", null=True, blank=True, editable=False)
 
     history = History()
 
     class Meta:
         ordering = ["pk"]
-        verbose_name = "access fact"
+        verbose_name = "accessibility feature"
 
     def __str__(self) -> str:
         return f"{self.point or self.description}: {self.get_answer_display()}"

@@ -12,11 +12,11 @@ from localoffer.models.base import History, Tracked
 class Sector(models.TextChoices):
     """Who an organisation belongs to. What belongs to the first three is never hidden by time."""
 
-    COUNCIL = "council", "A council"
-    NHS = "nhs", "The NHS"
-    SCHOOL = "school", "A school, college or nursery school"
-    CHARITY = "charity", "A charity or community group"
-    BUSINESS = "business", "A business or a person working for themselves"
+    COUNCIL = "council", "Council"
+    NHS = "nhs", "NHS"
+    SCHOOL = "school", "School, college or nursery school"
+    CHARITY = "charity", "Charity or community group"
+    BUSINESS = "business", "Business or sole trader"
 
 
 class Organization(Tracked, ClusterableModel):
@@ -26,20 +26,20 @@ class Organization(Tracked, ClusterableModel):
     name = models.CharField(max_length=255)
     description = models.TextField(blank=True)
     sector = models.CharField(
-        "who it belongs to",
+        "sector",
         max_length=10,
         choices=Sector,
         blank=True,
-        help_text="Left empty, none of its listings is ever hidden because it is overdue.",
+        help_text="If you leave this blank, the organisation’s listings are never hidden for being overdue.",
     )
-    email = models.EmailField(blank=True)
+    email = models.EmailField("email address", blank=True)
     website = models.URLField(max_length=500, blank=True)
-    uri = models.URLField(max_length=500, blank=True)
+    uri = models.URLField("URI", max_length=500, blank=True)
     logo = models.URLField(max_length=500, blank=True)
     # Kept also when we hold no such organisation.
     parent_organization_id = models.UUIDField(null=True, blank=True, editable=False)
     source = models.CharField(max_length=255, blank=True, editable=False)
-    extra = models.JSONField("what a source says besides", default=dict, blank=True, editable=False)
+    extra = models.JSONField("additional imported data", default=dict, blank=True, editable=False)
 
     history = History()
 

@@ -14,7 +14,7 @@ from localoffer.models.services import Kind, Service, Status
 class Trust(models.TextChoices):
     """Whether what is of little harm takes effect at once for this provider (users, L7)."""
 
-    BY_RULE = "by_rule", "Once enough of their changes were accepted in a row"
+    BY_RULE = "by_rule", "Automatically, after enough accepted changes in a row"
     ALWAYS = "always", "Yes"
     NEVER = "never", "No"
 
@@ -23,10 +23,10 @@ class Provider(models.Model):
     """Somebody who looks after listings of their own. This is no account: it opens nothing of the admin. Who reads its
     mail signs in."""
 
-    email = models.EmailField("e-mail address", unique=True)
+    email = models.EmailField("email address", unique=True)
     joined_on = models.DateField()
     terms_accepted_on = models.DateField(null=True)
-    signed_in_at = models.DateTimeField("signed in last", null=True)
+    signed_in_at = models.DateTimeField("last sign-in", null=True)
     trust = models.CharField(max_length=10, choices=Trust, default=Trust.BY_RULE)
     trust_set_by = models.IntegerField(null=True)
 
@@ -123,16 +123,16 @@ class SignInLink(models.Model):
         default_permissions = ()
 
     def __str__(self) -> str:
-        return f"A link of {self.sent_at:%-d %B %Y}"
+        return f"Sign-in link sent on {self.sent_at:%-d %B %Y}"
 
     def is_usable(self, now: datetime) -> bool:
         return self.used_at is None and now < self.expires_at
 
 
 class ClaimState(models.TextChoices):
-    WAITING = "waiting", "Waiting"
+    WAITING = "waiting", "Awaiting review"
     ACCEPTED = "accepted", "Accepted"
-    REFUSED = "refused", "Refused"
+    REFUSED = "refused", "Rejected"
 
 
 class ClaimQuerySet(models.QuerySet["Claim"]):
@@ -155,11 +155,11 @@ class Claim(models.Model):
     service = models.ForeignKey(
         Service, on_delete=models.CASCADE, null=True, related_name="claims", verbose_name="listing"
     )
-    is_new = models.BooleanField("a new listing", default=False)
-    name = models.CharField("what it is called", max_length=255)
-    kind = models.CharField(max_length=20, choices=Kind, default=Kind.ACTIVITY)
-    description = models.TextField("what happens there", blank=True)
-    organisation_name = models.CharField("who runs it", max_length=255, blank=True)
+    is_new = models.BooleanField("new listing", default=False)
+    name = models.CharField("listing name", max_length=255)
+    kind = models.CharField("listing type", max_length=20, choices=Kind, default=Kind.ACTIVITY)
+    description = models.TextField("description", blank=True)
+    organisation_name = models.CharField("organisation name", max_length=255, blank=True)
     organization = models.ForeignKey(
         Organization,
         on_delete=models.SET_NULL,
@@ -167,11 +167,11 @@ class Claim(models.Model):
         blank=True,
         related_name="claims",
         verbose_name="organisation",
-        help_text="Choose it if we know it already. If you leave this empty, it is made.",
+        help_text="Choose an existing organisation, or leave blank to create a new one.",
     )
-    email = models.EmailField("e-mail address")
-    role = models.CharField("what they do there", max_length=200)
-    proof = models.TextField("how we can tell", blank=True)
+    email = models.EmailField("email address")
+    role = models.CharField("role", max_length=200)
+    proof = models.TextField("supporting evidence", blank=True)
     received_on = models.DateField("received")
     state = models.CharField("status", max_length=10, choices=ClaimState, default=ClaimState.WAITING)
     reason = models.TextField("why", blank=True)
@@ -193,24 +193,24 @@ class ChangeRule(Tracked):
     """Whether one kind of field takes effect at once when a provider changes it, or waits for a member of staff."""
 
     code = models.CharField(max_length=40, unique=True, editable=False)
-    name = models.CharField("what is changed", max_length=200, editable=False)
+    name = models.CharField("field", max_length=200, editable=False)
     at_once = models.BooleanField(
-        "takes effect at once",
+        "publish without review",
         default=False,
-        help_text="Families read it before anybody here does. Good for times; not for words.",
+        help_text="Changes go live before staff see them. Suitable for times, but not for free text.",
     )
     at_once_if_trusted = models.BooleanField(
-        "takes effect at once for a provider we trust",
+        "publish without review for trusted providers",
         default=False,
-        help_text="Somebody here looks at it afterwards.",
+        help_text="Staff check the change after it is published.",
     )
 
     history = History()
 
     class Meta:
         ordering = ["name"]
-        verbose_name = "rule for changes"
-        verbose_name_plural = "rules for changes"
+        verbose_name = "change rule"
+        verbose_name_plural = "change rules"
         default_permissions = ("view", "change")
 
     def __str__(self) -> str:
@@ -267,8 +267,8 @@ class Patch(models.Model):
 
     class Meta:
         ordering = ["-sent_at", "-pk"]
-        verbose_name = "change from a provider"
-        verbose_name_plural = "changes from providers"
+        verbose_name = "change request"
+        verbose_name_plural = "change requests"
         default_permissions = ("view", "change")
         constraints = [
             models.UniqueConstraint(

@@ -31,33 +31,35 @@ class CoverageRow(Tracked):
     """One row. Listings and guides count towards it by its code. A reference that nobody has read is left empty,
     and the page says so: a wrong paragraph number is worse than none."""
 
-    code = models.SlugField(max_length=20, unique=True, help_text="Listings and guides name it, such as LO32.")
+    code = models.SlugField(
+        max_length=20, unique=True, help_text="Listings and guides are tagged with this code, for example LO32."
+    )
     group = models.CharField(max_length=100)
-    covers = models.TextField("what has to be covered")
-    plain_words = models.CharField("in plain words", max_length=200)
+    covers = models.TextField("requirement")
+    plain_words = models.CharField("plain English summary", max_length=200)
     duty = models.CharField(max_length=10, choices=Duty, default=Duty.MUST)
     reference = models.CharField(
-        "where that is said",
+        "legal reference",
         max_length=200,
         blank=True,
-        help_text="Act or regulation and paragraph, as read there. Leave it empty until somebody has read it.",
+        help_text="The Act or regulation, and the paragraph. Leave blank until you have checked the source.",
     )
-    verified_on = models.DateField("compared with legislation.gov.uk on", null=True, blank=True)
-    listings_needed = models.PositiveIntegerField("listings to be covered", default=1)
-    guides_needed = models.PositiveIntegerField("guides to be covered", default=0)
-    position = models.PositiveIntegerField(default=0)
+    verified_on = models.DateField("date checked against legislation.gov.uk", null=True, blank=True)
+    listings_needed = models.PositiveIntegerField("listings needed", default=1)
+    guides_needed = models.PositiveIntegerField("guides needed", default=0)
+    position = models.PositiveIntegerField("sort order", default=0)
 
     history = History()
 
     class Meta:
         ordering = ["position", "code"]
-        verbose_name = "row of the coverage checklist"
-        verbose_name_plural = "rows of the coverage checklist"
+        verbose_name = "coverage requirement"
+        verbose_name_plural = "coverage requirements"
         constraints = [
             models.CheckConstraint(
                 condition=models.Q(listings_needed__gt=0) | models.Q(guides_needed__gt=0),
                 name="a_row_needs_something",
-                violation_error_message="A row needs at least one listing or one guide.",
+                violation_error_message="A requirement needs at least one listing or one guide.",
             )
         ]
 
@@ -74,17 +76,17 @@ class ConsultedGroup(Tracked):
     """Somebody the council has to ask when it reviews the Local Offer."""
 
     code = models.SlugField(max_length=30, unique=True)
-    name = models.CharField("who, by the regulation", max_length=255)
-    plain_words = models.CharField("in plain words", max_length=200)
-    reference = models.CharField("where that is said", max_length=200, blank=True)
-    position = models.PositiveIntegerField(default=0)
+    name = models.CharField("name in the regulations", max_length=255)
+    plain_words = models.CharField("plain English name", max_length=200)
+    reference = models.CharField("legal reference", max_length=200, blank=True)
+    position = models.PositiveIntegerField("sort order", default=0)
 
     history = History()
 
     class Meta:
         ordering = ["position", "code"]
-        verbose_name = "group to ask"
-        verbose_name_plural = "groups to ask"
+        verbose_name = "consultee"
+        verbose_name_plural = "consultees"
 
     def __str__(self) -> str:
         return self.plain_words
@@ -94,27 +96,31 @@ class OfferReview(Tracked, ClusterableModel):
     """The review of the Local Offer in one academic year."""
 
     begins = models.PositiveIntegerField(
-        "school year that begins in", unique=True, validators=A_YEAR, help_text="2025 is the school year 2025/26."
+        "school year (start year)", unique=True, validators=A_YEAR, help_text="For example, enter 2025 for 2025/26."
     )
-    reviewed_on = models.DateField("looked at on", null=True, blank=True)
+    reviewed_on = models.DateField("review date", null=True, blank=True)
     how_families_took_part = models.TextField(
-        blank=True, help_text="How children, young people and parents helped to review it."
+        "how families were involved",
+        blank=True,
+        help_text="How children, young people and parents were involved in the review.",
     )
-    what_changed = models.TextField(blank=True, help_text="What is different now because of the review. One a line.")
+    what_changed = models.TextField(
+        "changes made", blank=True, help_text="What changed as a result of the review. One change per line."
+    )
     without_the_internet = models.TextField(
-        blank=True, help_text="How people without the internet got a copy, and how many did."
+        "offline access", blank=True, help_text="How people without internet access got a copy, and how many did."
     )
-    next_on = models.DateField("to be looked at again by", null=True, blank=True)
+    next_on = models.DateField("next review due", null=True, blank=True)
 
     history = History()
 
     class Meta:
         ordering = ["-begins"]
-        verbose_name = "review of the Local Offer"
-        verbose_name_plural = "reviews of the Local Offer"
+        verbose_name = "Local Offer review"
+        verbose_name_plural = "Local Offer reviews"
 
     def __str__(self) -> str:
-        return f"Review of {self.year}" if self.begins else "A review"
+        return f"Review of {self.year}" if self.begins else "New review"
 
     @property
     def year(self) -> AcademicYear:
@@ -127,17 +133,17 @@ class Consultation(Tracked):
     review = ParentalKey(OfferReview, on_delete=models.CASCADE, related_name="consultations")
     group = models.ForeignKey(ConsultedGroup, on_delete=models.PROTECT, related_name="+", verbose_name="who")
     asked_on = models.DateField("when", null=True, blank=True)
-    how = models.CharField(max_length=255, help_text="For example: two evening meetings and a survey.")
-    said = models.TextField("what they said", blank=True)
+    how = models.CharField("method", max_length=255, help_text="For example, 2 evening meetings and a survey.")
+    said = models.TextField("feedback", blank=True)
 
     history = History()
 
     class Meta:
         ordering = ["pk"]
-        verbose_name = "group that was asked"
+        verbose_name = "consulted group"
 
     def __str__(self) -> str:
-        return str(self.group) if self.group_id else "A group"
+        return str(self.group) if self.group_id else "Consulted group"
 
 
 class AnnualReportQuerySet(models.QuerySet["AnnualReport"]):
@@ -153,10 +159,10 @@ class AnnualReport(models.Model):
 
     begins = models.PositiveIntegerField(validators=A_YEAR)
     version = models.PositiveIntegerField(default=1)
-    corrects = models.TextField("what was wrong in the version before", blank=True)
+    corrects = models.TextField("reason for correction", blank=True)
     # Where what was wrong is that it named somebody.
-    withholds = models.BooleanField("nobody may read the versions before", default=False)
-    values = models.JSONField("what it says")
+    withholds = models.BooleanField("withhold earlier versions", default=False)
+    values = models.JSONField("content")
     frozen_on = models.DateField()
     # Who froze it: kept as a number, so that deleting an account rewrites nothing.
     frozen_by = models.IntegerField(null=True)
@@ -176,7 +182,7 @@ class AnnualReport(models.Model):
     def save(self, *args: Any, **kwargs: Any) -> None:
         """Raises ValidationError for a change of what it says."""
         if self.pk is not None and set(kwargs.get("update_fields") or ()) != {"page"}:
-            raise ValidationError("A report that is frozen does not change.")
+            raise ValidationError("A published report cannot be changed.")
         super().save(*args, **kwargs)
 
     def get_absolute_url(self) -> str:
@@ -215,16 +221,20 @@ class AnnualReport(models.Model):
 class ShortBreaksStatement(Tracked, BaseGenericSetting):
     """The one statement of this council. What there is comes from the listings."""
 
-    about = models.TextField("what a short break is", blank=True)
-    universal = models.TextField("open to all: who can come", blank=True)
-    targeted = models.TextField("some extra help: who can come", blank=True)
-    specialist = models.TextField("after an assessment: who can come", blank=True)
-    how_to_ask = models.TextField(blank=True, help_text="Whom to call or write to, and what happens then. One a line.")
-    how_it_suits_carers = models.TextField("how the range suits carers here", blank=True)
-    carers_said = models.TextField("how carers were asked, and what they said", blank=True)
-    if_we_say_no = models.TextField(blank=True)
-    reviewed_on = models.DateField("looked at on", null=True, blank=True)
-    review_by = models.DateField("to be looked at again by", null=True, blank=True, help_text="Once a year.")
+    about = models.TextField("introduction", blank=True)
+    universal = models.TextField("eligibility for universal services", blank=True)
+    targeted = models.TextField("eligibility for targeted services", blank=True)
+    specialist = models.TextField("eligibility for specialist services", blank=True)
+    how_to_ask = models.TextField(
+        "how to apply", blank=True, help_text="Who to contact and what happens next. One step per line."
+    )
+    how_it_suits_carers = models.TextField("how the services meet local carers’ needs", blank=True)
+    carers_said = models.TextField("consultation with carers", blank=True)
+    if_we_say_no = models.TextField("how to challenge a decision", blank=True)
+    reviewed_on = models.DateField("review date", null=True, blank=True)
+    review_by = models.DateField(
+        "next review due", null=True, blank=True, help_text="Review the statement once a year."
+    )
     # Where boards decide about the text as it stood once.
     page = models.OneToOneField(Page, on_delete=models.SET_NULL, null=True, editable=False, related_name="+")
 
@@ -232,7 +242,7 @@ class ShortBreaksStatement(Tracked, BaseGenericSetting):
 
     panels = [
         FieldPanel("about"),
-        MultiFieldPanel([FieldPanel("universal"), FieldPanel("targeted"), FieldPanel("specialist")], "Who can come"),
+        MultiFieldPanel([FieldPanel("universal"), FieldPanel("targeted"), FieldPanel("specialist")], "Eligibility"),
         FieldPanel("how_to_ask"),
         FieldPanel("how_it_suits_carers"),
         FieldPanel("carers_said"),
@@ -241,7 +251,7 @@ class ShortBreaksStatement(Tracked, BaseGenericSetting):
     ]
 
     class Meta:
-        verbose_name = "Local Offer: short breaks statement"
+        verbose_name = "short breaks statement"
 
     def __str__(self) -> str:
         return "Short breaks statement"

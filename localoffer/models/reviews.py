@@ -32,8 +32,8 @@ class WebLink(models.Model):
     """One address, however many listings lead to it, and what it answered last."""
 
     address = models.URLField(max_length=500, unique=True)
-    failures = models.PositiveIntegerField("nights in a row without an answer", default=0)
-    answered = models.CharField("what it answered", max_length=255, blank=True)
+    failures = models.PositiveIntegerField("consecutive failed checks", default=0)
+    answered = models.CharField("last response", max_length=255, blank=True)
     checked_on = models.DateField(null=True)
     # What the server gave to ask again by (RFC 9110, 13.1).
     etag = models.CharField(max_length=255, blank=True)
@@ -55,12 +55,12 @@ A_FEW_YEARS = MaxValueValidator(3 * 365)
 class Way(models.TextChoices):
     """How somebody said so."""
 
-    LINK = "link", "by the link in our e-mail"
+    LINK = "link", "using the email link"
     PHONE = "phone", "by phone"
     VISIT = "visit", "on a visit"
-    READING = "reading", "by reading their website or papers"
-    IMPORT = "import", "by the source it comes from"
-    ACCOUNT = "account", "signed in here"
+    READING = "reading", "from their website or documents"
+    IMPORT = "import", "through an import"
+    ACCOUNT = "account", "from their provider account"
 
 
 class Confirmation(models.Model):
@@ -103,35 +103,37 @@ class Confirmation(models.Model):
 class ReviewRule(Tracked):
     """How long a word holds for one kind of listing. Nothing is hidden unless somebody switches that on."""
 
-    kind = models.CharField("kind of listing", max_length=20, choices=Kind, unique=True)
+    kind = models.CharField("listing type", max_length=20, choices=Kind, unique=True)
     days_to_due = models.PositiveIntegerField(
-        "days until it is due",
+        "days until a check is due",
         default=183,
         validators=[MinValueValidator(1), A_FEW_YEARS],
-        help_text="After so many days we ask the provider again. Families read “check before you go”.",
+        help_text="After this many days we ask the provider to confirm the listing. Families see “check before you go”.",
     )
     days_to_overdue = models.PositiveIntegerField(
-        "days until it is overdue",
+        "days until a check is overdue",
         default=365,
         validators=[MinValueValidator(2), A_FEW_YEARS],
-        help_text="Families read that the details may be wrong.",
+        help_text="Families are warned that the details may be wrong.",
     )
     hides = models.BooleanField(
-        "hide what stays overdue",
+        "hide overdue listings",
         default=False,
-        help_text="Never hidden: what the council, the NHS or a school runs, what nobody said who runs, and the only "
-        "one of its kind.",
+        help_text=(
+            "A listing is never hidden if the council, the NHS or a school runs it, its organisation has "
+            "no sector, or it is the only one of its type."
+        ),
     )
     days_to_hidden = models.PositiveIntegerField(
-        "days overdue until it is hidden", default=90, validators=[MinValueValidator(28), A_FEW_YEARS]
+        "days overdue before hiding", default=90, validators=[MinValueValidator(28), A_FEW_YEARS]
     )
 
     history = History()
 
     class Meta:
         ordering = ["kind"]
-        verbose_name = "rule of review"
-        verbose_name_plural = "rules of review"
+        verbose_name = "review rule"
+        verbose_name_plural = "review rules"
         default_permissions = ("view", "change")
         constraints = [
             models.CheckConstraint(
@@ -144,7 +146,7 @@ class ReviewRule(Tracked):
 
     def clean(self) -> None:
         if (self.days_to_overdue or 0) <= (self.days_to_due or 0):
-            raise ValidationError({"days_to_overdue": "This must be more days than until it is due."})
+            raise ValidationError({"days_to_overdue": "This must be more than the days until a check is due."})
 
 
 class FlagQuerySet(models.QuerySet["Flag"]):
@@ -160,13 +162,13 @@ class Flag(models.Model):
     """Somebody says that a listing may be wrong, until a person settles it. Its words are for editors only."""
 
     class Reason(models.TextChoices):
-        CHANGED = "changed", "The provider says that something changed"
-        CLOSED = "closed", "The provider says that it no longer runs"
-        DOUBTED = "doubted", "We doubt that it is right"
+        CHANGED = "changed", "The provider reported a change"
+        CLOSED = "closed", "The provider reported that it has closed"
+        DOUBTED = "doubted", "Flagged by staff"
 
     service = models.ForeignKey(Service, on_delete=models.CASCADE, related_name="flags", verbose_name="listing")
     reason = models.CharField("why", max_length=10, choices=Reason)
-    words = models.TextField("what is wrong", blank=True)
+    words = models.TextField("details", blank=True)
     raised_on = models.DateField()
     raised_by = models.IntegerField(null=True)
     settled_on = models.DateField(null=True)
@@ -198,9 +200,9 @@ class ReviewRequestQuerySet(models.QuerySet["ReviewRequest"]):
 
 
 class CallReason(models.TextChoices):
-    NO_ANSWER = "no_answer", "No answer to three e-mails"
-    NO_ADDRESS = "no_address", "We have no e-mail address"
-    BOUNCED = "bounced", "Our e-mail came back"
+    NO_ANSWER = "no_answer", "No reply to 3 emails"
+    NO_ADDRESS = "no_address", "No email address"
+    BOUNCED = "bounced", "Email bounced"
 
 
 class ReviewRequest(models.Model):
@@ -216,12 +218,12 @@ class ReviewRequest(models.Model):
     # A listing that no organisation is known of is asked about by itself.
     service = models.ForeignKey(Service, on_delete=models.CASCADE, null=True, related_name="own_review_requests")
     listings = models.ManyToManyField(Service, related_name="review_requests")
-    address = models.EmailField("e-mail address", blank=True)
+    address = models.EmailField("email address", blank=True)
     opened_on = models.DateField()
     mails_sent = models.PositiveSmallIntegerField(default=0)
     last_sent_on = models.DateField(null=True)
-    call_reason = models.CharField("why we ring", max_length=10, choices=CallReason, blank=True)
-    called_on = models.DateField("last rung on", null=True)
+    call_reason = models.CharField("reason for call", max_length=10, choices=CallReason, blank=True)
+    called_on = models.DateField("last called", null=True)
     closed_on = models.DateField(null=True)
 
     objects = ReviewRequestQuerySet.as_manager()
@@ -299,10 +301,12 @@ class ReviewLink(models.Model):
         return self.used_at is None and self.expires_on >= today and self.request.address in self.request.addresses
 
 
-SCRIPT = """Hello, this is (your name) from the Local Offer, the council's list of help for children and young people with
-special educational needs or disabilities. Your listing is on it. May I read to you what it says?
-Is it still right? May I ask what your job there is, so that families know who told us?
-If something changed: tell me, and I will put it right now."""
+SCRIPT = (
+    "Hello, this is (your name) from the Local Offer, the council's directory of support for "
+    "children and young people\nwith special educational needs or disabilities. Can I read your "
+    "listing to you?\nIs it still correct? What is your role, so that we can show families who "
+    "confirmed it?\nIf anything has changed, I can update it now."
+)
 
 
 @register_setting(icon="mail")
@@ -310,25 +314,25 @@ class ReviewSettings(BaseGenericSetting):
     """How this council asks providers whether their listings are still right."""
 
     is_on = models.BooleanField(
-        "ask providers by e-mail",
+        "email providers to confirm their listings",
         default=False,
-        help_text="While it is off, no provider gets an e-mail, and nobody is added to the call list.",
+        help_text="When this is off, no review emails are sent and nobody is added to the call list.",
     )
     most_a_day = models.PositiveIntegerField(
-        "new organisations a day, at most",
+        "maximum new organisations per day",
         null=True,
         blank=True,
         validators=[MinValueValidator(1)],
-        help_text="Left empty, they are spread evenly over the days on which we send.",
+        help_text="Leave blank to spread the emails evenly over the sending days.",
     )
     days_between = models.PositiveIntegerField(
-        "days between an e-mail and its reminder", default=14, validators=[MinValueValidator(3), MaxValueValidator(90)]
+        "days between reminders", default=14, validators=[MinValueValidator(3), MaxValueValidator(90)]
     )
-    pauses_in_holidays = models.BooleanField("send nothing in the school holidays", default=True)
-    paused_until = models.DateField("send nothing until", null=True, blank=True)
-    signed = models.CharField("who writes", max_length=100, default="The Local Offer team")
-    reply_to = models.EmailField("address for answers", blank=True)
-    script = models.TextField("what to say on the phone", default=SCRIPT)
+    pauses_in_holidays = models.BooleanField("pause during school holidays", default=True)
+    paused_until = models.DateField("pause until", null=True, blank=True)
+    signed = models.CharField("email signature", max_length=100, default="The Local Offer team")
+    reply_to = models.EmailField("reply-to address", blank=True)
+    script = models.TextField("phone script", default=SCRIPT)
 
     panels = [
         FieldPanel("is_on"),
@@ -337,16 +341,16 @@ class ReviewSettings(BaseGenericSetting):
                 FieldRowPanel([FieldPanel("most_a_day"), FieldPanel("days_between")]),
                 FieldRowPanel([FieldPanel("pauses_in_holidays"), FieldPanel("paused_until")]),
             ],
-            "When",
+            "Schedule",
         ),
-        MultiFieldPanel([FieldPanel("signed"), FieldPanel("reply_to"), FieldPanel("script")], "Words"),
+        MultiFieldPanel([FieldPanel("signed"), FieldPanel("reply_to"), FieldPanel("script")], "Wording"),
     ]
 
     class Meta:
-        verbose_name = "Local Offer: asking providers"
+        verbose_name = "review emails"
 
     def __str__(self) -> str:
-        return "Asking providers"
+        return "Review emails"
 
 
 class SuspensionQuerySet(models.QuerySet["Suspension"]):
@@ -367,7 +371,7 @@ class Suspension(models.Model):
     suspended_by = models.IntegerField()
     lifted_at = models.DateTimeField(null=True)
     lifted_by = models.IntegerField(null=True)
-    lifted_because = models.TextField("why it was lifted", blank=True)
+    lifted_because = models.TextField("reason for lifting", blank=True)
 
     objects = SuspensionQuerySet.as_manager()
 

@@ -73,18 +73,23 @@ class Schedule(Part):
 
     valid_from = models.DateField("from", null=True, blank=True)
     valid_to = models.DateField("to", null=True, blank=True)
-    dtstart = models.DateField("first day", null=True, blank=True, help_text="From which every second week is counted.")
-    freq = models.CharField("how often", max_length=10, choices=Frequency, blank=True)
-    interval = models.PositiveIntegerField("every how many", default=1, validators=[MinValueValidator(1)])
+    dtstart = models.DateField(
+        "first date", null=True, blank=True, help_text="Used to work out the dates of sessions that are not every week."
+    )
+    freq = models.CharField("frequency", max_length=10, choices=Frequency, blank=True)
+    interval = models.PositiveIntegerField("interval (weeks or months)", default=1, validators=[MinValueValidator(1)])
     byday = models.CharField(
-        "days", max_length=100, blank=True, help_text="MO, TU, WE, TH, FR, SA, SU; 2SA is the second Saturday."
+        "days",
+        max_length=100,
+        blank=True,
+        help_text="Use MO, TU, WE, TH, FR, SA or SU. 2SA means the second Saturday of the month.",
     )
     bymonthday = models.CharField("days of the month", max_length=100, blank=True)
     opens_at = models.TimeField("starts", null=True, blank=True)
     closes_at = models.TimeField("ends", null=True, blank=True)
     season = models.CharField(max_length=20, choices=Season, default=Season.ALL_YEAR)
     except_dates = Dates("cancelled dates")
-    description = models.TextField("in words", blank=True)
+    description = models.TextField("description", blank=True)
     schedule_link = models.URLField("timetable", max_length=500, blank=True)
     attending_type = models.CharField("how to attend", max_length=255, blank=True)
     notes = models.TextField(blank=True)
@@ -100,7 +105,7 @@ class Schedule(Part):
 
     def clean(self) -> None:
         if self.valid_from and self.valid_to and self.valid_to < self.valid_from:
-            raise ValidationError({"valid_to": "This must be the same day as “from”, or later."})
+            raise ValidationError({"valid_to": "The end date must be the same as or after the start date."})
         self._read_the_days()
         if not self.freq:
             self._say_what_went_without_saying()
@@ -113,7 +118,7 @@ class Schedule(Part):
             return
         read = days(self.byday)
         if read is None or (self.freq and self.freq != read[0]):
-            raise ValidationError({"byday": "Write the days as “SA” or “MO, TH”, or 2SA for the second Saturday."})
+            raise ValidationError({"byday": "Enter days like “SA” or “MO, TH”, or “2SA” for the second Saturday."})
         self.freq, self.byday = read
 
     def _say_what_went_without_saying(self) -> None:
@@ -129,7 +134,7 @@ class Schedule(Part):
         before = type(self).objects.filter(pk=self.pk).first()
         if before is None or before._first_day or before.interval != self.interval:
             raise ValidationError(
-                {"dtstart": "Write any day on which it is on. Without it nobody can tell which weeks."}
+                {"dtstart": "Enter the date of one session, so that we can work out which weeks it runs."}
             )
 
     @property
@@ -157,10 +162,10 @@ class CostOption(Part):
     service_at_location = ParentalKey(
         ServiceAtLocation, on_delete=models.CASCADE, null=True, blank=True, related_name="cost_options", editable=False
     )
-    option = models.CharField("what for", max_length=255, blank=True)
+    option = models.CharField("description", max_length=255, blank=True)
     amount = models.DecimalField("pounds", max_digits=10, decimal_places=2, null=True, blank=True)
     amount_description = models.CharField("per", max_length=255, blank=True)
-    payer = models.CharField("whose price", max_length=10, choices=Payer, blank=True)
+    payer = models.CharField("applies to", max_length=10, choices=Payer, blank=True)
     valid_from = models.DateField("from", null=True, blank=True)
     valid_to = models.DateField("to", null=True, blank=True)
 
@@ -184,13 +189,13 @@ class Contact(Leaving, Part):
     email = models.EmailField(blank=True)
     phone = models.CharField(max_length=100, blank=True)
     is_personal = models.BooleanField(
-        "a person’s own name, number or address",
+        "personal contact details",
         default=False,
-        help_text="Nobody but editors sees it until you write down that the person agreed.",
+        help_text="Only editors can see personal details until you record the person’s consent.",
     )
-    agreed_on = models.DateField("agreed to be public on", null=True, blank=True)
+    agreed_on = models.DateField("date of consent to publish", null=True, blank=True)
     agreed_with = models.CharField(
-        "who agreed, and who asked", max_length=255, blank=True, help_text="For example “Sam Lee, on the phone to Jo”."
+        "consent given by and to", max_length=255, blank=True, help_text="For example, “Sam Lee, on the phone to Jo”."
     )
 
     objects = LeavingQuerySet["Contact"].as_manager()
@@ -211,9 +216,9 @@ class Contact(Leaving, Part):
 
     def clean(self) -> None:
         if self.agreed_on and not self.agreed_with:
-            raise ValidationError({"agreed_with": "Write who agreed, and who asked them."})
+            raise ValidationError({"agreed_with": "Enter who gave consent, and who asked for it."})
         if self.agreed_with and not self.agreed_on:
-            raise ValidationError({"agreed_on": "Write the day on which they agreed."})
+            raise ValidationError({"agreed_on": "Enter the date of consent."})
         if self.is_personal and self.agreed_on:
             self._ask_whose_agreement_it_is()
         if not self.is_personal and is_a_person(self.name):
@@ -222,14 +227,17 @@ class Contact(Leaving, Part):
     def _ask_whether_it_is_a_person(self) -> None:
         """Nobody is public because somebody did not think of a box. What is public already stays so."""
         if not type(self).objects.filter(pk=self.pk, name=self.name, is_personal=False).exists():
-            told = "Is this a person? Tick this box. If not, write whose number it is, such as “Carousel team”."
+            told = "Tick this box if these are personal details. If not, enter a team name, such as “Carousel team”."
             raise ValidationError({"is_personal": told})
 
     def _ask_whose_agreement_it_is(self) -> None:
         """Who is written over a person did not agree with that."""
         before = type(self).objects.filter(pk=self.pk, agreed_on=self.agreed_on, agreed_with=self.agreed_with).first()
         if before and before.name != self.name:
-            told = f"{before} agreed to this, and not {self}. Write who agreed now, or empty this box and the day."
+            told = (
+                f"The consent was given by {before}, not {self}. Record the new consent, or clear this field "
+                "and the date."
+            )
             raise ValidationError({"agreed_with": told})
 
     @property
@@ -277,8 +285,8 @@ class SchoolTerm(models.Model):
     """A stretch of school days; half-term holidays lie between two of them."""
 
     name = models.CharField(max_length=100)
-    starts_on = models.DateField()
-    ends_on = models.DateField()
+    starts_on = models.DateField("start date")
+    ends_on = models.DateField("end date")
     note = models.CharField(max_length=200, blank=True)
 
     objects = SchoolTermQuerySet.as_manager()
@@ -298,7 +306,7 @@ class SchoolTerm(models.Model):
 class BankHoliday(models.Model):
     """A bank holiday in England."""
 
-    on = models.DateField(unique=True)
+    on = models.DateField("date", unique=True)
     name = models.CharField(max_length=100)
 
     class Meta:

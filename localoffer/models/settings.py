@@ -8,7 +8,7 @@ from django.db import models, transaction
 from wagtail.admin.panels import FieldPanel, MultiFieldPanel
 from wagtail.contrib.settings.models import BaseGenericSetting, register_setting
 
-NOBODY = "Where nobody is named, or their account is closed, everybody who can do this work gets the e-mails."
+NOBODY = "If nobody is chosen, or their account is inactive, everyone with permission for this task gets the emails."
 
 
 @register_setting(icon="list-ul")
@@ -16,7 +16,7 @@ class OfferSettings(BaseGenericSetting):
     """The clocks and mailboxes of the Local Offer."""
 
     days_to_answer = models.PositiveIntegerField(
-        "days to answer a comment", default=28, validators=[MinValueValidator(1), MaxValueValidator(365)]
+        "days to respond to a comment", default=28, validators=[MinValueValidator(1), MaxValueValidator(365)]
     )
     comments_owner = models.ForeignKey(
         settings.AUTH_USER_MODEL,
@@ -24,13 +24,16 @@ class OfferSettings(BaseGenericSetting):
         null=True,
         blank=True,
         related_name="+",
-        verbose_name="who answers comments",
-        help_text="New comments go to them, with an e-mail. Each can be given to somebody else.",
+        verbose_name="comments lead",
+        help_text="New comments are assigned to this person, who gets an email. You can reassign each comment.",
     )
     safeguarding_email = models.EmailField(
         "safeguarding mailbox",
         blank=True,
-        help_text="It is told at once when a comment may speak of danger to a child. The mail holds no word of it.",
+        help_text=(
+            "Gets an email immediately when a comment may be a safeguarding concern. The email does not "
+            "include the comment."
+        ),
     )
     providers_owner = models.ForeignKey(
         settings.AUTH_USER_MODEL,
@@ -38,16 +41,19 @@ class OfferSettings(BaseGenericSetting):
         null=True,
         blank=True,
         related_name="+",
-        verbose_name="who looks after providers",
-        help_text="They get an e-mail when a provider’s change or claim waits.",
+        verbose_name="providers lead",
+        help_text="Gets an email when a change request or claim needs review.",
     )
     accepted_to_be_trusted = models.PositiveIntegerField(
-        "changes accepted in a row until we trust a provider",
+        "accepted changes in a row before a provider is trusted",
         default=5,
-        help_text="From then on their changes of little harm take effect at once. 0: only if a moderator says so.",
+        help_text=(
+            "Low-risk changes from trusted providers are published without review. Enter 0 if only a "
+            "moderator should mark providers as trusted."
+        ),
     )
     hours_to_acknowledge = models.PositiveIntegerField(
-        "hours in which the safeguarding team says it has read it", default=4, validators=[MinValueValidator(1)]
+        "hours to read a safeguarding concern", default=4, validators=[MinValueValidator(1)]
     )
 
     panels = [
@@ -59,10 +65,10 @@ class OfferSettings(BaseGenericSetting):
     ]
 
     class Meta:
-        verbose_name = "Local Offer: comments, providers and safeguarding"
+        verbose_name = "comments and providers"
 
     def __str__(self) -> str:
-        return "Local Offer"
+        return "Comments and providers"
 
 
 class SavedViewQuerySet(models.QuerySet["SavedView"]):
@@ -86,7 +92,7 @@ class SavedView(models.Model):
 
     url_name = models.CharField("list", max_length=100)
     name = models.CharField(max_length=60)
-    query = models.TextField("what the address asks for")
+    query = models.TextField("query string")
     owner = models.ForeignKey(settings.AUTH_USER_MODEL, on_delete=models.CASCADE, null=True, related_name="+")
 
     objects = SavedViewQuerySet.as_manager()

@@ -56,17 +56,17 @@ class Term(Tracked):
     code = models.SlugField(
         max_length=100,
         blank=True,
-        help_text="It stands in addresses and never changes. Left empty, it is made from the name.",
+        help_text="Used in URLs and cannot be changed later. Leave blank to generate it from the name.",
     )
     name = models.CharField(max_length=200)
     plain_name = models.CharField(
-        max_length=200, blank=True, help_text="What families read, where the name is an official one."
+        "public name", max_length=200, blank=True, help_text="Shown to families instead of an official name."
     )
     aliases = Lines(
         "other names",
-        help_text="Names that families or other councils use for it, one a line. Imports map them to this term.",
+        help_text="Names that families or other councils use, one per line. Imports map these to this category.",
     )
-    position = models.PositiveIntegerField(default=0)
+    position = models.PositiveIntegerField("sort order", default=0)
     merged_into = models.ForeignKey(
         "self", on_delete=models.PROTECT, null=True, blank=True, editable=False, related_name="merged"
     )
@@ -79,6 +79,8 @@ class Term(Tracked):
         ordering = ["vocabulary", "position", "name"]
         default_manager_name = "everything"  # what Wagtail reads a saved record again by
         constraints = [models.UniqueConstraint(fields=["vocabulary", "code"], name="term_code_once_a_vocabulary")]
+        verbose_name = "category"
+        verbose_name_plural = "categories"
 
     def __str__(self) -> str:
         return self.name

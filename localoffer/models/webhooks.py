@@ -68,17 +68,19 @@ def new_secret() -> str:
 class Webhook(models.Model):
     """An address that is told of each change (standardwebhooks.com, specification 1)."""
 
-    name = models.CharField("whose it is", max_length=255)
-    address = models.URLField(max_length=500, help_text="It starts with https:// and is told of each change by POST.")
-    is_on = models.BooleanField("is told of changes", default=True)
+    name = models.CharField("name", max_length=255)
+    address = models.URLField(
+        "URL", max_length=500, help_text="Must start with https://. Each change is sent to this URL in a POST request."
+    )
+    is_on = models.BooleanField("active", default=True)
     owner = models.ForeignKey(
         settings.AUTH_USER_MODEL,
         on_delete=models.SET_NULL,
         null=True,
         blank=True,
         related_name="+",
-        verbose_name="who looks after it here",
-        help_text="They get an e-mail when it takes no messages any more.",
+        verbose_name="owner",
+        help_text="Gets an email if the webhook is switched off after failed deliveries.",
     )
     secret = models.CharField(max_length=100, default=new_secret, editable=False)
     stopped_because = models.CharField(max_length=255, blank=True, editable=False)
@@ -92,9 +94,9 @@ class Webhook(models.Model):
 
 
 class MessageState(models.TextChoices):
-    WAITING = "waiting", "Waiting"
+    WAITING = "waiting", "Pending"
     DELIVERED = "delivered", "Delivered"
-    GIVEN_UP = "given_up", "Given up"
+    GIVEN_UP = "given_up", "Failed"
 
 
 class WebhookMessage(models.Model):
@@ -106,9 +108,9 @@ class WebhookMessage(models.Model):
     made_at = models.DateTimeField(default=timezone.now)
     state = models.CharField("status", max_length=10, choices=MessageState, default=MessageState.WAITING)
     attempts = models.PositiveIntegerField(default=0)
-    next_at = models.DateTimeField("tried next", default=timezone.now)
-    last_tried_at = models.DateTimeField("tried last", null=True)
-    answered = models.CharField("what it answered", max_length=255, blank=True)
+    next_at = models.DateTimeField("next attempt", default=timezone.now)
+    last_tried_at = models.DateTimeField("last attempt", null=True)
+    answered = models.CharField("response", max_length=255, blank=True)
 
     class Meta:
         ordering = ["-pk"]

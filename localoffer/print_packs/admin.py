@@ -22,7 +22,7 @@ class PaperEditView(generic.EditView):
     def header_more_buttons(self) -> list[Any]:
         return [
             *super().header_more_buttons,
-            HeaderButton("Print the pack", asked_by(self.object).href, icon_name="doc-full"),
+            HeaderButton("Print pack", asked_by(self.object).href, icon_name="doc-full"),
         ]
 
 
@@ -33,21 +33,21 @@ class PaperFilterSet(WagtailFilterSet):
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.filters["sent_on__isnull"].label = "Still to send"
+        self.filters["sent_on__isnull"].label = "Not yet sent"
 
 
 class PaperRequestViewSet(ListViewSet):
     model = PaperRequest
     name = "paper"
     icon = "doc-full"
-    menu_label = "On paper"
+    menu_label = "Print requests"
     edit_view_class = PaperEditView
     copy_view_enabled = False
     list_per_page = 50
     list_display = [
         "words",
-        Column("get_way_display", label="How", sort_key="way"),
-        DayColumn("received_on", label="Asked", sort_key="received_on"),
+        Column("get_way_display", label="Method", sort_key="way"),
+        DayColumn("received_on", label="Requested", sort_key="received_on"),
         DayColumn("sent_on", label="Sent", sort_key="sent_on"),
     ]
     filterset_class = PaperFilterSet

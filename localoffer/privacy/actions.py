@@ -135,7 +135,7 @@ def keep_former_address_secret(before: Location, now: Location) -> None:
         return
     former = copy(before)
     former.pk, former._state.adding = uuid4(), True
-    former.description = "The address before. Older words may say it, and are masked as long as it stands here."
+    former.description = "Previous address. It is kept so that it can be hidden wherever older text mentions it."
     former.save()
     for service in Service.objects.filter(places__location=before.pk).distinct():
         keep_what_is_left_secret(former, left_by=service)

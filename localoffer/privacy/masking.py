@@ -167,7 +167,7 @@ def repeated(service: Service) -> list[str]:
     known = secrets(service)
     return list(
         dict.fromkeys(
-            f"“{name}” says {secret.called}"
+            f"“{name}” contains {secret.called}"
             for record in (records(service) if known else ())
             for name, text in _texts(record)
             for secret in known
@@ -285,27 +285,31 @@ def of_place(place: Location, names: Iterable[str]) -> Iterator[Secret]:
     """`names` are those of the listing and its organisation, which stay what they are."""
     if written := _POSTCODE.match(place.postal_code):
         outward, inward = written[1].upper(), written[2].upper()
-        yield _secret(rf"{outward}{_GAP}{inward}", outward, "the postcode of a secret place")
+        yield _secret(rf"{outward}{_GAP}{inward}", outward, "the postcode of a confidential address")
     for line in _street_lines(place.address_1):
-        yield _secret(_as_written(line), ADDRESS_KEPT, "the street of a secret place")
+        yield _secret(_as_written(line), ADDRESS_KEPT, "the street of a confidential address")
     for own in (place.name, place.attention):
         if len(_WORDS.findall(own)) > 1 and not any(own.casefold() in name.casefold() for name in names):
-            yield _secret(_as_written(own), ADDRESS_KEPT, "the name of a secret place")
+            yield _secret(_as_written(own), ADDRESS_KEPT, "the name of a confidential venue")
     if len(place.external_identifier) >= 6:
-        yield _secret(re.escape(place.external_identifier), ADDRESS_KEPT, "the reference number of a secret place")
+        yield _secret(
+            re.escape(place.external_identifier), ADDRESS_KEPT, "the reference number of a confidential address"
+        )
     for degrees in (place.latitude, place.longitude):
         if degrees is not None:
             whole, _, part = f"{degrees:.6f}".partition(".")
-            yield _secret(rf"{re.escape(whole)}\.{part[:3]}\d*", ADDRESS_KEPT, "the point of a secret place")
+            yield _secret(
+                rf"{re.escape(whole)}\.{part[:3]}\d*", ADDRESS_KEPT, "the coordinates of a confidential address"
+            )
 
 
 def of_person(contact: Contact) -> Iterator[Secret]:
     for figures in plain_phones([contact.phone]):
         number = r"[\s()\-]*".join(figures)
         pattern = rf"(?:\+44[\s()\-]*0?[\s()\-]*|0[\s()\-]*)?{number}"
-        yield _secret(pattern, NUMBER_KEPT, "the phone number of a person who did not agree to it")
+        yield _secret(pattern, NUMBER_KEPT, "a personal phone number without consent to publish")
     if contact.email:
-        yield _secret(re.escape(contact.email), NUMBER_KEPT, "the e-mail of a person who did not agree to it")
+        yield _secret(re.escape(contact.email), NUMBER_KEPT, "a personal email address without consent to publish")
 
 
 def _street_lines(address: str) -> Iterator[str]:

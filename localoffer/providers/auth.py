@@ -37,9 +37,9 @@ def send_link(email: str) -> None:
     link = SignInLink.objects.create(provider=provider, sent_at=now, expires_at=now + GOOD_FOR)
     tell(
         provider.email,
-        "Your link to sign in",
-        "Somebody, we hope you, asked to sign in to look after their listings. Open this link within one hour and press "
-        "the button on the page. It works once. If it was not you, do nothing.",
+        "Your sign-in link",
+        "Use this link to sign in and manage your listings. It works once and expires in 1 hour. If "
+        "you did not ask to sign in, you can ignore this email.",
         reverse("localoffer:provider-link", args=[token_of(link)]),
     )
 

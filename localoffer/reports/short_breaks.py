@@ -80,23 +80,23 @@ class ShortBreaks:
     def to_do(self, *, today: date) -> Iterator[str]:
         """What an editor has to see to, in sentences."""
         held = self.statement
-        yield from (f"There is no short break: {gap[0].lower()}{gap[1:]}." for gap in self.gaps)
+        yield from (f"No short break is listed: {gap[0].lower()}{gap[1:]}." for gap in self.gaps)
         for name, words in TIERS.values():
             if not getattr(held, words):
-                yield f"It does not say who can come: {name[0].lower()}{name[1:]}."
+                yield f"Add the eligibility criteria: {name[0].lower()}{name[1:]}."
         for name, words in (
-            ("how to ask", held.how_to_ask),
-            ("how the range suits carers here", held.how_it_suits_carers),
-            ("how carers were asked", held.carers_said),
+            ("how to apply", held.how_to_ask),
+            ("how the services meet local carers’ needs", held.how_it_suits_carers),
+            ("how carers were consulted", held.carers_said),
         ):
             if not words:
-                yield f"It does not say {name}."
+                yield f"Add {name}."
         if held.reviewed_on is None:
-            yield "It does not say when it was last looked at."
+            yield "Add the review date."
         elif held.is_overdue(today):
-            yield "It is past the day to look at it again."
+            yield "The statement is overdue for review."
         yield from (
-            f"It is not known when this is: {each.name}. Tick it on the listing."
+            f"Choose the type of short break on this listing: {each.name}."
             for each in self.breaks
             if not each.kinds
         )

@@ -13,6 +13,7 @@ from wagtail.signal_handlers import disable_reference_index_auto_update
 
 from localoffer.exceptions import ActionError
 from localoffer.models import AccessFact, GuideTerm, Location, PaperRequest, ServiceTerm, Term, TermMapping, TermMerge
+from signpost.errors import ErrorDetail
 
 MERGED = "Terms merged"
 
@@ -39,13 +40,18 @@ SAID_BY_CODE = ("language",)
 def refusals(*, term: Term, into: Term) -> list[str]:
     """Why `term` cannot be merged into `into`."""
     if term.pk == into.pk:
-        return ["Choose another term: this is the one to be merged."]
+        return [ErrorDetail("A category cannot be merged into itself. Choose another.", code="same_term")]
     if term.vocabulary_id != into.vocabulary_id:
-        return [f"Choose a term of “{term.vocabulary}”."]
+        return [ErrorDetail(f"Choose a category from “{term.vocabulary}”.", code="different_vocabulary")]
     if term.vocabulary.code in SAID_BY_CODE:
-        return ["Listings say this by its code, so it cannot be merged. Change its name or other names instead."]
+        return [
+            ErrorDetail(
+                "This category cannot be merged because listings depend on its code. Edit its name or other names instead.",
+                code="fixed_code",
+            )
+        ]
     if term.merged_into_id or into.merged_into_id:
-        return ["One of the two was merged already."]
+        return [ErrorDetail("One of these categories has already been merged.", code="already_merged")]
     return []
 
 
@@ -71,7 +77,7 @@ def merge(*, term: Term, into: Term, by: AbstractBaseUser) -> TermMerge:
     held = {each.pk: each for each in _locked([term.pk, into.pk])}
     term, into = held[term.pk], held[into.pk]
     if refused := refusals(term=term, into=into):
-        raise ActionError(" ".join(refused))
+        raise ActionError.from_errors(refused)
     services, guides = _links(ServiceTerm, term, into), _links(GuideTerm, term, into)
     facts = AccessFact.objects.filter(point=term)
     parts = list(term.children.all())
@@ -127,11 +133,13 @@ def undo(*, merged: TermMerge, by: AbstractBaseUser) -> None:
     """The term stands again, with what it had. What somebody took from the other since stays taken. Raises ActionError."""
     held = TermMerge.objects.select_for_update().get(pk=merged.pk)
     if held.undone_at:
-        raise ActionError("This was undone already.")
+        raise ActionError("This merge has already been undone.", code="already_undone")
     terms = {each.pk: each for each in _locked([held.term_id, held.into_id])}
     term, into, moved = terms[held.term_id], terms[held.into_id], held.moved
     if into.merged_into_id:
-        raise ActionError(f"“{into}” was merged into “{into.current}” since. Undo that first.")
+        raise ActionError(
+            f"“{into}” has since been merged into “{into.current}”. Undo that merge first.", code="merged_again"
+        )
     term.merged_into = None
     _told(term, by).save()
     for link in ServiceTerm.objects.filter(term=into, service_id__in=moved["listings"]):

@@ -28,7 +28,7 @@ from localoffer.models import GuideTerm, Language, ServiceAtLocation, ServiceTer
 from localoffer.taxonomy.actions import SAID_BY_CODE, merge, preview, refusals, undo
 from localoffer.taxonomy.identifiers import EXPORTED, taxonomy_id
 
-MERGE = "Merge into another"
+MERGE = "Merge category"
 
 
 @dataclass
@@ -97,13 +97,13 @@ class TermScreen(AdminScreen):
     permission_required = "change"
 
     def way_here(self) -> list[tuple[str, str]]:
-        return [(reverse("term:tree"), "Needs, topics and words")]
+        return [(reverse("term:tree"), "Categories")]
 
 
 class TreeView(TermScreen, TemplateView):
     """All vocabularies as trees."""
 
-    page_title = "Needs, topics and words"
+    page_title = "Categories"
     permission_required = "view"
     template_name = "localoffer/admin/taxonomy/index.html"
 
@@ -113,8 +113,8 @@ class TreeView(TermScreen, TemplateView):
     @property
     def header_buttons(self) -> list[Any]:
         may = self.permission_policy.user_has_permission
-        add = [HeaderButton("Add a term", reverse("term:add"), icon_name="plus")]
-        merges = [HeaderButton("What was merged", reverse("term:merges"), icon_name="history")]
+        add = [HeaderButton("Add category", reverse("term:add"), icon_name="plus")]
+        merges = [HeaderButton("Merge history", reverse("term:merges"), icon_name="history")]
         return [
             *(add if may(self.request.user, "add") else []),
             HeaderButton("Search", reverse("term:index"), icon_name="search"),
@@ -129,7 +129,7 @@ class TreeView(TermScreen, TemplateView):
 class MergeForm(forms.Form):
     """Into which other term of the vocabulary."""
 
-    into = forms.ModelChoiceField(Term.objects.none(), label="Into", empty_label="Choose a term")
+    into = forms.ModelChoiceField(Term.objects.none(), label="Merge into", empty_label="Choose a category")
 
     def __init__(self, term: Term, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -165,14 +165,14 @@ class MergeView(TermScreen, SingleObjectMixin, TemplateView):
         except ActionError as refused:
             messages.error(request, str(refused))
             return redirect("term:merge", self.object.pk)
-        messages.success(request, f"“{self.object}” is merged into “{into}”. Saved addresses with its code still work.")
+        messages.success(request, f"“{self.object}” has been merged into “{into}”. Links that use its code still work.")
         return redirect("term:tree")
 
 
 class MergesView(TermScreen, TemplateView):
     """What was merged, by whom, and the way back."""
 
-    page_title = "What was merged"
+    page_title = "Merge history"
     template_name = "localoffer/admin/taxonomy/term_merges.html"
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
@@ -190,7 +190,7 @@ class UndoView(TermScreen, TemplateView):
         self.merged = get_object_or_404(TermMerge.objects.select_related("term", "into"), pk=kwargs["pk"])
 
     def way_here(self) -> list[tuple[str, str]]:
-        return [*super().way_here(), (reverse("term:merges"), "What was merged")]
+        return [*super().way_here(), (reverse("term:merges"), "Merge history")]
 
     def get_page_title(self) -> str:
         return f"Undo: {self.merged}"
@@ -201,7 +201,7 @@ class UndoView(TermScreen, TemplateView):
     def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
         try:
             undo(merged=self.merged, by=self.user)
-            messages.success(request, f"“{self.merged.term}” stands again.")
+            messages.success(request, f"“{self.merged.term}” has been restored.")
         except ActionError as refused:
             messages.error(request, str(refused))
         return redirect("term:merges")
@@ -210,7 +210,7 @@ class UndoView(TermScreen, TemplateView):
 def _names(merged: TermMerge) -> Iterable[str]:
     """Who did it and who undid it, as far as their accounts are still there."""
     people = get_user_model().objects.in_bulk([merged.made_by, merged.undone_by or 0])
-    return [str(people.get(key, "somebody whose account is gone")) for key in (merged.made_by, merged.undone_by or 0)]
+    return [str(people.get(key, "a deleted user")) for key in (merged.made_by, merged.undone_by or 0)]
 
 
 class TermIndexView(generic.IndexView):
@@ -234,7 +234,7 @@ class TermEditView(UsedEditView):
 class TermViewSet(ModelViewSet):
     model = Term
     icon = "tag"
-    menu_label = "Needs, topics and words"
+    menu_label = "Categories"
     index_view_class = TermIndexView
     edit_view_class = TermEditView
     delete_view_class = DeleteView

@@ -24,7 +24,7 @@ from localoffer.lib import safe_http
 from localoffer.models import MessageState, Webhook, WebhookMessage
 from localoffer.webhooks.delivery import test
 
-TEST = "Send a test"
+TEST = "Send test message"
 
 
 class WebhookForm(WagtailAdminModelForm):
@@ -33,11 +33,9 @@ class WebhookForm(WagtailAdminModelForm):
     def clean_address(self) -> str:
         address: str = self.cleaned_data["address"]
         if urlsplit(address).scheme != "https":
-            raise ValidationError("Write an address that starts with https://, so that nobody reads along.")
+            raise ValidationError("Enter a URL that starts with https://.")
         if safe_http.is_inside(urlsplit(address).hostname or ""):
-            raise ValidationError(
-                "This address leads into a private network. Write one that can be reached from outside."
-            )
+            raise ValidationError("This URL points to a private network. Enter a public URL.")
         return address
 
     def save(self, commit: bool = True) -> Any:
@@ -62,7 +60,7 @@ class WebhookEditView(generic.EditView):
         return [
             *super().header_more_buttons,
             HeaderButton(TEST, reverse("webhooks:test", args=[self.object.pk]), icon_name="mail"),
-            HeaderButton("What was sent there", log, icon_name="history"),
+            HeaderButton("View messages", log, icon_name="history"),
         ]
 
 
@@ -90,9 +88,9 @@ class TestView(AdminScreen, SingleObjectMixin, TemplateView):
             raise PermissionDenied
         sent = test(self.object)
         if sent.state == MessageState.DELIVERED:
-            messages.success(request, f"The test arrived. It answered: {sent.answered}.")
+            messages.success(request, f"Test message delivered. Response: {sent.answered}.")
         else:
-            messages.error(request, f"The test did not arrive. {sent.answered}.")
+            messages.error(request, f"The test message was not delivered. {sent.answered}.")
         return redirect("webhooks:edit", self.object.pk)
 
 
@@ -106,8 +104,8 @@ class WebhookViewSet(ModelViewSet):
     list_display = [
         "name",
         Column("address", classname="on-wide-screens"),
-        BooleanColumn("is_on", label="Told of changes"),
-        Column("stopped_because", label="Why it stopped"),
+        BooleanColumn("is_on", label="Active"),
+        Column("stopped_because", label="Reason switched off"),
     ]
     edit_handler = ObjectList(
         [
@@ -135,14 +133,14 @@ class WebhookMessageViewSet(WorkListViewSet):
 
     model = WebhookMessage
     icon = "history"
-    menu_label = "Messages to webhooks"
+    menu_label = "Webhook messages"
     list_display = [
-        Column("about", label="About"),
-        Column("webhook", label="To"),
+        Column("about", label="Event"),
+        Column("webhook", label="Webhook"),
         Column("get_state_display", label="Status", sort_key="state"),
         Column("attempts", label="Attempts"),
-        Column("answered", label="What it answered"),
-        DateColumn("last_tried_at", label="Tried last", sort_key="last_tried_at"),
+        Column("answered", label="Response"),
+        DateColumn("last_tried_at", label="Last attempt", sort_key="last_tried_at"),
     ]
     list_select_related = ["webhook", "change"]
     filterset_class = MessageFilterSet

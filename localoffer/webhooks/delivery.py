@@ -88,7 +88,7 @@ def send(message: WebhookMessage) -> None:
         status = safe_http.ask("POST", message.webhook.address, headers=signed, body=body).status
         answered = f"HTTP {status}"
     except safe_http.NotReachedError as error:
-        answered = f"No answer: {error}"
+        answered = f"No response: {error}"
     _keep(message, status, answered, now)
 
 
@@ -100,14 +100,14 @@ def _keep(message: WebhookMessage, status: int, answered: str, now: datetime) ->
         message.state = MessageState.DELIVERED
     elif status == HTTPStatus.GONE:
         message.state = MessageState.GIVEN_UP
-        _stop(message.webhook, "It answered that it wants no more (HTTP 410).")
+        _stop(message.webhook, "The receiver asked us to stop sending messages (HTTP 410).")
     elif message.attempts > len(PAUSES):
         taken = message.webhook.messages.filter(state=MessageState.DELIVERED, last_tried_at__gt=message.made_at)
         if taken.exists():
             message.state = MessageState.GIVEN_UP  # it is this one message that it does not take
         else:
             message.attempts, message.next_at = 0, now  # it waits with the others, and begins anew
-            _stop(message.webhook, f"It took nothing for three days: {answered}"[:255])
+            _stop(message.webhook, f"Deliveries failed for 3 days: {answered}"[:255])
     else:
         message.next_at = now + PAUSES[message.attempts - 1]
     message.save()
@@ -119,8 +119,8 @@ def _stop(webhook: Webhook, because: str) -> None:
         return  # who switched it off knows
     tell(
         webhook.owner.email if webhook.owner else "",
-        f"{webhook} is told of no changes any more",
-        f"{because} Ask them what is wrong, and switch it on again here. What waits is sent then.",
+        f"Webhook switched off: {webhook}",
+        f"{because} Contact the receiver, then switch the webhook back on here. Pending messages will then be sent.",
         reverse("webhooks:edit", args=[webhook.pk]),
     )
 

@@ -24,8 +24,8 @@ from search.models import CrisisContact
 MAY_CHANGE = "search.change_crisiscontact"
 CONFIRM = "Check and confirm"
 SAVING_CONFIRMS = (
-    "<p>Families see this the moment you save it. Check the number on the organisation's own website first: saving says "
-    "that it is right today.</p>"
+    "<p>Changes are public as soon as you save. Check the number on the organisation's own "
+    "website first, because saving also confirms that it is correct today.</p>"
 )
 
 
@@ -83,7 +83,7 @@ class ConfirmView(WagtailAdminTemplateMixin, TemplateView):
     def post(self, request: HttpRequest) -> HttpResponse:
         assert request.user.is_authenticated  # dispatch lets nobody else in
         CrisisContact.objects.confirm(by=request.user, on=dates.today())
-        messages.success(request, "Thank you. It is noted that you confirmed these numbers today.")
+        messages.success(request, "Crisis contacts confirmed.")
         return redirect("crisis_contacts:index")
 
 
@@ -92,9 +92,9 @@ class CrisisContactViewSet(ModelViewSet):
     name = "crisis_contacts"
     url_prefix = "crisis-contacts"
     icon = "warning"
-    menu_label = "Help in danger"
-    menu_order = 240
-    add_to_admin_menu = True
+    menu_label = "Crisis contacts"
+    menu_order = 260
+    menu_hook = "register_local_offer_menu_item"
     index_view_class = CrisisContactIndexView
     add_view_class = CrisisContactCreateView
     edit_view_class = CrisisContactEditView
@@ -110,7 +110,7 @@ class CrisisContactViewSet(ModelViewSet):
             FieldPanel("url"),
             FieldPanel(
                 "hours",
-                help_text="Write “Any time” if they always answer. The first page says so only if all of them do.",
+                help_text="Enter “Any time” for a 24-hour service. The homepage only says “any time” if every contact does.",
             ),
         ]
     )

@@ -16,7 +16,7 @@ def refusals(contacts: Iterable[CrisisContact], *, on: date) -> Iterator[str]:
     """Why people in danger should not be sent to these on that day: a sentence for each that is not right."""
     contacts = list(contacts)
     if not contacts:
-        yield "There is nobody to send people in danger to. `manage.py set_up` loads the national numbers."
+        yield "There are no crisis contacts. `manage.py set_up` loads the national numbers."
     for each in contacts:
         if not_real := placeholder(f"{each.phone}\n{each.text}\n{each.url}"):
             yield f"{each.name}: {not_real} is a placeholder."

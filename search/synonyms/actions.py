@@ -25,7 +25,9 @@ def publish(*, by: AbstractBaseUser | None, reason: str = "", previewed: str = "
         if refusals := refusals_to_publish(drafts):
             raise ValueError(" ".join(refusals))
         if previewed and previewed != fingerprint(drafts):
-            raise ValueError("Somebody changed the draft while you looked at it. Check this new preview, then publish.")
+            raise ValueError(
+                "Someone else changed the draft after you opened the preview. Check this new preview, then publish."
+            )
         return SynonymVersion.objects.create(
             number=newest.number + 1 if newest else 1,
             groups=[group.as_json() for group in drafts],

@@ -26,7 +26,7 @@ from search.synonyms.preview import drafted, fingerprint, preview
 MAY_PUBLISH = "search.change_synonymgroup"
 
 
-SAID = (("same", "Means the same"), ("narrower", "Belongs to it"), ("related", "See also"))
+SAID = (("same", "Synonyms"), ("narrower", "Narrower terms"), ("related", "Related terms"))
 
 
 def _in_a_row(name: str, group: SynonymGroup) -> str:
@@ -43,7 +43,7 @@ class SynonymIndexView(generic.IndexView):
 
 
 class _SaysItIsADraft:
-    success_message = "“%(object)s” is saved as a draft. Nothing changes for families until you preview and publish."
+    success_message = "“%(object)s” saved as a draft. Search results will not change until you preview and publish."
 
 
 class SynonymAddView(_SaysItIsADraft, generic.CreateView):
@@ -75,7 +75,7 @@ class SynonymGroupViewSet(ModelViewSet):
 class PracticeQuestionViewSet(ModelViewSet):
     model = PracticeQuestion
     icon = "help"
-    menu_label = "Practice questions"
+    menu_label = "Test queries"
     copy_view_enabled = False
     list_display = ["text"]
     search_fields = ["text"]
@@ -122,7 +122,7 @@ class PublishingView(_SynonymScreen, FormView):
         except ValueError as refusal:
             messages.error(self.request, str(refusal))
         else:
-            messages.success(self.request, f"{version} is published. Searches use it from now on.")
+            messages.success(self.request, f"{version} has been published and is now used in searches.")
         return redirect("synonym_publishing:index")
 
 
@@ -131,14 +131,16 @@ class VersionsView(_SynonymScreen, ListView):
 
     model = SynonymVersion
     template_name = "search/admin/synonyms/versions.html"
-    page_title = "Versions of the synonyms"
+    page_title = "Synonym versions"
     paginate_by = 50
 
     def post(self, request: HttpRequest) -> HttpResponse:
         chosen = request.POST.get("version", "")
         version = get_object_or_404(SynonymVersion, pk=chosen if chosen.isdecimal() else None)
         bring_back(version=version)
-        messages.success(request, f"{version} is the draft again. Nothing changes for families until you publish it.")
+        messages.success(
+            request, f"{version} has been restored as the draft. Search results will not change until you publish it."
+        )
         return redirect("synonym_publishing:index")
 
 
@@ -161,9 +163,10 @@ class PublishingViewSet(ViewSet):
 
 
 class SearchWordsViewSetGroup(ViewSetGroup):
-    menu_label = "Search words"
+    menu_label = "Search"
     menu_icon = "search"
     menu_order = 250
+    menu_hook = "register_local_offer_menu_item"
     items = (
         SynonymGroupViewSet("synonyms"),
         PublishingViewSet(),

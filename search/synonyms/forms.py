@@ -5,6 +5,6 @@ from django import forms
 
 class PublishForm(forms.Form):
     reason = forms.CharField(
-        label="Why", max_length=200, required=False, help_text="For whoever looks at the versions later."
+        label="Reason for change", max_length=200, required=False, help_text="Shown in the version history."
     )
     previewed = forms.CharField(required=False, widget=forms.HiddenInput)

@@ -99,8 +99,8 @@ def changes(was: Sequence[Group], becomes: Sequence[Group]) -> tuple[GroupChange
 def _sayings(group: Group) -> tuple[str, ...]:
     return (
         *group.same,
-        *(f"{text} (belongs to it)" for text in group.narrower),
-        *(f"{text} (see also)" for text in group.related),
+        *(f"{text} (narrower)" for text in group.narrower),
+        *(f"{text} (related)" for text in group.related),
     )
 
 

@@ -25,7 +25,7 @@ class UnmetNeedView(SpreadsheetExportMixin, WagtailAdminTemplateMixin, TemplateV
     """A table of counts; `?export=csv` or `xlsx` gives the same table, small numbers held back there too."""
 
     template_name = "search/admin/unmet_needs/report.html"
-    page_title = "What families could not find"
+    page_title = "Unmet needs"
     header_icon = "search"
 
     def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
@@ -73,7 +73,7 @@ class UnmetNeedView(SpreadsheetExportMixin, WagtailAdminTemplateMixin, TemplateV
 
 class UnmetNeedViewSet(ViewSet):
     icon = "search"
-    menu_label = "What families could not find"
+    menu_label = "Unmet needs"
     menu_hook = "register_reports_menu_item"
     name = "unmet_needs"
     url_prefix = "reports/unmet-needs"

@@ -14,8 +14,8 @@ NOT_SAID = "not-said"
 class UnmetNeedForm(forms.Form):
     """What the report of unmet needs shows, and of whom."""
 
-    facet = forms.ChoiceField(label="What was asked for", choices=list(FACETS.items()), required=False)
-    by = forms.ChoiceField(label="By", choices=list(AXES.items()), required=False)
+    facet = forms.ChoiceField(label="Search filter", choices=list(FACETS.items()), required=False)
+    by = forms.ChoiceField(label="Group by", choices=list(AXES.items()), required=False)
     area = forms.ChoiceField(required=False)
     age_band = forms.ChoiceField(label="Age", required=False)
     month = forms.ChoiceField(required=False)

@@ -17,12 +17,12 @@ AXES = {"area": "Area", "age_band": "Age", "month": "Month", "year": "School yea
 MONTHS = 12
 ALL = -1  # the place of a sum
 FACETS = {
-    "need": "Need", "topic": "What it is about", "kind": "Kind", "day": "Day", "time": "Time of day",
-    "season": "Term time or holidays", "cost": "Cost", "access": "Access", "referral": "How to get it",
-    "diagnosis": "Diagnosis", "delivery": "How it is given", "language": "Language",
+    "need": "Need", "topic": "Topic", "kind": "Type", "day": "Day", "time": "Time of day",
+    "season": "Term time or holidays", "cost": "Cost", "access": "Access", "referral": "Referral route",
+    "diagnosis": "Diagnosis", "delivery": "Delivery method", "language": "Language",
 }  # fmt: skip
-EVERYBODY = "All who could not find what they needed"
-HELD_BACK = "held back"
+EVERYBODY = "All unsuccessful searches reported"
+HELD_BACK = "suppressed"
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,8 +44,8 @@ def choices() -> dict[str, dict[str, str]]:
     rows = UnmetNeed.objects.filter(facet="")
     months = sorted(set(rows.values_list("month", flat=True)), reverse=True)
     return {
-        "area": {each: each or "No place said" for each in sorted(set(rows.values_list("area", flat=True)))},
-        "age_band": age_band_names() | {"": "No age said"},
+        "area": {each: each or "No area given" for each in sorted(set(rows.values_list("area", flat=True)))},
+        "age_band": age_band_names() | {"": "No age given"},
         "month": {f"{each:%Y-%m}": f"{each:%B %Y}" for each in months},
         "year": {year.slug: str(year) for year in dict.fromkeys(map(AcademicYear.of, months))},
     }

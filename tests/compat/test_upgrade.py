@@ -16,6 +16,7 @@ from django.core.management import call_command
 from django.db import connection
 from django.test import override_settings
 
+from localoffer.models import CoverageRow
 from tests import databases
 from tests.crawler import crawl
 
@@ -28,6 +29,7 @@ REBUILT = ("search_note", "wagtailsearch_", "sqlite_")
 RENUMBERED = ("wagtailcore_groupcollectionpermission", "wagtailcore_grouppagepermission")
 # Migrations convert these on purpose. tests/cms/test_block_migration.py checks the result.
 CONVERTED_COLUMNS = {("cms_standardpage", "body"), ("wagtailcore_page", "show_in_menus")}
+CONVERTED_COLUMNS |= {("localoffer_coveragerow", "duty")}  # checked below
 CONVERTED_REVISIONS = ("standardpage", "localofferpage", "strategiespage")
 
 
@@ -99,6 +101,10 @@ def test_every_row_is_unchanged(upgraded):
 
     assert {table: found for table, found in lost.items() if found} == {}
     assert upgraded["governance_pin"][1].total() == 3
+
+
+def test_eligibility_criteria_become_a_duty(upgraded):
+    assert set(CoverageRow.objects.values_list("duty", flat=True)) == {"must"}
 
 
 def test_every_column_is_still_a_model_field(upgraded):

@@ -16,6 +16,7 @@ from localoffer.feedback.safeguarding import READ, tell_of_danger
 from localoffer.lib.personal_data import identifying
 from localoffer.models import Comment, CommentState, Ground, OfferSettings
 from search.lib import dates
+from signpost.errors import ErrorDetail
 
 DAYS_CONTACT_IS_KEPT = 28  # after the answer
 
@@ -41,17 +42,35 @@ def refusals(*, comment: Comment, act: str, by: object = None) -> list[str]:
     """Return the reasons why the user `by` cannot do `act` with `comment` now."""
     is_moderator = isinstance(by, PermissionsMixin) and by.has_perm(f"localoffer.{READ}")
     if comment.is_unread_flagged and act in STOPS_REMINDERS and not is_moderator:
-        return ["A moderator must read this comment first, because it may be a safeguarding concern."]
+        return [
+            ErrorDetail(
+                "A moderator must read this comment first, because it may be a safeguarding concern.",
+                code="moderator_required",
+            )
+        ]
     if act in possible(comment):
         return []
-    return [f"This comment is: {comment.get_state_display().lower()}."]
+    return [
+        ErrorDetail(
+            f"You cannot do this because the comment’s status is: {comment.get_state_display().lower()}.",
+            code="wrong_state",
+        )
+    ]
 
 
 def refusals_to_publish(*, public_words: str, response: str, action: str) -> list[str]:
     """Why these words are not put before the public: what is missing, and what could tell who somebody is."""
-    named = {"comment": public_words, "answer": response, "action": action}
-    missing = [f"Write the {name} that the public will read." for name, words in named.items() if not words.strip()]
-    found = [f"Take {sign} out of the {name}." for name, words in named.items() for sign in identifying(words)]
+    named = {"comment": public_words, "response": response, "action": action}
+    missing: list[str] = [
+        ErrorDetail(f"Enter the {name} to publish.", code="text_required")
+        for name, words in named.items()
+        if not words.strip()
+    ]
+    found: list[str] = [
+        ErrorDetail(f"Remove {sign} from the {name}.", code="personal_data")
+        for name, words in named.items()
+        for sign in identifying(words)
+    ]
     return missing + found
 
 
@@ -78,7 +97,12 @@ def answer(
 def decline(*, comment: Comment, ground: Ground, response: str, by: AbstractBaseUser) -> None:
     """Answers without publishing, on one of the two grounds; what was published goes from the public. Raises
     ActionError."""
-    held = _held(comment, "decline", by, [] if response.strip() else ["Write an answer to the person who sent it."])
+    held = _held(
+        comment,
+        "decline",
+        by,
+        [] if response.strip() else [ErrorDetail("Enter a response to the sender.", code="response_required")],
+    )
     _take_from_the_public(held)
     held.ground, held.response = ground, response
     _decided(held, CommentState.NOT_PUBLISHED, by)
@@ -88,13 +112,18 @@ def decline(*, comment: Comment, ground: Ground, response: str, by: AbstractBase
 def change(*, comment: Comment, changed: str, changed_address: str, by: AbstractBaseUser) -> None:
     """Says what changed because of it, and on which of our pages one sees it; nothing takes back what was said. Raises
     ActionError."""
-    held = _held(comment, "change", by, [f"Take {sign} out of it." for sign in identifying(changed)])
+    held = _held(
+        comment,
+        "change",
+        by,
+        [ErrorDetail(f"Remove {sign} from the text.", code="personal_data") for sign in identifying(changed)],
+    )
     if changed.strip():
         held.changed, held.changed_address, held.changed_on = changed, changed_address, dates.today()
     elif held.changed:
         held.changed, held.changed_address, held.changed_on = "", "", None
     else:
-        raise ActionError("Say what changed.")
+        raise ActionError("Enter what changed.", code="change_required")
     _keep(held, "change", by)
 
 
@@ -159,7 +188,7 @@ def _held(comment: Comment, act: str, by: AbstractBaseUser, unclear: list[str] |
     """The row as it is now, locked. Raises ActionError."""
     held = Comment.objects.select_for_update(of=("self",)).get(pk=comment.pk)
     if refused := [*refusals(comment=held, act=act, by=by), *(unclear or [])]:
-        raise ActionError(" ".join(refused))
+        raise ActionError.from_errors(refused)
     return held
 
 
@@ -176,7 +205,7 @@ def _decided(held: Comment, state: CommentState, by: AbstractBaseUser) -> None:
     held.state, held.decided_by = state, by.pk
     _keep(held, "answer" if held.is_public else "decline", by)
     if is_news and "@" in held.contact:
-        tell(held.contact, "Your comment has an answer", "You can read it here:", held.get_own_url())
+        tell(held.contact, "We have responded to your comment", "You can read it here:", held.get_own_url())
 
 
 def _keep(held: Comment, act: str, by: AbstractBaseUser) -> None:

@@ -77,5 +77,5 @@ def erase(held: Comment) -> None:
 
 def tell_owner(held: Comment) -> None:
     """To whoever answers it."""
-    say = f"A family commented on the Local Offer. Please answer by {held.due_on:%-d %B %Y}:"
-    tell_staff(held.owner, ANSWER, "A comment waits for your answer", say, f"{WORK_LIST}{held.pk}/")
+    say = f"A family has commented on the Local Offer. Please respond by {held.due_on:%-d %B %Y}:"
+    tell_staff(held.owner, ANSWER, "A comment needs your response", say, f"{WORK_LIST}{held.pk}/")

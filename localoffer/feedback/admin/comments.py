@@ -34,50 +34,61 @@ MAY_READ_DISCLOSURES = "localoffer.read_disclosure"
 
 ACTS = {
     "answer": AdminAction(
-        "Answer and publish",
-        "The comment and its answer are published.",
+        "Respond and publish",
+        "The comment and response have been published.",
         respond.answer,
         form=AnswerForm,
-        help_text="Families read the comment as you write it here, your answer and what will be done. They do not see who sent it.",
+        help_text=(
+            "The comment as you edit it here, your response and any action will be public. The sender is not named."
+        ),
     ),
     "decline": AdminAction(
-        "Answer, do not publish",
-        "The answer can be read by the person who sent the comment, and by nobody else.",
+        "Respond without publishing",
+        "Response saved. Only the sender can read it.",
         respond.decline,
         form=DeclineForm,
-        help_text="A comment stays unpublished on two grounds only. Your account is kept beside the decision, and the number of "
-        "such comments is published each year. One that is published already goes from the public at once.",
+        help_text=(
+            "There are only 2 grounds for not publishing a comment. Your name is recorded with the "
+            "decision, and the number of unpublished comments is reported each year. If the comment is "
+            "already public, it is removed immediately."
+        ),
     ),
     "ring": AdminAction(
-        "We have told them",
-        "It is noted that they know of the answer.",
+        "Record phone call",
+        "Phone call recorded.",
         respond.ring,
         form=BareForm,
-        help_text="They left a phone number, so no e-mail tells them. Ring them first and read the answer to them.",
+        help_text=(
+            "The sender left a phone number, so they will not get an email. Call them and read out the response first."
+        ),
     ),
-    "assign": AdminAction("Give it to somebody", "They have been told by e-mail.", respond.assign, form=AssignForm),
+    "assign": AdminAction(
+        "Assign comment", "Comment assigned. We have emailed the new owner.", respond.assign, form=AssignForm
+    ),
     "refer": AdminAction(
-        "Pass to safeguarding",
-        "The safeguarding team has been told. You no longer see the comment.",
+        "Refer to safeguarding",
+        "The safeguarding team has been notified. You can no longer see the comment.",
         respond.refer,
         form=BareForm,
-        help_text="If it may speak of danger to a child or young person. Only the safeguarding team can read it then; if it is "
-        "published, it goes from the public at once.",
+        help_text=(
+            "Use this if a child or young person may be at risk. Only the safeguarding team will be able "
+            "to read the comment. If it is already public, it is removed immediately."
+        ),
     ),
     "acknowledge": AdminAction(
-        "We have read it", "It is noted that the team has read it.", respond.acknowledge, form=BareForm
+        "Mark as read", "Marked as read by the safeguarding team.", respond.acknowledge, form=BareForm
     ),
     "release": AdminAction(
-        "Give it back to be answered",
-        "It stands among the comments to answer again. If whoever sent it took it back, it is deleted.",
+        "Return to editors",
+        "The comment has been returned for a response, or deleted if the sender withdrew it.",
         respond.release,
         form=BareForm,
-        help_text="Editors can read it then; if whoever sent it took it back, it is deleted. Do this when there is no danger, or what "
-        "had to be done is done.",
+        help_text=(
+            "Use this when there is no risk, or the concern has been dealt with. Editors will be able to "
+            "read the comment. If the sender withdrew it, it is deleted."
+        ),
     ),
-    "change": AdminAction(
-        "Say what changed", "Families read it as it stands here now.", respond.change, form=ChangeForm
-    ),
+    "change": AdminAction("Record what changed", "The update has been published.", respond.change, form=ChangeForm),
 }
 
 
@@ -102,13 +113,13 @@ class DueFilter(ToDoFilter):
 
     def __init__(self) -> None:
         named = {
-            "waiting": "To answer",
-            "overdue": "Past their day",
-            "promised": "Past the day we promised something",
-            "ring": "Answered, to tell by phone",
-            "disclosures": "With safeguarding",
-            "unread": "With safeguarding, not read yet",
-            "flagged": "Possible safeguarding concern, not read yet",
+            "waiting": "Awaiting response",
+            "overdue": "Response overdue",
+            "promised": "Action overdue",
+            "ring": "Phone call needed",
+            "disclosures": "Referred to safeguarding",
+            "unread": "Referred to safeguarding, unread",
+            "flagged": "Possible safeguarding concern, unread",
         }
         super().__init__(named.items())
 
@@ -219,7 +230,9 @@ class CommentActView(OneComment, FormView):
         messages.success(self.request, self.act.success_message)
         now = readable_by(self.request.user).filter(pk=self.object.pk).first()
         if now and now.is_to_ring_about:
-            messages.warning(self.request, f"They left a phone number: {now.contact}. Ring them and tell them.")
+            messages.warning(
+                self.request, f"The sender left a phone number: {now.contact}. Call them with the response."
+            )
         return redirect(self.get_success_url() if now else reverse(self.index_url_name))
 
 
@@ -238,10 +251,10 @@ class CommentViewSet(WorkListViewSet):
     def list_display(self) -> list[Column]:
         return [
             TitleColumn("about_name", label="About", url_name=self.get_url_name("detail")),
-            Column("get_theme_display", label="What about it", classname="on-wide-screens"),
+            Column("get_theme_display", label="Theme", classname="on-wide-screens"),
             Column("queue_status", label="Status"),
-            Column("owner", label="Who answers", classname="on-wide-screens"),
-            DayColumn("due_on", label="Answer by", sort_key="due_on"),
+            Column("owner", label="Assigned to", classname="on-wide-screens"),
+            DayColumn("due_on", label="Response due", sort_key="due_on"),
         ]
 
     def get_urlpatterns(self) -> list[URLPattern]:

@@ -31,7 +31,7 @@ def apply(*, plan: ImportPlan, by: AbstractBaseUser | None) -> ImportPlan:
     """Do what was chosen, row by row. Raises NotNow unless the plan waits, or was begun and not finished."""
     begun = ImportPlan.objects.filter(pk=plan.pk, state__in=(PlanState.WAITING, PlanState.APPLYING))
     if not begun.update(state=PlanState.APPLYING, applied_by=by):
-        raise NotNow("This import does not wait any more.")
+        raise NotNow("This import is no longer awaiting review.")
     plan.refresh_from_db()
     applying = _Applying(plan, by)
     while applying.next_batch():
@@ -72,7 +72,7 @@ class _Applying:
             with transaction.atomic():
                 self._do([row])
         except (DataError, IntegrityError) as error:
-            _refuse(row, f"It cannot be kept: {on_one_line(str(error))[:200]}")
+            _refuse(row, f"Could not be saved: {on_one_line(str(error))[:200]}")
 
     def _do(self, rows: list[PlanRow]) -> None:
         for row in rows:
@@ -89,7 +89,7 @@ class _Applying:
                 self._join(row)
             elif (row.service_id in standing) == (row.kind == RowKind.ADD):
                 known = row.kind == RowKind.ADD
-                _refuse(row, "It is listed here by now." if known else "The listing was taken away here.")
+                _refuse(row, "This listing has since been added." if known else "This listing has been deleted.")
             elif found := self._read(row):
                 listings.append((row, found))
         if listings:
@@ -117,7 +117,9 @@ class _Applying:
             row.outcome = Outcome.LEFT if found.outcome == UNCHANGED else Outcome.DONE
             row.journal = [entry.kept() for entry in found.journal]
             said = (
-                [f"Left, because it was changed here since: {', '.join(found.overtaken)}."] if found.overtaken else []
+                [f"Skipped because these were edited after the preview: {', '.join(found.overtaken)}."]
+                if found.overtaken
+                else []
             )
             row.reason = " ".join([*said, HIDDEN] if found.is_hidden else said)
 
@@ -128,7 +130,7 @@ class _Applying:
             return
         service = Service.objects.filter(pk=row.same_as).first() if row.same_as else None
         if service is None:
-            _refuse(row, "The listing that it was said to be is not here any more.")
+            _refuse(row, "The listing it was matched to has been deleted.")
             return
         record = SourceRecord.objects.create(
             service=service,
@@ -139,7 +141,7 @@ class _Applying:
             last_seen=self.today,
         )
         row.outcome, row.service_id, row.journal = Outcome.DONE, service.pk, [Made(record).kept()]
-        row.reason = f"Joined with “{service}”, which stays as it is."
+        row.reason = f"Linked to “{service}”, which is unchanged."
         with_parts = Service.objects.with_parts().get(pk=service.pk)
         if hidden := keep_secret(with_parts, found.places or (), by=self.by, reason=self.reason):
             note(hidden)

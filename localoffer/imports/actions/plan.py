@@ -29,7 +29,7 @@ from signpost.transactions import batch_transaction, batched, delete_in_batches,
 # Of what a source listed, how much may be missing before it is asked whether the feed is whole.
 MUCH = 0.2
 DAYS_KEPT = 90
-READ_AGAIN = "This source was read again before we were done. Look at the later import."
+READ_AGAIN = "A newer import from this source has replaced this one. Use the newer import."
 # States in which a plan says nothing that a new reading does not say better.
 UNDECIDED = (PlanState.READING, PlanState.COLUMNS, PlanState.UNREADABLE, PlanState.WAITING)
 
@@ -242,7 +242,7 @@ class _Planning:
                     source_id=record.source_id,
                     service_id=record.service_id,
                     name=record.service.name,
-                    reason=f"Listed there last on {shown(record.last_seen)}.",
+                    reason=f"Last seen in the source on {shown(record.last_seen)}.",
                 )
             )
         for batch in batched(gone, BATCH):

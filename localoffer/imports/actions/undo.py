@@ -45,15 +45,15 @@ from signpost.transactions import batch_transaction, batched, update_in_batches
 
 # Rows undone in one transaction. Undoing works row by row, so it is slower than importing.
 CHUNK = 5
-CHANGED_SINCE = "Somebody changed it since."
+CHANGED_SINCE = "It has been edited since the import."
 # Whoever did these would miss the listing: what is there, by which field the listing is known, and what is said then.
 RELY_ON_IT: tuple[tuple[models.QuerySet[Any], str, str], ...] = (
     (Comment.objects.all(), "service", "A family commented on it."),
     (Suspension.objects.all(), "service", "It was suspended."),
-    (Claim.objects.all(), "service", "Somebody says that they run it."),
-    (ProviderAccess.objects.all(), "service", "A provider looks after it."),
-    (Patch.objects.all(), "service", "A provider sent a change of it, or is writing one."),
-    (Confirmation.objects.exclude(way=Way.IMPORT), "place__service", "Somebody confirmed what holds at its place."),
+    (Claim.objects.all(), "service", "A provider has claimed it."),
+    (ProviderAccess.objects.all(), "service", "A provider manages it."),
+    (Patch.objects.all(), "service", "A provider has sent or drafted a change request for it."),
+    (Confirmation.objects.exclude(way=Way.IMPORT), "place__service", "Its venue details have been confirmed."),
 )
 SHARED: tuple[type[models.Model], ...] = (Organization, Location)
 # Their parts, which are somebody's as a whole, and by which field these are theirs.
@@ -67,10 +67,10 @@ def undo(*, plan: ImportPlan, by: AbstractBaseUser) -> ImportPlan:
     """Take back what the plan did, the last first; done again, also what had to be left before and is free now, such as
     what a later import had changed that is undone by now. Raises NotNow when it was not applied or is too old."""
     if plan.forgotten_at:
-        raise NotNow("This import is so old that the way back was erased.")
+        raise NotNow("This import is too old to undo. Its undo log has been deleted.")
     begun = ImportPlan.objects.filter(pk=plan.pk, state__in=(PlanState.APPLIED, PlanState.UNDOING, PlanState.UNDONE))
     if not begun.update(state=PlanState.UNDOING, undone_by=by):
-        raise NotNow("Only an import that was applied can be undone.")
+        raise NotNow("You can only undo an import that has been applied.")
     plan.refresh_from_db()
     update_in_batches(plan.rows.filter(outcome=Outcome.NOT_UNDONE), outcome=Outcome.DONE)
     undoing = _Undoing(plan, by)
@@ -190,7 +190,7 @@ class _Undoing:
         except ProtectedError:
             for row in rows:
                 if row.service_id in free:
-                    row.outcome, row.reason = Outcome.NOT_UNDONE, "Something else refers to one of these listings."
+                    row.outcome, row.reason = Outcome.NOT_UNDONE, "Another record refers to one of these listings."
 
     def restore(self, row: PlanRow) -> None:
         """Take back a change, the last step first."""
@@ -199,9 +199,11 @@ class _Undoing:
                 self._walk_back(row)
             row.outcome = Outcome.UNDONE
         except GivesAway:
-            row.reason = "The address is kept secret by now, and would not be any more. Correct by hand what was wrong."
+            row.reason = (
+                "The address is now confidential, and undoing the import would reveal it. Edit the listing instead."
+            )
         except (DataError, IntegrityError, ProtectedError, Gone):
-            row.reason = "What it was has lost a place or an organisation since."
+            row.reason = "A venue or organisation that it used before the import has been deleted."
 
     def _walk_back(self, row: PlanRow) -> None:
         made: dict[type[models.Model], list[Any]] = defaultdict(list)

@@ -56,33 +56,33 @@ class Field:
 
 
 FIELDS = (
-    Field("id", "Its number or code at the source", ("id", "ref", "reference", "service id", "unique id", "urn")),
+    Field("id", "Source ID", ("id", "ref", "reference", "service id", "unique id", "urn", "its number or code at the source")),
     Field("name", "Name", ("name", "title", "service name", "service", "activity", "club", "club name", "group name")),
-    Field("alternate_name", "Second name", ("alternate name", "also known as", "other name")),
-    Field("description", "What happens there", ("description", "about", "details", "summary", "what we do")),
+    Field("alternate_name", "Alternative name", ("alternate name", "also known as", "other name", "second name")),
+    Field("description", "Description", ("description", "about", "details", "summary", "what we do", "what happens there")),
     Field("organisation", "Organisation", ("organisation", "organization", "provider", "organisation name", "run by")),
     Field("url", "Website", ("website", "web site", "url", "web", "web address", "link")),
     Field("email", "Email", ("email", "e mail", "email address", "e mail address", "contact email")),
     Field("phone", "Phone", ("phone", "telephone", "tel", "phone number", "telephone number", "contact phone", "contact number")),
-    Field("contact", "Who to ask for", ("contact", "contact name")),
-    Field("place", "Name of the place", ("venue", "location", "location name", "place", "venue name", "building")),
+    Field("contact", "Contact name", ("contact", "contact name", "who to ask for")),
+    Field("place", "Venue name", ("venue", "location", "location name", "place", "venue name", "building", "name of the place")),
     Field("address", "Street address", ("address", "address 1", "street", "street address", "address line 1")),
     Field("city", "Town or city", ("city", "town", "town city")),
     Field("postcode", "Postcode", ("postcode", "post code", "postal code", "location postcode")),
-    Field("secret", "Whether its address is kept secret", ("secret address", "address secret", "address hidden", "hide address", "confidential address")),
+    Field("secret", "Confidential address (yes or no)", ("secret address", "address secret", "address hidden", "hide address", "confidential address", "whether its address is kept secret")),
     Field("latitude", "Latitude", ("latitude", "lat")),
     Field("longitude", "Longitude", ("longitude", "lng", "lon", "long")),
-    Field("ages", "Ages, such as “5 to 11”", ("age", "ages", "age range", "age group")),
-    Field("minimum_age", "Youngest age", ("min age", "minimum age", "age from", "from age")),
-    Field("maximum_age", "Oldest age", ("max age", "maximum age", "age to", "to age")),
-    Field("eligibility", "Who it is for", ("eligibility", "who for", "who is it for", "suitable for")),
-    Field("application", "How to get it", ("how to apply", "referral route", "how to book", "booking", "access")),
-    Field("fees", "What it costs", ("cost", "costs", "price", "fee", "fees", "charges")),
+    Field("ages", "Age range, such as “5 to 11”", ("age", "ages", "age range", "age group", "ages such as 5 to 11")),
+    Field("minimum_age", "Minimum age", ("min age", "minimum age", "age from", "from age", "youngest age")),
+    Field("maximum_age", "Maximum age", ("max age", "maximum age", "age to", "to age", "oldest age")),
+    Field("eligibility", "Eligibility", ("eligibility", "who for", "who is it for", "suitable for", "who it is for")),
+    Field("application", "How to apply", ("how to apply", "referral route", "how to book", "booking", "access", "how to get it")),
+    Field("fees", "Cost", ("cost", "costs", "price", "fee", "fees", "charges", "what it costs")),
     Field("wait", "Waiting time", ("waiting time", "wait", "waiting list")),
-    Field("times", "When, in words", ("when", "times", "opening times", "opening hours", "time", "session times")),
+    Field("times", "Opening times (text)", ("when", "times", "opening times", "opening hours", "time", "session times", "when in words")),
     Field("day", "Day of the week", ("day", "days", "weekday", "day of week")),
-    Field("opens", "Starts at", ("start time", "opens", "opens at", "from time", "starts")),
-    Field("closes", "Ends at", ("end time", "finish time", "closes", "closes at", "to time", "ends", "finishes")),
+    Field("opens", "Start time", ("start time", "opens", "opens at", "from time", "starts", "starts at")),
+    Field("closes", "End time", ("end time", "finish time", "closes", "closes at", "to time", "ends", "finishes", "ends at")),
     Field("terms", "Needs, topics or categories", ("category", "categories", "topics", "topic", "needs", "need", "tags", "taxonomy")),
     Field("languages", "Languages", ("language", "languages")),
 )  # fmt: skip
@@ -127,8 +127,8 @@ def rows(file: IO[bytes], *, source: str, columns: Mapping[str, str]) -> Iterato
         known = {heading: columns.get(heading, KEEP) for heading in headings} if columns else guessed(headings)
         if "name" not in known.values():
             raise ColumnsUnknown(
-                "nobody has said which of its columns holds the name of a listing: "
-                "do so under Local Offer, Imports, where it is remembered"
+                "the column that contains the listing name has not been chosen. Map the columns in the "
+                "admin, under Local Offer, Data sharing, Imports"
             )
         for number, cells in enumerate(lines, start=1):
             service = TableRow(_service(dict(zip(headings, cells, strict=False)), known, source, number))
@@ -180,9 +180,7 @@ def _opened(file: IO[bytes]) -> _Opened:
     file.seek(start)
     if encoding != "utf-16":
         if b"\0" in file.readline(limits.MAX_CSV_ROW_CHARACTERS):
-            raise UnreadableInputError(
-                "it is no table saved as text. In a spreadsheet, choose “Save as”, then “CSV UTF-8”"
-            )
+            raise UnreadableInputError("it is not a CSV file. In your spreadsheet, choose “Save as”, then “CSV UTF-8”")
         file.seek(start)
         encoding = "utf-8-sig" if _is_utf_8(file) else "cp1252"
     file.seek(start)
@@ -376,7 +374,7 @@ def _outpost(lines: Iterator[Cells], headings: list[str]) -> Iterator[Any]:
         elif service is not None and row["import_id_reference"] == service["id"]:
             _outpost_parts(service, row)
         else:
-            yield Broken(f"belongs to {row['import_id_reference']}, which does not stand just above it")
+            yield Broken(f"belongs to {row['import_id_reference']}, which is not the listing directly above it")
     if service is not None:
         yield service
 

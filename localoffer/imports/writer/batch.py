@@ -87,7 +87,9 @@ class Batch:
                 found.was_said = record.said
                 if record.gone_on is not None:
                     found.differences.append(
-                        Difference(LISTED, "At its source", f"Gone since {shown(record.gone_on)}", "Listed again")
+                        Difference(
+                            LISTED, "Status in the source", f"Removed on {shown(record.gone_on)}", "Listed again"
+                        )
                     )
             if found.was_said != self.said[listing.source_id]:
                 news.append(found)

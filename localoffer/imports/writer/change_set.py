@@ -16,7 +16,7 @@ from localoffer.imports.writer.undo_log import Changed, Made, Removed
 from localoffer.listings.provenance import WHOLE, cancelled_by_a_person
 from localoffer.models import Confirmation, Contact, Schedule
 
-BY_HAND = "Checked or written by a person here"
+BY_HAND = "Checked or edited locally"
 
 Parent = tuple[str, Any]
 

@@ -28,7 +28,7 @@ from localoffer.models import (
 )
 
 CHECKED = ("checked_on", "checked_by", "checked_role")
-GIVES_AWAY = "The address of the place it is at is kept secret"
+GIVES_AWAY = "The venue’s address is confidential"
 
 
 class Comparison:
@@ -193,7 +193,7 @@ class Comparison:
                 existing = ServiceAtLocation(service=service, **values)
                 guard = self._keep_secret(location) if hides else ""
                 if not self.changes.may_part(
-                    ServiceAtLocation, "service_id", service, f"{under}place", "Place", "", about, guard=guard
+                    ServiceAtLocation, "service_id", service, f"{under}place", "Venue", "", about, guard=guard
                 ):
                     continue
                 self.changes.make(existing, on=service)
@@ -215,7 +215,7 @@ class Comparison:
         for place in (place for places in held.values() for place in places):
             about = str(place.location)
             if self.changes.may_part(
-                ServiceAtLocation, "service_id", service, f"places.{place.location_id}.place", "Place", about, ""
+                ServiceAtLocation, "service_id", service, f"places.{place.location_id}.place", "Venue", about, ""
             ):
                 # Its parts go with it.
                 gone = (part for name in PLACE_PARTS for part in self.stored.held_place_parts[name].get(place.pk, []))
@@ -229,7 +229,7 @@ class Comparison:
         guard = self.changes.guard(at, "location_id")
         if at.location.mask_exact_address:
             guard = self._keep_secret(location) or guard
-        if self.changes.may(f"{under}location_id", "Place", str(at.location), str(location), guard):
+        if self.changes.may(f"{under}location_id", "Venue", str(at.location), str(location), guard):
             self.changes.put(at, {"location_id": location.pk})
 
     @staticmethod

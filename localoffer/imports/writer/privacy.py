@@ -11,7 +11,7 @@ from localoffer.models import Location, LocationType, Service, ServiceAtLocation
 from localoffer.models.locations import outcode_of, written_postcode
 from localoffer.providers import editable_fields
 
-HIDDEN = "Its address is kept secret from now on, as at that source."
+HIDDEN = "The address is now confidential, as it is in the source."
 
 
 def keep_secret(service: Service, theirs: Collection[PlaceRow], *, by: Any, reason: str) -> set[UUID]:

@@ -95,7 +95,7 @@ def version_at(service: Service, at: datetime) -> Version:
     end = at.replace(microsecond=999_999)
     own = _as_of(Service, {"id": [service.pk]}, end)
     if not own:
-        raise ActionError("There was no such listing then.")
+        raise ActionError("The listing did not exist at that time.", code="version_not_found")
     places = _as_of(ServiceAtLocation, {"service_id": [service.pk]}, end)
     parts = {relation: _as_of(model, {"service_id": [service.pk]}, end) for relation, model in OF_THE_LISTING.items()}
     parts["terms"] = of_now(parts["terms"])
@@ -137,7 +137,10 @@ def restore(*, service: Service, at: datetime, by: AbstractBaseUser) -> None:
     why = f"{RESTORED}{timezone.localtime(at):%-d %B %Y, %H:%M}"
     now_places = ServiceAtLocation.objects.filter(service=held)
     if gives_away(now=[at.location_id for at in now_places], then=[at.location_id for at in version.places]):
-        raise ActionError("Its address was open then, and is kept secret now. Correct by hand what was better then.")
+        raise ActionError(
+            "The address is now confidential, and restoring this version would reveal it. Edit the listing instead.",
+            code="confidential_address",
+        )
     _put_back(now_places, version.places, by, why)
     for relation, model in OF_THE_LISTING.items():
         _put_back(model._default_manager.filter(service=held), version.parts[relation], by, why)
@@ -217,13 +220,16 @@ def _keep_consent(contacts: list[Contact]) -> None:
 
 def _refuse_what_is_gone(version: Version) -> None:
     wanted: list[tuple[type[models.Model], set[Any], str]] = [
-        (Location, {place.location_id for place in version.places}, "a place"),
-        (Term, {link.term_id for link in version.parts["terms"]}, "a need or topic"),
-        (Organization, {version.service.organization_id} - {None}, "its organisation"),
+        (Location, {place.location_id for place in version.places}, "a venue"),
+        (Term, {link.term_id for link in version.parts["terms"]}, "a category"),
+        (Organization, {version.service.organization_id} - {None}, "an organisation"),
     ]
     for model, keys, name in wanted:
         if keys - set(model._default_manager.filter(pk__in=keys).values_list("pk", flat=True)):
-            raise ActionError(f"That version had {name} that is no longer here, so it cannot be put back whole.")
+            raise ActionError(
+                f"This version cannot be restored because it uses {name} that has been deleted.",
+                code="related_record_deleted",
+            )
 
 
 def _keep_cancelled(version: Version) -> None:

@@ -15,9 +15,11 @@ def suspend(*, service: Service, reason: str, by: AbstractBaseUser) -> Suspensio
     kept beside the listing and never in its history. Raises ActionError."""
     held = _locked(service)
     if held.suspended_on:
-        raise ActionError("This listing is suspended already. What you wrote is still here, and was not kept.")
+        raise ActionError(
+            "This listing is already suspended. Your reason has not been saved.", code="already_suspended"
+        )
     if not reason.strip():
-        raise ActionError("Write why. Only those who may suspend listings can read it.")
+        raise ActionError("Enter a reason. Only staff who can suspend listings can read it.", code="reason_required")
     suspension = Suspension.objects.create(service=held, reason=reason.strip(), suspended_by=by.pk)
     held.suspended_on = dates.today()
     _keep(held, "Suspended", by)
@@ -30,9 +32,12 @@ def lift(*, service: Service, reason: str, by: AbstractBaseUser) -> None:
     held = _locked(service)
     open_one = held.suspensions.open().first()
     if open_one is None:
-        raise ActionError("This listing is not suspended any more. What you wrote is still here, and was not kept.")
+        raise ActionError("This listing is no longer suspended. Your reason has not been saved.", code="not_suspended")
     if not reason.strip():
-        raise ActionError("Write why it may be seen again. Only those who may suspend listings can read it.")
+        raise ActionError(
+            "Enter a reason for lifting the suspension. Only staff who can suspend listings can read it.",
+            code="reason_required",
+        )
     open_one.lifted_at, open_one.lifted_by, open_one.lifted_because = timezone.now(), by.pk, reason.strip()
     open_one.save()
     held.suspended_on = None

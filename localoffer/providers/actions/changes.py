@@ -192,20 +192,25 @@ def decide(*, patch: Patch, choices: Mapping[int, Choice], by: AbstractBaseUser)
     service = locked(held.service_id)
     rows = {row.pk: row for row in held.rows.filter(state=RowState.WAITING)}
     if not choices:
-        raise ActionError("Choose what to do with at least one field.")
+        raise ActionError("Choose a decision for at least one field.", code="decision_required")
     if set(choices) - set(rows):
-        raise ActionError("Somebody has decided some of this meanwhile. Look at what is left.")
+        raise ActionError(
+            "Someone else has already reviewed some of these changes. Check the remaining ones.", code="already_decided"
+        )
     values: dict[str, Value] = {}
     for pk, choice in choices.items():
         row = rows[pk]
         if choice.act != RowState.TAKEN and not choice.reason.strip():
-            raise ActionError(f"{row.label}: write why. The provider reads it.")
+            raise ActionError(f"{row.label}: enter a reason. The provider will see it.", code="reason_required")
         if choice.act != RowState.REFUSED:
             if not editable_fields.same(editable_fields.read(service, row.key), choice.live):
-                raise ActionError(f"{row.label}: the listing was changed since you opened this page. Look again.")
+                raise ActionError(
+                    f"{row.label}: the listing changed after you opened this page. Check it again.",
+                    code="listing_changed",
+                )
             values[row.key] = row.proposed if choice.act == RowState.TAKEN else choice.value
     waiting = [row for pk, row in rows.items() if pk not in choices]
-    _write(service, values, by=by, reason="A provider’s change, decided field by field", waiting=waiting)
+    _write(service, values, by=by, reason="Change request reviewed", waiting=waiting)
     now = timezone.now()
     for pk, choice in choices.items():
         row = rows[pk]
@@ -335,7 +340,7 @@ def _write(service: Service, values: Mapping[str, Value], *, by: Any, reason: st
     try:
         editable_fields.keep(service, values, by=by, reason=reason)
     except GoneError as gone:
-        raise ActionError(f"{gone} Refuse this change, and say so.") from gone
+        raise ActionError(f"{gone} Reject this change and give that as the reason.", code="part_deleted") from gone
     except ValidationError as wrong:
         said = [f"{editable_fields.field_of(key).label} {' '.join(why)}" for key, why in wrong.message_dict.items()]
         raise ActionError(" ".join(said)) from wrong
@@ -361,8 +366,8 @@ def _tell_staff(patch: Patch) -> None:
     tell_staff(
         OfferSettings.load().providers_owner,
         "change_patch",
-        "A provider’s change waits",
-        "A provider has changed a listing. Part of it waits for you to accept or refuse.",
+        "A change request needs review",
+        "A provider has asked to change a listing. Accept or reject the changes here:",
         reverse("changes:detail", args=[patch.pk]),
     )
 
@@ -377,11 +382,11 @@ def _tell_provider(patch: Patch) -> None:
         f"Your changes to {patch.service.name}",
         "\n".join(
             [
-                "We have looked at what you changed:",
+                "We have reviewed your changes:",
                 "",
                 *said,
                 "",
-                "Is the rest of the page right? You can say so here:",
+                "If the rest of the listing is correct, you can confirm it here:",
             ]
         ),
         reverse("localoffer:provider-listing", args=[patch.service.slug]),

@@ -64,8 +64,8 @@ def claim(
     tell_staff(
         OfferSettings.load().providers_owner,
         "change_claim",
-        "A provider’s claim waits",
-        "Somebody says that a listing is theirs, or proposes a new one. It waits for you to accept or refuse.",
+        "A listing claim needs review",
+        "A provider has claimed a listing or proposed a new one. Accept or reject the claim here:",
         reverse("claims:detail", args=[made.pk]),
     )
     return made
@@ -92,7 +92,9 @@ def accept(
         held.service = _made_listing(held, by)
     service = held.service
     if service is None:
-        raise ActionError("This listing is no longer here. Refuse the claim, and say so.")
+        raise ActionError(
+            "This listing has been deleted. Reject the claim and give that as the reason.", code="listing_deleted"
+        )
     whole = service.organization if not only_this else None
     access, _ = ProviderAccess.objects.get_or_create(
         provider=provider,
@@ -107,14 +109,14 @@ def accept(
     _decide(held, ClaimState.ACCEPTED, reason, by)
     tell(
         held.email,
-        f"You can look after {held.name}",
+        f"You can now manage {held.name}",
         "\n\n".join(
             filter(
                 None,
                 (
-                    f"You asked to look after “{held.name}”. You can now.",
+                    f"We have accepted your request to manage “{held.name}”.",
                     reason.strip(),
-                    "Give this e-mail address on the page below, and we send you a link to sign in.",
+                    "Enter this email address on the page below and we will send you a sign-in link.",
                 ),
             )
         ),
@@ -128,13 +130,14 @@ def refuse(*, claim: Claim, by: AbstractBaseUser, reason: str) -> None:
     """Says no, and why. Raises ActionError."""
     held = _waiting(claim)
     if not reason.strip():
-        raise ActionError("Write why. They read it in an e-mail.")
+        raise ActionError("Enter a reason. We will email it to the provider.", code="reason_required")
     _decide(held, ClaimState.REFUSED, reason, by)
     name = _public_name(held)
     tell(
         held.email,
-        f"About {name}",
-        f"You asked to look after “{name}”. We could not say yes.\n\n{reason.strip()}\n\nYou can ask again, or call us:",
+        f"Your request to manage {name}",
+        f"We could not accept your request to manage “{name}”.\n\n{reason.strip()}\n\nYou can apply again "
+        "or contact us:",
         "/contact/",
     )
 
@@ -182,7 +185,7 @@ def forget_providers(*, today: date) -> int:
 def _waiting(claim: Claim) -> Claim:
     held = Claim.objects.select_for_update(of=("self",)).get(pk=claim.pk)
     if held.state != ClaimState.WAITING:
-        raise ActionError("Somebody has answered this meanwhile.")
+        raise ActionError("Someone else has already reviewed this claim.", code="already_decided")
     return held
 
 

@@ -34,14 +34,14 @@ from localoffer.providers.forms.change import FieldForm
 from localoffer.providers.preview import preview_page
 
 TAKE, AMEND, REFUSE, LATER = RowState.TAKEN.value, RowState.AMENDED.value, RowState.REFUSED.value, ""
-ACTS = [(TAKE, "Take it"), (AMEND, "Take it with other words"), (REFUSE, "Refuse it"), (LATER, "Decide later")]
+ACTS = [(TAKE, "Accept"), (AMEND, "Accept with edits"), (REFUSE, "Reject"), (LATER, "Decide later")]
 
 
 class ChangeFilter(ToDoFilter):
     """Those that wait; those that took effect at once and that nobody has looked at."""
 
     def __init__(self) -> None:
-        super().__init__([("waiting", "To decide"), ("seen", "Took effect at once: to look at")])
+        super().__init__([("waiting", "Awaiting review"), ("seen", "Published automatically, not yet checked")])
 
     def filter(self, qs: QuerySet, value: str) -> QuerySet:
         if not value:
@@ -61,7 +61,7 @@ class ChangeFilterSet(WagtailFilterSet):
 class ChangeIndexView(generic.IndexView):
     """The work list. What is a provider's draft alone is nobody else's."""
 
-    page_title = "Changes from providers"
+    page_title = "Change requests"
 
     def get_base_queryset(self) -> QuerySet:
         return Patch.objects.sent().work_first().select_related("service", "provider").prefetch_related("rows")
@@ -70,13 +70,13 @@ class ChangeIndexView(generic.IndexView):
 class RowForm(forms.Form):
     """What a moderator decides about one row. `live` is what they read, sent back."""
 
-    act = forms.ChoiceField(label="What to do", choices=ACTS, required=False, widget=forms.RadioSelect)
+    act = forms.ChoiceField(label="Decision", choices=ACTS, required=False, widget=forms.RadioSelect)
     reason = forms.CharField(
-        label="Why",
+        label="Reason",
         required=False,
         max_length=2_000,
         widget=AdminAutoHeightTextInput,
-        help_text="The provider reads it. You need it to refuse, or to take other words.",
+        help_text="Required if you reject or edit the change. The provider will see it.",
     )
     live = forms.JSONField(required=False, widget=forms.HiddenInput)
 
@@ -114,10 +114,10 @@ class OnChanges(AdminScreen, SingleObjectMixin):
         return self.object.service.name
 
     def get_page_subtitle(self) -> str:
-        return "Change from a provider"
+        return "Change request"
 
     def way_here(self) -> list[tuple[str, str]]:
-        return [(reverse(self.index_url_name), "Changes from providers")]
+        return [(reverse(self.index_url_name), "Change requests")]
 
 
 class ChangeView(OnChanges, TemplateView):
@@ -201,7 +201,7 @@ class ChangeView(OnChanges, TemplateView):
         rows = self.shown(data)
         late = [each.row.label for each in rows if not each.waits and data.get(f"row-{each.row.pk}-act")]
         if late:
-            self.problem = f"{', '.join(late)}: somebody has decided this meanwhile. Look at what is left."
+            self.problem = f"{', '.join(late)}: someone else has already reviewed this. Check the remaining changes."
         choices = None if late else self._choices(rows)
         if choices is not None:
             try:
@@ -209,7 +209,9 @@ class ChangeView(OnChanges, TemplateView):
             except ActionError as refused:
                 self.problem = str(refused)
             else:
-                messages.success(request, "That is decided. The provider gets an e-mail once nothing of it waits.")
+                messages.success(
+                    request, "Decisions saved. We will email the provider when all their changes have been reviewed."
+                )
                 is_left = self.object.in_state(RowState.WAITING).exists()
                 return redirect(
                     reverse(self.detail_url_name, args=(self.object.pk,)) if is_left else reverse(self.index_url_name)
@@ -228,7 +230,7 @@ class ChangeView(OnChanges, TemplateView):
                 is_valid &= each.amend is not None and each.amend.is_valid()
             elif act != RowState.REFUSED and each.amend is not None and each.amend.is_bound:
                 self.problem = (
-                    f"{each.row.label}: you wrote other words. Choose “Take it with other words” to use them."
+                    f"{each.row.label}: you edited this change. Choose “Accept with edits” to use your version."
                 )
                 is_valid = False
             if act and is_valid:
@@ -275,7 +277,7 @@ class ChangeSeenView(OnChanges, View):
         if not request.user.is_authenticated:
             raise PermissionDenied
         changes.look_at(patch=get_object_or_404(self.get_queryset(), pk=pk), by=request.user)
-        messages.success(request, "Noted.")
+        messages.success(request, "Marked as checked.")
         return redirect(reverse(self.index_url_name))
 
 
@@ -285,7 +287,7 @@ class ChangeViewSet(WorkListViewSet):
     model = Patch
     name = "changes"
     icon = "edit"
-    menu_label = "Changes from providers"
+    menu_label = "Change requests"
     index_view_class = ChangeIndexView
     form_fields = ["role"]
     leads_to = ("index", "detail", "preview", "seen")
@@ -295,7 +297,7 @@ class ChangeViewSet(WorkListViewSet):
     def list_display(self) -> list[Column]:
         return [
             TitleColumn("service", label="Listing", url_name=self.get_url_name("detail")),
-            Column("what", label="What", accessor=_what),
+            Column("what", label="Fields", accessor=_what),
             Column("state", label="Status", accessor=_state),
             Column("provider", label="Provider", classname="on-wide-screens"),
             DayColumn("sent_at", label="Sent", sort_key="sent_at"),
@@ -318,23 +320,23 @@ def _what(patch: Patch) -> str:
 def _state(patch: Patch) -> str:
     waits = sum(row.state == RowState.WAITING for row in patch.rows.all())
     if waits:
-        return f"{waits} to decide"
+        return f"{waits} to review"
     at_once = any(row.state == RowState.AT_ONCE for row in patch.rows.all())
-    return "Took effect at once: to look at" if at_once and not patch.seen_at else "Decided"
+    return "Published automatically, not yet checked" if at_once and not patch.seen_at else "Reviewed"
 
 
 class ChangeRuleViewSet(ModelViewSet):
     model = ChangeRule
     name = "change_rules"
     icon = "tasks"
-    menu_label = "Rules for changes"
+    menu_label = "Change rules"
     add_to_admin_menu = False
     copy_view_enabled = False
     inspect_view_enabled = False
     list_per_page = 50
     list_display = [
         "name",
-        BooleanColumn("at_once", label="Takes effect at once"),
-        BooleanColumn("at_once_if_trusted", label="For providers we trust"),
+        BooleanColumn("at_once", label="Published without review"),
+        BooleanColumn("at_once_if_trusted", label="For trusted providers"),
     ]
     edit_handler = ObjectList([FieldPanel("at_once"), FieldPanel("at_once_if_trusted")])

@@ -31,14 +31,14 @@ class AcceptForm(forms.Form):
     """What whoever claimed looks after from now on."""
 
     only_this = forms.TypedChoiceField(
-        label="What they look after",
-        choices=[("", "All listings of the organisation"), ("yes", "This listing only")],
+        label="Access",
+        choices=[("", "All the organisation’s listings"), ("yes", "This listing only")],
         coerce=bool,
         required=False,
         widget=forms.RadioSelect,
     )
     reason = forms.CharField(
-        label="Anything to tell them", required=False, max_length=2_000, widget=AdminAutoHeightTextInput
+        label="Message to the provider", required=False, max_length=2_000, widget=AdminAutoHeightTextInput
     )
 
 
@@ -46,8 +46,8 @@ class AcceptNewForm(WagtailAdminModelForm):
     """Whose the new listing is. Naming an organisation we know hands over none of its other listings by itself."""
 
     only_this = forms.TypedChoiceField(
-        label="What they look after",
-        choices=[("yes", "This listing only"), ("", "All listings of the organisation")],
+        label="Access",
+        choices=[("yes", "This listing only"), ("", "All the organisation’s listings")],
         coerce=bool,
         required=False,
         initial="yes",
@@ -61,7 +61,12 @@ class AcceptNewForm(WagtailAdminModelForm):
 
 
 class RefuseForm(forms.Form):
-    reason = forms.CharField(label="Why", max_length=2_000, widget=AdminAutoHeightTextInput, help_text="They read it.")
+    reason = forms.CharField(
+        label="Reason",
+        max_length=2_000,
+        widget=AdminAutoHeightTextInput,
+        help_text="We will email this to the provider.",
+    )
 
 
 class ClaimFilterSet(WagtailFilterSet):
@@ -71,7 +76,7 @@ class ClaimFilterSet(WagtailFilterSet):
 
 
 class ClaimIndexView(generic.IndexView):
-    page_title = "Claims"
+    page_title = "Listing claims"
 
     def get_base_queryset(self) -> QuerySet:
         return Claim.objects.work_first()
@@ -94,10 +99,10 @@ class OneClaim(AdminScreen, SingleObjectMixin):
         return self.object.name
 
     def get_page_subtitle(self) -> str:
-        return "A new listing" if self.object.is_new else "Claimed by somebody"
+        return "New listing" if self.object.is_new else "Existing listing"
 
     def way_here(self) -> list[tuple[str, str]]:
-        return [(reverse(self.index_url_name), "Claims")]
+        return [(reverse(self.index_url_name), "Listing claims")]
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         owner = self.object.service.organization if self.object.service else self.object.organization
@@ -116,7 +121,7 @@ class ClaimView(OneClaim, DetailView):
         waits = self.object.state == ClaimState.WAITING
         acts = [
             (label, reverse(self.act_url_name, args=(self.object.pk, act)))
-            for act, label in (("accept", "Accept"), ("refuse", "Refuse"))
+            for act, label in (("accept", "Accept claim"), ("refuse", "Reject claim"))
         ]
         return super().get_context_data(acts=acts if waits else [], **kwargs)
 
@@ -142,7 +147,7 @@ class ClaimActView(OneClaim, FormView):
         return given | {"instance": self.object} if self.get_form_class() is AcceptNewForm else given
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        label = "Accept" if self.kwargs["act"] == "accept" else "Refuse"
+        label = "Accept claim" if self.kwargs["act"] == "accept" else "Reject claim"
         back = reverse(self.detail_url_name, args=(self.object.pk,))
         return super().get_context_data(label=label, back_url=back, **kwargs)
 
@@ -155,7 +160,7 @@ class ClaimActView(OneClaim, FormView):
         except ActionError as refused:
             form.add_error(None, str(refused))
             return self.form_invalid(form)
-        messages.success(self.request, "Done. They have an e-mail.")
+        messages.success(self.request, "Decision saved. We have emailed the provider.")
         return redirect(reverse(self.index_url_name))
 
 
@@ -165,7 +170,7 @@ class ClaimViewSet(WorkListViewSet):
     model = Claim
     name = "claims"
     icon = "key"
-    menu_label = "Claims of providers"
+    menu_label = "Listing claims"
     index_view_class = ClaimIndexView
     form_fields = ["role"]
     filterset_class = ClaimFilterSet

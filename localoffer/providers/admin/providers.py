@@ -23,16 +23,14 @@ from localoffer.providers.actions.trust import accepted_in_a_row, is_trusted, se
 
 
 class ProviderIndexView(generic.IndexView):
-    page_title = "Providers"
+    page_title = "Provider accounts"
 
     def get_base_queryset(self) -> QuerySet:
         return ProviderAccess.objects.select_related("provider", "organization", "service")
 
 
 class TrustForm(forms.Form):
-    trust = forms.ChoiceField(
-        label="What is of little harm takes effect at once", choices=Trust.choices, widget=forms.RadioSelect
-    )
+    trust = forms.ChoiceField(label="Trust this provider", choices=Trust.choices, widget=forms.RadioSelect)
 
 
 class EndAccessView(AdminScreen, SingleObjectMixin, FormView):
@@ -52,7 +50,7 @@ class EndAccessView(AdminScreen, SingleObjectMixin, FormView):
         self.object = self.get_object()
 
     def way_here(self) -> list[tuple[str, str]]:
-        return [(reverse(self.index_url_name), "Providers")]
+        return [(reverse(self.index_url_name), "Provider accounts")]
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         provider, given = self.object.provider, kwargs.get("form")
@@ -69,7 +67,7 @@ class EndAccessView(AdminScreen, SingleObjectMixin, FormView):
             raise PermissionDenied
         if self.object.ended_on is None:
             claims.end_access(access=self.object, by=self.request.user)
-        messages.success(self.request, f"{self.object.provider} no longer looks after {self.object.of}.")
+        messages.success(self.request, f"{self.object.provider} no longer manages {self.object.of}.")
         return redirect(reverse(self.index_url_name))
 
 
@@ -82,7 +80,7 @@ class TrustView(EndAccessView):
         if not self.request.user.is_authenticated:
             raise PermissionDenied
         set_trust(provider=self.object.provider, trust=form.cleaned_data["trust"], by=self.request.user)
-        messages.success(self.request, f"Noted for {self.object.provider}.")
+        messages.success(self.request, f"Trust setting saved for {self.object.provider}.")
         return redirect(reverse(self.index_url_name))
 
 
@@ -92,7 +90,7 @@ class ProviderViewSet(WorkListViewSet):
     model = ProviderAccess
     name = "providers"
     icon = "user"
-    menu_label = "Providers"
+    menu_label = "Provider accounts"
     index_view_class = ProviderIndexView
     form_fields = ["role"]
     leads_to = ("index", "trust")
@@ -103,7 +101,7 @@ class ProviderViewSet(WorkListViewSet):
     def list_display(self) -> list[Column]:
         return [
             TitleColumn("provider", label="Provider", url_name=self.get_url_name("end")),
-            Column("of", label="Looks after"),
+            Column("of", label="Manages"),
             Column("role", label="Role", classname="on-wide-screens"),
             DayColumn("given_on", label="Since", sort_key="given_on"),
             DayColumn("ended_on", label="Ended", sort_key="ended_on"),

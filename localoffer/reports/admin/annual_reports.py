@@ -39,7 +39,7 @@ from search.lib import dates
 from search.lib.dates import AcademicYear
 from signpost.admin_actions import AdminAction
 
-IN_THE_MAKING = "In the making: it changes with the records until it is frozen."
+IN_THE_MAKING = "Draft. The figures update automatically until you publish the report."
 
 
 @dataclass(frozen=True, slots=True)
@@ -189,7 +189,7 @@ class ReportAction(AdminAction):
 
 def _report(screen: OneYear) -> AnnualReport:
     if screen.report is None:
-        raise ActionError("Freeze the report first.")
+        raise ActionError("Publish the report first.", code="not_published")
     return screen.report
 
 
@@ -198,41 +198,44 @@ def _read(screen: OneYear) -> AnnualReport:
     version = screen.request.POST.get("version", "")
     found = AnnualReport.objects.filter(begins=screen.year.begins, version=int(version) if version.isdecimal() else 0)
     if (report := found.first()) is None:
-        raise ActionError("Read the report first.")
+        raise ActionError("Read the report before you correct it.", code="version_required")
     return report
 
 
 ACTS = {
     "freeze": ReportAction(
-        "Freeze and publish",
-        "The report is frozen. Families can read it now.",
+        "Publish report",
+        "The report has been published.",
         lambda screen, by: freeze(screen.year, by=by),
-        help_text="Read it through first. From then on it says what it says below, and nobody can change that. Families can read it at once.",
+        help_text="Check the report below first. It will be public immediately and cannot be edited afterwards.",
         is_offered=lambda screen: screen.report is None,
         refusals=lambda screen: refusals_to_freeze(screen.year),
     ),
     "place": ReportAction(
-        "Put it before the boards",
-        "The text stands under Strategies. The lead officer can submit it to the boards.",
+        "Create draft for approval",
+        "Draft created under Strategies. The lead officer can now submit it for approval.",
         lambda screen, by: place(_report(screen), by=by),
-        help_text="Makes a draft of the same text under Strategies. The lead officer submits it to the boards.",
+        help_text="Copies the report to a draft under Strategies, for the lead officer to submit for approval.",
         is_offered=lambda screen: screen.report is not None and screen.report.page is None,
         refusals=lambda screen: refusals_to_place(_report(screen)),
     ),
     "correct": ReportAction(
         "Publish a corrected version",
-        "The corrected version is published. The old one leads to it.",
+        "The corrected version has been published. The previous version links to it.",
         lambda screen, by: correct(
             _read(screen),
             wrong=screen.request.POST.get("said", ""),
             withholds="withholds" in screen.request.POST,
             by=by,
         ),
-        help_text="First put right what was wrong, such as the review of the Offer or an answer to a comment. The corrected version "
-        "says what the records say now. This one stays at its address, says that it was corrected, and leads to it.",
+        help_text=(
+            "Correct the underlying records first, such as the Local Offer review or a response to a "
+            "comment. The corrected version uses the current records. This version keeps its URL, with a "
+            "notice and a link to the correction."
+        ),
         is_offered=lambda screen: screen.report is not None,
         refusals=lambda screen: refusals_to_correct(_report(screen)),
-        asks="What was wrong? Families read this.",
+        asks="Reason for correction (this will be published)",
     ),
 }
 
@@ -286,18 +289,22 @@ class OfferReviewViewSet(ModelViewSet):
     model = OfferReview
     name = "offer_reviews"
     icon = "view"
-    menu_label = "Reviews of the Offer"
+    menu_label = "Local Offer reviews"
     copy_view_enabled = False
-    list_display = ["__str__", DayColumn("reviewed_on", label="Looked at on"), DayColumn("next_on", label="Again by")]
+    list_display = [
+        "__str__",
+        DayColumn("reviewed_on", label="Review date"),
+        DayColumn("next_on", label="Next review due"),
+    ]
     edit_handler = ObjectList(
         [
             FieldPanel("begins"),
             FieldRowPanel([FieldPanel("reviewed_on"), FieldPanel("next_on")]),
             InlinePanel(
                 "consultations",
-                heading="Who was asked",
+                heading="Consultation",
                 label="Group",
-                help_text="Name nobody. The report says which groups of the regulation were not asked.",
+                help_text="Do not name individuals. The annual report lists any statutory consultees who were not consulted.",
                 panels=[
                     FieldRowPanel([FieldPanel("group"), FieldPanel("asked_on")]),
                     FieldPanel("how"),
@@ -327,9 +334,9 @@ class ConsultedGroupViewSet(ModelViewSet):
     model = ConsultedGroup
     name = "consulted_groups"
     icon = "group"
-    menu_label = "Groups to ask"
+    menu_label = "Consultees"
     copy_view_enabled = False
-    list_display = ["plain_words", Column("reference", label="Where that is said")]
+    list_display = ["plain_words", Column("reference", label="Legal reference")]
     edit_handler = ObjectList(
         [
             FieldPanel("plain_words"),

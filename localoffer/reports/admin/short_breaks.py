@@ -63,7 +63,9 @@ class PlaceView(OnStatement, TemplateView):
             raise PermissionDenied
         try:
             place_statement(by=request.user)
-            messages.success(request, "The text stands under Strategies. The lead officer can submit it to the boards.")
+            messages.success(
+                request, "Draft created under Strategies. The lead officer can now submit it for approval."
+            )
         except ActionError as refused:
             messages.error(request, str(refused))
         return redirect(self.index_url_name)
@@ -75,7 +77,7 @@ class ShortBreaksViewSet(WorkListViewSet):
     model = ShortBreaksStatement
     name = "short_breaks"
     icon = "home"
-    menu_label = "Short breaks"
+    menu_label = "Short breaks statement"
     form_fields = ["about"]
     leads_to = ("index", "place")
 

@@ -17,7 +17,7 @@ from localoffer.models import AccessFact, CheckedBy, Confirmation, Location, Ser
 from localoffer.oruk.last_modified import last_changes
 from search.lib import dates
 
-CONFIRMED, TAKEN_BACK = "Details confirmed", "Confirmation taken back"
+CONFIRMED, TAKEN_BACK = "Details confirmed", "Confirmation withdrawn"
 
 
 @dataclass(frozen=True, slots=True)
@@ -82,11 +82,11 @@ def _take_back_access(said: Confirmation, by: AbstractBaseUser) -> None:
 def last_said(service: Service) -> dict[str, Confirmation]:
     """Who had the last word on the listing, on what holds at each of its places, and on getting in there: by what it is
     called."""
-    found = {"Everything on the listing": service.confirmations.first()}
+    found = {"The whole listing": service.confirmations.first()}
     for at in service.places.select_related("location"):
         access = Confirmation.objects.filter(access_fact__location=at.location_id)
         found[f"Times, prices and contacts at {at.location}"] = at.confirmations.first()
-        found[f"Getting in and being there, at {at.location}"] = access.first()
+        found[f"Accessibility at {at.location}"] = access.first()
     return {name: said for name, said in found.items() if said}
 
 
@@ -159,11 +159,14 @@ def to_read_again(services: Collection[Service], *, opened: str) -> str:
     that the page they read came with, or if a provider's change of one waits to be decided: what stands there is wrong, its
     provider says. Nothing otherwise. That somebody else confirmed it changes nothing."""
     if waits := Service.objects.about_to_change().filter(pk__in=[each.pk for each in services]).first():
-        return f"A change that its provider sent still waits: {waits.name}. It can be confirmed once we have decided."
+        return (
+            f"A change request is awaiting review: {waits.name}. The listing can be confirmed after we "
+            "have reviewed it."
+        )
     try:
         moment = datetime.fromisoformat(opened)
         changes = last_changes(services, but=CONFIRMED)
         changed = next((each.name for each in services if changes.get(each.pk, moment) > moment), "")
     except (ValueError, TypeError):  # no moment, or one without a zone: a page of ours has one
         return ""
-    return f"{changed} was changed since you opened this page. Read it again, then send your answer." if changed else ""
+    return f"{changed} changed after you opened this page. Check it again, then send your answer." if changed else ""

@@ -27,5 +27,5 @@ def settle(*, service: Service, by: AbstractBaseUser) -> None:
     held.flags.open().update(settled_on=dates.today(), settled_by=by.pk)
     held.flagged_on = None
     held._history_user = by
-    held._change_reason = "Flag settled"
+    held._change_reason = "Flag resolved"
     held.save()

@@ -98,7 +98,7 @@ def _divided(rule: ReviewRule, today: date) -> tuple[tuple[Service, ...], tuple[
         if why := _owner_is_exempt(service):
             keeps.append(Kept(service, why))
         elif service.pk in waits:
-            keeps.append(Kept(service, "a change that its provider sent waits to be decided"))
+            keeps.append(Kept(service, "a change request is awaiting review"))
         elif only:
             about = f" about {only[-1]}" if only[-1] else ""
             keeps.append(Kept(service, f"it is the only {Kind(kind).label.lower()}{about}"))
@@ -114,7 +114,7 @@ def _owner_is_exempt(service: Service) -> str:
         return "it is a school or setting"
     sector = service.organization.sector if service.organization else ""
     if not sector:
-        return "nobody said who its organisation belongs to"
+        return "its organisation has no sector"
     return f"{NEVER_HIDDEN[Sector(sector)]} runs it" if sector in NEVER_HIDDEN else ""
 
 

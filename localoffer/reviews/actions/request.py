@@ -226,7 +226,7 @@ def message_of(link: ReviewLink, *, number: int) -> EmailMessage:
         "is_last": number == MAILS,
         "signed": campaign.signed,
     }
-    subject = f"{'Reminder: are' if number > 1 else 'Are'} your details still right? {link.request.name}"
+    subject = f"{'Reminder: are' if number > 1 else 'Are'} your details still correct? {link.request.name}"
     return EmailMessage(
         " ".join(subject.split()),
         render_to_string("localoffer/mail/still_right.txt", words),

@@ -21,10 +21,10 @@ from localoffer.reviews.actions.confirm import (
     to_read_again,
 )
 
-CONFIRM = "Confirm the details"
+CONFIRM = "Confirm details"
 ALL = "listing"
 WAYS = {
-    Way.READING: "From their website or papers",
+    Way.READING: "From their website or documents",
     Way.VISIT: "On a visit",
     Way.PHONE: "By phone",
 }
@@ -33,29 +33,29 @@ WAYS = {
 class ConfirmForm(forms.Form):
     """What is right, and whose word that is."""
 
-    what = forms.ChoiceField(label="What was checked", widget=forms.RadioSelect, initial=ALL)
+    what = forms.ChoiceField(label="Details checked", widget=forms.RadioSelect, initial=ALL)
     by = forms.ChoiceField(
-        label="Whose word it is",
-        choices=[(CheckedBy.COUNCIL, "Ours: the council’s"), (CheckedBy.PROVIDER, "The provider’s: they told us")],
+        label="Confirmed by",
+        choices=[(CheckedBy.COUNCIL, "The council"), (CheckedBy.PROVIDER, "The provider")],
         widget=forms.RadioSelect,
         initial=CheckedBy.COUNCIL,
     )
-    way = forms.ChoiceField(label="How", choices=list(WAYS.items()), widget=forms.RadioSelect, initial=Way.READING)
+    way = forms.ChoiceField(label="Method", choices=list(WAYS.items()), widget=forms.RadioSelect, initial=Way.READING)
     role = forms.CharField(
-        label="Their role, or yours",
+        label="Role of the person confirming",
         max_length=200,
-        help_text="For example “Local Offer officer” or “pool manager”. Families read the role, never a name.",
+        help_text="For example, “Local Offer officer” or “pool manager”. The role is published, so do not enter a name.",
     )
 
     def __init__(self, *args: Any, service: Service, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.places = {str(at.pk): at for at in service.places.select_related("location")}
         several = len(self.places) > 1
-        choices = [(ALL, "Everything on the listing")]
+        choices = [(ALL, "The whole listing")]
         for key, at in self.places.items():
             if several:
                 choices.append((f"place-{key}", f"Times, prices and contacts at {at.location}"))
-            choices.append((f"access-{key}", f"Getting in and being there, at {at.location}"))
+            choices.append((f"access-{key}", f"Accessibility at {at.location}"))
         what = self.fields["what"]
         assert isinstance(what, forms.ChoiceField)
         what.choices = choices
@@ -86,10 +86,12 @@ class ConfirmView(ListingScreen):
             return super().post(request, *args, **kwargs)
         last = {str(said.pk): said for said in last_said(self.object).values()}.get(request.POST["take_back"])
         if last is None:
-            messages.error(request, "Somebody confirmed it since, or took that back. Nothing was done.")
+            messages.error(
+                request, "Nothing was changed, because someone else has since added or withdrawn a confirmation."
+            )
         else:
             take_back(said=last, by=self.user)
-            messages.success(request, f"Nobody reads any more that this was confirmed then: “{self.object}”.")
+            messages.success(request, f"Confirmation withdrawn for “{self.object}”.")
         return redirect(self.get_success_url())
 
     def get_initial(self) -> dict[str, Any]:
@@ -107,5 +109,5 @@ class ConfirmView(ListingScreen):
             form.add_error(None, problem)
             return self.form_invalid(form)
         form.save(service=self.object, user=self.request.user)
-        messages.success(self.request, f"The details of “{self.object}” are confirmed.")
+        messages.success(self.request, f"Details confirmed for “{self.object}”.")
         return redirect(self.get_success_url())

@@ -13,12 +13,12 @@ from localoffer.admin_base.views import ListingScreen
 from localoffer.models import Flag
 from localoffer.reviews.actions.flag import flag, settle
 
-MAY_BE_WRONG = "It may be wrong"
-WHY_WRONG = "Why it may be wrong"
+MAY_BE_WRONG = "Flag for checking"
+WHY_WRONG = "Review flags"
 
 
 class FlagForm(forms.Form):
-    words = forms.CharField(label="What may be wrong", max_length=2000, widget=AdminAutoHeightTextInput)
+    words = forms.CharField(label="Reason", max_length=2000, widget=AdminAutoHeightTextInput)
 
 
 class FlagView(ListingScreen):
@@ -36,7 +36,7 @@ class FlagView(ListingScreen):
         if "settle" not in request.POST:
             return super().post(request, *args, **kwargs)
         settle(service=self.object, by=request.user)
-        messages.success(request, f"“{self.object}” is settled.")
+        messages.success(request, f"Flags resolved for “{self.object}”.")
         return redirect(self.get_success_url())
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
@@ -46,5 +46,7 @@ class FlagView(ListingScreen):
         if not self.request.user.is_authenticated:
             raise PermissionDenied
         flag(service=self.object, reason=Flag.Reason.DOUBTED, words=form.cleaned_data["words"], by=self.request.user)
-        messages.success(self.request, f"Families read that something of “{self.object}” may be wrong.")
+        messages.success(
+            self.request, f"“{self.object}” has been flagged. Families are warned that its details may be wrong."
+        )
         return redirect(self.get_success_url())

@@ -39,7 +39,9 @@ class RoleForm(forms.Form):
     """Who said so on the phone, and of which listings: those on the page, since more may wait by now."""
 
     role = forms.CharField(
-        label="Their role", max_length=200, help_text="For example “manager”. Families read the role, never a name."
+        label="Role of the person you spoke to",
+        max_length=200,
+        help_text="For example, “manager”. The role is published, so do not enter a name.",
     )
     listings = forms.ModelMultipleChoiceField(Service.objects.all(), widget=forms.MultipleHiddenInput)
 
@@ -47,7 +49,7 @@ class RoleForm(forms.Form):
 class AddressForm(forms.Form):
     """Where to write instead."""
 
-    address = forms.EmailField(label="The right e-mail address", help_text="It is kept with the organisation.")
+    address = forms.EmailField(label="Correct email address", help_text="Saved to the organisation’s record.")
 
 
 def _by_phone(request: ReviewRequest, by: Any, role: str, listings: QuerySet[Service]) -> str:
@@ -57,26 +59,26 @@ def _by_phone(request: ReviewRequest, by: Any, role: str, listings: QuerySet[Ser
 
 def _nobody(request: ReviewRequest, by: Any) -> str:
     call.nobody_answered(request=request, by=by)
-    return "It is noted that nobody answered. They come last in the list now."
+    return "Unanswered call recorded. The organisation has moved to the end of the call list."
 
 
 def _came_back(request: ReviewRequest, by: Any) -> str:
     call.came_back(request=request, by=by)
-    return "It is noted that the e-mail came back. Please find the right address."
+    return "Bounced email recorded. Find the correct address."
 
 
 def _mend(request: ReviewRequest, by: Any, address: str) -> str:
     has_left = call.mend_address(request=request, address=address, by=by)
-    return "The address is kept. " + (
-        "They have an e-mail." if has_left else "The e-mail could not leave, and is tried again tomorrow."
+    return "Email address saved. " + (
+        "We have emailed the provider." if has_left else "The email could not be sent. We will try again tomorrow."
     )
 
 
 ACTS = {
-    "by-phone": AdminAction("Confirmed by phone", "", _by_phone, form=RoleForm),
-    "nobody": AdminAction("Nobody answered", "", _nobody),
-    "came-back": AdminAction("Our e-mail came back", "", _came_back),
-    "mend": AdminAction("Write to another address", "", _mend, form=AddressForm),
+    "by-phone": AdminAction("Record phone confirmation", "", _by_phone, form=RoleForm),
+    "nobody": AdminAction("Record unanswered call", "", _nobody),
+    "came-back": AdminAction("Record bounced email", "", _came_back),
+    "mend": AdminAction("Update address and resend", "", _mend, form=AddressForm),
 }
 
 
@@ -91,7 +93,7 @@ class OnReviews(AdminScreen):
 class ReviewsView(OnReviews, TemplateView):
     """How many listings are overdue, by topic and kind, what to expect, and how the campaign stands."""
 
-    page_title = "Reviews"
+    page_title = "Listing reviews"
     permission_required = "view"
     template_name = "localoffer/admin/reviews/index.html"
     calls_url_name = ""
@@ -100,7 +102,7 @@ class ReviewsView(OnReviews, TemplateView):
     def header_buttons(self) -> list[Any]:
         return [
             HeaderButton("Call list", reverse(self.calls_url_name), icon_name="list-ul"),
-            HeaderButton("Rules", reverse("review_rules:index"), icon_name="tasks"),
+            HeaderButton("Review rules", reverse("review_rules:index"), icon_name="tasks"),
         ]
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
@@ -217,17 +219,17 @@ class ReviewViewSet(WorkListViewSet):
     model = ReviewRequest
     name = "reviews"
     icon = "mail"
-    menu_label = "Reviews"
+    menu_label = "Listing reviews"
     index_view_class = CallListView
     form_fields = ["address"]
 
     @cached_property
     def list_display(self) -> list[Column]:
         return [
-            TitleColumn("name", label="Ring", url_name=self.get_url_name("call")),
-            Column("get_call_reason_display", label="Why"),
-            DayColumn("opened_on", label="Asked since", classname="on-wide-screens"),
-            DayColumn("called_on", label="Last rung"),
+            TitleColumn("name", label="Organisation", url_name=self.get_url_name("call")),
+            Column("get_call_reason_display", label="Reason"),
+            DayColumn("opened_on", label="First contacted", classname="on-wide-screens"),
+            DayColumn("called_on", label="Last called"),
         ]
 
     @property

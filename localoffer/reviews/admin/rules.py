@@ -14,13 +14,16 @@ from localoffer.models import ReviewRule
 from localoffer.reviews.actions.hide import plan, show
 from search.lib import dates
 
-READ_FIRST = "Read below what this would hide, then tick “I have read what this hides” and save again."
+READ_FIRST = (
+    "Check the listings below that this rule would hide. Then tick “I have checked which "
+    "listings will be hidden” and save again."
+)
 
 
 class RuleForm(WagtailAdminModelForm):
     """A rule. What hides more than before is kept only once its effect was read."""
 
-    has_read = forms.BooleanField(label="I have read what this hides", required=False)
+    has_read = forms.BooleanField(label="I have checked which listings will be hidden", required=False)
 
     def clean(self) -> dict[str, Any]:
         cleaned = super().clean() or self.cleaned_data
@@ -52,7 +55,7 @@ class ReviewRuleViewSet(ModelViewSet):
     model = ReviewRule
     name = "review_rules"
     icon = "tasks"
-    menu_label = "Rules of review"
+    menu_label = "Review rules"
     edit_view_class = RuleEditView
     copy_view_enabled = False
     inspect_view_enabled = False
@@ -60,7 +63,7 @@ class ReviewRuleViewSet(ModelViewSet):
         "__str__",
         Column("days_to_due", label="Days until due"),
         Column("days_to_overdue", label="Days until overdue"),
-        BooleanColumn("hides", label="Hides what stays overdue"),
+        BooleanColumn("hides", label="Hides overdue listings"),
     ]
     edit_handler = ObjectList(
         [

@@ -64,7 +64,7 @@ def test_a_provider_changes_a_listing_a_moderator_splits_it_and_a_family_sees_it
     price = moderator.locator("section", has=moderator.get_by_role("heading", name=re.compile("^Price")))
     price.get_by_label("Refuse it").check()
     price.get_by_label("Why").fill("Our leaflet says £3.20")
-    follow(moderator.get_by_role("button", name="Decide as chosen"))
+    follow(moderator.get_by_role("button", name="Save decisions"))
     expect(moderator.get_by_text("That is decided.")).to_be_visible()
 
     family = open_page("phone", java_script_enabled=False, base_url=live_demonstration)
@@ -130,7 +130,7 @@ def test_the_moderators_screens_can_be_used_by_anyone(officer: Callable[..., Pag
     follow(page.get_by_role("link", name="Accept"))
     checks.accessibility(page)
     follow(page.get_by_role("button", name="Accept"))
-    expect(page.get_by_text("Done. They have an e-mail.")).to_be_visible()
+    expect(page.get_by_text("Decision saved. We have emailed the provider.")).to_be_visible()
 
 
 def test_an_editor_reads_the_versions_of_a_listing(editor: Page) -> None:

@@ -119,7 +119,7 @@ def test_a_reset_answers_the_same_for_known_and_unknown_addresses(client, admini
     unknown = client.post("/account/password/reset/", {"email": "nobody@example.org"}, follow=True)
 
     assert known.redirect_chain == unknown.redirect_chain
-    assert "Look at your email" in unknown.content.decode()
+    assert "Check your email" in unknown.content.decode()
     assert [message.to for message in mail.outbox] == [["ada@example.org"], ["nobody@example.org"]]
     assert "/account/password/reset/key/" not in mail.outbox[1].body
 
@@ -151,7 +151,7 @@ def test_nobody_can_make_an_account(client, home):
         {"email": "eve@example.org", "password1": "a long password", "password2": "a long password"},
     )
 
-    assert "You cannot make an account here" in page.content.decode()
+    assert "You cannot create an account" in page.content.decode()
     assert not get_user_model().objects.filter(email="eve@example.org").exists()
 
 

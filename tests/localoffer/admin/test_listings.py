@@ -146,7 +146,7 @@ def ticked(act: str) -> str:
 
 
 def test_several_listings_are_changed_together_and_each_remembers_why(editor: Client, sunbeams: Service) -> None:
-    assert 'aria-label="Change the status of the ticked listings"' in editor.get("/admin/service/").content.decode()
+    assert 'aria-label="Change the status of the selected listings"' in editor.get("/admin/service/").content.decode()
     assert editor.post(ticked("status"), {"status": Status.TEMPORARILY_CLOSED}).status_code == 200  # it asks why
 
     done = editor.post(ticked("status"), {"status": Status.TEMPORARILY_CLOSED, "reason": "The hall has flooded"})
@@ -168,7 +168,7 @@ def offered(client: Client) -> list[str]:
 
 
 def test_everybody_is_offered_only_what_they_may_do_to_ticked_listings(editor: Client, sunbeams: Service) -> None:
-    assert offered(editor) == ["Change the status", "It may be wrong"]
+    assert offered(editor) == ["Change the status", "Flag for checking"]
     assert offered(signed_in("Moderator")) == ["Suspend now"]
     assert offered(signed_in("Auditor")) == []
 
@@ -306,12 +306,12 @@ def test_the_first_page_says_what_waits_and_each_line_leads_to_just_that(editor:
     lines = {line: address for line, address in work(editor).items() if not any(said in line for said in of_the_site)}
 
     assert list(lines) == [
-        "1 listing overdue to be confirmed",
-        "1 listing whose details nobody has confirmed yet",
-        "1 listing with words of their source that are none of our needs or topics",
-        "1 listing under no topic: only a search leads there",
-        "1 listing no longer listed by their source: still running?",
-        "1 guide past the day to check them again",
+        "1 listing overdue for a check",
+        "1 listing never confirmed",
+        "1 listing with imported categories that are not mapped",
+        "1 listing with no topic (found only by searching)",
+        "1 listing removed from the source: check if still running",
+        "1 guide overdue for review",
     ]
     expected = [other.name, sunbeams.name, sunbeams.name, sunbeams.name, other.name, "A guide 1"]
     for address, name in zip(lines.values(), expected, strict=True):
@@ -338,7 +338,7 @@ def test_an_editor_s_work_is_shown_to_editors_alone(editor: Client, sunbeams: Se
 
     page = client.get(reverse("wagtailadmin_home")).content.decode()
 
-    assert "Local Offer: to do" not in page
+    assert "Local Offer tasks" not in page
     assert client.get(reverse("service:index")).status_code == 302
 
 

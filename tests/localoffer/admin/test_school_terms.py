@@ -27,7 +27,7 @@ def test_families_are_told_to_check_school_dates_until_an_editor_says_that_they_
     Schedule.objects.update(season=Season.TERM_TIME)
     SchoolTerm.objects.filter(starts_on__year=2028).update(note="Academies may differ")
     assert is_doubted(client) == {True}
-    confirm = work(editor)["12 school terms to confirm: dates of clubs hang on them"]
+    confirm = work(editor)["12 school terms to confirm (used for club dates)"]
     assert "Autumn term 2026, second half" in editor.get(confirm).content.decode()
 
     editor.post(confirm, form_of(editor, confirm))

@@ -161,7 +161,7 @@ def test_a_reference_that_nobody_has_verified_is_not_printed(client: Client) -> 
     assert "Reference not verified." in text(soup.select_one("#LO33"))
     assert "Reference not verified." in text(soup.select_one("#LO01"))
     assert "paragraph" not in text(soup.select_one("#LO01"))
-    assert "The SEND Code says we should" in text(soup.select_one("#LO47"))
+    assert "The law says we must" in text(soup.select_one("#LO47"))
 
 
 @pytest.mark.slow
@@ -189,6 +189,7 @@ def test_what_to_write_next_begins_with_what_the_law_requires_and_is_missing() -
     needs("LO01", listings=2, guides=1)
     counts_towards("LO01")
     CoverageRow.objects.exclude(code__in=["LO01", "LO02", "LO47"]).delete()
+    CoverageRow.objects.filter(code="LO47").update(duty=Duty.SHOULD)
 
     found = checklist().to_write
 

@@ -27,6 +27,7 @@ from localoffer.lib.personal_data import identifying
 from localoffer.models import Comment, CommentState, Ground, OfferSettings, Service, Status
 from search.lib.dates import AcademicYear
 from signpost import throttling
+from tests.errors import raises_code
 from tests.localoffer.support.council import TODAY, text
 from tests.localoffer.support.editors import form_of
 
@@ -314,7 +315,7 @@ def test_when_the_officer_has_left_everybody_who_may_answer_is_told_and_asked_fo
 
     assert held.owner is None
     assert [message.to for message in mail.outbox] == [["editor@example.org"], ["moderator@example.org"]]
-    asked = "1 job to name somebody for: who answers comments"
+    asked = "1 job to name somebody for: comments lead"
     assert asked in text(read(signed_in(editor).get("/admin/")))
     gone.delete()
     assert asked in text(read(signed_in(editor).get("/admin/")))
@@ -379,7 +380,7 @@ def test_ordinary_words_are_not_taken_for_a_person(words: str) -> None:
 
 @pytest.mark.parametrize("missing", ["public_words", "response", "action"])
 def test_an_answer_has_all_its_parts(editor: User, missing: str) -> None:
-    with pytest.raises(ActionError):
+    with raises_code(ActionError, "text_required"):
         answered(a_comment(), editor, **{missing: " "})
 
 
@@ -427,7 +428,7 @@ def test_who_left_a_phone_number_is_rung_and_that_is_work_until_somebody_has(edi
 
     screens.post(f"/admin/comment/{held.pk}/ring/")
     assert work not in text(read(screens.get("/admin/")))
-    assert "We have told them" not in text(read(screens.get(f"/admin/comment/{held.pk}/")))
+    assert "Record phone call" not in text(read(screens.get(f"/admin/comment/{held.pk}/")))
 
 
 def test_the_editor_reads_by_when_to_ring(editor: User, settings) -> None:
@@ -628,7 +629,7 @@ def test_what_nobody_has_read_in_time_is_told_to_everybody_who_may_read_it(
         held = a_comment(DANGER)  # no mailbox is set
     assert [message.to for message in mail.outbox] == [[moderator.email]]
     first = text(read(signed_in(moderator).get("/admin/")))
-    assert "1 comment that may speak of danger: read now" in first
+    assert "1 comment referred to safeguarding: read now" in first
     assert "speak of danger" not in text(read(signed_in(editor).get("/admin/")))
 
     with django_capture_on_commit_callbacks(execute=True):
@@ -721,7 +722,7 @@ def test_an_editor_answers_from_the_work_list(client: Client, editor: User) -> N
     assert "Take an e-mail address out of the answer." in refused.content.decode()
     done = screens.post(f"/admin/comment/{held.pk}/answer/", answer, follow=True)
 
-    assert "The comment and its answer are published." in done.content.decode()
+    assert "The comment and response have been published." in done.content.decode()
     assert "We will ask." in client.get(COMMENTS).content.decode()
 
 
@@ -773,7 +774,7 @@ def test_what_is_past_its_day_is_on_the_first_page_of_the_admin(editor: User) ->
     said = re.sub(r"\s+", " ", signed_in(editor).get("/admin/").content.decode())
 
     assert "1 comment to answer" in said
-    assert "1 comment past the day to answer" in said
+    assert "1 comment overdue for a response" in said
 
 
 @pytest.mark.parametrize("state", [state for state in CommentState if state != CommentState.WAITING])

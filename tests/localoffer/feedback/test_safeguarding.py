@@ -14,6 +14,7 @@ from localoffer.feedback.actions import respond, submit
 from localoffer.feedback.safeguarding import chase, screen_submission
 from localoffer.models import Claim, Comment, CommentState, Ground, OfferSettings, SafeguardingAlert
 from search.crisis import detection as crisis_detection
+from tests.errors import raises_code
 from tests.localoffer.feedback.test_comments import HERE, a_comment, a_seal, read, send, signed_in, somebody
 
 pytestmark = pytest.mark.usefixtures("council")
@@ -158,7 +159,7 @@ def test_an_editor_cannot_stop_the_reminders_for_a_flagged_comment(moderator):
         f"{url}refer/",
     ]
     staff.post(f"{url}acknowledge/")
-    with pytest.raises(ActionError):
+    with raises_code(ActionError, "moderator_required"):
         respond.decline(comment=flagged, ground=Ground.OWN_SERVICE, response="Thank you.", by=editor)
     assert chase_later() == 1
 

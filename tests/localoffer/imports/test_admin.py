@@ -42,7 +42,7 @@ def test_a_table_is_mapped_once_applied_and_undone(editor: Client, source: Sourc
     assert "For example: Sunbeams" in page.content.decode()
 
     page = editor.post(page.request["PATH_INFO"], {"column-0": "", "column-1": "postcode"})
-    assert "Say which column holds the name of a listing." in page.content.decode()
+    assert "Choose the column that contains the listing name." in page.content.decode()
 
     page = editor.post(
         reverse("imports:columns", args=[plan.pk]), {"column-0": "name", "column-1": "postcode"}, follow=True
@@ -175,7 +175,7 @@ def test_a_new_listing_is_shown_as_it_was_understood_with_a_postcode_that_cannot
 def test_a_file_that_is_none_is_said_and_nothing_is_kept(editor: Client, source: Source) -> None:
     page = upload(editor, source, "clubs.json", "<html>")
 
-    assert "It could not be read: it is not JSON" in page.content.decode()
+    assert "The source could not be read: it is not JSON" in page.content.decode()
     assert ImportPlan.objects.get().state == PlanState.UNREADABLE
 
 

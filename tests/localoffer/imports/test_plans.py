@@ -456,7 +456,7 @@ def test_an_address_is_secret_though_an_editor_leaves_all_that_its_source_says(e
 
     assert service.places.get().location.mask_exact_address
     assert Service.objects.get().fees == "£3"
-    assert plan.rows.get().reason == "Its address is kept secret from now on, as at that source."
+    assert plan.rows.get().reason == "The address is now confidential, as it is in the source."
 
 
 def test_an_address_is_secret_once_a_source_says_so_whose_listing_was_joined_before(editor: User) -> None:
@@ -777,7 +777,7 @@ def test_what_somebody_changed_since_is_not_undone_and_said(editor: User, what: 
     assert Service.objects.get(name="Saturday Sunbeams").fees == "£4"
     assert Service.objects.get(name="Two").fees == "£3"
     left = plan.rows.get(outcome=Outcome.NOT_UNDONE)
-    assert (left.name, left.reason) == ("Saturday Sunbeams", "Somebody changed it since.")
+    assert (left.name, left.reason) == ("Saturday Sunbeams", "It has been edited since the import.")
 
 
 @pytest.mark.slow
@@ -802,7 +802,7 @@ def test_what_somebody_said_since_of_getting_in_is_not_undone(editor: User, sinc
 
     undo(plan=plan, by=editor)
 
-    assert plan.rows.get().reason == "Somebody changed it since."
+    assert plan.rows.get().reason == "It has been edited since the import."
     words = "Two hoists" if since == "confirmed" else "Broken until May"
     assert place.accessibility.latest("pk").description == words
     assert not place.accessibility.filter(description="A hoist").exists()
@@ -850,7 +850,7 @@ def test_an_added_listing_that_somebody_runs_by_now_is_not_taken_away(editor: Us
     undo(plan=plan, by=editor)
 
     assert set(Service.objects.all()) == {claimed, looked_after}
-    assert {"Somebody says that they run it.", "A provider looks after it."} <= {row.reason for row in plan.rows.all()}
+    assert {"A provider has claimed it.", "A provider manages it."} <= {row.reason for row in plan.rows.all()}
 
 
 def test_an_added_listing_of_which_somebody_confirmed_a_place_is_not_taken_away(editor: User) -> None:
@@ -859,7 +859,7 @@ def test_an_added_listing_of_which_somebody_confirmed_a_place_is_not_taken_away(
 
     undo(plan=plan, by=editor)
 
-    assert plan.rows.get().reason == "Somebody confirmed what holds at its place."
+    assert plan.rows.get().reason == "Its venue details have been confirmed."
     assert Service.objects.exists()
 
 

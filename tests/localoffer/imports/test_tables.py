@@ -288,7 +288,7 @@ def test_a_row_is_refused_by_the_number_that_a_spreadsheet_shows_beside_it(tmp_p
 
     assert said[:2] == [
         "refused row 5: name: is missing",
-        "refused row 7: name and postcode: the same as in a row above",
+        "refused row 7: name and postcode: duplicates an earlier row",
     ]
 
 

@@ -1,4 +1,4 @@
-"""Links that lead nowhere are found at night, politely, and shown to whoever looks after the listing or guide."""
+"""Broken links are found at night, politely, and shown to whoever looks after the listing or guide."""
 
 from collections.abc import Iterator
 from datetime import date, timedelta
@@ -64,7 +64,7 @@ def test_a_link_that_fails_for_two_nights_is_work_for_its_editor(editor: Client,
     assert looked(server, 1) == ["HEAD /gone", "GET /gone"]
 
     lines = work(editor)
-    address = lines[next(line for line in lines if line.startswith("1 listing with links that lead nowhere"))]
+    address = lines[next(line for line in lines if line.startswith("1 listing with broken links"))]
     assert service.name in editor.get(address).content.decode()
     assert "HTTP 404" in editor.get(reverse("service:edit", args=[service.pk])).content.decode()
     assert set(guides_with_broken_links()) == set(GuidePage.objects.live().values_list("pk", flat=True))

@@ -15,6 +15,7 @@ from localoffer.exceptions import ActionError
 from localoffer.imports.actions.run import import_services
 from localoffer.listings.actions.suspend import lift, suspend
 from localoffer.models import Service, Status, Suspension
+from tests.errors import raises_code
 from tests.localoffer.support.council import LISTINGS, page, text
 from tests.localoffer.support.editors import form_of, signed_in, work
 from tests.localoffer.support.oruk_feed import FEED, get, names
@@ -43,9 +44,9 @@ def moderator(council: None) -> Client:
 def test_the_first_page_of_a_moderator_says_what_waits_for_them(moderator: Client, swimming: Service) -> None:
     Service.objects.filter(pk=swimming.pk).update(flagged_on=timezone.localdate())
     lines = work(moderator)
-    assert "1 listing that may be wrong, somebody says" in lines
+    assert "1 listing flagged for checking" in lines
     assert not [line for line in lines if "checklist" in line or "never" in line or "confirmed" in line]
-    assert moderator.get(lines["1 listing that may be wrong, somebody says"]).status_code == 200
+    assert moderator.get(lines["1 listing flagged for checking"]).status_code == 200
 
 
 def test_a_listing_that_somebody_suspended_meanwhile_keeps_their_reason(swimming: Service, keeper: User) -> None:
@@ -142,7 +143,7 @@ def test_lifting_it_with_a_reason_brings_it_back(
 ) -> None:
     with django_capture_on_commit_callbacks(execute=True):
         suspend(service=swimming, reason=WHY, by=keeper)
-        with pytest.raises(ActionError, match="Write why"):
+        with raises_code(ActionError, "reason_required"):
             lift(service=swimming, reason=" ", by=keeper)
         lift(service=swimming, reason="It was another club", by=keeper)
 
@@ -158,10 +159,10 @@ def test_lifting_it_with_a_reason_brings_it_back(
 
 
 def test_it_is_suspended_once_at_a_time_and_for_a_reason(swimming: Service, keeper: User) -> None:
-    with pytest.raises(ActionError, match="Write why"):
+    with raises_code(ActionError, "reason_required"):
         suspend(service=swimming, reason="\n", by=keeper)
     suspend(service=swimming, reason=WHY, by=keeper)
-    with pytest.raises(ActionError, match="already"):
+    with raises_code(ActionError, "already_suspended"):
         suspend(service=swimming, reason="Again", by=keeper)
     with pytest.raises(IntegrityError), transaction.atomic():
         Suspension.objects.create(service=swimming, reason="Again", suspended_by=keeper.pk)

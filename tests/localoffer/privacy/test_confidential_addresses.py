@@ -32,6 +32,7 @@ from search.lib import dates
 from search.models import Note
 from signpost.geo import miles_between
 from tests import answers
+from tests.errors import raises_code
 from tests.localoffer.support.council import at, key, page, text, topics
 from tests.localoffer.support.editors import form_of, work
 from tests.localoffer.support.feeds import a_service
@@ -342,7 +343,7 @@ def test_a_version_from_before_an_address_was_secret_does_not_tell_it(harbour: S
     here.save()
     here.history.filter(location=secret.pk, history_date__gt=open_on).update(history_date=open_on + timedelta(hours=1))
 
-    with pytest.raises(ActionError, match="kept secret now"):
+    with raises_code(ActionError, "confidential_address"):
         restore(service=harbour, at=open_on, by=User.objects.create_user(email="editor@example.org"))
 
     assert harbour.places.get().location == secret

@@ -60,6 +60,7 @@ from localoffer.schedules.occurrences import SchoolCalendar
 from search.lib import dates as date_utils
 from search.models import KnownPlace
 from tests import databases
+from tests.errors import raises_code
 from tests.localoffer.listings.test_suspend import naming, said
 from tests.localoffer.support import council as council_of
 from tests.localoffer.support.council import TODAY, page, text, way_in
@@ -1042,12 +1043,12 @@ def test_a_reason_is_needed_and_nothing_is_decided_twice(
     row = patch.rows.get()
     live = swimming.description
     for choice in (Choice(RowState.REFUSED, live), Choice(RowState.AMENDED, live, "Other")):
-        with pytest.raises(ActionError, match="write why"):
+        with raises_code(ActionError, "reason_required"):
             changes.decide(patch=patch, choices={row.pk: choice}, by=moderator)
-    with pytest.raises(ActionError, match="at least one"):
+    with raises_code(ActionError, "decision_required"):
         changes.decide(patch=patch, choices={}, by=moderator)
     take(patch, moderator)
-    with pytest.raises(ActionError, match="meanwhile"):
+    with raises_code(ActionError, "already_decided"):
         changes.decide(patch=patch, choices={row.pk: Choice(RowState.TAKEN, "Swimming daily.")}, by=moderator)
 
 
@@ -1077,7 +1078,7 @@ def test_what_a_moderator_did_not_read_is_not_overwritten(
     swimming.description = "Somebody else's words."
     swimming.save()
 
-    with pytest.raises(ActionError, match="changed since you opened"):
+    with raises_code(ActionError, "listing_changed"):
         changes.decide(patch=patch, choices={patch.rows.get().pk: Choice(RowState.TAKEN, read)}, by=moderator)
 
     swimming.refresh_from_db()
@@ -1398,7 +1399,7 @@ def test_a_claim_is_answered_with_a_mail_and_lets_in_only_when_accepted(
     claim = Claim.objects.get()  # asked twice, it is one
     assert not Provider.objects.exists()
 
-    with django_capture_on_commit_callbacks(execute=True), pytest.raises(ActionError, match="Write why"):
+    with django_capture_on_commit_callbacks(execute=True), raises_code(ActionError, "reason_required"):
         claims.refuse(claim=claim, by=moderator, reason=" ")
     with django_capture_on_commit_callbacks(execute=True):
         claims.accept(claim=claim, by=moderator)
@@ -1406,7 +1407,7 @@ def test_a_claim_is_answered_with_a_mail_and_lets_in_only_when_accepted(
     assert mail.outbox[-1].to == ["ann@quill.example"]
     assert address("providers") in str(mail.outbox[-1].body)
     assert list(Provider.objects.get().listings()) == [swimming]
-    with pytest.raises(ActionError, match="meanwhile"):
+    with raises_code(ActionError, "already_decided"):
         claims.refuse(claim=claim, by=moderator, reason="No")
 
 
@@ -1423,8 +1424,8 @@ def test_when_the_officer_has_left_everybody_who_may_decide_hears_of_changes_and
         claims.claim(email="ann@quill.example", role="Owner", service=swimming)
 
     assert [(message.to, message.subject) for message in mail.outbox] == [
-        (["moderator@example.org"], "A provider’s change waits"),
-        (["moderator@example.org"], "A provider’s claim waits"),
+        (["moderator@example.org"], "A change request needs review"),
+        (["moderator@example.org"], "A listing claim needs review"),
     ]
 
 

@@ -47,6 +47,7 @@ from localoffer.reports.exports import as_csv
 from search.lib.dates import AcademicYear
 from search.unmet_needs.actions import count_unmet_need
 from search.unmet_needs.summary import Asking
+from tests.errors import raises_code
 from tests.localoffer.support.council import TODAY, page, text
 from tests.localoffer.support.editors import form_of, signed_in, work
 
@@ -223,14 +224,14 @@ def test_a_report_comes_back_from_what_is_kept_of_it_as_it_was() -> None:
 
 
 def test_a_report_is_frozen_once_its_year_is_over_and_its_review_is_written() -> None:
-    with pytest.raises(ActionError, match="Write the review"):
+    with raises_code(ActionError, "review_required"):
         freeze(LAST, by=somebody())
     reviewed(THIS)
-    with pytest.raises(ActionError, match="runs until 31 August 2027"):
+    with raises_code(ActionError, "year_not_ended"):
         freeze(THIS, by=somebody())
     reviewed(LAST)
     freeze(LAST, by=somebody())
-    with pytest.raises(ActionError, match="frozen already"):
+    with raises_code(ActionError, "already_published"):
         freeze(LAST, by=somebody())
 
 
@@ -240,7 +241,7 @@ def test_what_is_frozen_stays_whatever_becomes_of_the_records() -> None:
     before = as_csv(annual_report(LAST, today=TODAY))
     report = freeze(LAST, by=somebody())
 
-    Comment.objects.update(public_words="Something else.")
+    Comment.objects.update(public_words="Other outcomes.")
     Service.objects.create(name="New", statutory=["LO44"])
     CoverageRow.objects.filter(code="LO01").delete()
     OfferReview.objects.all().delete()
@@ -259,7 +260,7 @@ def test_its_text_is_the_draft_of_an_edition_that_can_go_on_its_route() -> None:
     report = freeze(LAST, by=somebody())
 
     place(report, by=somebody())
-    Comment.objects.update(public_words="Something else.")
+    Comment.objects.update(public_words="Other outcomes.")
 
     edition = Edition.objects.get(document=document)
     assert (edition.slug, edition.period, edition.state) == ("2025-26", "2025/26", EditionState.DRAFTING)
@@ -270,7 +271,7 @@ def test_its_text_is_the_draft_of_an_edition_that_can_go_on_its_route() -> None:
     told = text(BeautifulSoup(drafted.readable_html(), "html.parser"))
     for *_, value in map(tuple, csv.reader(io.StringIO(as_csv(report.paper)))):
         assert " ".join(value.split()) in told or value == "value"
-    with pytest.raises(ActionError, match="already"):
+    with raises_code(ActionError, "draft_exists"):
         place(report, by=somebody())
 
 
@@ -279,7 +280,7 @@ def test_without_a_document_of_its_kind_the_report_says_whom_to_ask() -> None:
     reviewed()
     report = freeze(LAST, by=somebody())
 
-    with pytest.raises(ActionError, match="Ask a lead officer"):
+    with raises_code(ActionError, "draft_not_created"):
         place(report, by=somebody())
 
     assert not LocalOfferReportPage.objects.exists()
@@ -401,7 +402,7 @@ def test_a_corrected_version_takes_the_place_of_the_first_which_stays_and_says_w
     assert [each["href"] for each in listed.select("ul a")] == [new]
     for slug in ("2025-26-version-1", "2025-26-version-02", "2025-26-version-3", "2025-26-version-x"):
         page(client, f"/local-offer/annual-report/{slug}/", status=404)
-    with pytest.raises(ActionError, match="meanwhile"):
+    with raises_code(ActionError, "already_corrected"):
         correct(first, wrong="Twice", by=somebody())
     assert [second] == list(AnnualReport.objects.latest_versions())
 

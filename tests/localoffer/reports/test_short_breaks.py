@@ -20,6 +20,7 @@ from localoffer.models import Kind, Schedule, Season, Service, ShortBreaksStatem
 from localoffer.oruk.send_schema import send_schema
 from localoffer.reports.actions import place_statement
 from localoffer.reports.short_breaks import kinds_of_schedule, short_breaks
+from tests.errors import raises_code
 from tests.localoffer.support.council import TODAY, page, text
 from tests.localoffer.support.editors import form_of, signed_in
 from tests.localoffer.support.feeds import a_service
@@ -121,13 +122,13 @@ def test_it_counts_on_the_checklist_while_its_review_is_not_overdue(offer: None,
     assert standing() == Standing.COVERED
     settings.TODAY = date(2027, 10, 2)
     assert standing() == Standing.MISSING
-    assert "It is past the day to look at it again." in short_breaks().to_do(today=settings.TODAY)
+    assert "It is overdue for review." in short_breaks().to_do(today=settings.TODAY)
 
 
 def test_before_the_boards_it_stays_as_it_was(offer: None) -> None:
     editor = User.objects.create_user(email="somebody@example.org")
     document = a_document()
-    with pytest.raises(ActionError, match="Write who can come"):
+    with raises_code(ActionError, "statement_incomplete"):
         place_statement(by=editor)
     written()
     club = a_break("Loft Nights", "evening")
@@ -140,7 +141,7 @@ def test_before_the_boards_it_stays_as_it_was(offer: None) -> None:
     assert edition.slug == "october-2026"
     assert drafted.faults() == []
     assert "Loft Nights" in drafted.readable_html()
-    with pytest.raises(ActionError):  # the same month again
+    with raises_code(ActionError, "draft_not_created"):  # the same month again
         place_statement(by=editor)
     assert ShortBreaksStatementPage.objects.count() == 1
 

@@ -186,7 +186,7 @@ def test_what_came_due_since_the_call_began_is_not_confirmed_by_it(editor: Clien
 
 def test_mail_that_came_back_is_a_task_until_the_address_is_right(editor: Client, clubs: ReviewRequest) -> None:
     editor.post(reverse("reviews:act", args=[clubs.pk, "came-back"]))
-    assert "1 organisation whose e-mail came back: find the right address" in work(editor)
+    assert "1 organisation with a bounced email: find the correct address" in work(editor)
 
     mend = reverse("reviews:act", args=[clubs.pk, "mend"])
     assert "Enter a valid email address" in editor.post(mend, {"address": "knots"}).content.decode()
@@ -218,7 +218,7 @@ def test_an_editor_says_that_a_listing_may_be_wrong_and_settles_it(editor: Clien
     address = reverse("service:flag", args=[knot.pk])
 
     editor.post(address, form_of(editor, address) | {"words": "The hall has burned down."})
-    assert "1 listing that may be wrong, somebody says" in work(editor)
+    assert "1 listing flagged for checking" in work(editor)
     public = editor.get(knot.get_absolute_url()).content.decode()
     assert "something here may be wrong" in public
     assert "burned down" not in public
@@ -235,11 +235,9 @@ def test_a_moderator_reads_from_their_list_why_a_listing_may_be_wrong_and_change
     knot = Service.objects.get(name="Knot club")
     flag(service=knot, reason=Flag.Reason.DOUBTED, words="The hall has burned down.")
     moderator = signed_in("Moderator")
-    listed = BeautifulSoup(
-        moderator.get(work(moderator)["1 listing that may be wrong, somebody says"]).content, "html.parser"
-    )
+    listed = BeautifulSoup(moderator.get(work(moderator)["1 listing flagged for checking"]).content, "html.parser")
 
-    why = next(link["href"] for link in listed.select("a") if link.text.strip() == "Why it may be wrong")
+    why = next(link["href"] for link in listed.select("a") if link.text.strip() == "Review flags")
 
     shown = BeautifulSoup(moderator.get(why).content, "html.parser").main
     assert "The hall has burned down." in said(shown)

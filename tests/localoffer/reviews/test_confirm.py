@@ -173,7 +173,7 @@ def test_what_was_said_by_mistake_of_one_place_or_of_getting_in_there_is_taken_b
 
     fact.refresh_from_db()
     assert fact.checked_on is None
-    assert list(last_said(swimming)) == ["Everything on the listing"]
+    assert list(last_said(swimming)) == ["The whole listing"]
 
 
 @pytest.mark.parametrize(

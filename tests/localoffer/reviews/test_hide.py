@@ -122,7 +122,7 @@ def test_what_waits_for_us_is_never_hidden(charity: Organization, rule: ReviewRu
     club("Knots on Friday", charity, checked_on=TODAY)
     patch = Patch.objects.create(service=waits, sent_at=timezone.now())
     assert waits not in plan(rule, today=TODAY).hides
-    assert "a change that its provider sent waits to be decided" in [kept.why for kept in plan(rule, today=TODAY).keeps]
+    assert "a change request is awaiting review" in [kept.why for kept in plan(rule, today=TODAY).keeps]
 
     patch.closed_at = timezone.now()
     patch.save()

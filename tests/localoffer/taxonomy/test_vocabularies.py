@@ -40,6 +40,7 @@ from localoffer.providers.forms.change import changes_on
 from localoffer.taxonomy.actions import merge, preview, undo
 from localoffer.taxonomy.admin import trees
 from localoffer.taxonomy.identifiers import term_id
+from tests.errors import raises_code
 from tests.localoffer.support.council import at, key, needs, page, text
 from tests.localoffer.support.editors import form_of
 from tests.localoffer.support.feeds import a_service
@@ -117,7 +118,7 @@ def test_the_preview_says_what_then_happens_and_undoing_brings_all_of_it_back(
         each.refresh_from_db()
     assert (about(adhd), about(autism), list(autism.aliases)) == before
     assert (part.parent, word.term) == (adhd, adhd)
-    with pytest.raises(ActionError, match="already"):
+    with raises_code(ActionError, "already_undone"):
         undo(merged=merged, by=keeper)
 
 
@@ -195,11 +196,11 @@ def test_merges_are_undone_from_the_last_one_back(adhd: Term, autism: Term, keep
     merge(term=autism, into=dyslexia, by=keeper)
     adhd.refresh_from_db()
     assert adhd.current == dyslexia
-    with pytest.raises(ActionError, match="Undo that first"):
+    with raises_code(ActionError, "merged_again"):
         undo(merged=first, by=keeper)
-    with pytest.raises(ActionError, match="merged already"):
+    with raises_code(ActionError, "already_merged"):
         merge(term=adhd, into=dyslexia, by=keeper)
-    with pytest.raises(ActionError, match="Choose a term of"):
+    with pytest.raises(ActionError, match="Choose a category of"):
         merge(term=dyslexia, into=Term.objects.of("topic").tops()[0], by=keeper)
 
 
@@ -254,7 +255,7 @@ def test_a_vocabulary_can_be_had_as_skos(client: Client, adhd: Term, autism: Ter
 
 def test_a_language_is_never_taken_for_another(editor: Client, council: None, keeper: User) -> None:
     term = Term.objects.get(code="fa")
-    with pytest.raises(ActionError, match="by its code"):
+    with raises_code(ActionError, "fixed_code"):
         merge(term=term, into=Term.objects.get(code="ar"), by=keeper)
     for screen in (reverse("term:tree"), reverse("term:edit", args=[term.pk])):
         assert reverse("term:merge", args=[term.pk]) not in editor.get(screen).content.decode()
@@ -453,7 +454,7 @@ def test_an_editor_sees_the_tree_with_its_counts_merges_two_terms_and_undoes_it(
     would = editor.get(address, {"into": autism.pk}).content.decode()
     assert "1 listing and 0 guides will be about “Autism” instead" in " ".join(would.split())
     editor.post(address, {"into": autism.pk})
-    assert "Also leads here: <code>adhd</code>" in editor.get(reverse("term:tree")).content.decode()
+    assert "Previous codes: <code>adhd</code>" in editor.get(reverse("term:tree")).content.decode()
 
     merged = TermMerge.objects.get()
     assert reverse("term:undo", args=[merged.pk]) in editor.get(reverse("term:merges")).content.decode()

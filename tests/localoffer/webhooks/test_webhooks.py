@@ -247,7 +247,7 @@ def test_who_wants_no_more_is_told_no_more_and_its_owner_reads_of_it(
     (sent,) = mail.outbox
     assert (sent.to, sent.subject) == ([owner.email], "A neighbour is told of no changes any more")
     assert reverse("webhooks:edit", args=[webhook.pk]) in sent.body
-    assert work(administrator) == {"1 webhook that took no messages and stopped": reverse("webhooks:index")}
+    assert work(administrator) == {"1 webhook switched off after failed deliveries": reverse("webhooks:index")}
     webhook.refresh_from_db()
     assert json.loads(server.asked[0].body)["type"] == "service.gone"
     assert not webhook.is_on

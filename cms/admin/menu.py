@@ -1,0 +1,32 @@
+"""Group Wagtail's own sidebar entries, so that no menu has more than 9 entries at one level."""
+
+from collections.abc import Callable
+
+from django.http import HttpRequest
+from wagtail.admin.menu import Menu, MenuItem, SubmenuMenuItem
+
+MEDIA = ("images", "documents", "snippets", "forms")
+ADVANCED_SETTINGS = ("sites", "collections", "workflows", "workflow-tasks")
+
+
+def arrange_main_menu(request: HttpRequest, items: list[MenuItem]) -> None:
+    items[:] = [item for item in items if item.name != "help"]
+    _move_to_submenu(items, lambda item: item.name in MEDIA, "Media", icon="image", order=300)
+
+
+def arrange_settings_menu(request: HttpRequest, items: list[MenuItem]) -> None:
+    _move_to_submenu(items, _is_local_offer_setting, "Local Offer settings", icon="list-ul", order=1001)
+    _move_to_submenu(items, lambda item: item.name in ADVANCED_SETTINGS, "Advanced", icon="cogs", order=2000)
+
+
+def _is_local_offer_setting(item: MenuItem) -> bool:
+    model = getattr(item, "model", None)
+    return model is not None and model._meta.app_label == "localoffer"
+
+
+def _move_to_submenu(
+    items: list[MenuItem], belongs: Callable[[MenuItem], bool], label: str, *, icon: str, order: int
+) -> None:
+    if moved := [item for item in items if belongs(item)]:
+        items[:] = [item for item in items if item not in moved]
+        items.append(SubmenuMenuItem(label, Menu(items=moved), icon_name=icon, order=order))

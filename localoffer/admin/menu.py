@@ -1,0 +1,110 @@
+"""The Local Offer menu in the admin sidebar."""
+
+from django.urls import reverse
+from wagtail.admin.menu import MenuItem
+from wagtail.admin.viewsets.base import ViewSetGroup
+
+from localoffer.admin.listings import ServiceViewSet
+from localoffer.admin.school_terms import SchoolTermViewSet
+from localoffer.admin.viewsets import (
+    BankHolidayViewSet,
+    GuideListingViewSet,
+    LocationViewSet,
+    OrganizationViewSet,
+    ServiceAtLocationViewSet,
+)
+from localoffer.coverage.admin import CoverageViewSet
+from localoffer.feedback.admin.comments import CommentViewSet
+from localoffer.feedback.admin.safeguarding import AlertMenuItem
+from localoffer.imports.admin import ImportViewSet, SourceViewSet, TermMappingViewSet
+from localoffer.print_packs.admin import PaperRequestViewSet
+from localoffer.providers.admin.changes import ChangeRuleViewSet, ChangeViewSet
+from localoffer.providers.admin.claims import ClaimViewSet
+from localoffer.providers.admin.providers import ProviderViewSet
+from localoffer.reports.admin.annual_reports import AnnualReportViewSet, ConsultedGroupViewSet, OfferReviewViewSet
+from localoffer.reports.admin.short_breaks import ShortBreaksViewSet
+from localoffer.reviews.admin.overview import ReviewViewSet
+from localoffer.reviews.admin.rules import ReviewRuleViewSet
+from localoffer.taxonomy.admin import TermViewSet
+from localoffer.webhooks.admin import WebhookMessageViewSet, WebhookViewSet
+
+
+class Submenu(ViewSetGroup):
+    add_to_admin_menu = False
+
+
+class FeedbackMenu(Submenu):
+    menu_label = "Comments and alerts"
+    menu_icon = "comment"
+    items = (CommentViewSet("comment"), PaperRequestViewSet("paper"))
+
+    def get_submenu_items(self) -> list[MenuItem]:
+        alerts = AlertMenuItem("Safeguarding alerts", reverse("safeguarding-alerts"), icon_name="warning", order=0)
+        return [alerts, *super().get_submenu_items()]
+
+
+class ProvidersMenu(Submenu):
+    menu_label = "Providers"
+    menu_icon = "user"
+    items = (
+        ChangeViewSet("changes"),
+        ClaimViewSet("claims"),
+        ProviderViewSet("providers"),
+        ReviewViewSet("reviews"),
+        ChangeRuleViewSet("change_rules"),
+        ReviewRuleViewSet("review_rules"),
+    )
+
+
+class DirectoryDataMenu(Submenu):
+    menu_label = "Directory data"
+    menu_icon = "table"
+    items = (
+        OrganizationViewSet,
+        LocationViewSet,
+        ServiceAtLocationViewSet,
+        TermViewSet,
+        SchoolTermViewSet,
+        BankHolidayViewSet,
+    )
+
+
+class StatutoryReportsMenu(Submenu):
+    menu_label = "Statutory duties"
+    menu_icon = "doc-full"
+    items = (
+        CoverageViewSet("coverage_rows"),
+        ShortBreaksViewSet("short_breaks"),
+        AnnualReportViewSet("annual_reports"),
+        OfferReviewViewSet("offer_reviews"),
+        ConsultedGroupViewSet("consulted_groups"),
+    )
+
+
+class DataSharingMenu(Submenu):
+    menu_label = "Data sharing"
+    menu_icon = "download"
+    items = (
+        ImportViewSet("imports"),
+        SourceViewSet,
+        TermMappingViewSet("words"),
+        WebhookViewSet("webhooks"),
+        WebhookMessageViewSet("webhook_messages"),
+    )
+
+
+class DirectoryViewSetGroup(ViewSetGroup):
+    menu_label = "Local Offer"
+    menu_icon = "list-ul"
+    menu_order = 140
+    # The search app adds "Search" and "Crisis contacts" through this hook.
+    submenu_hook = "register_local_offer_menu_item"
+    items = (
+        ServiceViewSet,
+        GuideListingViewSet("guides"),
+        FeedbackMenu,
+        ProvidersMenu,
+        DirectoryDataMenu,
+        StatutoryReportsMenu,
+        DataSharingMenu,
+    )
