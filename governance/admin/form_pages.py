@@ -4,8 +4,8 @@ from collections.abc import Callable
 from http import HTTPStatus
 from typing import Any
 
-from django.forms import Form
-from django.http import HttpRequest, HttpResponse
+from django.forms import BaseForm
+from django.http import HttpRequest, HttpResponse, QueryDict
 from django.shortcuts import redirect
 from wagtail.admin import messages
 
@@ -13,28 +13,42 @@ from governance.admin.base import Crumb, show
 from governance.exceptions import Refused
 
 
+def post_data(request: HttpRequest) -> QueryDict | None:
+    """Return the data to bind a form to, or None if the form has not been submitted."""
+    return request.POST if request.method == "POST" else None
+
+
 def process_form(
     request: HttpRequest,
-    form: Form,
+    form: BaseForm,
+    run: Callable[..., Any],
     *,
     title: str,
     crumbs: list[Crumb],
     blocking_errors: list[str],
-    run: Callable[..., Any],
     success: str,
     button: str = "Save",
-    about: Crumb | None = None,
+    next_url: str | Callable[[Any], str] = "",
+    template: str = "form",
+    **context: Any,
 ) -> HttpResponse:
-    """Call `run` with the cleaned data and return to the last breadcrumb, or show the form with its errors."""
-    if form.is_bound and not blocking_errors and form.is_valid():
-        try:
-            run(**form.cleaned_data)
-        except Refused as refused:
-            for reason in refused.reasons:
-                form.add_error(None, reason)
-        else:
-            messages.success(request, success)
-            return redirect(crumbs[-1][1])
+    """Call `run` with the cleaned data and redirect, or show the form with its errors.
+
+    `next_url` is a URL, or a function of the value that `run` returns. The default is the last breadcrumb.
+    Blocking errors are shown instead of an unsubmitted form. A submitted form is shown again, so no input is lost.
+    """
+    if form.is_bound:
+        errors = blocking_errors
+        if not errors and form.is_valid():
+            try:
+                result = run(**form.cleaned_data)
+            except Refused as refused:
+                errors = refused.reasons
+            else:
+                messages.success(request, success)
+                return redirect(next_url(result) if callable(next_url) else next_url or crumbs[-1][1])
+        for error in errors:
+            form.add_error(None, error)
     status = HTTPStatus.UNPROCESSABLE_ENTITY if form.is_bound else HTTPStatus.OK
-    context = {"form": form, "refusals": blocking_errors, "button": button, "about": about}
-    return show(request, "form", title, *crumbs, status=status, **context)
+    context |= {"form": form, "refusals": [] if form.is_bound else blocking_errors, "button": button}
+    return show(request, template, title, *crumbs, status=status, **context)

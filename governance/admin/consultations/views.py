@@ -1,6 +1,5 @@
 """Officers' views: run a consultation, and moderate, tag and export its comments."""
 
-from collections.abc import Callable
 from functools import partial
 from typing import Any
 
@@ -8,20 +7,18 @@ from django.core.paginator import Paginator
 from django.db import transaction
 from django.db.models import Count, Q, QuerySet
 from django.http import HttpRequest, HttpResponse
-from django.shortcuts import get_object_or_404, redirect
+from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.http import content_disposition_header
-from wagtail.admin import messages
 
 from governance.admin.base import READS_ONLY, Crumb, acting, form, screen, show, why_not
 from governance.admin.consultations import forms
-from governance.admin.form_pages import process_form
+from governance.admin.form_pages import post_data, process_form
 from governance.audit import timeline
 from governance.consultations import selectors
 from governance.consultations.actions import comments, consultations
 from governance.consultations.sections import section_headings
-from governance.exceptions import Refused
 from governance.models import Appointment, Consultation, ConsultationComment, Edition, Person, Post
 from governance.redaction import permissions as redaction_permissions
 
@@ -49,7 +46,7 @@ def index(request: HttpRequest) -> HttpResponse:
 def create(request: HttpRequest, by: Person) -> HttpResponse:
     drafts = _drafts_led_by(by)
     initial = {"opens_on": timezone.localdate()}
-    bound = forms.NewConsultationForm(_posted(request), editions=drafts, initial=initial)
+    bound = forms.NewConsultationForm(post_data(request), editions=drafts, initial=initial)
     no_drafts = "You are not the lead officer for any draft." if by else READS_ONLY
     return process_form(
         request,
@@ -94,10 +91,10 @@ def edit(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
     consultation = get_object_or_404(_readable(request), pk=pk)
     return process_form(
         request,
-        forms.ConsultationForm(_posted(request), consultation=consultation),
+        forms.ConsultationForm(post_data(request), consultation=consultation),
         crumbs=_crumbs(consultation),
         run=partial(consultations.update_consultation, consultation=consultation, by=by),
-        blocking_errors=_blocking_errors(request, consultations.validate_update, by=by, consultation=consultation),
+        blocking_errors=why_not(consultations.validate_update, by=by, consultation=consultation),
         title="Edit consultation",
         button="Save changes",
         success="The consultation has been updated.",
@@ -109,10 +106,10 @@ def cancel(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
     consultation = get_object_or_404(_readable(request), pk=pk)
     return process_form(
         request,
-        forms.CancelForm(_posted(request)),
+        forms.CancelForm(post_data(request)),
         crumbs=_crumbs(consultation),
         run=partial(consultations.cancel_consultation, consultation=consultation, by=by),
-        blocking_errors=_blocking_errors(request, consultations.validate_update, by=by, consultation=consultation),
+        blocking_errors=why_not(consultations.validate_update, by=by, consultation=consultation),
         title="Cancel consultation",
         button="Cancel consultation",
         success="The consultation has been cancelled.",
@@ -124,12 +121,10 @@ def results(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
     consultation = get_object_or_404(_readable(request), pk=pk)
     return process_form(
         request,
-        forms.ResultsForm(_posted(request), initial={"results": consultation.results}),
+        forms.ResultsForm(post_data(request), initial={"results": consultation.results}),
         crumbs=_crumbs(consultation),
         run=partial(consultations.publish_results, consultation=consultation, by=by),
-        blocking_errors=_blocking_errors(
-            request, consultations.validate_publish_results, by=by, consultation=consultation
-        ),
+        blocking_errors=why_not(consultations.validate_publish_results, by=by, consultation=consultation),
         title="Publish results",
         button="Publish results",
         success="The results have been published.",
@@ -147,27 +142,25 @@ def export(request: HttpRequest, pk: int) -> HttpResponse:
 def moderate(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
     comment = _get_comment(request, pk)
     consultation = comment.consultation
-    bound = forms.ModerationForm(_posted(request), comment=comment)
-    if bound.is_valid():
-        try:
-            _moderate(comment, by, **bound.cleaned_data)
-        except Refused as refused:
-            bound.add_error(None, str(refused))
-        else:
-            messages.success(request, f"Comment {pk} has been saved.")
-            if comment.status == Status.PENDING and (following := consultation.comments.pending().first()):
-                return redirect("consultations_admin:moderate", following.pk)
-            return redirect("consultations_admin:detail", consultation.pk)
-    return show(
+
+    def next_url(_: None) -> str:
+        if comment.status == Status.PENDING and (following := consultation.comments.pending().first()):
+            return reverse("consultations_admin:moderate", args=[following.pk])
+        return reverse("consultations_admin:detail", args=[consultation.pk])
+
+    return process_form(
         request,
-        "consultations/comment",
-        f"Comment {pk}",
-        *_crumbs(consultation),
+        forms.ModerationForm(post_data(request), comment=comment),
+        partial(_moderate, comment, by),
+        title=f"Comment {pk}",
+        crumbs=_crumbs(consultation),
+        blocking_errors=why_not(comments.validate_moderate, by=by, comment=comment),
+        button="Save comment",
+        success=f"Comment {pk} has been saved.",
+        next_url=next_url,
+        template="consultations/comment",
         comment=comment,
         section=section_headings(consultation.pin).get(comment.section, ""),
-        form=bound,
-        refusals=_blocking_errors(request, comments.validate_moderate, by=by, comment=comment),
-        button="Save comment",
     )
 
 
@@ -176,10 +169,10 @@ def refer(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
     comment = _get_comment(request, pk)
     return process_form(
         request,
-        forms.ReferForm(_posted(request)),
+        forms.ReferForm(post_data(request)),
         crumbs=_crumbs(comment.consultation),
         run=partial(comments.refer_comment, comment=comment, by=by),
-        blocking_errors=_blocking_errors(request, comments.validate_moderate, by=by, comment=comment),
+        blocking_errors=why_not(comments.validate_moderate, by=by, comment=comment),
         title=f"Refer comment {pk} to safeguarding",
         button="Refer to safeguarding",
         success="The comment has been referred to the safeguarding team.",
@@ -195,15 +188,6 @@ def _moderate(
     elif status == Status.REJECTED and rejection_reason != comment.rejection_reason:
         comments.reject_comment(comment=comment, reason=rejection_reason, by=by)
     comments.tag_comment(comment=comment, themes=themes, by=by)
-
-
-def _blocking_errors(request: HttpRequest, validate: Callable[..., list[str]], **values: Any) -> list[str]:
-    """Return errors to show instead of a form. A posted form gets them from its action, and keeps its text."""
-    return [] if request.method == "POST" else why_not(validate, **values)
-
-
-def _posted(request: HttpRequest) -> Any:
-    return request.POST if request.method == "POST" else None
 
 
 def _readable(request: HttpRequest) -> QuerySet[Consultation]:

@@ -7,12 +7,13 @@ from typing import Any
 from django.db.models import Count, Q, QuerySet
 from django.forms import Form
 from django.http import HttpRequest, HttpResponse
-from django.shortcuts import get_object_or_404, redirect
+from django.shortcuts import get_object_or_404
 from django.urls import reverse
 
 from governance import permissions
-from governance.admin.base import Crumb, acting, change, form, screen, show, why_not
+from governance.admin.base import Crumb, acting, form, screen, show, why_not
 from governance.admin.coproduction import forms
+from governance.admin.form_pages import post_data, process_form
 from governance.audit import timeline
 from governance.coproduction import actions, selectors
 from governance.models import Edition, Engagement, FeedbackTheme, Person, StakeholderGroup
@@ -55,7 +56,7 @@ def record(request: HttpRequest, pk: int) -> HttpResponse:
 @form
 def add_engagement(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
     edition = get_object_or_404(_editions(request), pk=pk)
-    data = forms.EngagementForm(_posted(request), initial={"group": request.GET.get("group")})
+    data = forms.EngagementForm(post_data(request), initial={"group": request.GET.get("group")})
     save = partial(actions.save_engagement, edition=edition)
     return _edit_record(request, by, edition, data, save, title="Log engagement", success="Engagement logged.")
 
@@ -63,7 +64,7 @@ def add_engagement(request: HttpRequest, by: Person | None, pk: int) -> HttpResp
 @form
 def edit_engagement(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
     engagement = _engagement(request, pk)
-    data = forms.EngagementForm(_posted(request), engagement=engagement)
+    data = forms.EngagementForm(post_data(request), engagement=engagement)
     save = partial(actions.save_engagement, edition=engagement.edition, engagement=engagement)
     return _edit_record(request, by, engagement.edition, data, save, title="Edit engagement")
 
@@ -75,7 +76,7 @@ def remove_engagement(request: HttpRequest, by: Person | None, pk: int) -> HttpR
         request,
         by,
         engagement.edition,
-        forms.RemovalForm(_posted(request)),
+        forms.RemovalForm(post_data(request)),
         partial(actions.remove_engagement, engagement=engagement),
         title=f"Remove engagement with {engagement}",
         button="Remove engagement",
@@ -86,7 +87,7 @@ def remove_engagement(request: HttpRequest, by: Person | None, pk: int) -> HttpR
 @form
 def add_theme(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
     edition = get_object_or_404(_editions(request), pk=pk)
-    data = forms.ThemeForm(_posted(request), edition=edition)
+    data = forms.ThemeForm(post_data(request), edition=edition)
     save = partial(actions.save_theme, edition=edition)
     return _edit_record(request, by, edition, data, save, title="Add theme", success="Theme added.")
 
@@ -94,7 +95,7 @@ def add_theme(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
 @form
 def edit_theme(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
     theme = _theme(request, pk)
-    data = forms.ThemeForm(_posted(request), edition=theme.edition, theme=theme)
+    data = forms.ThemeForm(post_data(request), edition=theme.edition, theme=theme)
     save = partial(actions.save_theme, edition=theme.edition, theme=theme)
     return _edit_record(request, by, theme.edition, data, save, title="Edit theme")
 
@@ -102,7 +103,7 @@ def edit_theme(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse
 @form
 def respond_to_theme(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
     theme = _theme(request, pk)
-    data = forms.ResponseForm(_posted(request), theme=theme, hidden_pages=private_pages(request.user))
+    data = forms.ResponseForm(post_data(request), theme=theme, hidden_pages=private_pages(request.user))
     save = partial(actions.respond_to_theme, theme=theme)
     return _edit_record(request, by, theme.edition, data, save, title=f"Respond to theme: {theme}")
 
@@ -114,7 +115,7 @@ def remove_theme(request: HttpRequest, by: Person | None, pk: int) -> HttpRespon
         request,
         by,
         theme.edition,
-        forms.RemovalForm(_posted(request)),
+        forms.RemovalForm(post_data(request)),
         partial(actions.remove_theme, theme=theme),
         title=f"Remove theme: {theme}",
         button="Remove theme",
@@ -134,23 +135,17 @@ def groups(request: HttpRequest) -> HttpResponse:
 
 
 @form
-def edit_group(request: HttpRequest, by: Person | None, pk: int | None = None) -> HttpResponse:
+def edit_group(request: HttpRequest, by: Person, pk: int | None = None) -> HttpResponse:
     """Add a group, or edit the one given."""
     group = None if pk is None else get_object_or_404(StakeholderGroup, pk=pk)
-    data = forms.GroupForm(_posted(request), group=group)
-    list_url = reverse("coproduction_admin:groups")
-    if by and data.is_valid():
-        save = partial(actions.save_group, group=group, by=by, **data.cleaned_data)
-        if change(request, "Group saved.", save):
-            return redirect(list_url)
-    return show(
+    return process_form(
         request,
-        "form",
-        "Edit stakeholder group" if group else "Add stakeholder group",
-        ("Stakeholder groups", list_url),
-        form=data,
-        refusals=why_not(permissions.validate_partnership_officer, by=by),
-        button="Save",
+        forms.GroupForm(post_data(request), group=group),
+        partial(actions.save_group, group=group, by=by),
+        title="Edit stakeholder group" if group else "Add stakeholder group",
+        crumbs=[("Stakeholder groups", reverse("coproduction_admin:groups"))],
+        blocking_errors=why_not(permissions.validate_partnership_officer, by=by),
+        success="Group saved.",
     )
 
 
@@ -166,16 +161,16 @@ def _edit_record(
     success: str = "Changes saved.",
 ) -> HttpResponse:
     """Pass a valid form's fields to `action` and return to the record, or show the form."""
-    record_url = reverse("coproduction_admin:record", args=[edition.pk])
-    if by and data.is_valid() and change(request, success, partial(action, by=by, **data.cleaned_data)):
-        return redirect(record_url)
-    errors = why_not(actions.validate_lead_officer, edition=edition, by=by)
-    crumbs = _index_crumb(), (str(edition), record_url)
-    return show(request, "form", title, *crumbs, form=data, refusals=errors, button=button)
-
-
-def _posted(request: HttpRequest) -> Any:
-    return request.POST if request.method == "POST" else None
+    return process_form(
+        request,
+        data,
+        partial(action, by=by),
+        title=title,
+        crumbs=[_index_crumb(), (str(edition), reverse("coproduction_admin:record", args=[edition.pk]))],
+        blocking_errors=why_not(actions.validate_lead_officer, edition=edition, by=by),
+        button=button,
+        success=success,
+    )
 
 
 def _editions(request: HttpRequest) -> QuerySet[Edition]:

@@ -10,7 +10,7 @@ from django.urls import reverse
 
 from governance.admin.base import Crumb, acting, form, screen, show, why_not
 from governance.admin.evidence import forms
-from governance.admin.form_pages import process_form
+from governance.admin.form_pages import post_data, process_form
 from governance.evidence import actions, selectors
 from governance.models import (
     Document,
@@ -77,7 +77,7 @@ def finding_form(request: HttpRequest, by: Person, edition_pk: int, pk: int | No
     finding = None if pk is None else get_object_or_404(edition.findings, pk=pk, is_removed=False)
     return process_form(
         request,
-        forms.FindingForm(_submitted(request), about=finding),
+        forms.FindingForm(post_data(request), about=finding),
         title="Edit finding" if finding else "Add finding",
         crumbs=_edition_crumbs(edition),
         blocking_errors=why_not(actions.validate_edition, edition=edition, kind=Document.Kind.JSNA, by=by),
@@ -93,7 +93,7 @@ def judgement_form(request: HttpRequest, by: Person, edition_pk: int, criterion_
     judgement = edition.judgements.filter(criterion=criterion, is_removed=False).first()
     return process_form(
         request,
-        forms.JudgementForm(_submitted(request), about=judgement or Judgement()),
+        forms.JudgementForm(post_data(request), about=judgement or Judgement()),
         title="Record judgement",
         crumbs=_edition_crumbs(edition),
         about=(criterion.title, reverse("evidence_admin:criteria")),
@@ -120,7 +120,7 @@ def criterion_form(request: HttpRequest, by: Person, pk: int | None = None) -> H
     criterion = None if pk is None else get_object_or_404(InspectionCriterion, pk=pk, is_removed=False)
     return process_form(
         request,
-        forms.CriterionForm(_submitted(request), about=criterion or InspectionCriterion()),
+        forms.CriterionForm(post_data(request), about=criterion or InspectionCriterion()),
         title="Edit criterion" if criterion else "Add criterion",
         crumbs=_criteria_crumbs(),
         blocking_errors=why_not(validate_partnership_officer, by=by),
@@ -134,7 +134,7 @@ def national_document_form(request: HttpRequest, by: Person, pk: int | None = No
     document = None if pk is None else get_object_or_404(NationalDocument, pk=pk, is_removed=False)
     return process_form(
         request,
-        forms.NationalDocumentForm(_submitted(request), about=document or NationalDocument()),
+        forms.NationalDocumentForm(post_data(request), about=document or NationalDocument()),
         title="Edit national document" if document else "Add national document",
         crumbs=[_index_crumb()],
         blocking_errors=why_not(validate_partnership_officer, by=by),
@@ -148,7 +148,7 @@ def citations_form(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
     priority = get_object_or_404(Priority.objects.select_related("year"), pk=pk, is_removed=False)
     return process_form(
         request,
-        forms.CitationsForm(_submitted(request), about=priority),
+        forms.CitationsForm(post_data(request), about=priority),
         title=f"Evidence for {priority} ({priority.year.label})",
         crumbs=[_index_crumb()],
         blocking_errors=why_not(validate_partnership_officer, by=by),
@@ -166,7 +166,7 @@ def remove(request: HttpRequest, by: Person, kind: str, pk: int) -> HttpResponse
         crumbs = _criteria_crumbs() if isinstance(item, InspectionCriterion) else [_index_crumb()]
     return process_form(
         request,
-        forms.RemoveForm(_submitted(request), about=item),
+        forms.RemoveForm(post_data(request), about=item),
         title=f"Remove {item._meta.verbose_name}",
         crumbs=crumbs,
         about=(str(item), crumbs[-1][1]),
@@ -175,10 +175,6 @@ def remove(request: HttpRequest, by: Person, kind: str, pk: int) -> HttpResponse
         success=f"{item._meta.verbose_name.capitalize()} removed.",
         button="Remove",
     )
-
-
-def _submitted(request: HttpRequest) -> Any:
-    return request.POST if request.method == "POST" else None
 
 
 def _editions() -> QuerySet[Edition]:

@@ -16,8 +16,9 @@ from django.shortcuts import get_object_or_404, redirect
 from wagtail.admin import messages
 
 from governance.admin.base import form, show
+from governance.admin.form_pages import post_data
 from governance.admin.indicators.forms import ImportForm, UploadForm
-from governance.admin.indicators.views import check_permission, get_crumbs, get_post, get_status
+from governance.admin.indicators.views import check_permission, get_crumbs, get_status
 from governance.exceptions import Refused
 from governance.indicators import actions, areas, dfe
 from governance.indicators.values import format_value
@@ -32,7 +33,7 @@ PREVIEW_ROWS = 12
 @form
 def upload(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
     indicator = get_object_or_404(Indicator, pk=pk)
-    upload_form = UploadForm(get_post(request), request.FILES or None)
+    upload_form = UploadForm(post_data(request), request.FILES or None)
     refusals = check_permission(by)
     if not refusals and upload_form.is_valid():
         file = upload_form.cleaned_data["file"]
@@ -58,7 +59,7 @@ def preview(request: HttpRequest, by: Person | None, pk: int, token: UUID) -> Ht
     if uploaded.get("token") != str(token) or not path.exists():
         messages.warning(request, "That upload has been imported or has expired. Upload the file again if you need to.")
         return redirect("indicators_admin:upload", pk)
-    import_form = ImportForm(get_post(request), layout=dfe.Layout(**uploaded["layout"]), indicator=indicator)
+    import_form = ImportForm(post_data(request), layout=dfe.Layout(**uploaded["layout"]), indicator=indicator)
     context: dict[str, Any] = {}
     if by and import_form.is_valid():
         # Import only what was previewed. Changed choices get a new preview.

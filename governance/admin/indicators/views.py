@@ -2,18 +2,17 @@
 
 from collections.abc import Callable
 from http import HTTPStatus
-from typing import Any
+from typing import Any, cast
 
 from django.forms import BaseForm
 from django.http import HttpRequest, HttpResponse
-from django.shortcuts import get_object_or_404, redirect
+from django.shortcuts import get_object_or_404
 from django.urls import reverse
-from wagtail.admin import messages
 
 from governance.admin.base import READS_ONLY, Crumb, acting, form, screen, show
+from governance.admin.form_pages import post_data, process_form
 from governance.admin.indicators.forms import DeleteReadingForm, IndicatorForm, ReadingForm, ValueForm
 from governance.audit import timeline
-from governance.exceptions import Refused
 from governance.indicators import actions, areas, selectors
 from governance.indicators.values import format_value, to_number
 from governance.models import Indicator, Person, Reading
@@ -61,7 +60,7 @@ def edit(request: HttpRequest, by: Person | None, pk: int | None = None) -> Http
     return _handle_form(
         request,
         by,
-        IndicatorForm(get_post(request), instance=indicator),
+        IndicatorForm(post_data(request), instance=indicator),
         lambda actor, _: actions.save_indicator(indicator=indicator, by=actor),
         indicator,
         title="Edit indicator" if pk else "Add indicator",
@@ -77,7 +76,7 @@ def add_reading(request: HttpRequest, by: Person | None, pk: int) -> HttpRespons
     return _handle_form(
         request,
         by,
-        ReadingForm(get_post(request), indicator=indicator, areas=own_areas),
+        ReadingForm(post_data(request), indicator=indicator, areas=own_areas),
         lambda actor, data: actions.add_reading(indicator=indicator, by=actor, **data),
         indicator,
         title="Add reading",
@@ -94,7 +93,7 @@ def edit_reading(request: HttpRequest, by: Person | None, pk: int) -> HttpRespon
     return _handle_form(
         request,
         by,
-        ValueForm(get_post(request), indicator=reading.indicator, initial=initial),
+        ValueForm(post_data(request), indicator=reading.indicator, initial=initial),
         lambda actor, data: actions.correct_reading(reading=reading, value=data["value"], by=actor),
         reading.indicator,
         title=f"Edit reading: {reading}",
@@ -109,7 +108,7 @@ def delete_reading(request: HttpRequest, by: Person | None, pk: int) -> HttpResp
     return _handle_form(
         request,
         by,
-        DeleteReadingForm(get_post(request)),
+        DeleteReadingForm(post_data(request)),
         lambda actor, _: actions.delete_reading(reading=reading, by=actor),
         reading.indicator,
         title=f"Delete reading: {reading}",
@@ -120,10 +119,6 @@ def delete_reading(request: HttpRequest, by: Person | None, pk: int) -> HttpResp
 
 def check_permission(by: Person | None) -> list[str]:
     return validate_partnership_officer(by) if by else [READS_ONLY]
-
-
-def get_post(request: HttpRequest) -> Any:
-    return request.POST if request.method == "POST" else None
 
 
 def get_crumbs(indicator: Indicator | None = None) -> list[Crumb]:
@@ -151,16 +146,19 @@ def _handle_form(
     success: str,
     blocker: str = "",
 ) -> HttpResponse:
-    crumbs = get_crumbs(indicator)
-    refusals = check_permission(by) or ([blocker] if blocker else [])
-    if by and not refusals and bound_form.is_valid():
-        try:
-            save(by, bound_form.cleaned_data)
-        except Refused as refused:
-            for reason in refused.reasons:
-                bound_form.add_error(None, reason)
-        else:
-            messages.success(request, success)
-            return redirect("indicators_admin:detail", indicator.pk)
-    status = get_status(request, bound_form, refusals)
-    return show(request, "form", title, *crumbs, status=status, form=bound_form, button=button, refusals=refusals)
+    """Process an indicator's form. A submission from someone who may not make it gets a 403 response."""
+    blocking_errors = check_permission(by) or ([blocker] if blocker else [])
+    response = process_form(
+        request,
+        bound_form,
+        lambda **data: save(cast(Person, by), data),
+        title=title,
+        crumbs=get_crumbs(indicator),
+        blocking_errors=blocking_errors,
+        button=button,
+        success=success,
+        next_url=lambda _: reverse("indicators_admin:detail", args=[indicator.pk]),
+    )
+    if blocking_errors and bound_form.is_bound:
+        response.status_code = HTTPStatus.FORBIDDEN
+    return response

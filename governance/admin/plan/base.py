@@ -1,17 +1,13 @@
 """Helpers shared by the action plan's admin views."""
 
 from collections.abc import Callable
-from http import HTTPStatus
 from typing import Any
 
-from django.forms import BaseForm
-from django.http import HttpRequest, HttpResponse, QueryDict
-from django.shortcuts import redirect
+from django.http import HttpRequest
 from django.urls import reverse
 from wagtail.admin import messages
 
-from governance.admin.base import Crumb, show
-from governance.exceptions import Refused
+from governance.admin.base import Crumb
 from governance.models import PlanAction, PlanYear, Priority
 from governance.plan.actions import content
 from governance.plan.permissions import has_active_account
@@ -44,44 +40,13 @@ def crumbs_to(row: PlanYear | Priority | PlanAction | None = None) -> list[Crumb
     return [*crumbs_to(content.parent_of(row)), (label, detail_url(row))]
 
 
-def posted(request: HttpRequest) -> QueryDict | None:
-    return request.POST if request.method == "POST" else None
+def warn_about_owner(request: HttpRequest, save: Callable[..., Any]) -> Callable[..., Any]:
+    """Wrap `save` so that it shows a warning if the chosen owner has no active account."""
 
+    def save_and_warn(**values: Any) -> Any:
+        saved = save(**values)
+        if (owner := values.get("owner")) and not has_active_account(owner):
+            messages.warning(request, NO_ACCOUNT.format(name=owner.name))
+        return saved
 
-def handle_form(
-    request: HttpRequest,
-    form: BaseForm,
-    save: Callable[..., Any],
-    *,
-    title: str,
-    crumbs: list[Crumb],
-    button: str,
-    success: str,
-    next_url: str | Callable[[Any], str],
-    blockers: list[str],
-    template: str = "form",
-    **context: Any,
-) -> HttpResponse:
-    """Show a form, or pass its cleaned data to `save` and redirect. A refused form is shown again with its input."""
-    if form.is_valid():
-        try:
-            saved = save(**form.cleaned_data)
-        except Refused as refused:
-            for reason in refused.reasons:
-                form.add_error(None, reason)
-        else:
-            messages.success(request, success)
-            if (owner := form.cleaned_data.get("owner")) and not has_active_account(owner):
-                messages.warning(request, NO_ACCOUNT.format(name=owner.name))
-            return redirect(next_url(saved) if callable(next_url) else next_url)
-    return show(
-        request,
-        template,
-        title,
-        *crumbs,
-        status=HTTPStatus.UNPROCESSABLE_ENTITY if form.is_bound else HTTPStatus.OK,
-        form=form,
-        button=button,
-        refusals=[] if form.is_bound else blockers,
-        **context,
-    )
+    return save_and_warn

@@ -12,8 +12,9 @@ from wagtail.admin.auth import user_passes_test
 from wagtail.admin.ui.components import Component
 
 from governance.admin.base import READS_ONLY, Crumb, acting, may_see, show, why_not
+from governance.admin.form_pages import post_data, process_form
 from governance.admin.plan import forms
-from governance.admin.plan.base import crumbs_to, detail_url, handle_form, posted
+from governance.admin.plan.base import crumbs_to, detail_url
 from governance.admin.views.my_papers import ACTIONS
 from governance.models import Person, PlanAction, ProgressUpdate
 from governance.plan import selectors
@@ -57,16 +58,16 @@ def update(request: HttpRequest, pk: int) -> HttpResponse:
     action = get_object_or_404(selectors.actions(), pk=pk)
     by, progress = _reporter(request, action), selectors.action_progress(action)
     crumbs, next_url = _navigation(action, by)
-    return handle_form(
+    return process_form(
         request,
-        forms.ProgressUpdateForm(posted(request), progress=progress),
+        forms.ProgressUpdateForm(post_data(request), progress=progress),
         partial(progress_actions.add_update, action=action, by=cast(Person, by)),
         title="Update progress",
         crumbs=crumbs,
         button="Publish update",
         success="Progress update published.",
         next_url=next_url,
-        blockers=why_not(progress_actions.validate_update, by=by, action=action),
+        blocking_errors=why_not(progress_actions.validate_update, by=by, action=action),
         template="plan/update",
         action=action,
         progress=progress,
@@ -79,16 +80,16 @@ def remove_update(request: HttpRequest, pk: int) -> HttpResponse:
     found = get_object_or_404(ProgressUpdate, pk=pk, is_removed=False)
     by = _reporter(request, found.action)
     crumbs, next_url = _navigation(found.action, by)
-    return handle_form(
+    return process_form(
         request,
-        forms.RemoveForm(posted(request), says=f"This update will be removed from the public plan: “{found.text}”"),
+        forms.RemoveForm(post_data(request), says=f"This update will be removed from the public plan: “{found.text}”"),
         partial(progress_actions.remove_update, update=found, by=cast(Person, by)),
         title="Remove update",
         crumbs=crumbs,
         button="Remove update",
         success="Progress update removed.",
         next_url=next_url,
-        blockers=why_not(progress_actions.validate_update, by=by, action=found.action),
+        blocking_errors=why_not(progress_actions.validate_update, by=by, action=found.action),
     )
 
 

@@ -9,8 +9,9 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404
 
 from governance.admin.base import acting, form, screen, show, why_not
+from governance.admin.form_pages import post_data, process_form
 from governance.admin.plan import forms
-from governance.admin.plan.base import crumbs_to, detail_url, handle_form, posted
+from governance.admin.plan.base import crumbs_to, detail_url, warn_about_owner
 from governance.audit import timeline
 from governance.documents.actions import editions
 from governance.models import Ambition, Document, Measure, Milestone, Person, PlanAction, PlanYear, Priority
@@ -20,7 +21,7 @@ from governance.plan.actions import content, years
 from governance.plan.actions import progress as progress_actions
 from governance.plan.permissions import validate_plan_editor, validate_unlocked
 
-NO_DOCUMENT = "There is no action plan document yet. Add one under Governance, then Editions."
+NO_DOCUMENT = "There is no action plan document yet. Add one under Governance, then Strategies and plans."
 
 
 @dataclass(frozen=True, slots=True)
@@ -107,16 +108,16 @@ def action(request: HttpRequest, pk: int) -> HttpResponse:
 @form
 def start_year(request: HttpRequest, by: Person) -> HttpResponse:
     has_document = Document.objects.filter(kind=Document.Kind.ACTION_PLAN).exists()
-    return handle_form(
+    return process_form(
         request,
-        forms.StartYearForm(posted(request)),
+        forms.StartYearForm(post_data(request)),
         partial(years.start_year, by=by),
         title="Start a new year",
         crumbs=crumbs_to(),
         button="Create draft plan",
         success="Draft plan created.",
         next_url=detail_url,
-        blockers=why_not(editions.refusals_to_begin, by=by) or ([] if has_document else [NO_DOCUMENT]),
+        blocking_errors=why_not(editions.refusals_to_begin, by=by) or ([] if has_document else [NO_DOCUMENT]),
     )
 
 
@@ -124,16 +125,16 @@ def start_year(request: HttpRequest, by: Person) -> HttpResponse:
 def edit_year(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
     found = get_object_or_404(PlanYear, pk=pk)
     initial = {name: getattr(found, name) for name in forms.YearForm.base_fields}
-    return handle_form(
+    return process_form(
         request,
-        forms.YearForm(posted(request), initial=initial),
+        forms.YearForm(post_data(request), initial=initial),
         partial(years.edit_year, year=found, by=by),
         title="Edit plan details",
         crumbs=crumbs_to(found),
         button="Save details",
         success="Details saved.",
         next_url=detail_url,
-        blockers=why_not(validate_plan_editor, by=by, edition=found.edition),
+        blocking_errors=why_not(validate_plan_editor, by=by, edition=found.edition),
     )
 
 
@@ -143,16 +144,16 @@ def add_item(request: HttpRequest, by: Person | None, item_type: str, pk: int) -
     spec = _item_type(item_type)
     parent: Any = get_object_or_404(spec.parent_model, pk=pk)
     item = spec.model(**{spec.parent_field: parent})
-    return handle_form(
+    return process_form(
         request,
-        spec.form_class(posted(request), instance=item),
-        partial(spec.add, by=by, **{spec.parent_field: parent}),
+        spec.form_class(post_data(request), instance=item),
+        warn_about_owner(request, partial(spec.add, by=by, **{spec.parent_field: parent})),
         title=f"Add {item_type}",
         crumbs=crumbs_to(parent),
         button=f"Add {item_type}",
         success=f"{item_type.capitalize()} added.",
         next_url=detail_url,
-        blockers=why_not(content.validate_change, by=by, item=item),
+        blocking_errors=why_not(content.validate_change, by=by, item=item),
     )
 
 
@@ -160,16 +161,16 @@ def add_item(request: HttpRequest, by: Person | None, item_type: str, pk: int) -
 def edit_item(request: HttpRequest, by: Person, item_type: str, pk: int) -> HttpResponse:
     spec = _item_type(item_type)
     item: Any = get_object_or_404(spec.model, pk=pk, is_removed=False)
-    return handle_form(
+    return process_form(
         request,
-        spec.form_class(posted(request), instance=item),
-        lambda **changes: content.edit_item(item=item, changes=changes, by=by),
+        spec.form_class(post_data(request), instance=item),
+        warn_about_owner(request, lambda **changes: content.edit_item(item=item, changes=changes, by=by)),
         title=f"Edit {item_type}",
         crumbs=crumbs_to(content.parent_of(item)),
         button=f"Save {item_type}",
         success=f"{item_type.capitalize()} saved.",
         next_url=detail_url,
-        blockers=why_not(content.validate_change, by=by, item=item),
+        blocking_errors=why_not(content.validate_change, by=by, item=item),
     )
 
 
@@ -179,32 +180,32 @@ def remove_item(request: HttpRequest, by: Person, item_type: str, pk: int) -> Ht
     parent = content.parent_of(item)
     with_children = {"priority": ", with its actions and measures", "action": ", with its milestones"}
     says = f"“{item}” will be removed from the plan{with_children.get(item_type, '')}."
-    return handle_form(
+    return process_form(
         request,
-        forms.RemoveForm(posted(request), says=says),
+        forms.RemoveForm(post_data(request), says=says),
         partial(content.remove_item, item=item, by=by),
         title=f"Remove {item_type}",
         crumbs=crumbs_to(parent),
         button=f"Remove {item_type}",
         success=f"{item_type.capitalize()} removed.",
         next_url=detail_url(parent),
-        blockers=why_not(content.validate_change, by=by, item=item),
+        blocking_errors=why_not(content.validate_change, by=by, item=item),
     )
 
 
 @form
 def assign_owner(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
     found = get_object_or_404(selectors.actions(), pk=pk)
-    return handle_form(
+    return process_form(
         request,
-        forms.OwnerForm(posted(request), initial={"owner": found.owner_id}),
-        partial(progress_actions.assign_owner, action=found, by=by),
+        forms.OwnerForm(post_data(request), initial={"owner": found.owner_id}),
+        warn_about_owner(request, partial(progress_actions.assign_owner, action=found, by=by)),
         title="Change owner",
         crumbs=crumbs_to(found),
         button="Save owner",
         success="Owner saved.",
         next_url=detail_url,
-        blockers=why_not(validate_partnership_officer, by=by),
+        blocking_errors=why_not(validate_partnership_officer, by=by),
     )
 
 
@@ -212,16 +213,16 @@ def assign_owner(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
 def link_listings(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
     found = get_object_or_404(selectors.actions(), pk=pk)
     urls = (request.build_absolute_uri(each.url) for each in listings.find_by_ids(found.listing_ids).values())
-    return handle_form(
+    return process_form(
         request,
-        forms.ListingsForm(posted(request), initial={"listing_ids": "\n".join(urls)}),
+        forms.ListingsForm(post_data(request), initial={"listing_ids": "\n".join(urls)}),
         partial(progress_actions.link_listings, action=found, by=by),
         title="Link Local Offer listings",
         crumbs=crumbs_to(found),
         button="Save listings",
         success="Listings saved.",
         next_url=detail_url,
-        blockers=why_not(validate_partnership_officer, by=by),
+        blocking_errors=why_not(validate_partnership_officer, by=by),
     )
 
 

@@ -3,10 +3,11 @@
 from functools import partial
 
 from django.http import Http404, HttpRequest, HttpResponse
-from django.shortcuts import get_object_or_404, redirect
+from django.shortcuts import get_object_or_404
 from django.urls import reverse
 
-from governance.admin.base import Crumb, change, form, screen, show, why_not
+from governance.admin.base import Crumb, form, screen, show, why_not
+from governance.admin.form_pages import post_data, process_form
 from governance.admin.workshops.forms import (
     CancelWorkshopForm,
     CompleteWorkshopForm,
@@ -34,20 +35,22 @@ def index(request: HttpRequest) -> HttpResponse:
 
 
 @form
-def plan(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
+def plan(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
     edition = get_object_or_404(Edition, pk=pk)
     workshop = _get_or_build(edition)
-    details = PlanWorkshopForm(request.POST or None, about=workshop)
-    if by and details.is_valid():
-        values = {"route": workshop.route if workshop.route_id else None} | details.cleaned_data
-        if change(request, "Workshop saved.", partial(workshops.plan_workshop, edition=edition, by=by, **values)):
-            return redirect("governance_admin:edition", edition.pk)
-    errors = why_not(workshops.validate_planning, edition=edition, by=by)
-    return show(request, "form", "Plan workshop", *_crumbs(edition), form=details, refusals=errors, button="Save")
+    return process_form(
+        request,
+        PlanWorkshopForm(post_data(request), about=workshop),
+        partial(workshops.plan_workshop, edition=edition, route=workshop.route if workshop.route_id else None, by=by),
+        title="Plan workshop",
+        crumbs=_crumbs(edition),
+        blocking_errors=why_not(workshops.validate_planning, edition=edition, by=by),
+        success="Workshop saved.",
+    )
 
 
 @form
-def complete(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
+def complete(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
     edition = get_object_or_404(Edition, pk=pk)
     workshop = _get_or_build(edition)
     if workshop.is_completed:
@@ -55,41 +58,51 @@ def complete(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
     else:
         title = button = "Complete workshop"
         success = "Workshop completed. You can revise the draft, then submit it for approval."
-    details = CompleteWorkshopForm(request.POST or None, about=workshop)
-    if by and details.is_valid():
-        values = {"route": workshop.route if workshop.route_id else None} | details.cleaned_data
-        if change(request, success, partial(workshops.complete_workshop, edition=edition, by=by, **values)):
-            return redirect("governance_admin:edition", edition.pk)
-    errors = why_not(workshops.validate_completion, edition=edition, by=by)
-    return show(request, "form", title, *_crumbs(edition), form=details, refusals=errors, button=button)
+    return process_form(
+        request,
+        CompleteWorkshopForm(post_data(request), about=workshop),
+        partial(
+            workshops.complete_workshop, edition=edition, route=workshop.route if workshop.route_id else None, by=by
+        ),
+        title=title,
+        crumbs=_crumbs(edition),
+        blocking_errors=why_not(workshops.validate_completion, edition=edition, by=by),
+        button=button,
+        success=success,
+    )
 
 
 @form
-def cancel(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
+def cancel(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
     edition = get_object_or_404(Edition, pk=pk)
     workshop = selectors.workshop_for(edition)
     if workshop is None:
         raise Http404
-    details = CancelWorkshopForm(request.POST or None)
-    if by and details.is_valid():
-        action = partial(workshops.cancel_workshop, workshop=workshop, by=by, **details.cleaned_data)
-        if change(request, "Workshop cancelled.", action):
-            return redirect("governance_admin:edition", edition.pk)
-    errors = why_not(workshops.validate_cancellation, workshop=workshop, by=by)
-    title = "Cancel workshop"
-    return show(request, "form", title, *_crumbs(edition), form=details, refusals=errors, button=title)
+    return process_form(
+        request,
+        CancelWorkshopForm(post_data(request)),
+        partial(workshops.cancel_workshop, workshop=workshop, by=by),
+        title="Cancel workshop",
+        crumbs=_crumbs(edition),
+        blocking_errors=why_not(workshops.validate_cancellation, workshop=workshop, by=by),
+        button="Cancel workshop",
+        success="Workshop cancelled.",
+    )
 
 
 @form
-def create_default_route(request: HttpRequest, by: Person | None) -> HttpResponse:
-    boards = DefaultRouteForm(request.POST or None)
-    if by and boards.is_valid():
-        action = partial(default_route.create_default_route, by=by, **boards.cleaned_data)
-        if route := change(request, "Default strategy route created.", action):
-            return redirect("governance_routes_modeladmin_inspect", route.pk)
-    errors = why_not(default_route.validate_default_route, by=by)
-    title = "Set up the default strategy route"
-    return show(request, "form", title, *_crumbs(), form=boards, refusals=errors, button="Create route")
+def create_default_route(request: HttpRequest, by: Person) -> HttpResponse:
+    return process_form(
+        request,
+        DefaultRouteForm(post_data(request)),
+        partial(default_route.create_default_route, by=by),
+        title="Set up the default strategy route",
+        crumbs=_crumbs(),
+        blocking_errors=why_not(default_route.validate_default_route, by=by),
+        button="Create route",
+        success="Default strategy route created.",
+        next_url=lambda route: reverse("governance_routes_modeladmin_inspect", args=[route.pk]),
+    )
 
 
 def _get_or_build(edition: Edition) -> Workshop:
