@@ -1,6 +1,7 @@
 """The officers' screens, as the demonstration shows them: each can be read and used by anyone."""
 
 import pytest
+from playwright.sync_api import expect
 
 from tests.browser.conftest import let_in
 from tests.browser.support import checks
@@ -40,6 +41,9 @@ SCREENS = (
     "acts/meeting/6/cancel/",
     "imports/decisions/",
     "ledger/",
+    "registers/",
+    "disposal/",
+    "bodies/1/terms/",
 )
 REGISTERS = ("bodies/", "people/", "decisions/", "bodies/inspect/1/", "people/inspect/1/", "decisions/inspect/1/")
 
@@ -60,6 +64,16 @@ def test_the_tracker_and_coproduction_record_are_accessible_on_a_phone(clerk, sc
 
     checks.accessible_once_still(clerk)
     checks.no_sideways_scroll(clerk, width=360)
+
+
+def test_call_in_fields_appear_only_when_the_body_is_executive(clerk):
+    clerk.goto("/admin/governance/bodies/1/terms/")
+    fields = clerk.locator("[name^=call_in_]:visible")
+
+    clerk.get_by_label("Type of body").select_option("partnership")
+    expect(fields).to_have_count(0)
+    clerk.get_by_label("Type of body").select_option("executive")
+    expect(fields).to_have_count(3)
 
 
 @pytest.mark.parametrize("register", REGISTERS)

@@ -95,7 +95,7 @@ def test_composite_terms_are_entered_once_the_old_ones_ended(cast, clerk):
     clerk.post(reverse("governance_admin:end", args=["terms", cast.board.terms.get().pk]), {"on": "2025-12-31"})
     clerk.post(address, sent | {"at_least": "7", "seat_nhs": "1"})
 
-    assert "Say how many members at least" in officers.text(incomplete)
+    assert "Enter the minimum number of members" in officers.text(incomplete)
     assert "already has terms of reference for that period" in officers.text(overlapping)
     agreed = Terms.objects.get(quorum="rule")
     assert agreed.quorum_rule == {"at_least": 7, "among_them": [{"seat": "nhs", "at_least": 1}]}
@@ -252,3 +252,17 @@ def test_a_body_is_entered_by_its_name_alone(clerk):
     clerk.post(reverse("governance_bodies_modeladmin_create"), sent)
 
     assert Body.objects.get(name="Early Years Board").slug == "early-years-board"
+
+
+@pytest.mark.parametrize(
+    ("legal_kind", "saved"), [("executive", (5, 2)), ("officer", (5, 2)), ("partnership", (None, 3))]
+)
+def test_call_in_settings_are_saved_only_for_executive_bodies(cast, clerk, legal_kind, saved):
+    clerk.post(reverse("governance_admin:end", args=["terms", cast.board.terms.get().pk]), {"on": "2025-12-31"})
+    data = {"legal_kind": legal_kind, "valid_from": "2026-01-01", "quorum_setting": "none", "papers_days": "5"}
+    data |= {"deciding": "not_recorded", "confirming": "chair", "call_in_days": "5", "call_in_members": "2"}
+
+    clerk.post(reverse("governance_admin:terms-new", args=[cast.board.pk]), data)
+
+    terms = cast.board.terms.get(valid_from="2026-01-01")
+    assert (terms.call_in_days, terms.call_in_members) == saved

@@ -1,0 +1,26 @@
+"""The governance menus and the Registers index."""
+
+import pytest
+from django.urls import reverse
+
+from governance.admin import menu
+from governance.admin.views.registers import REGISTERS
+from tests.governance.support import officers
+
+pytestmark = pytest.mark.django_db
+
+
+def test_each_register_is_in_either_the_index_or_the_information_governance_menu(clerk):
+    index = clerk.get(reverse("governance_admin:registers")).context["sections"]
+    in_index = {url for section in index.values() for _, url, _ in section}
+    in_menu = {reverse(name) for _, name, _ in menu.INFORMATION_GOVERNANCE}
+
+    assert in_index.isdisjoint(in_menu)
+    assert in_index | in_menu >= {reverse(f"governance_admin:register-{each.word}") for each in REGISTERS}
+
+
+def test_the_information_governance_menu_is_hidden_from_editors(clerk):
+    home, search = reverse("wagtailadmin_home"), reverse("governance_admin:disclosure")
+
+    assert search in clerk.get(home).text
+    assert search not in officers.of_role("Editor").get(home).text
