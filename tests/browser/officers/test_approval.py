@@ -73,7 +73,7 @@ def begin(lead: Page) -> None:
     press(lead.get_by_role("button", name="Save draft"))
     lead.get_by_text("has been saved").or_(lead.get_by_text("has been updated")).first.wait_for()
     press(lead.locator("#w-slim-header-buttons").get_by_role("button", name="Actions"))
-    press(lead.get_by_role("link", name="The edition: route and approval"))
+    press(lead.get_by_role("link", name="Manage approval"))
     lead.wait_for_url("**/admin/governance/editions/*/")
 
 
@@ -167,7 +167,7 @@ def words_of(file: Path) -> str:
 
 def confirm(chair: Page) -> None:
     chair.goto("/admin/")
-    press(chair.get_by_role("link", name="Confirm: Confirm what was decided on Strategy for the browser"))
+    press(chair.get_by_role("link", name="Confirm: Confirm the decision on Strategy for the browser"))
     chair.wait_for_url("**/admin/governance/meetings/*/?item=*")
     confirmation = chair.get_by_role("region", name="Confirm and publish item")
     confirmation.get_by_text("Reason given: The papers went out by email.").wait_for()

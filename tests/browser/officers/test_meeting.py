@@ -127,14 +127,14 @@ def ask_for_two_duties(clerk: Page, tonight: AgendaItem) -> None:
     open_by_tab(clerk.get_by_role("link", name="Request separation-of-duties override"))
     type_by_tab(clerk.get_by_label("Who does both duties"), "Leo")
     type_by_tab(clerk.get_by_label("Why nobody else can"), "Nobody else is here tonight.")
-    done(clerk, "Request separation-of-duties override", "Asked that one person")
+    done(clerk, "Request separation-of-duties override", "Override requested")
 
 
 def agree_to_two_duties(monitoring: Page, tonight: AgendaItem) -> None:
     monitoring.goto(agenda_item_panel.address(tonight))
     open_by_tab(monitoring.get_by_role("link", name="Approve separation-of-duties override"))
     checks.in_the_window(monitoring, ".governance-form")
-    done(monitoring, "Approve separation-of-duties override", "Agreed that one person")
+    done(monitoring, "Approve separation-of-duties override", "Override approved")
 
 
 def take_in_private(clerk: Page, tonight: AgendaItem) -> None:
@@ -179,14 +179,14 @@ def ask_to_erase(protection: Page, programmed: WorkItem) -> None:
     checks.in_the_window(protection, ".governance-form")
     type_by_tab(protection.get_by_label("Part"), "Note")
     type_by_tab(protection.get_by_label("Reason"), "A parent asked for it.")
-    done(protection, "Request erasure", "Asked that it be erased")
+    done(protection, "Request erasure", "Erasure requested")
 
 
 def agree_to_erase(monitoring: Page, programmed: WorkItem) -> None:
     monitoring.goto(reverse("governance_admin:disposal"))
     tab_to(monitoring.get_by_role("checkbox", name=f"workitem:{programmed.pk}"))
     monitoring.keyboard.press("Space")
-    open_by_tab(monitoring.get_by_role("button", name="Agree to the ticked ones"))
+    open_by_tab(monitoring.get_by_role("button", name="Approve and erase selected records"))
     monitoring.get_by_text("Nothing waits.").wait_for()
     checks.accessible_once_still(monitoring)
 

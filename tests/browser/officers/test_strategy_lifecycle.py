@@ -187,7 +187,7 @@ def record_approval(clerk: Page) -> None:
 
 def confirm_decision(chair: Page) -> None:
     chair.goto("/admin/")
-    click_link(chair, f"Confirm what was decided on {TITLE}")
+    click_link(chair, f"Confirm the decision on {TITLE}")
     click_button(chair, "Confirm")
     expect(chair.get_by_text("Confirmed.", exact=True)).to_be_visible()
 

@@ -174,7 +174,7 @@ def test_no_page_of_an_editor_leads_to_the_governance_section(demonstration, add
 
     assert "/admin/governance/" not in text
     assert "/admin/reports/workflow" not in text
-    for named in ("Ledger", "Meetings", "Editions"):
+    for named in ("Audit trail", "Meetings", "Committees and boards"):
         assert named not in text
 
 

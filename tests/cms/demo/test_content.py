@@ -19,7 +19,7 @@ def test_the_clerk_can_take_in_a_meeting_whose_record_is_elsewhere(demonstration
 
     shown = officers.text(client.get(reverse("governance_admin:import-meeting")))
 
-    assert "You are clerk of no body today whose official record" not in shown
+    assert "You must be the clerk of a body whose official record" not in shown
     assert "Schools Forum" in shown
     assert Body.objects.get(official_record=Body.OfficialRecord.ELSEWHERE).slug == "schools-forum"
     assert client.get("/bodies/schools-forum/").status_code == 200

@@ -44,7 +44,7 @@ def test_the_page_of_a_body_says_who_appoints_a_clerk_where_the_only_one_cannot_
 
     shown = officers.text(lead.get(inspect(cast.board)))
 
-    assert "The clerk of any other body appoints one here" in shown
+    assert "Any other clerk can appoint one here" in shown
     assert "their account is deactivated" in shown
 
 
@@ -168,7 +168,7 @@ def test_a_route_is_entered_with_its_stages(cast, clerk):
     entered = route.stages.get()
     assert (entered.accepts, entered.amending) == (["approved", "endorsed"], RouteStage.Amending.ALONE)
     shown = officers.text(clerk.get(reverse("governance_routes_modeladmin_inspect", args=[route.pk])))
-    assert "goes on when approved or endorsed" in shown
+    assert "proceeds when approved or endorsed" in shown
 
 
 def test_a_command_makes_the_first_clerk_of_a_new_site(db):

@@ -62,7 +62,7 @@ def test_papers_are_due_with_their_clear_days_until_they_are_out(send, coming):
 
     papers.publish_papers(meeting=coming, by=send.clerk)
 
-    assert told(send.clerk) == [("Prepare", "Meeting coming up")]
+    assert told(send.clerk) == [("Prepare", "Upcoming meeting")]
 
 
 @pytest.mark.slow
@@ -70,11 +70,11 @@ def test_a_paper_that_was_added_once_they_were_out_is_due_until_it_is_out_as_wel
     papers.publish_papers(meeting=coming, by=send.clerk)
     file = file_actions.keep_file(name="costs.txt", data=b"Ten pounds.", by=send.clerk)
     papers.attach_paper(agenda_item=coming.agenda.get(), file=file, title="Costs", by=send.clerk)
-    assert told(send.clerk) == [("Publish", "Publish what was added to the papers")]
+    assert told(send.clerk) == [("Publish", "Publish the supplementary papers")]
 
     papers.publish_papers(meeting=coming, by=send.clerk)
 
-    assert told(send.clerk) == [("Prepare", "Meeting coming up")]
+    assert told(send.clerk) == [("Prepare", "Upcoming meeting")]
 
 
 def test_the_items_of_a_meeting_called_off_are_due_until_they_are_on_another_agenda(send, coming):
@@ -90,7 +90,7 @@ def test_the_items_of_a_meeting_called_off_are_due_until_they_are_on_another_age
 def test_a_past_meeting_that_nobody_said_was_held_is_named(send):
     meeting = item(send, held=False, days_ago=3).meeting
 
-    assert todo.due(send.clerk)[0].sentence == f"Say whether this meeting was held: {meeting}"
+    assert todo.due(send.clerk)[0].sentence == f"Record whether this meeting was held: {meeting}"
 
 
 def test_minutes_are_due_once_a_later_meeting_could_have_confirmed_them(send):
@@ -101,7 +101,7 @@ def test_minutes_are_due_once_a_later_meeting_could_have_confirmed_them(send):
 
     later = item(send).meeting
 
-    assert told(send.clerk) == [("Confirm", "Say whether they were confirmed")]
+    assert told(send.clerk) == [("Confirm", "Record approval")]
     minutes_actions.confirm_minutes(minutes=minutes, at_meeting=later, by=send.clerk)
     assert told(send.clerk) == []
 
@@ -111,7 +111,7 @@ def test_a_draft_is_to_be_published_though_a_later_meeting_was_held(send):
     """A board that meets every week would never be asked for it, and nobody outside would read what it did."""
     minutes = minutes_actions.write_minutes(meeting=item(send, days_ago=14).meeting, text="All came.", by=send.clerk)
     item(send)
-    to_confirm = ("Confirm", "Say whether they were confirmed")
+    to_confirm = ("Confirm", "Record approval")
     assert told(send.clerk) == [("Publish", "Publish the draft"), to_confirm]
 
     minutes_actions.publish_minutes(minutes=minutes, by=send.clerk)
@@ -137,7 +137,7 @@ def test_minutes_are_put_right_after_a_decision_was_recorded_anew(send, item):
 
     record(send, item, replaces=first, wording="That it be approved, and sent to schools.")
 
-    assert [each.action for each in todo.due(send.clerk)] == ["Put right"]
+    assert [each.action for each in todo.due(send.clerk)] == ["Update"]
     assert "before the decision on item 1 was recorded" in minutes_actions.behind(minutes)
     minutes_actions.write_minutes(meeting=item.meeting, text="Eight voted for it.", by=send.clerk)
     assert told(send.clerk) == []
@@ -172,7 +172,7 @@ def test_minutes_are_put_right_after_it_was_put_right_who_came(send):
 
     making.attend(listed, send.clerk, member)
 
-    assert [each.action for each in todo.due(send.clerk)] == ["Put right"]
+    assert [each.action for each in todo.due(send.clerk)] == ["Update"]
     assert minutes_actions.behind(minutes).endswith("written before attendance was last updated")
     minutes_actions.write_minutes(meeting=listed.meeting, text="Asha Nurse came.", by=send.clerk)
     assert told(send.clerk) == []
@@ -234,7 +234,7 @@ def test_an_overdue_action_is_named_with_its_owner(send):
 def test_a_condition_is_asked_for_no_more_once_it_is_recorded_that_it_is_met(send, item):
     owed = condition(due_on=timezone.localdate(), discharging=Condition.Discharging.CHAIR)
     approved = settle(send, record(send, item, Outcome.APPROVED_WITH_CONDITIONS, conditions=[owed])).conditions.get()
-    asked = ("See", f"A condition falls due, from {approved.owner_title}")
+    asked = ("View", f"A condition for {approved.owner_title} falls due")
     assert asked in told(send.clerk)
 
     making.record_met(send, approved)
@@ -356,10 +356,10 @@ def test_the_second_officer_is_asked_to_agree_and_the_first_is_not(send, item, m
     action = action_items.assign_action(text="Ring Sam Jones.", owner_title="Head", body=send.body, by=send.clerk)
     redaction_actions.withhold(subject=action, ground=Withholding.Ground.PERSONAL, by=monitoring)
     erase.ask_erasure(subject=action, basis="person", reason="He asked.", by=protection)
-    overridden = ("Look", "Agree, or not, that one person does two duties")
-    erased = ("Look", "Agree, or not, that this is erased")
+    overridden = ("Review", "Review a separation-of-duties override request")
+    erased = ("Review", "Review an erasure request")
 
-    assert "Agree, or not, that this is erased: Ring Sam Jones." in [each.sentence for each in todo.due(monitoring)]
+    assert "Review an erasure request: Ring Sam Jones." in [each.sentence for each in todo.due(monitoring)]
     assert overridden in told(send.lead)
     assert {overridden, erased} <= set(told(monitoring))
     assert not {overridden, erased} & {*told(send.clerk), *told(protection)}
@@ -380,7 +380,7 @@ def test_an_edition_before_a_body_without_a_clerk_says_that_nobody_lists_it(send
 
     appointments.end(dated=clerk, on=timezone.localdate() - timedelta(days=1), by=making.BY)
 
-    assert "has no clerk who could put it on one" in blockers.of(submission.passage.edition)[1]
+    assert "That body has no clerk" in blockers.of(submission.passage.edition)[1]
 
 
 @pytest.mark.slow
@@ -389,7 +389,7 @@ def test_what_stops_an_edition_follows_it_along_its_route(send, wellbeing, submi
     assert blockers.of(edition) == [f"Not yet on an agenda of the {send.body}."]
 
     decision = record(send, item(send, waiting(edition)))
-    assert blockers.of(edition) == [f"What the {send.body} decided is not confirmed yet."]
+    assert blockers.of(edition) == [f"The decision of the {send.body} is awaiting sign-off."]
 
     settle(send, decision)
     edition.refresh_from_db()

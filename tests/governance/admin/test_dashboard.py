@@ -57,8 +57,8 @@ def test_a_meeting_comes_up_then_is_to_be_held_then_recorded(cast, submission):
     agenda.list_item(meeting=over, submission=submission, by=cast.clerk)
 
     assert [sentence.partition(":")[0] for sentence in told(cast.clerk)] == [
-        "Say whether this meeting was held",
-        "Meeting coming up",
+        "Record whether this meeting was held",
+        "Upcoming meeting",
     ]
 
     schedule.hold_meeting(meeting=over, by=cast.clerk)
@@ -68,7 +68,7 @@ def test_a_meeting_comes_up_then_is_to_be_held_then_recorded(cast, submission):
 def test_a_decision_is_due_from_the_chair_until_confirmed(cast, submission):
     approval_rounds.decide(cast, submission.passage.edition, confirmed=False)
 
-    assert told(cast.chair) == ["Confirm what was decided on Strategy 2026: approved"]
+    assert told(cast.chair) == ["Confirm the decision on Strategy 2026: approved"]
     assert told(cast.clerk) == []
 
 
@@ -95,7 +95,7 @@ def test_the_desk_says_where_every_edition_stands(cast, submission):
 
     assert 'aria-current="step"' in shown
     assert "Waits for a meeting" in shown
-    assert "nothing is due from you" in shown
+    assert "read-only access and no tasks" in shown
 
 
 @pytest.mark.slow

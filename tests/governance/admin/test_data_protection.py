@@ -171,7 +171,7 @@ def test_a_batch_is_looked_through_put_forward_and_agreed(protection, monitoring
     )
     assert Person.objects.get(pk=seat.person_id).name == "Nia Nurse"
     desk = officers.text(browser(monitoring).get(reverse("governance_admin:desk")))
-    assert "what is put forward for disposal: 2" in desk
+    assert "records proposed for disposal: 2" in desk
     assert reverse("governance_admin:disposal") in desk
     browser(monitoring).post(
         reverse("governance_admin:disposal-agree"),
@@ -203,7 +203,7 @@ def test_more_than_somebody_looks_through_at_once_follows(protection, seat, monk
     shown = officers.text(browser(protection).get(reverse("governance_admin:disposal")))
 
     assert shown.count('name="rows"') == 1
-    assert "1 more is due, and shown once these are done." in shown
+    assert "1 more is due and will be shown after these." in shown
 
 
 def test_a_batch_without_a_choice_keeps_what_was_typed(protection, seat):

@@ -275,7 +275,7 @@ def test_minutes_that_somebody_else_wrote_meanwhile_are_replaced_by_who_has_read
 
     refused = do(clerk, item.meeting, "minutes", text="What was typed here.", seen=opened)
 
-    assert "It was changed after you opened this page." in officers.text(refused)
+    assert "Someone changed this after you opened the page." in officers.text(refused)
     assert "What was typed here.</textarea>" in officers.text(refused)
     assert Minutes.objects.get().text == "What the other clerk wrote."
     do(clerk, item.meeting, "minutes", text="Both.", seen=refused.context["form"]["seen"].value())
@@ -581,4 +581,4 @@ def test_who_is_clerk_of_nothing_takes_nothing_in(cast):
     chair = officers.signed_in(cast.chair)
 
     for name in ("import-meeting", "import-decisions"):
-        assert "You are clerk of no body today" in officers.text(chair.get(reverse(f"governance_admin:{name}")))
+        assert "You must be the clerk of a" in officers.text(chair.get(reverse(f"governance_admin:{name}")))

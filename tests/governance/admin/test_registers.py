@@ -176,7 +176,7 @@ def test_who_withholds_a_decision_reads_that_its_text_keeps_its_title(decision, 
     page = officers.text(monitoring.get(reverse("governance_admin:act", args=["decision", decision.pk, "withhold"])))
 
     assert f"This will not redact the title of the edition: “{edition.title}”" in page
-    assert f"withhold edition:{edition.pk} too" in page
+    assert f"redact edition:{edition.pk} too" in page
 
 
 def test_a_reference_to_nothing_says_what_one_looks_like(cast, monitoring):

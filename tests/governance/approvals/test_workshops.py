@@ -224,7 +224,7 @@ def test_a_clerk_sets_up_the_default_route_in_the_admin(cast, default):
 
     page = clerk.post(url, {"partnership_board": cast.board.pk, "health_board": cast.wellbeing.pk}, follow=True)
 
-    assert "goes on when the workshop is completed" in page.text
+    assert "proceeds when the workshop is completed" in page.text
     assert cast.board.implication_types.count() == 1
 
 

@@ -78,7 +78,7 @@ def test_a_body_whose_only_clerk_left_is_given_another_by_the_clerk_of_any_body(
 
 
 def test_an_end_before_the_beginning_is_refused(send):
-    with pytest.raises(Refused, match="the same day"):
+    with pytest.raises(Refused, match="on or after the start date"):
         appointments.appoint(
             person=person("Deputy"),
             body=send.body,

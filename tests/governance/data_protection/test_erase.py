@@ -152,7 +152,7 @@ def test_the_public_reads_when_and_on_which_basis(client, monitoring, protection
     page = client.get(f"/decisions/{decision.pk}/").content.decode()
 
     assert "Erased on" in page
-    assert "the person asked" in page.lower()
+    assert "request by the data subject" in page.lower()
     assert ERASED not in page
     assert f"That {SECRET} be placed" in page
 
@@ -311,7 +311,7 @@ class TestRefusals:
                 erase.ask_erasure(subject=decision, by=protection, **ASKED)
             (due,) = todo.due(protection)
             assert due.subject == placed
-            assert due.sentence == f"Say whether this must still be kept: {meeting} (An inquiry sits.)"
+            assert due.sentence == f"Review a legal hold: {meeting} (An inquiry sits.)"
 
             later = timezone.localdate() + timedelta(days=30)
             dispose.keep_hold(placed=placed, until=later, why="It still sits.", by=protection)

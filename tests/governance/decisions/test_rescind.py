@@ -309,7 +309,7 @@ class TestRescission:
         rescinded = record(send, item(send), **about(first, RESCISSION))
         corrected = later(send, first, CORRECTION, wording="That it be approved, with thanks.")
         refused("rescinded_decision_corrected", confirm.confirm_decision, decision=rescinded, by=send.chair)
-        assert "Record it again, about the corrected decision" in todo.due(send.clerk)[0].sentence
+        assert "Re-record the rescission against the corrected decision" in todo.due(send.clerk)[0].sentence
 
         again = record(send, rescinded.agenda_item, replaces=rescinded, **about(corrected, RESCISSION))
         settle(send, again)

@@ -428,7 +428,7 @@ def test_nothing_is_recorded_of_a_private_item_without_what_anyone_may_read(comm
     waiting = [each.sentence for each in todo.due(committee.clerk)]
 
     assert decision.public_title == "A contract"
-    assert any("Write what everyone may read of item 1" in sentence for sentence in waiting)
+    assert any("Write the public summary of item 1" in sentence for sentence in waiting)
 
 
 @pytest.mark.slow

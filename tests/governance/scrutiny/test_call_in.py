@@ -505,7 +505,7 @@ class TestTheAnswer:
             publish.publish_notice(decision=lease, by=executive.clerk)
         accepted = accepted_call_in(executive, lease)
         answer(scrutiny, accepted, CallInState.REFERRED_BACK, may(18, 14))
-        due = f"Have it decided again, since it was called in: {lease.title}, {executive.body}"
+        due = f"Arrange for this called-in decision to be reconsidered: {lease.title}, {executive.body}"
         assert due in [each.sentence for each in todo.due(executive.clerk)]
 
         with clock(may(20, 14)):
