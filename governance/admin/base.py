@@ -23,6 +23,14 @@ READS_ONLY = "You have read-only access because your account is not linked to an
 View = Callable[..., HttpResponseBase]
 Crumb = tuple[str, str]
 
+# Registry names of the corrections, overrides and information governance actions that go under "More actions".
+RARE_ACTIONS = frozenset(
+    {
+        *("put-right", "anew", "correct-anew", "strike-out", "not-held", "note", "amend"),
+        *("override", "withhold", "erase", "hold", "open", "submit-privately", "take-back", "withdraw"),
+    }
+)
+
 
 @dataclass(frozen=True, slots=True)
 class Possibility:
@@ -33,6 +41,12 @@ class Possibility:
     url: str = ""
     form: Form | None = None
     note: str = ""
+    # The action's key in the registry, if it has one.
+    name: str = ""
+
+    @property
+    def is_rare(self) -> bool:
+        return self.name in RARE_ACTIONS
 
 
 def may_see(user: Any) -> bool:

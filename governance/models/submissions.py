@@ -62,6 +62,7 @@ class Submission(Ledgered):
     public_title = models.CharField(
         max_length=255, blank=True, help_text="A title that does not disclose the exempt information."
     )
+    recommendation = models.TextField(blank=True, help_text="The lead officer’s recommendation to the board.")
     state = models.CharField("status", max_length=15, choices=SubmissionState, default=SubmissionState.PROPOSED)
     submitted_at = models.DateTimeField()
     submitted_by = models.ForeignKey(Person, null=True, on_delete=models.PROTECT, related_name="+")

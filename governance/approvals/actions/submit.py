@@ -31,6 +31,7 @@ def submit_edition(
     privacy: Privacy = OPEN,
     public_title: str = "",
     engagement_reason: str | None = None,
+    recommendation: str = "",
 ) -> Submission:
     """Starts a passage of `edition` along `route`; returns its first submission. After an earlier passage what
     changed is material, and every body looks again; `decisions.actions.amend` has what is minor. With a closed `privacy` nobody but
@@ -58,7 +59,9 @@ def submit_edition(
         chain.keep(edition, action="edition.submitted", by=by)
         first = approval_routes.stages(passage)[0]
         private = {**columns(privacy), "public_title": public_title} if privacy.access in CLOSED else None
-        submission = put_before(passage=passage, stage=first, pin=pin, by=by, private=private)
+        submission = put_before(
+            passage=passage, stage=first, pin=pin, by=by, private=private, recommendation=recommendation
+        )
         workflow.follow(edition)
         record_changed.send(sender=Edition, pk=edition.pk)
         return submission
@@ -123,17 +126,27 @@ def continue_passage(*, passage: Passage, change: Passage.Change, reason: str, b
 
 
 def put_before(
-    *, passage: Passage, stage: approval_routes.Stage, pin: Pin, by: Actor, private: Mapping[str, Any] | None = None
+    *,
+    passage: Passage,
+    stage: approval_routes.Stage,
+    pin: Pin,
+    by: Actor,
+    private: Mapping[str, Any] | None = None,
+    recommendation: str | None = None,
 ) -> Submission:
     """Asks the body of one stage about the pinned text; for submitting and for what follows a decision. Unless it is
-    told how it is `private`, what was private before the last body stays private before this one."""
+    told how it is `private`, what was private before the last body stays private before this one. The
+    recommendation carries over from the previous submission unless one is given."""
     before = Submission.objects.filter(passage__edition=passage.edition_id).order_by("-pk").first()
+    if recommendation is None:
+        recommendation = before.recommendation if before else ""
     submission = Submission(
         passage=passage,
         stage=stage.number,
         body_id=stage.body,
         pin=pin,
         **(private or (exempt_information.columns(before) if before else {})),
+        recommendation=recommendation,
         submitted_at=timezone.now(),
         submitted_by=person_of(by),
     )

@@ -75,7 +75,7 @@ def list_item(
             meeting=meeting,
             number=number or (meeting.agenda.aggregate(last=Max("number"))["last"] or 0) + 1,
             title=title,
-            recommendation=recommendation,
+            recommendation=recommendation or (submission.recommendation if submission else ""),
             purpose=purpose,
             presented_by=presented_by,
             submission=submission,

@@ -180,6 +180,7 @@ def survey(
             reverse("governance_admin:act", args=[kind, about.pk, name]),
             # Several forms stand on one page, so each has its own names for what is labelled.
             chosen.form(about=about, auto_id=f"{kind}-{about.pk}-{name}-%s") if in_place else None,
+            name=name,
         )
         for name, chosen in found.items()
     ]
