@@ -16,7 +16,7 @@ from wagtail_modeladmin.options import modeladmin_register
 from governance.admin import menu
 from governance.admin import urls as admin_urls
 from governance.admin.plan import owner_views
-from governance.admin.views import dashboard
+from governance.admin.views import dashboard, editions
 from governance.admin.viewsets import BodyAdmin, DecisionAdmin, PersonAdmin, RouteAdmin, RouteStageAdmin
 from governance.consultations.actions.comments import RELEASE_LOG_ACTION
 from governance.documents import attachments, permissions
@@ -31,6 +31,7 @@ for register in (BodyAdmin, PersonAdmin, DecisionAdmin, RouteAdmin, RouteStageAd
 
 hooks.register("construct_homepage_panels", dashboard.add_due_panel)
 hooks.register("construct_homepage_panels", owner_views.add_my_actions_panel)
+hooks.register("after_edit_page", editions.continue_to_submit)
 hooks.register("before_serve_document", attachments.keep_from_others)
 hooks.register("register_page_header_buttons", menu.edition_button)
 hooks.register("register_admin_menu_item", menu.delivery_menu)

@@ -55,3 +55,8 @@ def default_route(edition: Edition) -> Route | None:
         return None
     stages = RouteStage.objects.standing().filter(body=edition.document.overseen_by_id)
     return workshop_routes().filter(pk__in=stages.values("route")).first()
+
+
+def others_awaiting_approval(edition: Edition) -> QuerySet[Edition]:
+    """Return the document's other editions that have been submitted and not yet decided."""
+    return edition.document.editions.filter(state=EditionState.IN_GOVERNANCE).exclude(pk=edition.pk)

@@ -51,9 +51,10 @@ def asked_of(edition: Edition, bodies: Iterable[Body | int]) -> QuerySet[Implica
     return asked.filter(document_kind__in=["", edition.document.kind])
 
 
-def of_edition(edition: Edition, *, body: Body | None = None) -> list[Line]:
-    """Each kind that is asked for: by one body, or by any before which the edition has come or that looks after it."""
-    bodies: list[Body | int] = [body] if body else [edition.document.overseen_by, *_before(edition)]
+def of_edition(edition: Edition, *, body: Body | None = None, also: Iterable[int] = ()) -> list[Line]:
+    """Return the implications that `body` asks for. Without one, return those of the overseeing body, the boards on the
+    edition's approval route and the bodies whose IDs are in `also`."""
+    bodies: list[Body | int] = [body] if body else [edition.document.overseen_by, *_before(edition), *also]
     found = edition.implications.select_related("kind").for_the_public()
     said = {each.kind_id: each for each in found}
     kinds = asked_of(edition, bodies) | ImplicationType.objects.filter(pk__in=said)
@@ -109,4 +110,7 @@ def missing(meeting: Meeting) -> list[str]:
 
 
 def _before(edition: Edition) -> list[int]:
-    return list(Submission.objects.filter(passage__edition=edition).values_list("body", flat=True))
+    """Return the IDs of the boards that have considered the edition or are due to."""
+    so_far = Submission.objects.filter(passage__edition=edition).values_list("body", flat=True)
+    current = edition.passages.filter(ended_at__isnull=True).values_list("stages", flat=True)
+    return [*so_far, *(stage["body"] for stages in current for stage in stages)]

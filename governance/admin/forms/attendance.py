@@ -100,6 +100,12 @@ class AttendanceForm(forms.Form):
         return values | {"came_back": (*first, *self.later[1:])}
 
     @property
+    def has_details(self) -> bool:
+        """Whether the member joined online, or has arrival or departure times."""
+        times = ("arrived_at", "left_at", "back_at", "left_again_at")
+        return self["mode"].value() == Attendance.Mode.ONLINE or any(self[name].value() for name in times)
+
+    @property
     def has_a_vote(self) -> bool:
         """Whether the row can count: of a seat with a vote, or of a substitute in the place of one."""
         if self.membership.substitute:

@@ -5,22 +5,29 @@ from typing import Any
 from django import forms
 from django.db.models import QuerySet
 from django.utils import timezone
+from django.utils.text import slugify
 
 from governance.admin.forms.base import ActForm, AsItStandsForm
 from governance.admin.forms.fields import DayInput, MeetingOfTheBody, lines, offer
 from governance.coproduction import selectors as coproduction_selectors
 from governance.documents import implications
-from governance.models import Body, Document, Edition, ImplicationType, Meeting, Route
+from governance.models import Body, Document, Edition, ImplicationType, Meeting, Route, Submission
+
+PERIOD_HELP_TEXT = "For example, “2026 to 2029”. It forms part of the web address."
 
 
 class EditionForm(forms.Form):
     """A new edition of a document."""
 
-    document = forms.ModelChoiceField(Document.objects.none())
-    title = forms.CharField(max_length=255, help_text="As it will stand on the front page.")
-    period = forms.CharField(max_length=100, help_text="For example “2026 to 2029”. It is part of the address.")
-    period_ends = forms.DateField(
-        required=False, widget=DayInput(), label="Last day of the period", help_text="Leave empty if it has none."
+    document = forms.ModelChoiceField(Document.objects.none(), label="Strategy or plan")
+    title = forms.CharField(max_length=255, help_text="As it will appear on the front page.")
+    period = forms.CharField(max_length=100, help_text=PERIOD_HELP_TEXT)
+    period_ends = forms.DateField(required=False, widget=DayInput(), label="End date")
+    copy_current = forms.BooleanField(
+        required=False,
+        initial=True,
+        label="Start from the current edition",
+        help_text="Copies the approved text into the new draft, if there is a current edition.",
     )
 
     def __init__(self, *args: Any, documents: QuerySet[Document], **kwargs: Any) -> None:
@@ -29,16 +36,36 @@ class EditionForm(forms.Form):
 
 
 class DocumentForm(forms.Form):
-    """Something that is written anew every few years."""
+    """A new strategy or plan and, if a period is given, its first draft."""
 
     title = forms.CharField(max_length=200)
-    slug = forms.SlugField(max_length=100, label="Address", help_text="It stands at /strategies/ and this word.")
-    kind = forms.ChoiceField(choices=Document.Kind)
-    overseen_by = forms.ModelChoiceField(Body.objects.all(), help_text="Its lead officer writes the editions.")
-    summary = forms.CharField(required=False, widget=lines(2), help_text="What it is, in a sentence anyone can read.")
-    review_months = forms.IntegerField(
-        required=False, min_value=1, max_value=600, label="Written anew every … months", help_text="Empty: no rule."
+    kind = forms.ChoiceField(choices=Document.Kind, label="Type")
+    overseen_by = forms.ModelChoiceField(
+        Body.objects.all(), label="Responsible board", help_text="This board’s lead officer writes the drafts."
     )
+    period = forms.CharField(
+        max_length=100,
+        required=False,
+        label="Period of the first edition",
+        help_text="For example, “2026 to 2029”. Leave blank to start the first draft later.",
+    )
+    summary = forms.CharField(required=False, widget=lines(2), help_text="One sentence for the public page.")
+    review_months = forms.IntegerField(
+        required=False, min_value=1, max_value=600, label="Review cycle", help_text="In months."
+    )
+    slug = forms.SlugField(
+        max_length=100,
+        required=False,
+        help_text="The end of the web address, after /strategies/. Leave blank to use the title.",
+    )
+
+    def clean(self) -> dict[str, Any]:
+        data = self.cleaned_data
+        if data.get("title") and data.get("slug") == "":
+            data["slug"] = slugify(data["title"])[:100]
+            if not data["slug"]:
+                self.add_error("slug", forms.ValidationError("Enter a slug.", code="required"))
+        return data
 
 
 class AmendDocumentForm(AsItStandsForm):
@@ -64,16 +91,33 @@ class AmendEditionForm(AsItStandsForm):
     )
 
 
-class RouteForm(forms.Form):
-    """Along which route an edition sets out."""
+def build_recommendation_field() -> forms.CharField:
+    return forms.CharField(
+        required=False,
+        max_length=5000,
+        widget=lines(3),
+        help_text="What each board is asked to agree. It appears on the agenda and is the starting point for the resolution.",
+    )
 
-    route = forms.ModelChoiceField(Route.objects.none(), empty_label=None)
+
+class RouteForm(forms.Form):
+    """The approval route and recommendation for a draft that is being submitted."""
+
+    route = forms.ModelChoiceField(Route.objects.none(), empty_label=None, label="Approval route")
+    recommendation = build_recommendation_field()
 
     def __init__(self, *args: Any, routes: QuerySet[Route], edition: Edition | None = None, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         offer(self, "route", routes)
         if edition:
+            self.initial.setdefault("recommendation", suggest_recommendation(edition))
             ask_about_groups_not_engaged(self, edition)
+
+
+def suggest_recommendation(edition: Edition) -> str:
+    """Return the recommendation from the edition's last submission, or a standard one."""
+    last = Submission.objects.filter(passage__edition=edition).order_by("pk").last()
+    return last.recommendation if last and last.recommendation else f"That “{edition.title}” be approved."
 
 
 def ask_about_groups_not_engaged(form: forms.BaseForm, edition: Edition) -> None:
@@ -99,16 +143,21 @@ class AgendaOfForm(forms.Form):
         offer(self, "meeting", meetings)
 
 
-class ImplicationForm(ActForm):
-    kind = forms.ModelChoiceField(ImplicationType.objects.none(), label="What it means for", empty_label=None)
-    text = forms.CharField(required=False, widget=lines(4), label="What it means")
-    none_needed_because = forms.CharField(
-        required=False, widget=lines(2), label="Or: why nothing needs to be said", help_text="Fill in one of the two."
-    )
+class ImplicationTextForm(forms.Form):
+    """One implication statement and its sign-off."""
+
+    text = forms.CharField(required=False, widget=lines(3), label="Implications")
+    none_needed_because = forms.CharField(required=False, widget=lines(1), label="Or the reason why there are none")
     signed_off_by_post = forms.CharField(
-        max_length=200, label="Signed off by", help_text="The post, for example “Head of Legal Services”."
+        max_length=200, label="Signed off by", help_text="Job title, for example “Head of Legal Services”."
     )
-    signed_off_on = forms.DateField(widget=DayInput(), label="On", initial=timezone.localdate)
+    signed_off_on = forms.DateField(widget=DayInput(), label="Date signed off", initial=timezone.localdate)
+
+
+class ImplicationForm(ImplicationTextForm, ActForm):
+    kind = forms.ModelChoiceField(ImplicationType.objects.none(), label="Type of implication", empty_label=None)
+
+    field_order = ("kind",)
 
     def choose(self, about: Edition) -> None:
         found = implications.of_edition(about)

@@ -8,7 +8,11 @@ from django import forms
 from django.utils import timezone
 
 from governance.admin.forms.base import ActForm, AsItStandsForm, ReplacingForm, WhyForm
-from governance.admin.forms.editions import ask_about_groups_not_engaged
+from governance.admin.forms.editions import (
+    ask_about_groups_not_engaged,
+    build_recommendation_field,
+    suggest_recommendation,
+)
 from governance.admin.forms.fields import (
     OUTCOMES,
     ClockInput,
@@ -155,14 +159,16 @@ class CloseItemForm(PrivateForm):
 
 
 class SubmitPrivatelyForm(PrivateForm):
-    route = forms.ModelChoiceField(Route.objects.none(), empty_label=None)
+    route = forms.ModelChoiceField(Route.objects.none(), empty_label=None, label="Approval route")
+    recommendation = build_recommendation_field()
 
-    field_order = ("route", "access", "exempt_paragraph", "public_title", "closed_reason")
+    field_order = ("route", "recommendation", "access", "exempt_paragraph", "public_title", "closed_reason")
 
     def choose(self, about: Edition) -> None:
         ask_about_groups_not_engaged(self, about)
         offer(self, "route", Route.objects.order_by("name"))
         self.initial["route"] = approval_selectors.default_route(about)
+        self.initial["recommendation"] = suggest_recommendation(about)
 
 
 class SummaryForm(ReplacingForm):

@@ -13,19 +13,17 @@ from governance.rules import exempt_information
 
 
 class MeetingForm(forms.Form):
-    """When and where a body meets."""
+    """The date and venue of a new meeting. Given a `submission`, the meeting is for that submission's board."""
 
-    body = forms.ModelChoiceField(Body.objects.none(), empty_label=None)
-    day = forms.DateField(widget=DayInput())
-    begins = forms.TimeField(widget=ClockInput(), label="Begins at", initial=time(14, 0))
-    place = forms.CharField(max_length=200, required=False, help_text="A room, or how to join online.")
-    in_the_past = forms.BooleanField(
-        required=False, label="It was held already", help_text="For a meeting of an earlier day, entered afterwards."
-    )
+    body = forms.ModelChoiceField(Body.objects.none(), empty_label=None, label="Committee or board")
+    day = forms.DateField(widget=DayInput(), label="Date")
+    begins = forms.TimeField(widget=ClockInput(), label="Start time", initial=time(14, 0))
+    place = forms.CharField(max_length=200, required=False, label="Venue", help_text="A room, or how to join online.")
+    in_the_past = forms.BooleanField(required=False, label="This meeting has already taken place")
 
-    def __init__(self, *args: Any, bodies: QuerySet[Body], **kwargs: Any) -> None:
+    def __init__(self, *args: Any, bodies: QuerySet[Body], submission: Submission | None = None, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        offer(self, "body", bodies)
+        offer(self, "body", bodies.filter(pk=submission.body_id) if submission else bodies)
 
     @property
     def starts_at(self) -> datetime:

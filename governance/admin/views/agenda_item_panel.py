@@ -1,6 +1,7 @@
 """What a meeting's page shows of one agenda item, and what is saved of it: who was there, and the decision."""
 
 from collections.abc import Sequence
+from copy import copy
 from dataclasses import dataclass
 from typing import Any
 
@@ -12,12 +13,12 @@ from django.utils import timezone
 from governance.admin.base import Possibility, why_not
 from governance.admin.forms import ItemForms
 from governance.coproduction import selectors as coproduction_selectors
-from governance.decisions import confirmation_summary, follow_up
+from governance.decisions import follow_up
 from governance.decisions.actions import confirm
 from governance.decisions.actions import record as record_actions
 from governance.documents import text_diff
 from governance.exceptions import Refused, refuse_for
-from governance.meetings.actions import attendance
+from governance.meetings.actions import attendance, schedule
 from governance.models import (
     AgendaItem,
     Decision,
@@ -31,6 +32,7 @@ from governance.models import (
 )
 from governance.rules import approval_routes, exempt_information, quorum
 from governance.rules import attendance as attendance_rules
+from governance.states import TO_COME, MeetingState
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,6 +45,7 @@ class ItemActs:
     papers: Sequence[tuple[Paper, Sequence[Possibility]]] = ()
     actions: Sequence[tuple[MeetingAction, Sequence[Possibility]]] = ()
     in_place: Sequence[Possibility] = ()
+    outstanding: Sequence[Possibility] = ()
     elsewhere: Sequence[Possibility] = ()
     to_take_off: Sequence[str] = ()
     after: Sequence[Possibility] = ()
@@ -85,13 +88,6 @@ class ItemPanel:
     refused: list[str]
     acts: ItemActs
     is_sent_back: bool
-
-    @property
-    def made_final(self) -> list[tuple[str, str]]:
-        """What whoever opened the page can confirm now; empty when they cannot."""
-        if self.decision is None or self.decision.is_settled or self.to_confirm:
-            return []
-        return confirmation_summary.made_final(self.decision)
 
     @property
     def cautions(self) -> list[str]:
@@ -150,6 +146,8 @@ def forms_of(item: AgendaItem, by: Person | None, data: Any = None, *, presence_
     sent to be recorded is judged by the rule, which says more than that it was not on the list."""
     offers_all = bool(data) and not (presence_is_saved and "record" not in data)
     stage = approval_routes.stage(item.submission.passage, item.submission.stage) if item.submission else None
+    # Attendance can be saved together with the decision, so the quorum is not known until there is some.
+    offers_all = offers_all or not item.meeting.attendance.exists()
     return ItemForms(
         item,
         outcomes=approval_routes.outcomes(stage, quorum_met=None if offers_all else quorum.for_item(item).met),
@@ -171,7 +169,7 @@ def _replaceable(item: AgendaItem, by: Person | None) -> Decision | None:
 def save_presence(typed: ItemForms, by: Person) -> None:
     """When the item was taken and who declared an interest, as far as it was changed. Raises Refused."""
     if not typed.presence_is_valid():
-        raise Refused(["Some of what was typed cannot be read. It is marked below."])
+        raise Refused(["Correct the errors marked below."])
     with transaction.atomic():
         if typed.taken.has_changed() and typed.taken.cleaned_data["taken_at"]:
             attendance.take_item(agenda_item=typed.item, by=by, **typed.taken.cleaned_data)
@@ -179,21 +177,38 @@ def save_presence(typed: ItemForms, by: Person) -> None:
             attendance.declare_interest(agenda_item=typed.item, by=by, **interest)
 
 
+def validate_recording(*, agenda_item: AgendaItem, by: Person, replaces: Decision | None = None) -> list[str]:
+    """Return the reasons why a decision cannot be recorded, given that recording one marks its meeting as held."""
+    item = agenda_item
+    if item.meeting.state in TO_COME:
+        if errors := schedule.refusals_to_hold(meeting=item.meeting, by=by):
+            return errors
+        item = copy(agenda_item)
+        item.meeting = copy(agenda_item.meeting)
+        item.meeting.state = MeetingState.HELD
+    return record_actions.refusals(agenda_item=item, by=by, replaces=replaces)
+
+
 def record(typed: ItemForms, by: Person, *, replaces: str) -> Decision:
-    """The decision as it was typed; `replaces` is the number of the one that its recorder had before
-    them. Raises Refused."""
+    """Record the decision and mark the meeting as held, or raise Refused and do neither.
+
+    `replaces` is the ID of the unconfirmed decision that the clerk is correcting, if any.
+    """
     item = typed.item
     earlier = Decision.objects.filter(agenda_item=item, pk=int(replaces)).first() if replaces.isdecimal() else None
-    refuse_for(record_actions.refusals(agenda_item=item, by=by, replaces=earlier))
+    refuse_for(validate_recording(agenda_item=item, by=by, replaces=earlier))
     if not typed.decision_is_valid():
-        raise Refused(["The decision is not complete. What is missing is marked below."])
-    return record_actions.record_decision(
-        agenda_item=item,
-        submission=item.submission,
-        resolution=typed.resolution(attendance_rules.day_of(item.meeting)),
-        by=by,
-        replaces=earlier,
-    )
+        raise Refused(["The decision is incomplete. Correct the errors marked below."])
+    with transaction.atomic():
+        if item.meeting.state in TO_COME:
+            schedule.hold_meeting(meeting=item.meeting, by=by)
+        return record_actions.record_decision(
+            agenda_item=item,
+            submission=item.submission,
+            resolution=typed.resolution(attendance_rules.day_of(item.meeting)),
+            by=by,
+            replaces=earlier,
+        )
 
 
 def standing_decisions(meeting: Meeting) -> dict[int, Decision]:
@@ -221,7 +236,7 @@ def panel(
         decision=decision,
         replaces=mine,
         to_write_up=why_not(attendance.refusals_to_write_up, agenda_item=item, by=by),
-        to_record=why_not(record_actions.refusals, agenda_item=item, by=by, replaces=mine),
+        to_record=why_not(validate_recording, agenda_item=item, by=by, replaces=mine),
         to_confirm=why_not(confirm.refusals_to_confirm, decision=decision, by=by) if decision else [],
         refused=list(refused) if is_sent_back else [],
         acts=acts,

@@ -8,9 +8,10 @@ from wagtail.admin.ui.components import Component
 from governance.admin.base import acting, may_see, screen, show
 from governance.admin.dashboard import blockers
 from governance.admin.dashboard import todo as desks
-from governance.admin.views import agenda_item_panel, my_papers
+from governance.admin.views import agenda_item_panel, available_actions, my_papers
 from governance.admin.views.actions import registry as action_registry
 from governance.audit import last_check
+from governance.decisions.actions import confirm
 from governance.models import (
     AgendaItem,
     Body,
@@ -22,6 +23,7 @@ from governance.models import (
     LegalHold,
     Meeting,
     MeetingAction,
+    Person,
     Submission,
 )
 from governance.public import selectors as public_selectors
@@ -69,7 +71,21 @@ def add_due_panel(request: HttpRequest, panels: list[Component]) -> None:
 def due_lines(request: HttpRequest) -> list[tuple[desks.Due, str, str]]:
     """Each thing to do, how far away it is, and where it is done."""
     person, today = acting(request), timezone.localdate()
-    return [(each, each.in_days(today), address(each)) for each in desks.due(person, on=today)] if person else []
+    return (
+        [(each, each.in_days(today), _shortcut(each, person) or address(each)) for each in desks.due(person, on=today)]
+        if person
+        else []
+    )
+
+
+def _shortcut(due: desks.Due, person: Person) -> str:
+    """Return the URL of the confirmation or scheduling screen if that is the task, otherwise an empty string."""
+    match due.subject:
+        case Decision() as decision if not confirm.refusals_to_confirm(decision=decision, by=person):
+            return reverse("governance_admin:decision-confirm", args=[decision.pk])
+        case Submission() as submission if available_actions.needs_meeting(submission):
+            return available_actions.schedule_url(submission)
+    return ""
 
 
 def address(due: desks.Due) -> str:

@@ -1,21 +1,22 @@
 """An edition on one page: where it is on its route, what can happen now and why not, its text, its
 decisions, its history."""
 
-from collections.abc import Callable
 from functools import partial
 from typing import Any
 
+from django.db import transaction
 from django.db.models import QuerySet
-from django.forms import Form
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from wagtail.admin import messages
+from wagtail.models import Page
 
 from governance.admin.base import Possibility, act, acting, change, form, screen, show, why_not
-from governance.admin.forms import AgendaOfForm, DocumentForm, EditionForm, RouteForm
+from governance.admin.forms import AgendaOfForm, DocumentForm, EditionForm
 from governance.admin.views.actions import registry as action_registry
 from governance.admin.views.available_actions import meetings_for, possibilities, workshop_links
+from governance.admin.views.submit_form import SubmitForm
 from governance.approvals import selectors as approval_selectors
 from governance.approvals.actions import submit as submit_actions
 from governance.audit import timeline
@@ -24,41 +25,73 @@ from governance.decisions.actions import amend
 from governance.documents import draft_diff, implications, text_diff
 from governance.documents.actions import editions as edition_actions
 from governance.documents.text_diff import Difference
+from governance.exceptions import Refused
 from governance.meetings.actions import agenda
 from governance.models import OPEN_STATES, Condition, Decision, Document, Edition, Person, Route, Submission
 from governance.public import selectors as public_selectors
 from governance.redaction import permissions as redaction_permissions
+from governance.states import EditionState
 
 
 @screen
 def editions(request: HttpRequest) -> HttpResponse:
     """Every edition of every document."""
     documents = Document.objects.prefetch_related("editions").select_related("overseen_by").order_by("title")
-    return show(request, "documents/editions", "Editions", documents=documents)
+    return show(request, "documents/editions", "Strategies and plans", documents=documents)
 
 
 @form
 def new(request: HttpRequest, by: Person | None) -> HttpResponse:
-    """A new edition, with its page; then on to writing it."""
+    """Create a draft edition and open it in the page editor."""
+    if request.method != "POST" and not Document.objects.exists():
+        return redirect("governance_admin:document-new")
     typed = EditionForm(request.POST or None, documents=Document.objects.all(), initial=request.GET.dict())
     if by and typed.is_valid():
         writes = partial(edition_actions.begin_edition, by=by, **typed.cleaned_data)
-        if made := change(request, "The edition has its page now. Write its text here.", writes):
+        if made := change(request, "Draft created.", writes):
+            for warning in _parallel_warnings(made):
+                messages.warning(request, warning)
             return redirect("wagtailadmin_pages:edit", made.page_id)
     refusals = why_not(edition_actions.refusals_to_begin, by=by)
-    return show(request, "form", "New edition", _crumb(), form=typed, refusals=refusals, button="Make its page")
+    return show(request, "form", "New edition", _crumb(), form=typed, refusals=refusals, button="Create draft")
 
 
 @form
 def new_document(request: HttpRequest, by: Person | None) -> HttpResponse:
-    """Another document, of which editions can be begun then."""
+    """Add a strategy or plan and, if the form gives a period, open its first draft in the page editor."""
     typed = DocumentForm(request.POST or None)
     if by and typed.is_valid():
-        writes = partial(edition_actions.create_document, by=by, **typed.cleaned_data)
-        if change(request, "The document is entered. Begin its first edition.", writes):
-            return redirect("governance_admin:edition-new")
+        success = "Draft created." if typed.cleaned_data["period"] else "Saved. You can now start its first edition."
+        made = change(request, success, partial(_create_document, by=by, **typed.cleaned_data))
+        if isinstance(made, Edition):
+            return redirect("wagtailadmin_pages:edit", made.page_id)
+        if made:
+            return redirect(f"{reverse('governance_admin:edition-new')}?document={made.pk}")
     refusals = why_not(edition_actions.refusals_to_begin, by=by)
-    return show(request, "form", "New document", _crumb(), form=typed, refusals=refusals, button="Enter it")
+    return show(request, "form", "New strategy or plan", _crumb(), form=typed, refusals=refusals, button="Save")
+
+
+@transaction.atomic
+def _create_document(*, by: Person, period: str, **values: Any) -> Document | Edition:
+    document = edition_actions.create_document(by=by, **values)
+    if not period:
+        return document
+    return edition_actions.begin_edition(document=document, title=document.title, period=period, by=by)
+
+
+def continue_to_submit(request: HttpRequest, page: Page) -> HttpResponse | None:
+    """Open the edition's submit form after "Save and continue to submit" (an `after_edit_page` hook)."""
+    found = Edition.objects.filter(page_id=page.pk).first() if "continue-to-submit" in request.POST else None
+    return redirect("governance_admin:edition", found.pk) if found else None
+
+
+def _parallel_warnings(edition: Edition) -> list[str]:
+    if edition.state != EditionState.DRAFTING:
+        return []
+    return [
+        f"Another edition, “{other}”, is already awaiting approval. Check that you need both before you submit this one."
+        for other in approval_selectors.others_awaiting_approval(edition)
+    ]
 
 
 @screen
@@ -74,7 +107,10 @@ def edition(request: HttpRequest, pk: int) -> HttpResponse:
         edition=found,
         may_edit_page=found.page and found.page.specific.permissions_for_user(request.user).can_edit(),
         route=public_selectors.route_of(found),
-        possibilities=[*possibilities(found, by), *(each for each in others if not each.refusals)],
+        warnings=_parallel_warnings(found),
+        possibilities=possibilities(found, by),
+        actions=[each for each in others if not each.refusals and not each.is_rare],
+        rare_actions=[each for each in others if not each.refusals and each.is_rare],
         impossible=[each for each in others if each.refusals],
         workshop=workshop,
         workshop_links=workshop_links(workshop, by),
@@ -115,20 +151,27 @@ def _conditions(edition: Edition) -> QuerySet[Condition]:
     )
 
 
-@act
-def submit(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
-    """Pins the text and starts its passage."""
+@form
+def submit(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
+    """Submit a draft for approval. The edition's page posts here, and any errors are shown here with the input kept."""
     found = _edition(pk)
-    typed = RouteForm(request.POST, routes=Route.objects.all(), edition=found)
-    writes = partial(submit_actions.submit_edition, edition=found, by=by)
-    success = "Submitted. Its text is pinned as it stands."
-    if "engagement_reason" not in typed.fields or submit_actions.refusals(edition=found, by=by):
-        return _done(request, found, typed, writes, success)
-    if typed.is_valid() and change(request, success, partial(writes, **typed.cleaned_data)):
-        return redirect("governance_admin:edition", found.pk)
-    # Show the form again, so that the reason is not lost.
+    is_sent = request.method == "POST"
+    routes = Route.objects.order_by("name")
+    typed = SubmitForm(request.POST if is_sent else None, edition=found, routes=routes)
+    if refusals := why_not(submit_actions.refusals, edition=found, by=by):
+        if not is_sent:
+            return redirect("governance_admin:edition", found.pk)
+    elif by and typed.is_valid():
+        try:
+            submission = typed.save(by=by)
+        except Refused as refused:
+            refusals = refused.reasons
+        else:
+            messages.success(request, f"Submitted to the {submission.body}. This version is now locked.")
+            return redirect("governance_admin:edition", found.pk)
     crumb = str(found), reverse("governance_admin:edition", args=[found.pk])
-    return show(request, "form", "Submit for approval", _crumb(), crumb, form=typed, button="Submit for approval")
+    context = {"form": typed, "refused": refusals, "edition": found, "warnings": _parallel_warnings(found)}
+    return show(request, "documents/submit", "Submit for approval", _crumb(), crumb, **context)
 
 
 @act
@@ -139,7 +182,13 @@ def put_on_agenda(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
     if waiting is None:
         raise Http404
     typed = AgendaOfForm(request.POST, meetings=meetings_for(waiting))
-    return _done(request, found, typed, partial(agenda.list_item, submission=waiting, by=by), "On the agenda.")
+    if not typed.is_valid():
+        messages.error(request, " ".join(str(error) for errors in typed.errors.values() for error in errors))
+    elif item := change(
+        request, "Added to the agenda.", partial(agenda.list_item, submission=waiting, by=by, **typed.cleaned_data)
+    ):
+        return redirect("governance_admin:meeting", item.meeting_id)
+    return redirect("governance_admin:edition", found.pk)
 
 
 def _edition(pk: int) -> Edition:
@@ -147,18 +196,7 @@ def _edition(pk: int) -> Edition:
 
 
 def _crumb() -> tuple[str, str]:
-    return "Editions", reverse("governance_admin:editions")
-
-
-def _done(
-    request: HttpRequest, edition: Edition, typed: Form, writes: Callable[..., Any], success: str
-) -> HttpResponse:
-    """Does what was asked with what was typed, or says why not; back to the edition either way."""
-    if typed.is_valid():
-        change(request, success, partial(writes, **typed.cleaned_data))
-    else:
-        messages.error(request, " ".join(str(error) for errors in typed.errors.values() for error in errors))
-    return redirect("governance_admin:edition", edition.pk)
+    return "Strategies and plans", reverse("governance_admin:editions")
 
 
 def _decisions(edition: Edition) -> QuerySet[Decision]:

@@ -14,7 +14,8 @@ from governance.documents.pages import GovernedPage
 from governance.exceptions import refuse_for
 from governance.ledger import chain
 from governance.ledger.actors import Actor
-from governance.models import CLOSED, Appointment, Body, Document, Edition, Person, Post, Submission
+from governance.models import CLOSED, Appointment, Body, Document, Edition, Person, Pin, Post, Submission
+from governance.models.redaction.reader import Reading, held
 from governance.signals import record_changed
 from governance.states import EditionState
 from signpost.errors import ErrorDetail
@@ -149,24 +150,47 @@ def refusals(
 
 
 def begin_edition(
-    *, document: Document, title: str, period: str, by: Person, period_ends: date | None = None
+    *,
+    document: Document,
+    title: str,
+    period: str,
+    by: Person,
+    period_ends: date | None = None,
+    copy_current: bool = False,
 ) -> Edition:
-    """A new edition with an empty page of its own, for the lead officer to write on. It follows the
-    document's latest edition that was adopted."""
+    """Create a draft edition and its page. It follows the document's latest adopted edition.
+
+    The page is empty, unless `copy_current` is set and `current_text` finds a text to start from.
+    """
     with chain.writing():
         refuse_for(refusals_to_begin(by=by, document=document, period=period))
         slug = _free_address(document, period)
         predecessor = document.editions.filter(state__in=approval_status.BEGUN).order_by("pk").last()
+        source = current_text(document) if copy_current else None
         return create_edition(
             document=document,
             slug=slug,
             title=title,
             by=by,
-            page=_empty_page(document, title=title, slug=f"{document.slug}-{slug}", by=by),
+            page=_create_page(document, title=title, slug=f"{document.slug}-{slug}", by=by, source=source),
             predecessor=predecessor,
             period=period,
             period_ends=period_ends,
         )
+
+
+def current_text(document: Document) -> GovernedPage | None:
+    """Return the approved text of the edition in force, or None if there is none or any of it is not public."""
+    current = document.editions.filter(state=EditionState.IN_FORCE).order_by("pk").last()
+    pin = approval_status.public_pin(current) if current else None
+    if pin is None or pin.revision is None:
+        return None
+    # A copy would put redacted text back in front of readers.
+    reading = Reading()
+    is_redacted = reading.redact(Pin.objects.get(pk=pin.pk)).html != held(pin, "html")
+    if is_redacted or pin.files.filter(sha256__in=reading.hidden.files).exists():
+        return None
+    return pin.revision.as_object()
 
 
 def refusals_to_begin(*, by: Person, document: Document | None = None, period: str | None = None) -> list[str]:
@@ -261,9 +285,10 @@ def shelf_for(page_model: type[GovernedPage]) -> Page | None:
     return None
 
 
-def _empty_page(document: Document, *, title: str, slug: str, by: Person) -> Page:
+def _create_page(document: Document, *, title: str, slug: str, by: Person, source: GovernedPage | None) -> Page:
     model = page_model_for(document)
-    page = model(title=title, slug=slug, live=False, owner=by.user)
+    copied = {name: getattr(source, name) for name in model.pinned_fields if name != "title"} if source else {}
+    page = model(title=title, slug=slug, live=False, owner=by.user, **copied)
     shelf = shelf_for(model)
     if shelf is None:
         raise LookupError("The index page for these documents does not exist.")

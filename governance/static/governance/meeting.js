@@ -1,11 +1,19 @@
-// While a meeting is taken down: says what the server makes of the attendance that is being typed, and that
-// something typed is not saved yet. Without this script both are as they were last saved.
-const attendance = document.querySelector("form[data-quorum]");
+// Progressive enhancement for the meeting page: a live quorum check, "Mark all present" and an unsaved-changes warning.
+const attendance = document.querySelector("[data-attendance]");
+const allPresent = document.querySelector("[data-all-present]");
 const saved = document.querySelector("[data-saved]");
 
+// Apologies and absences that are already entered are kept, and substitutes are left for the clerk.
+function markAllPresent() {
+  for (const row of attendance.querySelectorAll("[data-member]")) {
+    if (!row.querySelector('[type="radio"]:checked')?.value) row.querySelector('[type="radio"][value="present"]').checked = true;
+  }
+  attendance.dispatchEvent(new Event("change", { bubbles: true }));
+}
+
 async function ask() {
-  const typed = new FormData(attendance);
-  typed.delete("csrfmiddlewaretoken");
+  // The form may also hold a decision, whose text must not end up in a URL.
+  const typed = [...new FormData(attendance.closest("form"))].filter(([name]) => name.startsWith("member-"));
   const answer = await fetch(`${attendance.dataset.quorum}?${new URLSearchParams(typed)}`);
   if (!answer.ok) return;
   const { sentences } = await answer.json();
@@ -36,9 +44,11 @@ function warn(event) {
   if (typed.size > 0) event.preventDefault();
 }
 
+allPresent?.removeAttribute("hidden");
+allPresent?.addEventListener("click", markAllPresent);
 attendance?.addEventListener("change", ask);
 attendance?.addEventListener("keydown", toggle);
-for (const form of document.querySelectorAll("form[data-typed], form[data-quorum]")) {
+for (const form of document.querySelectorAll("form[data-typed]")) {
   form.addEventListener("input", notSaved);
   form.addEventListener("change", notSaved);
   form.addEventListener("submit", () => typed.delete(form));

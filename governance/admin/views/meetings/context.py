@@ -19,6 +19,7 @@ from governance.admin.views import agenda_item_panel
 from governance.admin.views.actions import meetings
 from governance.admin.views.actions import registry as action_registry
 from governance.admin.views.agenda_item_panel import ItemActs, ItemLine, ItemPanel
+from governance.admin.views.meetings import next_step
 from governance.audit import timeline
 from governance.exports import registry as export_registry
 from governance.exports.outline import Outline, Part
@@ -46,8 +47,9 @@ from governance.states import CALLED_OFF, HAS_MET, ItemState, MeetingState, Subm
 OF_THE_MEETING = ("publish", "put-right", "postpone", "cancel", "inquorate", "adjourn", "not-held")
 # What has a form of its own on the page.
 IN_PLACE = ("paper", "action")
+# Offered only while they are waiting to be done, so they are shown outside "More actions".
+OUTSTANDING = ("outcome", "summarise", "agree-override")
 ELSEWHERE = (
-    "outcome",
     "put-right",
     "take-off",
     "recommend",
@@ -55,10 +57,8 @@ ELSEWHERE = (
     "programme",
     "close",
     "open",
-    "summarise",
     "amend",
     "override",
-    "agree-override",
 )
 AFTER = ("publish", "link", "sheet")
 
@@ -86,6 +86,14 @@ def page(request: HttpRequest, pk: int, typed: Typed = NOTHING) -> HttpResponse:
     """The page as it stands, with what was `typed` and could not be done."""
     meeting, by = meeting_of(pk), acting(request)
     minutes = minutes_actions.latest(meeting)
+    items = _lines(meeting, by, typed, asked_for=request.GET.get("item", ""))
+    acts = action_registry.survey("meeting", meeting, by, names=OF_THE_MEETING)
+    minutes_acts = list(_minutes_acts(meeting, by))
+    to_take = why_not(attendance_actions.refusals, meeting=meeting, by=by)
+    rows, recorded = typed.attendance or attendance_forms(meeting), _register(meeting)
+    is_elsewhere = meeting.body.official_record == Body.OfficialRecord.ELSEWHERE
+    has_open_form = any(line.panel and not line.decision and not line.panel.to_write_up for line in items)
+    step = next_step.find(meeting, by, items=items, actions=[*acts, *minutes_acts]) if by else None
     return show(
         request,
         "meetings/meeting",
@@ -96,19 +104,23 @@ def page(request: HttpRequest, pk: int, typed: Typed = NOTHING) -> HttpResponse:
         by=by,
         is_to_come=meeting.state in schedule.TO_COME,
         has_met=meeting.state in HAS_MET,
-        is_elsewhere=meeting.body.official_record == Body.OfficialRecord.ELSEWHERE,
+        is_elsewhere=is_elsewhere,
+        next_step=step,
+        # The first decision and the attendance share one form, so that one save records both.
+        attendance_with_item=bool(has_open_form and rows and not (recorded or to_take or is_elsewhere)),
         notice=_notice(meeting),
         to_hold=why_not(schedule.refusals_to_hold, meeting=meeting, by=by),
-        acts=action_registry.survey("meeting", meeting, by, names=OF_THE_MEETING),
+        acts=[each for each in acts if not (step and each.url == step.url)],
         relist=_relist(meeting, by),
         official_record=action_registry.possible("meeting", meeting, by, names=("record",), in_place=True),
-        to_take=why_not(attendance_actions.refusals, meeting=meeting, by=by),
-        attendance=typed.attendance or attendance_forms(meeting),
+        to_take=to_take,
+        attendance=rows,
+        has_attendance_details=any(row.has_details for row in rows),
         attendance_errors=any(row.errors for row in typed.attendance or ()),
-        recorded=_register(meeting),
+        recorded=recorded,
         quorum=quorum.of_meeting(meeting),
         open_actions=_open_actions(meeting, by),
-        items=_lines(meeting, by, typed, asked_for=request.GET.get("item", "")),
+        items=items,
         taken_off=[(each, action_registry.record_address(each)) for each in _taken_off(meeting)],
         take_again=action_registry.possible("meeting", meeting, by, names=("take-again",), in_place=True),
         draft_agenda=action_registry.possible("meeting", meeting, by, names=("draft-agenda",), in_place=True),
@@ -119,7 +131,7 @@ def page(request: HttpRequest, pk: int, typed: Typed = NOTHING) -> HttpResponse:
         minutes_behind=minutes_actions.behind(minutes) if minutes else "",
         minutes_lack=minutes_actions.missing(minutes) if minutes else "",
         opens_signed=minutes is not None and redaction_permissions.opens_files_of(minutes, request.user),
-        minutes_acts=list(_minutes_acts(meeting, by)),
+        minutes_acts=minutes_acts,
         draft=parts(export_registry.KINDS["minutes"].outline(meeting)) if meeting.state in HAS_MET else None,
         printed=printed(meeting),
         now_day=f"{timezone.localdate():%Y-%m-%d}",
@@ -198,6 +210,7 @@ def _acts(item: AgendaItem, by: Person | None, decision: Decision | None) -> Ite
         papers=[(each, action_registry.possible("paper", each, by)) for each in attached],
         actions=[(each, action_registry.possible("action", each, by)) for each in item.actions.select_related("owner")],
         in_place=action_registry.possible("item", item, by, names=IN_PLACE, in_place=True),
+        outstanding=action_registry.possible("item", item, by, names=OUTSTANDING),
         elsewhere=action_registry.possible("item", item, by, names=ELSEWHERE),
         to_take_off=_to_take_off(item, by, decision),
         after=action_registry.possible("decision", decision, by, names=AFTER) if decision else (),

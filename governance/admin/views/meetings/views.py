@@ -5,6 +5,7 @@ from datetime import time
 from functools import partial
 from typing import Any
 
+from django.db import transaction
 from django.db.models import QuerySet
 from django.http import Http404, HttpRequest, HttpResponse, JsonResponse, QueryDict
 from django.shortcuts import get_object_or_404, redirect
@@ -12,12 +13,15 @@ from django.urls import reverse
 from django.utils import timezone
 from wagtail.admin import messages
 
-from governance.admin.base import act, change, form, screen, show
+from governance.admin.base import act, change, form, screen, show, why_not
 from governance.admin.forms import AgendaItemForm, AttendanceForm, MeetingForm, attendance_forms
-from governance.admin.views import agenda_item_panel
+from governance.admin.views import agenda_item_panel, available_actions
+from governance.admin.views.actions import registry as action_registry
 from governance.admin.views.meetings.context import Typed, crumb, meeting_of, page, parts, waiting
 from governance.audit import timeline
+from governance.decisions import confirmation_summary
 from governance.decisions.actions import confirm as confirm_actions
+from governance.documents import approval_status
 from governance.exceptions import Refused
 from governance.exports import letterhead, signed_minutes_diff
 from governance.exports import registry as export_registry
@@ -25,8 +29,21 @@ from governance.files import actions as file_actions
 from governance.lib import dates
 from governance.lib.dates import when
 from governance.meetings.actions import agenda, attendance
+from governance.meetings.actions import base as meeting_base
 from governance.meetings.actions import schedule as schedule_actions
-from governance.models import AgendaItem, Appointment, Attendance, Body, Decision, Meeting, Minutes, Person, Post, Terms
+from governance.models import (
+    AgendaItem,
+    Appointment,
+    Attendance,
+    Body,
+    Decision,
+    Meeting,
+    Minutes,
+    Person,
+    Post,
+    Submission,
+    Terms,
+)
 from governance.public.views.exports import as_file
 from governance.redaction import permissions as redaction_permissions
 from governance.rules import attendance as attendance_rules
@@ -44,16 +61,46 @@ def meetings(request: HttpRequest) -> HttpResponse:
 
 @form
 def schedule(request: HttpRequest, by: Person | None) -> HttpResponse:
-    """A new meeting of a body that the person signed in is clerk of."""
+    """Schedule a meeting. With `?submission=`, schedule it for that draft's board and add the draft to the agenda."""
+    submission = _requested_submission(request)
     bodies = clerked(by)
-    typed = MeetingForm(request.POST or None, bodies=bodies, initial=request.GET.dict())
-    refusals = [] if bodies else ["Only the clerk of a body schedules its meetings, and you are clerk of none today."]
+    typed = MeetingForm(request.POST or None, bodies=bodies, submission=submission, initial=request.GET.dict())
+    if submission:
+        refusals = why_not(meeting_base.refusals, body=submission.body, by=by)
+    else:
+        refusals = [] if bodies else ["Only the clerk of a committee or board can schedule its meetings."]
     if by and typed.is_valid():
         values = {name: typed.cleaned_data[name] for name in ("body", "place", "in_the_past")}
-        writes = partial(schedule_actions.schedule_meeting, starts_at=typed.starts_at, by=by, **values)
-        if made := change(request, f"Meeting scheduled.{dates.caution(typed.starts_at)}", writes):
+        writes = partial(_schedule, submission, starts_at=typed.starts_at, by=by, **values)
+        added = f" “{submission.passage.edition}” is on the agenda." if submission else ""
+        if made := change(request, f"Meeting scheduled.{added}{dates.caution(typed.starts_at)}", writes):
             return redirect("governance_admin:meeting", made.pk)
-    return show(request, "form", "Schedule a meeting", crumb(), form=typed, refusals=refusals, button="Schedule")
+    return show(
+        request,
+        "meetings/schedule",
+        "Schedule a meeting",
+        crumb(),
+        form=typed,
+        refusals=refusals,
+        button="Schedule meeting",
+        submission=submission,
+        existing=available_actions.add_to_existing_meeting(submission) if submission and not refusals else None,
+    )
+
+
+def _requested_submission(request: HttpRequest) -> Submission | None:
+    number = request.GET.get("submission")
+    if number is None:
+        return None
+    return get_object_or_404(Submission, pk=number if number.isdecimal() else 0)
+
+
+@transaction.atomic
+def _schedule(submission: Submission | None, *, by: Person, **values: Any) -> Meeting:
+    made = schedule_actions.schedule_meeting(by=by, **values)
+    if submission:
+        agenda.list_item(meeting=made, submission=submission, by=by)
+    return made
 
 
 @screen
@@ -63,9 +110,7 @@ def meeting(request: HttpRequest, pk: int) -> HttpResponse:
 
 @act
 def hold(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
-    change(
-        request, "The meeting is marked as held.", partial(schedule_actions.hold_meeting, meeting=meeting_of(pk), by=by)
-    )
+    change(request, "Meeting marked as held.", partial(schedule_actions.hold_meeting, meeting=meeting_of(pk), by=by))
     return redirect("governance_admin:meeting", pk)
 
 
@@ -76,7 +121,7 @@ def list_item(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
     typed = AgendaItemForm(request.POST, waiting=waiting(found), meeting=found)
     if typed.is_valid():
         writes = partial(agenda.list_item, meeting=found, by=by, **typed.cleaned_data)
-        if item := change(request, "On the agenda.", writes):
+        if item := change(request, "Added to the agenda.", writes):
             return _to_item(item)
     return page(request, pk, Typed(new_item=typed))
 
@@ -85,14 +130,24 @@ def list_item(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
 def take_attendance(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
     """Records every row that was changed, or none."""
     found = meeting_of(pk)
-    rows = attendance_forms(found, request.POST)
-    writes = partial(_record_attendance, found, request.POST, by)
-    if all(row.is_valid() for row in rows):
-        if change(request, "Attendance saved.", writes) is not None:
-            return redirect(f"{reverse('governance_admin:meeting', args=[pk])}#attendance")
-        if overtaken := _overtaken(attendance_forms(found, request.POST)):
-            rows = _told_of(overtaken, found, request.POST)
-    return page(request, pk, Typed(attendance=rows))
+    if rows := _save_attendance(request, found, by):
+        return page(request, pk, Typed(attendance=rows))
+    messages.success(request, "Attendance saved.")
+    return redirect(f"{reverse('governance_admin:meeting', args=[pk])}#attendance")
+
+
+def _save_attendance(request: HttpRequest, meeting: Meeting, by: Person) -> list[AttendanceForm]:
+    """Save the posted attendance. Return the rows to show again if it could not be saved, otherwise an empty list."""
+    rows = attendance_forms(meeting, request.POST)
+    if not all(row.is_valid() for row in rows):
+        return rows
+    try:
+        _record_attendance(meeting, request.POST, by)
+    except Refused as refused:
+        messages.error(request, " ".join(refused.reasons))
+        overtaken = _overtaken(attendance_forms(meeting, request.POST))
+        return _told_of(overtaken, meeting, request.POST) if overtaken else rows
+    return []
 
 
 @screen
@@ -107,20 +162,25 @@ def quorum_as_typed(request: HttpRequest, pk: int) -> HttpResponse:
 
 @act
 def write_up(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
-    """Saves who was there for an item and, if `record` was pressed, the decision on it. A refused
-    decision leaves the first saved, and all that was typed on the page."""
+    """Save any attendance sent with an item, its time and interests and, if `record` was pressed, its decision.
+
+    If the decision is refused, the rest stays saved and the page is shown again with the clerk's input.
+    """
     item = _item(pk)
+    if "with-attendance" in request.POST and (rows := _save_attendance(request, item.meeting, by)):
+        typed = agenda_item_panel.forms_of(item, by, data=request.POST)
+        return page(request, item.meeting_id, Typed(item=typed.unjudged(), attendance=rows))
     typed = agenda_item_panel.forms_of(item, by, data=request.POST)
     try:
         agenda_item_panel.save_presence(typed, by)
         typed = agenda_item_panel.forms_of(_item(pk), by, data=request.POST, presence_is_saved=True)
         if "record" in request.POST:
             agenda_item_panel.record(typed, by, replaces=request.POST.get("replaces", ""))
-            messages.success(request, f"Item {item.number} is recorded. {_who_confirms(item)}")
+            messages.success(request, f"Decision recorded for item {item.number}. {_who_confirms(item)}")
             return _to_item(item)
     except Refused as refusal:
         return page(request, item.meeting_id, Typed(item=typed, refused=refusal.reasons))
-    messages.success(request, f"Item {item.number}: saved who was there.")
+    messages.success(request, f"Attendance and interests saved for item {item.number}.")
     more = "add-condition" in request.POST
     return page(request, item.meeting_id, Typed(item=typed.unjudged(more=more)))
 
@@ -164,7 +224,7 @@ def signed(request: HttpRequest, pk: int) -> HttpResponse:
     return show(
         request,
         "meetings/signed_minutes",
-        "The signed minutes",
+        "Signed minutes",
         crumb(),
         (str(found.meeting), reverse("governance_admin:meeting", args=[found.meeting_id])),
         minutes=found,
@@ -179,13 +239,28 @@ def _printable(pk: int, kind: str) -> Meeting:
     return meeting_of(pk)
 
 
-@act
-def confirm(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
-    """The chair's word on a recorded decision."""
+@form
+def confirm(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
+    """Show the chair a recorded decision on a page of its own, and confirm it."""
     decision = get_object_or_404(Decision, pk=pk)
-    item = get_object_or_404(AgendaItem, decisions=decision)
-    change(request, "Confirmed.", partial(confirm_actions.confirm_decision, decision=decision, by=by))
-    return _to_item(item)
+    if by and request.method == "POST":
+        change(request, "Decision confirmed.", partial(confirm_actions.confirm_decision, decision=decision, by=by))
+        return redirect("governance_admin:decision-confirm", pk)
+    item = decision.agenda_item
+    edition = decision.submission.passage.edition if decision.submission else None
+    return show(
+        request,
+        "decisions/confirm",
+        "Decision confirmed" if decision.is_settled else "Confirm decision",
+        (str(item.meeting), agenda_item_panel.address(item))
+        if item
+        else (str(decision), action_registry.there(decision)),
+        decision=decision,
+        edition=edition,
+        is_public=edition is not None and approval_status.is_public(edition),
+        made_final=confirmation_summary.made_final(decision),
+        refusals=why_not(confirm_actions.refusals_to_confirm, decision=decision, by=by),
+    )
 
 
 def _who_confirms(item: AgendaItem) -> str:
@@ -197,7 +272,7 @@ def _who_confirms(item: AgendaItem) -> str:
     if missing := confirm_actions.without_a_chair(body):
         return " ".join(missing)
     if manner == Terms.Confirming.LINK:
-        return "Send the chair the link to confirm it with."
+        return "Send the chair a confirmation link."
     return "The chair can confirm it now."
 
 
@@ -222,7 +297,7 @@ def _record_attendance(meeting: Meeting, sent: QueryDict, by: Person) -> list[At
         rows = attendance_forms(meeting, sent)
         if _overtaken(rows):
             raise Refused(
-                ["Somebody else recorded who came in the meantime. What they said stands beside what you typed."]
+                ["Someone else recorded attendance while you were editing. Compare their entries with yours below."]
             )
         return [
             {"membership": row.membership} | row.said
@@ -252,8 +327,8 @@ def _told_of(overtaken: list[AttendanceForm], meeting: Meeting, sent: QueryDict)
         who, at = timeline.last_said_of(said)
         rows[row.membership.pk].add_error(
             "state",
-            f"{row.membership.person}: already recorded by {who} {when(at)}: {said.get_state_display().lower()}. What you "
-            "typed stands below and is not saved. Save again if it is right.",
+            f"{row.membership.person}: already recorded by {who} {when(at)}: {said.get_state_display().lower()}. Your entry "
+            "has not been saved. Save again to replace theirs.",
         )
     return list(rows.values())
 
