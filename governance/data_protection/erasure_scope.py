@@ -38,6 +38,7 @@ from governance.models.redaction.reader import neutral_address
 from governance.models.redaction.related_rows import belongings, may_tell_of
 from governance.rules.effective_dates import UNANSWERED
 from governance.states import TO_COME, EditionState
+from signpost.errors import ErrorDetail
 
 # In these an edition needs its text no more.
 OVER = (EditionState.SUPERSEDED, EditionState.LAPSED, EditionState.WITHDRAWN, EditionState.REJECTED)
@@ -202,7 +203,7 @@ def holds_on(rows: Collection[Model]) -> Iterator[tuple[Model, str]]:
         named = {*belong[subject_of(row)], *map(subject_of, disposed_with(row))}
         for hold in holds:
             if hold.subject in named:
-                yield row, f"It is kept until somebody lifts the hold: {hold.reason}"
+                yield row, ErrorDetail(f"This record is under a legal hold: {hold.reason}", code="legal_hold")
 
 
 def duties(row: Model) -> list[str]:
@@ -227,37 +228,49 @@ def duties(row: Model) -> list[str]:
 def _of_person(person: Person) -> Iterator[str]:
     today = timezone.localdate()
     if person.user_id:
-        yield "They still have an account here. Take the account away first."
+        yield ErrorDetail("This person still has an account. Remove it first.", code="has_account")
     for post in Appointment.objects.on(today).filter(person=person):
-        yield f"They hold a post today: {post.get_post_display().lower()} of {post.body or 'the council'}."
+        yield ErrorDetail(
+            f"This person currently holds a post: {post.get_post_display().lower()} of {post.body or 'the council'}.",
+            code="holds_post",
+        )
     for seat in Membership.objects.on(today).filter(person=person).select_related("body"):
-        yield f"They have a seat on the {seat.body} today."
+        yield ErrorDetail(f"This person is a current member of the {seat.body}.", code="holds_seat")
     if MeetingAction.objects.filter(owner=person, state=MeetingAction.State.OPEN).exists():
-        yield "Something that a meeting asked of them is still to be done."
+        yield ErrorDetail("This person has an open action from a meeting.", code="has_open_action")
     if decision_selectors.open_conditions().filter(Q(owner=person) | Q(discharger=person)).exists():
-        yield "A condition that they are to meet or to discharge is still open."
+        yield ErrorDetail(
+            "This person owns, or must sign off, a condition that is still open.", code="has_open_condition"
+        )
 
 
 def _of_edition(edition: Edition) -> list[str]:
     if edition.state in OVER:
         return []
     state = edition.get_state_display().lower()
-    return [f"“{edition}” is {state}, so its text is still needed. Withhold it until it is replaced or withdrawn."]
+    return [
+        ErrorDetail(
+            f"“{edition}” is {state}, so its text is still needed. Withhold it until it is replaced or withdrawn.",
+            code="text_needed",
+        )
+    ]
 
 
 def _of_decision(decision: Decision) -> Iterator[str]:
     if Decision.objects.unconfirmed().filter(pk=decision.pk).exists():
-        yield "The decision is not confirmed yet: record it anew without the words."
+        yield ErrorDetail(
+            "The decision has not been confirmed. Re-record it without the text instead.", code="decision_unconfirmed"
+        )
     if CallIn.objects.filter(decision=decision, state__in=UNANSWERED).exists():
-        yield "The decision was called in, and that is not answered yet."
+        yield ErrorDetail("The decision has been called in and the call-in is still open.", code="call_in_pending")
     if decision_selectors.open_conditions().filter(decision=decision).exists():
-        yield "A condition of the decision is still open."
+        yield ErrorDetail("A condition of the decision is still open.", code="condition_open")
 
 
 def _of_meeting(meeting: Meeting) -> list[str]:
     if meeting.state not in TO_COME:
         return []
-    return [f"{meeting} is still to come, and its members need this."]
+    return [ErrorDetail(f"{meeting} has not taken place yet, and its members need this.", code="meeting_upcoming")]
 
 
 # Where the words are repeated

@@ -30,6 +30,7 @@ from governance.models import (
 )
 from governance.models.documents import Edition
 from governance.states import EditionState
+from signpost.errors import ErrorDetail
 
 TO_BE_CONFIRMED = "To be confirmed by the council"
 
@@ -75,11 +76,13 @@ CLASSES = (
         "meeting__starts_at",
     ),
     RecordClass("attendance", "Who attended", 72, lambda: Attendance.objects.all(), "meeting__starts_at"),
-    RecordClass("members", "Seats that have ended", 72, lambda: Membership.objects.exclude(valid_to=None), "valid_to"),
-    RecordClass("links", "Links to confirm with", 12, lambda: ConfirmationLink.objects.all(), "expires_at"),
+    RecordClass(
+        "members", "Memberships that have ended", 72, lambda: Membership.objects.exclude(valid_to=None), "valid_to"
+    ),
+    RecordClass("links", "Sign-off links", 12, lambda: ConfirmationLink.objects.all(), "expires_at"),
     RecordClass(
         "withdrawn-editions",
-        "Editions that were withdrawn",
+        "Withdrawn editions",
         24,
         # What a body decided on is kept with its decision.
         lambda: (
@@ -104,7 +107,7 @@ CLASSES = (
     ),
     RecordClass(
         "public-names",
-        "Names of members that the public reads",
+        "Members’ published names",
         None,
         lambda: _people().filter(pk__in=_BY_NAME),
         "last",
@@ -127,8 +130,10 @@ class DueForDisposal:
     def what_stays(self) -> str:
         """What is left of it, in a sentence."""
         if ledger_registry.keeping(type(self.row)).erased_whole:
-            return "only that there was one: its number, class and day, and its place in the chain."
-        return "its number, days and codes, its class, and its fingerprint in the chain. The words go from here, and stay in minutes and decisions."
+            return "only its reference, type, date and position in the audit trail."
+        return (
+            "its reference, dates, codes, type and hash. The text is removed here, but stays in minutes and decisions."
+        )
 
 
 def due(on: date | None = None) -> list[DueForDisposal]:
@@ -146,7 +151,7 @@ def removed_attendance(meeting: Meeting) -> str:
     if last is None:
         return ""
     day = date_format(timezone.localtime(datetime.fromisoformat(last.at)), "j F Y")
-    return f"Who came was recorded, and removed on {day}: such records are kept for a limited time."
+    return f"The attendance record was removed on {day}, at the end of its retention period."
 
 
 def refusals_to_dispose(row: Model, on: date | None = None) -> list[str]:
@@ -156,15 +161,23 @@ def refusals_to_dispose(row: Model, on: date | None = None) -> list[str]:
     kinds = [each for each in CLASSES if each.code in rules and each.rows().filter(pk=row.pk).model is type(row)]
     mine = [each for each in kinds if each.rows().filter(pk=row.pk).exists()]
     if not mine:
-        return ["No rule says how long it is kept, so its time is not over."]
+        return [
+            ErrorDetail("No retention rule covers this record, so it cannot be disposed of.", code="no_retention_rule")
+        ]
     for each in mine:
         rule = rules[each.code]
         if rule.months is None:
-            return [f"{rule.name} are kept for good ({rule.authority})."]
+            return [ErrorDetail(f"{rule.name} are kept permanently ({rule.authority}).", code="permanent_record")]
         start = _start(each.rows().get(pk=row.pk), each.runs_from)
         if start and months_after(start, rule.months) <= on:
             return []
-    return [f"Its time is not over: {mine[0].name.lower()} are kept {rules[mine[0].code].months} months."]
+    return [
+        ErrorDetail(
+            f"The retention period has not ended: {mine[0].name.lower()} are kept for "
+            f"{rules[mine[0].code].months} months.",
+            code="retention_not_ended",
+        )
+    ]
 
 
 def _due(each: RecordClass, rule: RetentionRule, on: date) -> list[DueForDisposal]:

@@ -21,6 +21,7 @@ from governance.models.redaction.columns import COMPUTED, ERASED, texts
 from governance.models.redaction.matching import plainly, searched
 from governance.models.redaction.related_rows import by_kind
 from governance.redaction import permissions as redaction_permissions
+from signpost.errors import ErrorDetail
 
 # The ways from a row to its bodies: those whose people read it, and of a text all to which its edition was put.
 _OF_THE_EDITION = redaction_permissions.BODIES["edition"]
@@ -59,7 +60,16 @@ def refusals(*, by: Person, on: date) -> list[str]:
     """Why `by` may not take this away."""
     posts = (Post.DATA_PROTECTION_OFFICER, Post.MONITORING_OFFICER)
     held_today = Appointment.objects.on(on).filter(person=by, post__in=posts)
-    return [] if held_today.exists() else ["Only the data protection officer or the monitoring officer does this."]
+    return (
+        []
+        if held_today.exists()
+        else [
+            ErrorDetail(
+                "Only the data protection officer or the monitoring officer can do this.",
+                code="not_data_protection_officer",
+            )
+        ]
+    )
 
 
 def about(name: str, *, body: Body | None = None, since: date | None = None, until: date | None = None) -> list[Found]:

@@ -14,6 +14,7 @@ from governance.files import storage, validators
 from governance.ledger import chain
 from governance.ledger.actors import Actor, person_of
 from governance.models import KeptFile
+from signpost.errors import ErrorDetail
 from signpost.inputs import limits
 from signpost.inputs.limits import LimitError, format_size
 
@@ -50,19 +51,34 @@ def refusals(*, name: str, data: bytes) -> list[str]:
     """Why the file is not kept: it could not be read later, or it is not what its name says."""
     kind = PurePath(name).suffix.lower()
     if kind not in ACCEPTED:
-        return [f"“{name}” is of a kind that is not kept. Save it as PDF, Word (.docx), OpenDocument or plain text."]
+        return [
+            ErrorDetail(
+                f"“{name}” is not an accepted file type. Save it as PDF, Word (.docx), OpenDocument or plain text.",
+                code="file_type",
+            )
+        ]
     if not data:
-        return [f"“{name}” is empty. Choose it again."]
+        return [ErrorDetail(f"“{name}” is empty. Choose it again.", code="file_empty")]
     if len(data) > limits.MAX_DOCUMENT_BYTES:
-        return [f"“{name}” is larger than {format_size(limits.MAX_DOCUMENT_BYTES)}. Make it smaller, or split it."]
+        return [
+            ErrorDetail(
+                f"“{name}” is larger than {format_size(limits.MAX_DOCUMENT_BYTES)}. Make it smaller, or split it.",
+                code="file_too_large",
+            )
+        ]
     if len(name) > 255:
-        return ["The name of the file is longer than 255 characters. Shorten it."]
+        return [ErrorDetail("The file name is longer than 255 characters. Shorten it.", code="file_name_too_long")]
     try:
         is_valid = _is_what_it_says(kind, data)
     except LimitError as error:
-        return [f"“{name}” {error}. Save it as a PDF, or split it."]
+        return [ErrorDetail(f"“{name}” {error}. Save it as a PDF, or split it.", code="file_too_large")]
     if not is_valid:
-        return [f"“{name}” is not what its name says. Save it anew and choose it again."]
+        return [
+            ErrorDetail(
+                f"The contents of “{name}” do not match its file type. Save it again and upload the new copy.",
+                code="file_content_mismatch",
+            )
+        ]
     return validators.faults(name, data) if kind == ".pdf" else []
 
 

@@ -12,6 +12,7 @@ from pypdf.generic import ArrayObject, DictionaryObject, IndirectObject
 
 from governance.files import storage
 from governance.models import Confirmation, Decision, KeptFile, Minutes, Paper
+from signpost.errors import ErrorDetail
 
 # What a file that is cut short or made by hand makes the reader stumble over, besides its own errors.
 _BROKEN = (PyPdfError, ValueError, KeyError, TypeError, AttributeError, IndexError, RecursionError, OverflowError)
@@ -25,8 +26,11 @@ def faults(name: str, data: bytes) -> list[str]:
         reader = PdfReader(io.BytesIO(data), strict=False)
         if reader.is_encrypted:
             return [
-                f"“{name}” is locked, so in years to come nobody may be able to open it. Open it, print it to a new PDF "
-                "without a password, and choose that."
+                ErrorDetail(
+                    f"“{name}” is password protected, so it may not open in future. Print it to a new PDF "
+                    "without a password and upload that.",
+                    code="pdf_encrypted",
+                )
             ]
         if not len(reader.pages):
             return [_does_not_open(name)]
@@ -35,13 +39,13 @@ def faults(name: str, data: bytes) -> list[str]:
         return [_does_not_open(name)]
     if not runs_a_program:
         return []
-    return [
-        f"“{name}” has a program in it (JavaScript). Print it to a new PDF, which leaves that out, and choose that."
-    ]
+    return [ErrorDetail(f"“{name}” contains JavaScript. Print it to a new PDF and upload that.", code="pdf_has_script")]
 
 
 def _does_not_open(name: str) -> str:
-    return f"“{name}” does not open as a PDF: it is damaged or cut short. Save or scan it anew and choose it again."
+    return ErrorDetail(
+        f"“{name}” is not a valid PDF. It may be damaged or incomplete. Save or scan it again.", code="pdf_damaged"
+    )
 
 
 def _dictionaries(reader: PdfReader) -> Iterator[DictionaryObject]:
@@ -69,25 +73,44 @@ BEGINS = (b"%PDF-", b"\x89PNG\r\n\x1a\n", b"\xff\xd8\xff")
 def refusals(*, decision: Decision, sheet: KeptFile) -> list[str]:
     """Why the file cannot be the sheet that was signed for the decision."""
     if not storage.is_intact(sheet.sha256):
-        return ["The signed sheet is missing from the store or was changed. Attach it again."]
+        return [ErrorDetail("The signed sheet is missing or has been changed. Upload it again.", code="sheet_missing")]
     found = []
     data = storage.path(sheet.sha256).read_bytes()
     if not data.startswith(BEGINS):
-        found.append(f"“{sheet.name}” is no scan. Attach the signed sheet as a PDF, a PNG or a JPEG.")
+        found.append(
+            ErrorDetail(
+                f"“{sheet.name}” is not a scan. Upload the signed sheet as a PDF, PNG or JPEG.", code="sheet_not_scan"
+            )
+        )
     if data.startswith(BEGINS[0]):
         found += faults(sheet.name, data)
     if sheet.kept_at < decision.recorded_at:
-        found.append("That file was handed in before this decision was recorded. Attach the sheet signed for it.")
+        found.append(
+            ErrorDetail(
+                "That file was uploaded before this decision was recorded. Upload the sheet signed for this decision.",
+                code="sheet_too_old",
+            )
+        )
     if (
         Paper.objects.filter(file__sha256=sheet.sha256).exists()
         or Minutes.objects.filter(signed__sha256=sheet.sha256).exclude(meeting=_meeting_of(decision)).exists()
     ):
-        found.append("That very file is held as a paper or as the minutes of another meeting. Attach the signed sheet.")
+        found.append(
+            ErrorDetail(
+                "That file is already stored as a paper or as another meeting’s minutes. Upload the signed sheet.",
+                code="sheet_is_paper",
+            )
+        )
     others = Confirmation.objects.filter(sheet__sha256=sheet.sha256).exclude(decision=decision)
     if meeting := _meeting_of(decision):
         others = others.exclude(decision__agenda_item__meeting=meeting)
     if others.exists():
-        found.append("That very file is the signed sheet of a decision elsewhere. Attach the one for this decision.")
+        found.append(
+            ErrorDetail(
+                "That file is the signed sheet for another decision. Upload the sheet for this one.",
+                code="sheet_reused",
+            )
+        )
     return found
 
 

@@ -12,6 +12,7 @@ from governance.ledger.actors import Actor
 from governance.models import Body, Decision, Document, Person, PlannedDecision, Post
 from governance.rules import double_submit, notice_periods, resolutions
 from signpost.dates import format_date
+from signpost.errors import ErrorDetail
 
 
 def plan_decision(
@@ -52,17 +53,24 @@ def refusals(*, body: Body, by: Person, planned: PlannedDecision | None = None) 
     """Why there can be no such entry."""
     found = permissions.lacks(by, post=Post.CLERK, body=body, on=timezone.localdate())
     if not resolutions.is_executive(body, timezone.localdate()):
-        found.append(f"The forward plan holds executive decisions, and the {body} takes none.")
+        found.append(
+            ErrorDetail(
+                f"The forward plan is for executive decisions, and the {body} is not an executive body.",
+                code="not_executive",
+            )
+        )
     if planned is None:
         return found
     if not planned.title.strip():
-        found.append("Say what is to be decided.")
+        found.append(ErrorDetail("Enter what is to be decided.", code="title_required"))
     if planned.decide_from < timezone.localdate():
-        found.append("It is to be decided on a day to come.")
+        found.append(ErrorDetail("The decision date cannot be in the past.", code="date_in_past"))
     if planned.decide_to and planned.decide_to < planned.decide_from:
-        found.append("The last day is before the first. Swap them.")
+        found.append(ErrorDetail("The end date cannot be before the start date.", code="dates_reversed"))
     if planned.in_private and not planned.private_reason.strip():
-        found.append("Say why it is to be decided in private (regulation 5).")
+        found.append(
+            ErrorDetail("Enter the reason for deciding it in private (regulation 5).", code="private_reason_required")
+        )
     return found
 
 
@@ -104,13 +112,23 @@ def refusals_of_notice(
     """Why no notice is given of the entry."""
     found = _stands(planned, by)
     if planned.noticed_at:
-        found.append(f"Notice was given on {format_date(timezone.localdate(planned.noticed_at))}.")
+        found.append(
+            ErrorDetail(
+                f"Notice was given on {format_date(timezone.localdate(planned.noticed_at))}.",
+                code="notice_already_given",
+            )
+        )
     if urgency is not None:
         found += _too_late(planned, urgency)
     if urgency and urgency_reason is not None and not urgency_reason.strip():
-        found.append("Say why it cannot wait.")
+        found.append(ErrorDetail("Enter the reason for urgency.", code="urgency_reason_required"))
     if urgency and urgency_agreed_by is not None and not urgency_agreed_by.strip():
-        found.append("Say who agreed that it is urgent, or was told of it (regulations 10 and 11).")
+        found.append(
+            ErrorDetail(
+                "Enter who agreed to the urgency or was informed of it (regulations 5, 10 and 11).",
+                code="urgency_agreement_required",
+            )
+        )
     return found
 
 
@@ -141,8 +159,11 @@ def _too_late(planned: PlannedDecision, urgency: Decision.Urgency | str) -> list
     if planned.decide_from >= first:
         return []
     return [
-        f"It needs {needed} clear days’ notice. Given today, it can be decided from {format_date(first)}: move it to "
-        "that day or later, or say on which ground it cannot wait."
+        ErrorDetail(
+            f"This decision needs {needed} clear days’ notice. Move it to {format_date(first)} or "
+            "later, or use an urgency procedure.",
+            code="notice_too_short",
+        )
     ]
 
 
@@ -165,11 +186,16 @@ def refusals_to_move(
     if decide_from is None:
         return found
     if decide_to and decide_to < decide_from:
-        found.append("The last day is before the first. Swap them.")
+        found.append(ErrorDetail("The end date cannot be before the start date.", code="dates_reversed"))
     if decide_from < timezone.localdate():
-        found.append("It is to be decided on a day to come.")
+        found.append(ErrorDetail("The decision date cannot be in the past.", code="date_in_past"))
     if planned.noticed_at and decide_from < planned.decide_from:
-        found.append("Notice was given of a later day. Withdraw this entry and give notice of the earlier one.")
+        found.append(
+            ErrorDetail(
+                "Notice was given for a later date. Withdraw this entry and give notice of the earlier date.",
+                code="earlier_than_notice",
+            )
+        )
     return found
 
 
@@ -186,12 +212,14 @@ def refusals_to_withdraw(*, planned: PlannedDecision, by: Person, reason: str | 
     """Why the entry stays."""
     found = _stands(planned, by)
     if reason is not None and not reason.strip():
-        found.append("Say why it is withdrawn.")
+        found.append(ErrorDetail("Enter the reason for withdrawing it.", code="reason_required"))
     return found
 
 
 def _stands(planned: PlannedDecision, by: Person) -> list[str]:
     found = permissions.lacks(by, post=Post.CLERK, body=planned.body, on=timezone.localdate())
     if planned.state != PlannedDecision.State.PLANNED:
-        found.append(f"This entry is {planned.get_state_display().lower()} already.")
+        found.append(
+            ErrorDetail(f"This entry has already been {planned.get_state_display().lower()}.", code="entry_closed")
+        )
     return found

@@ -14,6 +14,7 @@ from governance.models.redaction.columns import NAMES, WORDS
 from governance.models.redaction.related_rows import belongings, by_kind, hanging_on
 from governance.redaction.references import row_of
 from governance.signals import record_changed
+from signpost.errors import ErrorDetail
 
 
 def withhold(
@@ -45,14 +46,20 @@ def refusals(*, subject: models.Model, by: Person, ground: str | None = None, pa
     reasons = _lacks(by)
     kind = subject._meta.model_name or ""
     if kind not in WORDS and kind != NAMES:
-        return [*reasons, "That is not a part of the record that the public reads."]
+        return [*reasons, ErrorDetail("That record is not public, so there is nothing to withhold.", code="not_public")]
     if part and part not in WORDS.get(kind, ()):
         known = ", ".join(WORDS.get(kind, ())) or "none"
-        reasons.append(f"There is no part “{part}” to withhold. Leave it empty for all, or use one of: {known}.")
+        reasons.append(
+            ErrorDetail(
+                f"There is no field “{part}” to withhold. Leave it blank to withhold everything, or use "
+                f"one of: {known}.",
+                code="unknown_part",
+            )
+        )
     if ground is not None and ground not in Withholding.Ground.values:
-        reasons.append("Say on which ground.")
+        reasons.append(ErrorDetail("Enter the ground for withholding it.", code="ground_required"))
     if Withholding.objects.filter(subject=subject_of(subject), part=part or "", lifted_at__isnull=True).exists():
-        reasons.append("It is withheld already.")
+        reasons.append(ErrorDetail("This is already withheld.", code="already_withheld"))
     return reasons
 
 
@@ -132,17 +139,23 @@ def refusals_to_lift(*, withholding: Withholding, by: Person, why: str | None = 
     """Why it stays withheld."""
     reasons = _lacks(by)
     if withholding.lifted_at:
-        reasons.append("It is public again already.")
+        reasons.append(ErrorDetail("This is already public again.", code="already_restored"))
     if Erasure.objects.filter(subject=withholding.subject).exists():
-        reasons.append("It was erased, so nothing is left to show.")
+        reasons.append(ErrorDetail("This has been erased, so it cannot be restored.", code="already_erased"))
     if why is not None and not why.strip():
-        reasons.append("Say why it may be read again.")
+        reasons.append(ErrorDetail("Enter the reason for making it public again.", code="reason_required"))
     return reasons
 
 
 def _lacks(by: Person) -> list[str]:
     held = Appointment.objects.on(timezone.localdate()).filter(post=Post.MONITORING_OFFICER, person=by)
-    return [] if held.exists() else ["Only the monitoring officer or a deputy does this, and you are neither today."]
+    return (
+        []
+        if held.exists()
+        else [
+            ErrorDetail("Only the current monitoring officer or a deputy can do this.", code="not_monitoring_officer")
+        ]
+    )
 
 
 def _show_the_seat_alone(person: Person, by: Person) -> None:

@@ -329,7 +329,7 @@ def kept_from_anybody() -> frozenset[int]:
 
 def notice(body: str) -> str:
     """What stands in the place of a private text."""
-    return f"Private. There is more, which only the members and officers of the {body} may read."
+    return f"Private. Only members and officers of the {body} can read the full text."
 
 
 def words_of(kind: str) -> list[str]:

@@ -6,6 +6,7 @@ from django.db import models
 
 from governance.exceptions import Refused
 from governance.models.redaction.columns import NAMES, WORDS
+from signpost.errors import ErrorDetail
 
 # What people call a column whose own name is a word for those who build the site.
 _CALLED = {"html": "Text"}
@@ -23,7 +24,14 @@ def row_of(subject: str) -> models.Model:
         model = apps.get_model("governance", name)
         if row := model._default_manager.filter(pk=int(number)).first():
             return row
-    raise Refused([f"There is no “{subject}” in the record. Take the reference from the page or the ledger."])
+    raise Refused(
+        [
+            ErrorDetail(
+                f"There is no record “{subject}”. Copy the reference from its page or from the audit trail.",
+                code="unknown_reference",
+            )
+        ]
+    )
 
 
 def choices(row: models.Model) -> list[tuple[str, str]]:

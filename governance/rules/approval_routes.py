@@ -9,6 +9,7 @@ from typing import Any
 
 from governance.models import Decision, Passage, Route, RouteStage
 from governance.states import GRANTING, OUTCOMES_WITHOUT_QUORUM, RESOLVABLE, STILL_TO_DECIDE, Outcome
+from signpost.errors import ErrorDetail
 
 # What a body may always do with what is put before it. Where the route does not take that as enough, it waits for the body.
 ALWAYS_POSSIBLE = frozenset(
@@ -45,21 +46,38 @@ def faults(route: Route) -> list[str]:
     """Why nothing can set out on the route."""
     asked = list(route.stages.standing())
     boards = [stage for stage in asked if not stage.is_workshop]
-    found = [] if asked else [f"The route “{route}” names no body."]
+    found = [] if asked else [ErrorDetail(f"The approval route “{route}” has no stages.", code="route_empty")]
     if asked and not boards:
-        found.append(f"The route “{route}” needs a board after its workshop.")
+        found.append(
+            ErrorDetail(f"The approval route “{route}” needs a board after its workshop.", code="route_needs_board")
+        )
     for stage in boards:
         if not stage.accepts:
-            found.append(f"Say which outcomes of the {stage.body} let an edition go on.")
+            found.append(
+                ErrorDetail(
+                    f"Choose which outcomes at the {stage.body} move a draft to the next stage.",
+                    code="stage_needs_outcomes",
+                )
+            )
         if stopping := STOPPING.intersection(stage.accepts):
             named = ", ".join(sorted(Outcome(each).label.lower() for each in stopping))
-            found.append(f"The {stage.body} stops an edition with “{named}”. Take that off what lets it go on.")
+            found.append(
+                ErrorDetail(
+                    f"“{named}” at the {stage.body} stops a draft. Remove it from the outcomes that move a "
+                    "draft to the next stage.",
+                    code="stage_outcome_invalid",
+                )
+            )
     return found + circles(asked) + validate_workshop_position(asked)
 
 
 def validate_workshop_position(asked: Iterable[RouteStage]) -> list[str]:
     later = sorted(asked, key=lambda stage: stage.number)[1:]
-    return ["A workshop must be the first stage of its route."] if any(each.is_workshop for each in later) else []
+    return (
+        [ErrorDetail("A workshop must be the first stage of its route.", code="workshop_not_first")]
+        if any(each.is_workshop for each in later)
+        else []
+    )
 
 
 def workshop_stage(route: Route) -> RouteStage | None:
@@ -77,7 +95,7 @@ def circles(asked: Iterable[RouteStage]) -> list[str]:
     and another body changed comes back to it without a stage (`amending`)."""
     asked = sorted(asked, key=lambda stage: stage.number)
     found = [
-        f"The {after.body} would be asked twice running. Take one of its stages off the route."
+        ErrorDetail(f"The {after.body} appears twice in a row. Remove one of its stages.", code="stage_repeated")
         for before, after in pairwise(asked)
         if before.body_id == after.body_id
     ]
@@ -87,8 +105,11 @@ def circles(asked: Iterable[RouteStage]) -> list[str]:
     for stage in asked:
         if (stage.body_id, stage.purpose) in seen:
             found.append(
-                f"The route comes back to the {stage.body} {stage.get_purpose_display()}, as before. Take one of its "
-                "stages off the route, or say that it is asked for something else."
+                ErrorDetail(
+                    f"The route returns to the {stage.body} {stage.get_purpose_display()} a second time. "
+                    "Remove one of those stages or change its purpose.",
+                    code="route_loops",
+                )
             )
         seen.add((stage.body_id, stage.purpose))
     return found

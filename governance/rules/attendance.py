@@ -216,24 +216,26 @@ def roll(item: AgendaItem) -> list[OnTheRoll]:
 
 
 _WORDS = {
-    Standing.COUNTS: "Counts and votes.",
+    Standing.COUNTS: "Counts towards the quorum and may vote.",
     Standing.LEFT_FOR_IT: "Declared an interest and left for this item.",
     Standing.BARRED: "Has a disclosable pecuniary interest and no dispensation, so takes no part.",
-    Standing.ONLINE: "Took part online; for this body only members in the room count.",
-    Standing.MEMBER_IS_THERE: "The member they stand in for is there, so they do not count.",
+    Standing.ONLINE: "Attended online. Only members in the room count for this body.",
+    Standing.MEMBER_IS_THERE: "Does not count, because the member they substitute for was present.",
 }
 
 
 def _on_the_roll(membership: Membership, standing: Standing | None, said: str | None, item: AgendaItem) -> OnTheRoll:
     if standing is Standing.NOT_THERE:
         known = (
-            "Was not there when it was taken." if item.taken_at else "Came late or left early: say when it was taken."
+            "Was not present for this item."
+            if item.taken_at
+            else "Arrived late or left early. Enter the time this item was taken."
         )
         return OnTheRoll(membership, False, known)
     if standing:
         return OnTheRoll(membership, standing is Standing.COUNTS, _WORDS[standing])
     if said == Attendance.State.PRESENT:
-        return OnTheRoll(membership, False, "Was there, without a vote.")
+        return OnTheRoll(membership, False, "Present, but not a voting member.")
     return OnTheRoll(membership, False, f"{Attendance.State(said).label}." if said else "Not said.")
 
 

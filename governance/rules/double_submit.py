@@ -2,7 +2,12 @@
 
 from django.db.models import DateTimeField, Model
 
-AGAIN = "The very same was entered already, and stands. If this is another one, say what is different about it."
+from signpost.errors import ErrorDetail
+
+AGAIN = ErrorDetail(
+    "An identical entry has already been saved. If this is a separate one, change the details to tell them apart.",
+    code="duplicate",
+)
 
 
 def refusals(row: Model) -> list[str]:

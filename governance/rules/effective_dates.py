@@ -11,6 +11,7 @@ from governance.models import Basis, Body, CallIn, Decision, DecisionNotice, Ter
 from governance.rules import approval_routes, terms_of_reference
 from governance.rules.notice_periods import CallInWindow, call_in_window
 from governance.states import GRANTING, OUTCOMES_WITHOUT_QUORUM, CallInState, Outcome
+from signpost.errors import ErrorDetail
 
 _MOMENT = timedelta(microseconds=1)
 # A call-in that somebody still has to answer.
@@ -49,15 +50,25 @@ def why_not_called_in(decision: Decision) -> list[str]:
     grants, decision = _grants(decision), decision.original
     rule = _terms(decision)
     if rule is None or not rule.call_in_days or not terms_of_reference.powers_of(rule).call_in:
-        return [f"Decisions of the {decision.body} cannot be called in."]
+        return [ErrorDetail(f"Decisions of the {decision.body} cannot be called in.", code="body_has_no_call_in")]
     if decision.basis == Basis.IMPORTED:
-        return ["It comes from an earlier record; its time for being called in is over."]
+        return [ErrorDetail("This is a historic record, so its call-in period has ended.", code="call_in_historic")]
     if decision.kind != Decision.Kind.RESOLUTION or not grants:
-        return ["It grants nothing that could be carried out, so there is nothing to call in."]
+        return [ErrorDetail("This decision approves nothing, so it cannot be called in.", code="nothing_to_call_in")]
     if decision.urgency == Decision.Urgency.SPECIAL_URGENCY:
-        return [f"It is exempt: {decision.urgency_agreed_by} agreed that it could not wait."]
+        return [
+            ErrorDetail(
+                f"This decision is exempt from call-in: {decision.urgency_agreed_by} agreed that it was urgent.",
+                code="exempt_from_call_in",
+            )
+        ]
     if decision.concerns and is_sent_back(decision.concerns):
-        return ["A decision can be called in once, and this one was decided again after that."]
+        return [
+            ErrorDetail(
+                "This decision was reconsidered after a call-in and cannot be called in again.",
+                code="already_reconsidered",
+            )
+        ]
     return []
 
 
@@ -113,12 +124,25 @@ def obstacles(decision: Decision) -> list[str]:
     if why_not_called_in(decision):
         return []
     if is_sent_back(decision):
-        return [f"It was called in and sent back to the {decision.body}, which must decide again."]
+        return [
+            ErrorDetail(
+                f"The decision was called in and referred back to the {decision.body} to reconsider.",
+                code="referred_back_by_call_in",
+            )
+        ]
     if is_suspended(decision):
-        return ["It was called in and waits until that is answered."]
+        return [
+            ErrorDetail(
+                "The decision has been called in and is suspended until the call-in is heard.", code="call_in_pending"
+            )
+        ]
     if not DecisionNotice.objects.filter(decision=granted_by(decision)).exists():
         return [
-            f"The decision of the {decision.body_name} is not published yet, so the time for calling it in has not begun."
+            ErrorDetail(
+                f"The decision of the {decision.body_name} has not been published, so the call-in period "
+                "has not started.",
+                code="decision_unpublished",
+            )
         ]
     return []
 

@@ -7,6 +7,7 @@ from typing import Any
 from governance.models import CLOSED, Access, AgendaItem, Body, Decision, Paper, Submission
 from governance.rules import attendance, terms_of_reference
 from governance.rules.types import Privacy
+from signpost.errors import ErrorDetail
 
 # Schedule 12A, part 1, as it stands for England.
 PARAGRAPHS = {
@@ -62,7 +63,7 @@ def title(item: AgendaItem) -> str:
 
 def why_urgent(item: AgendaItem) -> str:
     """What anyone may read of why the chair takes the item without notice; empty for one that is not urgent."""
-    return "Private, as the item is." if item.urgent_reason and is_private(item) else item.urgent_reason
+    return "Withheld, because the item is private." if item.urgent_reason and is_private(item) else item.urgent_reason
 
 
 def safe_title(decision: Decision) -> str:
@@ -99,18 +100,32 @@ def refusals(item: AgendaItem) -> list[str]:
     reasons = refusals_of_kind(item)
     named = f"Item {item.number} is private"
     if not item.public_title.strip():
-        reasons.append(f"{named}: give it a title that anyone may read.")
+        reasons.append(ErrorDetail(f"{named}: enter a public title.", code="public_title_required"))
     if item.access == Access.EXEMPT and item.exempt_paragraph not in PARAGRAPHS:
-        reasons.append(f"{named}: say under which paragraph of Schedule 12A, 1 to 7.")
+        reasons.append(
+            ErrorDetail(
+                f"{named}: choose the paragraph of Schedule 12A that applies (1 to 7).",
+                code="exempt_paragraph_required",
+            )
+        )
     if item.access != Access.CONFIDENTIAL and not item.closed_reason.strip():
-        reasons.append(f"{named}: say why keeping it private outweighs the public interest.")
+        reasons.append(
+            ErrorDetail(
+                f"{named}: explain why the public interest in withholding it outweighs the public "
+                "interest in disclosing it.",
+                code="public_interest_required",
+            )
+        )
     return reasons
 
 
 def refusals_of_kind(item: AgendaItem) -> list[str]:
     """Why the body cannot close an item on that ground: a body outside Part VA has no exempt items."""
     found = refusals_of_access(item.meeting.body, Access(item.access), on=attendance.day_of(item.meeting))
-    return [f"Item {item.number}: {sentence[0].lower()}{sentence[1:]}" for sentence in found]
+    return [
+        ErrorDetail(f"Item {item.number}: {sentence[0].lower()}{sentence[1:]}", code="wrong_ground")
+        for sentence in found
+    ]
 
 
 def lawful(body: Body, on: date) -> tuple[Access, ...]:
@@ -125,9 +140,17 @@ def refusals_of_access(body: Body, access: Access, *, on: date) -> list[str]:
     if access not in CLOSED or access in lawful(body, on):
         return []
     if access == Access.NOT_FOR_PUBLICATION:
-        return ["A committee of the council closes an item as exempt or confidential only."]
+        return [
+            ErrorDetail(
+                "A council committee can only take an item in private as exempt or confidential.", code="wrong_ground"
+            )
+        ]
     return [
-        f"The {body} meets under no rules on exempt information. Mark it “not for publication” and give the reason."
+        ErrorDetail(
+            f"The rules on exempt information do not apply to the {body}. Choose “not for "
+            "publication” and give the reason.",
+            code="wrong_ground",
+        )
     ]
 
 
@@ -138,7 +161,7 @@ def refusals_between_meetings(
     part is written when it is recorded (for an executive regulations 13 and 20 of SI 2012/2089)."""
     found = refusals_to_keep_private(body, privacy, public_title=public_title, on=on)
     if privacy.access in CLOSED and not public_wording.strip():
-        found.append("Write the part of the decision that anyone may read.")
+        found.append(ErrorDetail("Enter the public wording of the decision.", code="public_wording_required"))
     return found
 
 
@@ -148,17 +171,33 @@ def refusals_to_keep_private(body: Body, privacy: Privacy, *, public_title: str,
         return []
     by_law, found = terms_of_reference.powers(body, on).public_access, []
     if by_law and privacy.access == Access.NOT_FOR_PUBLICATION:
-        found.append("The council keeps a decision private as exempt or confidential only. Choose one of these.")
+        found.append(
+            ErrorDetail(
+                "A council decision can only be private as exempt or confidential. Choose one of these.",
+                code="wrong_ground",
+            )
+        )
     if not by_law and privacy.access != Access.NOT_FOR_PUBLICATION:
         found.append(
-            f"The {body} decides under no rules on exempt information. Choose “not for publication” and give the reason."
+            ErrorDetail(
+                f"The rules on exempt information do not apply to the {body}. Choose “not for "
+                "publication” and give the reason.",
+                code="wrong_ground",
+            )
         )
     if privacy.access == Access.EXEMPT and privacy.exempt_paragraph not in PARAGRAPHS:
-        found.append("Say under which paragraph of Schedule 12A it is exempt, 1 to 7.")
+        found.append(
+            ErrorDetail("Choose the paragraph of Schedule 12A that applies (1 to 7).", code="exempt_paragraph_required")
+        )
     if privacy.access != Access.CONFIDENTIAL and not privacy.closed_reason.strip():
-        found.append("Say why keeping it private outweighs the public interest.")
+        found.append(
+            ErrorDetail(
+                "Explain why the public interest in withholding it outweighs the public interest in disclosing it.",
+                code="public_interest_required",
+            )
+        )
     if not public_title.strip():
-        found.append("Give it a title that anyone may read.")
+        found.append(ErrorDetail("Enter a public title.", code="public_title_required"))
     return found
 
 
@@ -169,7 +208,13 @@ def refusals_to_record(item: AgendaItem, public_wording: str | None = None) -> l
         return refusals(item)
     if public_wording.strip():
         return refusals(item)
-    return [*refusals(item), f"Item {item.number} is private: write the part of the resolution that anyone may read."]
+    return [
+        *refusals(item),
+        ErrorDetail(
+            f"Item {item.number} is private: enter the public wording of the resolution.",
+            code="public_wording_required",
+        ),
+    ]
 
 
 def refusals_to_publish_outcome(item: AgendaItem) -> list[str]:
@@ -179,7 +224,14 @@ def refusals_to_publish_outcome(item: AgendaItem) -> list[str]:
         return []
     reasons = refusals(item)
     if item.access == Access.EXEMPT and not item.exclusion_resolution.strip():
-        reasons.append(f"Item {item.number} is exempt: enter the resolution to exclude the public.")
+        reasons.append(
+            ErrorDetail(
+                f"Item {item.number} is exempt: enter the resolution to exclude the press and public.",
+                code="exclusion_resolution_required",
+            )
+        )
     if not item.public_summary.strip():
-        reasons.append(f"Item {item.number} is private: write a summary that anyone may read.")
+        reasons.append(
+            ErrorDetail(f"Item {item.number} is private: enter a public summary.", code="public_summary_required")
+        )
     return reasons

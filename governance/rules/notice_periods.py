@@ -8,6 +8,7 @@ from datetime import date, datetime, time, timedelta
 from zoneinfo import ZoneInfo
 
 from governance.lib.dates import ENGLAND, EVERY_DAY, Days
+from signpost.errors import ErrorDetail
 
 LONDON = ZoneInfo("Europe/London")
 
@@ -30,7 +31,7 @@ class ClearDays:
         """The day that counts as the day of publication, in London. Raises ValueError for a moment without
         its time zone."""
         if published_at.tzinfo is None:
-            raise ValueError("A moment without its time zone falls on no certain day.")
+            raise ValueError("The date and time must have a time zone.")
         local = published_at.astimezone(LONDON)
         late = self.cut_off is not None and local.time() >= self.cut_off
         return self.days.first_from(local.date() + timedelta(days=late))
@@ -78,18 +79,34 @@ def refusals_of_key_decision(
     if reasons and publicity.exception_at:
         reasons = _too_short(publicity.exception_at, decided_on, DAYS_FOR_A_GENERAL_EXCEPTION, for_an_exception)
         if not publicity.chair_informed:
-            reasons.append("The chair of scrutiny has not been told of the general exception (regulation 10).")
+            reasons.append(
+                ErrorDetail(
+                    "The chair of scrutiny has not been informed of the general exception (regulation 10).",
+                    code="scrutiny_chair_not_informed",
+                )
+            )
     return reasons
 
 
 def _too_short(published_at: datetime | None, decided_on: date, needed: int, clear: ClearDays) -> list[str]:
     if published_at is None:
-        return [f"The public has not been told of this key decision, {needed} clear days before (regulation 9)."]
+        return [
+            ErrorDetail(
+                f"No notice of this key decision was published. It needs {needed} clear days’ notice (regulation 9).",
+                code="no_notice",
+            )
+        ]
     given = clear.given(published_at, decided_on)
     if given >= needed:
         return []
     first = clear.earliest(published_at, needed)
-    return [f"Notice was given {given} clear days before; {needed} are needed, which is {first:%-d %B %Y} or later."]
+    return [
+        ErrorDetail(
+            f"Only {given} clear days’ notice was given and {needed} are needed. The earliest date is "
+            f"{first:%-d %B %Y}.",
+            code="notice_too_short",
+        )
+    ]
 
 
 # Section 9FE of the Local Government Act 2000.

@@ -12,6 +12,7 @@ from django.utils import timezone
 from governance.models import AgendaItem, Body, Decision, Meeting, Membership, Seat, Terms
 from governance.rules import attendance, terms_of_reference
 from governance.rules.attendance import Presence, Standing, Stretch
+from signpost.errors import ErrorDetail
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,12 +35,21 @@ class Quorum:
 def faults(rule: dict[str, Any]) -> list[str]:
     """What is wrong with the form of a rule such as
     `{"at_least": 7, "among_them": [{"seat": "nhs", "at_least": 1}]}`."""
-    found = [] if _is_count(rule.get("at_least")) else ["A quorum rule says how many members at least."]
+    found = (
+        []
+        if _is_count(rule.get("at_least"))
+        else [ErrorDetail("Enter the minimum number of members for a quorum.", code="quorum_minimum_required")]
+    )
     among = rule.get("among_them", [])
     if not isinstance(among, list) or not all(
         isinstance(part, dict) and part.get("seat") in Seat.values and _is_count(part.get("at_least")) for part in among
     ):
-        return [*found, "Each part of a quorum rule names a seat and how many of it at least."]
+        return [
+            *found,
+            ErrorDetail(
+                "Each part of a quorum rule needs a type of seat and a minimum number.", code="quorum_seat_incomplete"
+            ),
+        ]
     return found
 
 
@@ -60,7 +70,9 @@ def out_of_reach(rule: dict[str, Any], *, body: Body, on: date) -> list[str]:
         if part["at_least"] > there:
             label = Seat(part["seat"]).label
             found.append(f"The {body} has {there} with the seat “{label}”, so {part['at_least']} can never be present.")
-    return [f"{each} Seat the members first, or ask for fewer." for each in found]
+    return [
+        ErrorDetail(f"{each} Add the members first, or lower the quorum.", code="quorum_unreachable") for each in found
+    ]
 
 
 def for_item(item: AgendaItem) -> Quorum:
@@ -139,22 +151,22 @@ def reckoned(
     is_silent = attendance_elsewhere or is_to_come
     said = [] if is_silent else [f"{present} of {_members(members)} {_was(present)} present {when}."]
     if not_said and not is_silent:
-        said.append(f"Whether {_members(not_said)} came is not said yet.")
+        said.append(f"Attendance has not been recorded for {_members(not_said)}.")
     if taken_at is None and any(standing is Standing.NOT_THERE for _, standing in judged):
-        said.append("When it was taken is not recorded, so only members who stayed throughout count.")
+        said.append("The time of this item is not recorded, so only members who stayed throughout count.")
     said.extend(_why_some_do_not(judged, counted))
     if setting is not Terms.Quorum.RULE:
         said.append(
-            "Its terms set no quorum." if setting is Terms.Quorum.NONE else "What its quorum is, is not recorded."
+            "The terms of reference set no quorum." if setting is Terms.Quorum.NONE else "The quorum is not recorded."
         )
         return Quorum(present, members, None, None, tuple(said), clause)
     said.append(rule_in_words(rule))
     if attendance_elsewhere:
-        said.append("Who was present is in the signed minutes, which are kept elsewhere.")
+        said.append("Attendance is recorded in the signed minutes, which are held elsewhere.")
     if is_silent:
         return Quorum(present, members, rule["at_least"], None, tuple(said), clause)
     missing = _missing(rule, counted, present)
-    said.extend(missing or ["That was enough."])
+    said.extend(missing or ["The meeting was quorate."])
     return Quorum(present, members, rule["at_least"], not missing, tuple(said), clause)
 
 
@@ -170,7 +182,7 @@ def _why_some_do_not(judged: Sequence[tuple[Presence, Standing]], counted: Seque
 
     said = []
     if online := people(Standing.ONLINE):
-        said.append(f"{_members(online).capitalize()} took part online; for this body only members in the room count.")
+        said.append(f"{_members(online).capitalize()} attended online. Only members in the room count for this body.")
     if left := people(Standing.LEFT_FOR_IT):
         said.append(f"{_members(left).capitalize()} {_LEFT}")
     if barred := people(Standing.BARRED):
@@ -180,17 +192,17 @@ def _why_some_do_not(judged: Sequence[tuple[Presence, Standing]], counted: Seque
         )
     if beside := people(Standing.MEMBER_IS_THERE):
         does = "One substitute does" if beside == 1 else f"{beside} substitutes do"
-        said.append(f"{does} not count, since the member they stand in for was there.")
+        said.append(f"{does} not count, because the member they substitute for was present.")
     if standing_in := len({each.person for each in counted if each.stands_for is not None}):
-        sat = "One of them sat" if standing_in == 1 else f"{standing_in} of them sat"
-        said.append(f"{sat} in a member’s place, as a substitute.")
+        sat = "One of them attended" if standing_in == 1 else f"{standing_in} of them attended"
+        said.append(f"{sat} as a substitute.")
     return said
 
 
 def _missing(rule: dict[str, Any], counted: Sequence[Presence], present: int) -> list[str]:
     """What the quorum was short of, by seat."""
     short = rule["at_least"] - present
-    missing = [f"That was {_members(short)} too few."] if short > 0 else []
+    missing = [f"The meeting was {_members(short)} short of a quorum."] if short > 0 else []
     for part in rule.get("among_them", []):
         there = sum(each.seat == part["seat"] for each in counted)
         label = Seat(part["seat"]).label
@@ -206,7 +218,7 @@ def rule_in_words(rule: dict[str, Any]) -> str:
     if not parts:
         return f"The quorum is {rule['at_least']}."
     listed = parts[0] if len(parts) == 1 else f"{', '.join(parts[:-1])} and {parts[-1]}"
-    return f"The quorum is {rule['at_least']}, among them at least {listed}."
+    return f"The quorum is {rule['at_least']}, including at least {listed}."
 
 
 def _is_count(value: Any) -> bool:
@@ -232,7 +244,7 @@ def told(decision: Decision) -> list[tuple[str, str]]:
     if first.quorum == decision.quorum:
         # The same figures both times, or recorded when a correction had those of the first alone.
         return [("Who decided", own)]
-    return [("Who corrected the minutes", own), ("Who decided first", " ".join(_recorded(first)))]
+    return [("Quorum for the correction", own), ("Quorum for the original decision", " ".join(_recorded(first)))]
 
 
 def _recorded(decision: Decision) -> list[str]:

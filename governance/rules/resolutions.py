@@ -19,6 +19,7 @@ from governance.states import (
     Outcome,
 )
 from signpost.dates import format_date
+from signpost.errors import ErrorDetail
 
 # What has effect later than this has a slip in its year.
 FURTHEST = timedelta(days=10 * 365)
@@ -26,13 +27,19 @@ FURTHEST = timedelta(days=10 * 365)
 
 def refusals_of_words(resolution: Resolution) -> list[str]:
     """What the record needs in words. A referral says why and what must change; a withdrawal, who asked and why."""
-    found = [] if resolution.wording.strip() else ["Write down what was resolved, word for word."]
+    found = (
+        []
+        if resolution.wording.strip()
+        else [ErrorDetail("Enter the exact wording of the resolution.", code="wording_required")]
+    )
     if resolution.reasons.strip():
         return found
     if resolution.outcome == Outcome.REFERRED_BACK:
-        found.append("Say why it is referred back, and what must change.")
+        found.append(
+            ErrorDetail("Enter why it is referred back and what must change.", code="referral_reason_required")
+        )
     if resolution.outcome == Outcome.WITHDRAWN:
-        found.append("Say who asked for it to be withdrawn, and why.")
+        found.append(ErrorDetail("Enter who asked for it to be withdrawn, and why.", code="withdrawal_reason_required"))
     return found
 
 
@@ -40,13 +47,27 @@ def refusals_of_days(resolution: Resolution, *, met_on: date | None = None) -> l
     """A body decides on the day it meets, nobody decides in the future, and nothing has effect before it is decided."""
     day, found = resolution.decided_on, []
     if met_on is not None and day != met_on:
-        found.append(f"The meeting was on {format_date(met_on)}, so it decided on that day.")
+        found.append(
+            ErrorDetail(
+                f"The decision date must be the date of the meeting, {format_date(met_on)}.", code="not_meeting_date"
+            )
+        )
     if day > timezone.localdate():
-        found.append("That day has not come yet.")
+        found.append(ErrorDetail("The date cannot be in the future.", code="date_in_future"))
     if resolution.effective_on is not None and resolution.effective_on < day:
-        found.append(f"It was decided on {format_date(day)}, so it cannot have effect earlier.")
+        found.append(
+            ErrorDetail(
+                f"The decision cannot take effect before it was made, on {format_date(day)}.",
+                code="effective_before_decision",
+            )
+        )
     if resolution.effective_on is not None and resolution.effective_on > day + FURTHEST:
-        found.append(f"Look at the year: {format_date(resolution.effective_on)} is more than ten years ahead.")
+        found.append(
+            ErrorDetail(
+                f"Check the year: {format_date(resolution.effective_on)} is more than 10 years ahead.",
+                code="effective_date_too_far",
+            )
+        )
     return found
 
 
@@ -55,23 +76,36 @@ def refusals_of_power(resolution: Resolution) -> list[str]:
     if not resolution.delegates:
         if resolution.delegates_until:
             return [
-                "It gives power until a day, and to nobody. Say what it lets somebody decide, or leave the day empty."
+                ErrorDetail(
+                    "You entered an end date but no delegation. Choose what is delegated, or clear the date.",
+                    code="delegation_missing",
+                )
             ]
         return []
     outcome, found = Outcome(resolution.outcome), []
     if outcome not in DELEGATING:
         found.append(
-            f"What reads “{outcome.label.lower()}” gives nobody power to decide between meetings. Choose “Nothing” there, "
-            "or another outcome."
+            ErrorDetail(
+                f"A decision recorded as “{outcome.label.lower()}” cannot delegate authority. Remove the "
+                "delegation or choose another outcome.",
+                code="outcome_cannot_delegate",
+            )
         )
     if resolution.delegates_until and resolution.delegates_until < resolution.decided_on:
         found.append(
-            f"It was decided on {format_date(resolution.decided_on)}, so the power it gives cannot end on "
-            f"{format_date(resolution.delegates_until)}. Give a later day, or none."
+            ErrorDetail(
+                f"The delegation cannot end on {format_date(resolution.delegates_until)}, before the "
+                f"decision on {format_date(resolution.decided_on)}. Enter a later date or leave it blank.",
+                code="delegation_ends_too_early",
+            )
         )
     if resolution.delegates_until and resolution.delegates_until > resolution.decided_on + FURTHEST:
         found.append(
-            f"Look at the year: the power would end on {format_date(resolution.delegates_until)}, more than ten years ahead."
+            ErrorDetail(
+                f"Check the year: the delegation would end on {format_date(resolution.delegates_until)}, "
+                "more than 10 years ahead.",
+                code="delegation_ends_too_late",
+            )
         )
     return found
 
@@ -80,32 +114,42 @@ def refusals_of_conditions(resolution: Resolution) -> list[str]:
     """A condition has words, a day, someone who discharges it, and that is never its owner."""
     outcome, conditions = Outcome(resolution.outcome), resolution.conditions
     if outcome == Outcome.APPROVED_WITH_CONDITIONS and not conditions:
-        return ["Write down the conditions: what must be done, by whom and by when."]
+        return [
+            ErrorDetail("Enter the conditions: what must be done, by whom and by when.", code="conditions_required")
+        ]
     if conditions and outcome not in CONDITIONAL:
-        return [f"Conditions hang on an approval with conditions, not on “{outcome.label.lower()}”."]
+        return [
+            ErrorDetail(
+                f"Only an approval with conditions can have conditions. This outcome is “{outcome.label.lower()}”.",
+                code="conditions_not_allowed",
+            )
+        ]
     found, decided_on = [], resolution.decided_on
     if resolution.kind == Decision.Kind.CORRECTION and resolution.concerns:
         # Each has the day that it had, which may be past by now.
         decided_on = resolution.concerns.original.decided_on or decided_on
     for number, condition in enumerate(conditions, start=1):
-        found += [f"Condition {number}: {sentence}" for sentence in _faults(condition, decided_on)]
+        found += [
+            ErrorDetail(f"Condition {number}: {sentence}", code="condition_invalid")
+            for sentence in _faults(condition, decided_on)
+        ]
     return found
 
 
 def _faults(condition: NewCondition, decided_on: date) -> list[str]:
-    found = [] if condition.text.strip() else ["say what must be done."]
+    found = [] if condition.text.strip() else ["enter what must be done."]
     if condition.owner is None and not condition.owner_title.strip():
-        found.append("say who must see to it.")
+        found.append("choose an owner.")
     if condition.due_on is None:
-        found.append("say by when.")
+        found.append("enter a due date.")
     elif condition.due_on < decided_on:
-        found.append("its day is before the decision. Give a later one.")
+        found.append("the due date is before the decision. Enter a later date.")
     elif condition.due_on > decided_on + FURTHEST:
-        found.append("its day is more than ten years ahead. Look at the year.")
+        found.append("the due date is more than 10 years ahead. Check the year.")
     if condition.discharging == Condition.Discharging.OFFICER and condition.discharger is None:
-        found.append("name the officer who says that it is met.")
+        found.append("choose the officer who will sign it off.")
     if condition.discharger and condition.discharger == condition.owner:
-        found.append("who must see to it cannot also say that it is met. Name another officer.")
+        found.append("the owner cannot also sign it off. Choose another officer.")
     return found
 
 
@@ -118,12 +162,29 @@ def refusals_of_formalities(body: Body, resolution: Resolution) -> list[str]:
     """What the law wants of an executive decision (SI 2012/2089, regulations 9 to 13); of others, nothing."""
     if not is_executive(body, resolution.decided_on):
         is_key = resolution.formalities.is_key
-        return [f"Only an executive takes key decisions, and the {body} is none."] if is_key else []
+        return (
+            [
+                ErrorDetail(
+                    f"Only an executive body can take a key decision, and the {body} is not one.", code="not_executive"
+                )
+            ]
+            if is_key
+            else []
+        )
     found = []
     if not resolution.reasons.strip():
-        found.append("Write down the reasons: the law asks for them (SI 2012/2089, regulations 12 and 13).")
+        found.append(
+            ErrorDetail(
+                "Enter the reasons for the decision (SI 2012/2089, regulations 12 and 13).", code="reasons_required"
+            )
+        )
     if not resolution.alternatives.strip():
-        found.append("Write down the alternatives that were considered and rejected, or that there were none.")
+        found.append(
+            ErrorDetail(
+                "Enter the alternatives considered and rejected, or state that there were none.",
+                code="alternatives_required",
+            )
+        )
     return found + _refusals_of_key_decision(body, resolution)
 
 
@@ -132,15 +193,23 @@ def _refusals_of_key_decision(body: Body, resolution: Resolution) -> list[str]:
     formalities, found = resolution.formalities, []
     planned = formalities.planned
     if planned and planned.body_id != body.pk:
-        found.append(f"That entry of the forward plan is one of the {planned.body}, not of the {body}.")
+        found.append(
+            ErrorDetail(
+                f"That forward plan entry belongs to the {planned.body}, not the {body}.", code="plan_entry_other_body"
+            )
+        )
     if planned and planned.state == PlannedDecision.State.WITHDRAWN:
-        found.append("That entry of the forward plan was withdrawn.")
+        found.append(ErrorDetail("That forward plan entry was withdrawn.", code="plan_entry_withdrawn"))
     if formalities.urgency and not formalities.urgency_agreed_by.strip():
-        found.append("Say who agreed that it was urgent, or was told of it.")
+        found.append(
+            ErrorDetail("Enter who agreed to the urgency or was informed of it.", code="urgency_agreement_required")
+        )
     if resolution.outcome in STILL_TO_DECIDE:
         return found
     if planned and planned.is_key and not formalities.is_key:
-        found.append("Its entry in the forward plan says that it is a key decision. Tick that here too.")
+        found.append(
+            ErrorDetail("The forward plan lists this as a key decision. Mark it as one here too.", code="must_be_key")
+        )
     too_short = (
         notice_periods.refusals_of_key_decision(publicity(formalities), decided_on=resolution.decided_on)
         if formalities.is_key
@@ -157,9 +226,12 @@ def _before_the_day_told(formalities: Formalities, decided_on: date) -> list[str
     if decided_on >= planned.decide_from:
         return []
     return [
-        f"The public was told that this is decided from {format_date(planned.decide_from)}. If it could not wait, say that it "
-        "was of special urgency, and who agreed to that. If it could, record it as deferred, and have it decided on that day "
-        "or later."
+        ErrorDetail(
+            "The forward plan says this will be decided on or after "
+            f"{format_date(planned.decide_from)}. If it was urgent, choose special urgency and enter "
+            "who agreed. Otherwise record it as deferred.",
+            code="before_notified_date",
+        )
     ]
 
 
@@ -179,24 +251,40 @@ def refusals_of_kind(resolution: Resolution, *, body: Body) -> list[str]:
     decided first stays in the record as it was. A discharge says which condition is met."""
     kind, concerns = resolution.kind, resolution.concerns
     if kind == Decision.Kind.DISCHARGE:
-        return _before(concerns, resolution) if resolution.condition else ["Say which condition is discharged."]
+        return (
+            _before(concerns, resolution)
+            if resolution.condition
+            else [ErrorDetail("Choose the condition that is discharged.", code="condition_required")]
+        )
     if kind == Decision.Kind.RESOLUTION:
         return []
     verb = "rescinds" if kind == Decision.Kind.RESCISSION else "corrects"
     if concerns is None:
-        return [f"Say which decision it {verb}."]
+        return [ErrorDetail(f"Choose the decision that this one {verb}.", code="earlier_decision_required")]
     found = []
     if concerns.body_id != body.pk:
-        found.append(f"Only the {concerns.body} {verb} what it decided.")
+        found.append(ErrorDetail(f"Only the {concerns.body} {verb} its own decisions.", code="other_body"))
     found += _before(concerns, resolution)
     if not Decision.objects.settled().filter(pk=concerns.pk).exists():
-        found.append("That decision is not confirmed yet. Its recorder can record it anew.")
+        found.append(
+            ErrorDetail(
+                "That decision has not been confirmed, so the clerk can re-record it instead.",
+                code="earlier_decision_unconfirmed",
+            )
+        )
     elif not Decision.objects.holding().filter(pk=concerns.pk).exists():
-        found.append("That decision no longer holds: it was rescinded, corrected or sent back already.")
+        found.append(
+            ErrorDetail(
+                "That decision has already been rescinded, corrected or referred back.",
+                code="earlier_decision_superseded",
+            )
+        )
     if concerns.kind == Decision.Kind.RESCISSION:
-        found.append("Record what the body decides now as a resolution or a correction of its own.")
+        found.append(
+            ErrorDetail("Record the new decision as a separate resolution or correction.", code="needs_own_resolution")
+        )
     if not resolution.reasons.strip():
-        found.append(f"Say why the body {verb} it.")
+        found.append(ErrorDetail(f"Enter why the body {verb} it.", code="reason_required"))
     if kind == Decision.Kind.CORRECTION:
         found += _could_not_have_been(resolution.outcome, concerns)
         found += refusals_to_put_off(concerns, resolution.effective_on)
@@ -207,22 +295,27 @@ def refusals_of_mistake(resolution: Resolution) -> list[str]:
     """A meeting took place, and what it did with an item is an outcome of it. Of what was recorded between meetings the
     minutes can be corrected to say that nobody decided it; in an entry that says so itself nothing is left to put right."""
     if resolution.concerns and resolution.concerns.is_mistake:
-        return ["That entry says that nobody decided anything. Record what was decided as a decision of its own."]
+        return [
+            ErrorDetail("That entry has been voided. Record what was decided as a new decision.", code="already_void")
+        ]
     if resolution.outcome != Outcome.ENTERED_BY_MISTAKE:
         return []
     concerns = resolution.concerns if resolution.kind == Decision.Kind.CORRECTION else None
     if concerns and concerns.original.basis in OUTSIDE_A_MEETING:
         return []
     return [
-        "Only a decision between meetings can have been entered by mistake: choose it, and that this corrects the minutes. "
-        "What a meeting did not decide reads “deferred”."
+        ErrorDetail(
+            "Only a decision made between meetings can be marked as entered by mistake, as a "
+            "correction to the minutes. If a meeting did not decide an item, record it as deferred.",
+            code="cannot_void",
+        )
     ]
 
 
 def refusals_to_rescind(kind: str, outcome: str) -> list[str]:
     """To take a decision back is a decision: a body that only notes the motion takes nothing back."""
     if kind == Decision.Kind.RESCISSION and outcome not in RESCINDING:
-        return ["To rescind is approved or rejected. Choose one of these, or record a resolution that decides nothing."]
+        return [ErrorDetail("A motion to rescind must be approved or rejected.", code="rescission_outcome_invalid")]
     return []
 
 
@@ -230,8 +323,11 @@ def refusals_without_quorum(kind: str, quorum_met: bool | None) -> list[str]:
     """Too few to resolve anything neither rescind nor correct, nor find a condition met: each is a decision."""
     if quorum_met is False and kind != Decision.Kind.RESOLUTION:
         return [
-            "The quorum was not met for this item, so the body can neither take back nor correct what it decided, nor find "
-            "a condition met. Record a resolution: that it was noted for information, or deferred."
+            ErrorDetail(
+                "The meeting was inquorate for this item, so it cannot rescind or correct a decision or "
+                "discharge a condition. Record the item as noted or deferred.",
+                code="inquorate",
+            )
         ]
     return []
 
@@ -241,8 +337,11 @@ def _could_not_have_been(outcome: str, concerns: Decision) -> list[str]:
     if concerns.quorum_of_outcome.get("met") is not False or outcome in OUTCOMES_WITHOUT_QUORUM:
         return []
     return [
-        f"The quorum was not met when the {concerns.body} took that item, so it should have read noted or deferred. What "
-        "the body decides now is a resolution of its own."
+        ErrorDetail(
+            f"The {concerns.body} was inquorate for that item, so it can only be corrected to noted "
+            "or deferred. Record anything else as a new resolution.",
+            code="original_inquorate",
+        )
     ]
 
 
@@ -255,8 +354,11 @@ def refusals_to_put_off(concerns: Decision, effective_on: date | None) -> list[s
     if edition.effective_on is None or edition.effective_on > today or effective_on is None or effective_on <= today:
         return []
     return [
-        f"{edition} is in force already, so it cannot begin on {format_date(effective_on)}. Leave that day empty, or have the "
-        "body rescind the decision."
+        ErrorDetail(
+            f"{edition} is already in force, so it cannot start on {format_date(effective_on)}. Leave "
+            "the date blank, or ask the body to rescind its decision.",
+            code="already_in_force",
+        )
     ]
 
 
@@ -265,11 +367,17 @@ def _before(concerns: Decision | None, resolution: Resolution) -> list[str]:
     if concerns is None or concerns.decided_on is None or resolution.decided_on >= concerns.decided_on:
         return []
     return [
-        f"What it is about was decided on {format_date(concerns.decided_on)}, and this on "
-        f"{format_date(resolution.decided_on)}, which is earlier. Choose another decision, or record it at a later meeting."
+        ErrorDetail(
+            f"This decision, on {format_date(resolution.decided_on)}, is earlier than the one it "
+            f"refers to, on {format_date(concerns.decided_on)}. Choose another decision, or record it "
+            "at a later meeting.",
+            code="before_earlier_decision",
+        )
     ]
 
 
 def cannot(body: Body, outcome: Outcome) -> str:
     """That the route does not let a body resolve so."""
-    return f"At this stage the {body} cannot resolve “{Outcome(outcome).label.lower()}”."
+    return ErrorDetail(
+        f"At this stage the {body} cannot resolve “{Outcome(outcome).label.lower()}”.", code="outcome_not_allowed"
+    )

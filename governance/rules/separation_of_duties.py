@@ -2,6 +2,7 @@
 and who discharges it are not the same. Two other officers may say otherwise, for one item and for good."""
 
 from governance.models import AgendaItem, Condition, Decision, Interest, Override, Person, Pin, PinAuthor
+from signpost.errors import ErrorDetail
 
 
 def is_overridden(person: Person, *, duty: Override.Duty, item: AgendaItem | None) -> bool:
@@ -15,14 +16,22 @@ def refusals_of_author(person: Person, *, duty: Override.Duty, pin: Pin | None, 
         return []
     if not PinAuthor.objects.filter(pin=pin, person=person).exists():
         return []
-    return [f"You wrote some of this text, so another person must {duty.label} on it."]
+    return [
+        ErrorDetail(
+            f"You helped to write this document, so someone else must {duty.label} on it.", code="author_conflict"
+        )
+    ]
 
 
 def refusals_of_interest(person: Person, *, duty: Override.Duty, item: AgendaItem | None) -> list[str]:
     """Nor does who has an interest; this nobody can override."""
     if item is None or not Interest.objects.standing().filter(agenda_item=item, membership__person=person).exists():
         return []
-    return [f"You declared an interest in this item, so another person must {duty.label} on it."]
+    return [
+        ErrorDetail(
+            f"You declared an interest in this item, so someone else must {duty.label} on it.", code="interest_conflict"
+        )
+    ]
 
 
 def refusals_of_owner(person: Person, *, condition: Condition, verb: str) -> list[str]:
@@ -30,7 +39,9 @@ def refusals_of_owner(person: Person, *, condition: Condition, verb: str) -> lis
     item = condition.decision.agenda_item
     if condition.owner_id != person.pk or is_overridden(person, duty=Override.Duty.DISCHARGE, item=item):
         return []
-    return [f"{person} had to see to this condition, so another person must {verb} that it is met."]
+    return [
+        ErrorDetail(f"{person} owns this condition, so someone else must {verb} that it is met.", code="owner_conflict")
+    ]
 
 
 def refusals_to_confirm_own(person: Person, decision: Decision) -> list[str]:

@@ -7,6 +7,7 @@ from datetime import date
 from django.utils.formats import date_format
 
 from governance.models import Body, LegalKind, Terms
+from signpost.errors import ErrorDetail
 
 AGREED_BY_THE_PARTNERSHIP = "Agreed by the partnership; it binds no organisation until that organisation decides."
 
@@ -40,7 +41,7 @@ class Powers:
 
 BY_KIND: dict[LegalKind, Powers] = {
     LegalKind.COUNCIL_COMMITTEE: Powers(
-        "Its members who have a vote and are in the room.",
+        "Voting members who are in the room.",
         in_the_room_only=True,
         notice_by_law=True,
         public_access=True,
@@ -48,7 +49,7 @@ BY_KIND: dict[LegalKind, Powers] = {
         casting_vote=True,
     ),
     LegalKind.SCRUTINY: Powers(
-        "Its members who have a vote and are in the room. It recommends; others decide.",
+        "Voting members who are in the room. It makes recommendations to other bodies.",
         in_the_room_only=True,
         notice_by_law=True,
         public_access=True,
@@ -67,13 +68,13 @@ BY_KIND: dict[LegalKind, Powers] = {
         "The member alone.", votes=False, notice_by_law=True, public_access=True, call_in=True, code_of_conduct=True
     ),
     LegalKind.OFFICER: Powers("The officer alone.", votes=False, notice_by_law=True, call_in=True),
-    LegalKind.PARTNERSHIP: Powers("Its members, in the room or online.", binding=AGREED_BY_THE_PARTNERSHIP),
-    LegalKind.ORGANISATION: Powers("Whoever its own rules say."),
+    LegalKind.PARTNERSHIP: Powers("Members, in the room or online.", binding=AGREED_BY_THE_PARTNERSHIP),
+    LegalKind.ORGANISATION: Powers("As set out in the organisation’s own rules."),
     LegalKind.WORKSHOP: Powers("Nobody: a workshop gathers views.", decides=False, votes=False),
 }
 
 # A body whose terms are not entered: nothing more is asked of it than of a partnership.
-UNKNOWN = Powers("Its members. What kind of body it is, is not recorded.")
+UNKNOWN = Powers("Its members. The type of body is not recorded.")
 
 
 def in_force(body: Body, on: date) -> Terms | None:
@@ -107,12 +108,20 @@ def refusals_to_decide(body: Body, on: date) -> list[str]:
     """Why the body decides nothing on that day."""
     if (ended := lapsed(body, on)) and ended.valid_to:
         return [
-            f"The terms of the {body} ended on {date_format(ended.valid_to, 'j F Y')}, so nobody knows by which rules it "
-            f"decided on {date_format(on, 'j F Y')}. Enter those of that day on the page of the body first."
+            ErrorDetail(
+                f"The terms of reference of the {body} ended on {date_format(ended.valid_to, 'j F Y')}. "
+                f"Add the terms that applied on {date_format(on, 'j F Y')} first.",
+                code="terms_ended",
+            )
         ]
     if powers(body, on).decides:
         return []
-    return [f"The {body} gathers views and decides nothing. Note what came out of it in its minutes."]
+    return [
+        ErrorDetail(
+            f"The {body} gathers views and does not make decisions. Record its conclusions in the minutes.",
+            code="body_cannot_decide",
+        )
+    ]
 
 
 def gives_casting_vote(terms: Terms | None) -> bool:

@@ -7,6 +7,7 @@ from governance.models import AgendaItem, Body, Decision, Terms
 from governance.rules import attendance, terms_of_reference
 from governance.rules.types import Votes
 from governance.states import OUTCOMES_WITHOUT_QUORUM, Outcome
+from signpost.errors import ErrorDetail
 
 
 def refusals(*, item: AgendaItem, votes: Votes, outcome: Outcome | None = None) -> list[str]:
@@ -19,13 +20,21 @@ def refusals(*, item: AgendaItem, votes: Votes, outcome: Outcome | None = None) 
     if _voted(votes) > len(entitled):
         there = "1 member was" if len(entitled) == 1 else f"{len(entitled)} members were"
         reasons.append(
-            f"{_voted(votes)} votes are recorded, and {there} there and entitled to vote on this item. "
-            "Count again, or put the attendance right first."
+            ErrorDetail(
+                f"{_voted(votes)} votes are recorded, but only {there} present and entitled to vote on "
+                "this item. Check the votes and the attendance.",
+                code="too_many_votes",
+            )
         )
     people = {each.person_id for each in entitled}
     for role, member in (("mover", votes.mover), ("seconder", votes.seconder)):
         if member and member.person_id not in people:
-            reasons.append(f"The {role} must be a member who was there for this item and may vote on it.")
+            reasons.append(
+                ErrorDetail(
+                    f"The {role} must be a member who was present and entitled to vote on this item.",
+                    code="proposer_not_entitled",
+                )
+            )
     return reasons
 
 
@@ -36,12 +45,20 @@ def refusals_in_writing(*, body: Body, votes: Votes, outcome: Outcome, on: date)
     reasons = refusals_of_form(votes, outcome=outcome if decides else None, terms_in_force=in_force)
     answered, members = _voted(votes), members_with_a_vote(body, on)
     if answered > members:
-        reasons.append(f"{answered} answers are recorded, and {members} had a vote that day. Count again.")
+        reasons.append(
+            ErrorDetail(
+                f"{answered} responses are recorded, but only {members} had a vote on that date. Check the numbers.",
+                code="too_many_responses",
+            )
+        )
     needed = in_force.quorum_rule["at_least"] if in_force and in_force.quorum == Terms.Quorum.RULE else 0
     if decides and not votes.by_consensus and answered < needed:
         reasons.append(
-            f"{answered} of {members} members answered, and {needed} are needed, so nothing was decided in writing. Say how "
-            "many answered, record it as deferred, or put it before a meeting."
+            ErrorDetail(
+                f"{answered} of {members} members responded, and a written resolution needs {needed}. "
+                "Enter the responses, record it as deferred, or take it to a meeting.",
+                code="too_few_responses",
+            )
         )
     return reasons
 
@@ -55,8 +72,8 @@ def members_with_a_vote(body: Body, on: date) -> int:
 def answers_in_words(body: Body, votes: Votes, on: date) -> str:
     """How many answered in writing."""
     if not was_voted_on(votes):
-        return "How many members answered in writing is not recorded."
-    return f"{_voted(votes)} of {members_with_a_vote(body, on)} members answered in writing."
+        return "The number of written responses is not recorded."
+    return f"{_voted(votes)} of {members_with_a_vote(body, on)} members responded in writing."
 
 
 def refusals_of_form(votes: Votes, *, outcome: Outcome | None = None, terms_in_force: Terms | None = None) -> list[str]:
@@ -64,18 +81,22 @@ def refusals_of_form(votes: Votes, *, outcome: Outcome | None = None, terms_in_f
     reasons = []
     decides = terms_in_force.deciding if terms_in_force else Terms.Deciding.NOT_RECORDED
     if votes.by_consensus and was_voted_on(votes):
-        reasons.append("It was agreed by consensus or by votes, not by both. Leave one of them empty.")
+        reasons.append(ErrorDetail("Record either a consensus or a vote, not both.", code="consensus_and_votes"))
     elif was_voted_on(votes) and decides == Terms.Deciding.CONSENSUS:
-        reasons.append("By its terms this body decides by consensus. Leave the votes empty.")
+        reasons.append(ErrorDetail("This body decides by consensus. Leave the votes blank.", code="consensus_only"))
     if was_voted_on(votes) and (votes.votes_for is None or votes.votes_against is None):
-        reasons.append("Give both the votes for and the votes against; 0 is a number too.")
+        reasons.append(
+            ErrorDetail(
+                "Enter the votes for and the votes against. Enter 0 if there were none.", code="votes_incomplete"
+            )
+        )
     if was_voted_on(votes) and not terms_of_reference.powers_of(terms_in_force).votes:
-        reasons.append("Here nobody votes. Leave the votes empty.")
+        reasons.append(ErrorDetail("This body does not vote. Leave the votes blank.", code="no_voting"))
     reasons += _refusals_of_result(votes, outcome, terms_in_force)
     if votes.mover and votes.seconder and votes.mover.person_id == votes.seconder.person_id:
-        reasons.append("Nobody seconds what they moved. Choose another seconder.")
+        reasons.append(ErrorDetail("The seconder must be different from the mover.", code="seconder_is_mover"))
     if votes.seconder and votes.mover is None:
-        reasons.append("It has a seconder and no mover. Say who moved it.")
+        reasons.append(ErrorDetail("Choose the mover as well as the seconder.", code="mover_required"))
     return reasons
 
 
@@ -83,26 +104,36 @@ def _refusals_of_result(votes: Votes, outcome: Outcome | None, terms_in_force: T
     """A majority of those voting decides; when votes are equal, only a casting vote does (schedule 12,
     paragraph 39 of the Local Government Act 1972)."""
     if (votes.votes_for, votes.votes_against, votes.abstentions or 0) == (0, 0, 0):
-        return ["Nobody voted for it, against it or abstained, which decides nothing. Count again, or leave all empty."]
+        return [ErrorDetail("All the vote counts are 0. Check them or leave them blank.", code="no_votes")]
     if votes.casting_vote:
         if not terms_of_reference.gives_casting_vote(terms_in_force):
-            return ["Its terms give the chair no casting vote."]
+            return [ErrorDetail("The terms of reference do not give the chair a casting vote.", code="no_casting_vote")]
         if not _is_tie(votes):
-            return ["The chair has a casting vote only when votes are equal."]
+            return [
+                ErrorDetail("The chair has a casting vote only when the vote is tied.", code="casting_vote_not_tied")
+            ]
         return []
     if outcome is None or votes.votes_for is None or votes.votes_against is None:
         return []
     if outcome == Outcome.REJECTED:
         if votes.votes_for > votes.votes_against:
             return [
-                "More voted for it than against it, so it was carried and not rejected. Votes are counted for and against "
-                "what was proposed: put the votes or the outcome right."
+                ErrorDetail(
+                    "More members voted for than against, so the motion was carried, not rejected. Correct "
+                    "the votes or the outcome.",
+                    code="carried_not_rejected",
+                )
             ]
         return []
     if _is_tie(votes):
-        return ["Votes were equal, so it was not carried. Say whether the chair’s casting vote decided it."]
+        return [
+            ErrorDetail(
+                "The vote was tied, so the motion was not carried. If the chair used a casting vote, record it.",
+                code="vote_tied",
+            )
+        ]
     if votes.votes_against > votes.votes_for:
-        return ["More voted against it than for it, so it was not carried."]
+        return [ErrorDetail("More members voted against than for, so the motion was not carried.", code="not_carried")]
     return []
 
 

@@ -363,7 +363,7 @@ def test_scenario_17_what_is_exempt_is_in_no_public_list(db):
     decision = settle(committee, record(committee, private))
 
     assert decision not in Decision.objects.open()
-    assert "write a summary that anyone may read" in " ".join(publish.refusals(decision=decision, by=committee.clerk))
+    assert "public_summary_required" in error_codes(publish.refusals(decision=decision, by=committee.clerk))
 
 
 @pytest.mark.slow

@@ -15,6 +15,7 @@ from governance.ledger import chain
 from governance.ledger.actors import Actor
 from governance.ledger.serializers import subject_of
 from governance.models import Erasure, ErasureRequest, LegalHold, Person, RetentionRule
+from signpost.errors import ErrorDetail
 
 
 def enter_rules(*, by: Actor) -> None:
@@ -53,13 +54,24 @@ def refusals_to_change_rule(
     """Why the class is kept as long as before."""
     reasons = erase.lacks(by)
     if months is not None and any(each.code == retention_rule.record_class and each.months is None for each in CLASSES):
-        reasons.append(f"{retention_rule} are kept for good: leave the months empty.")
+        reasons.append(
+            ErrorDetail(
+                f"{retention_rule} are kept permanently. Leave the number of months blank.", code="permanent_record"
+            )
+        )
     if months is not None and months < 1:
-        reasons.append("Say at least one month, or leave it empty to keep them for good.")
+        reasons.append(
+            ErrorDetail("Enter at least 1 month, or leave it blank to keep them permanently.", code="months_invalid")
+        )
     if authority is not None and not authority.strip():
-        reasons.append("Say by which law, schedule or decision of the council.")
+        reasons.append(
+            ErrorDetail(
+                "Enter the law, retention schedule or council decision that sets this period.",
+                code="authority_required",
+            )
+        )
     if reason is not None and not reason.strip():
-        reasons.append("Say why it changes.")
+        reasons.append(ErrorDetail("Enter the reason for the change.", code="reason_required"))
     return reasons
 
 
@@ -74,7 +86,7 @@ def put_forward(*, rows: Sequence[Model], reason: str, by: Person) -> list[Erasu
 def refusals(*, rows: Sequence[Model], by: Person, reason: str | None = None) -> list[str]:
     """Why the batch cannot be put forward."""
     if not rows:
-        return ["Choose what is to be disposed of."]
+        return [ErrorDetail("Choose the records to dispose of.", code="nothing_selected")]
     reasons: dict[str, None] = {}
     for row in rows:
         for why in erase.refusals(subject=row, basis=ErasureRequest.Basis.RETENTION, reason=reason, by=by):
@@ -110,9 +122,9 @@ def refusals_to_hold(*, subject: Model, by: Person, reason: str | None = None, u
     """Why it is not held."""
     reasons = erase.lacks(by)
     if LegalHold.objects.filter(subject=subject_of(subject), lifted_at=None).exists():
-        reasons.append("It is kept already.")
+        reasons.append(ErrorDetail("This record is already under a legal hold.", code="already_held"))
     if reason is not None and not reason.strip():
-        reasons.append("Say why it must be kept longer.")
+        reasons.append(ErrorDetail("Enter the reason for the legal hold.", code="reason_required"))
     return reasons + _refusals_of_day(until)
 
 
@@ -133,7 +145,9 @@ def keep_hold(*, placed: LegalHold, why: str, by: Person, until: date | None = N
 
 def _refusals_of_day(until: date | None) -> list[str]:
     return (
-        ["The day on which it is looked at again must be to come."] if until and until <= timezone.localdate() else []
+        [ErrorDetail("The review date must be in the future.", code="review_date_past")]
+        if until and until <= timezone.localdate()
+        else []
     )
 
 
@@ -150,7 +164,7 @@ def refusals_to_lift(*, placed: LegalHold, by: Person, why: str | None = None) -
     """Why the hold stays as it is."""
     reasons = erase.lacks(by)
     if placed.lifted_at:
-        reasons.append("The hold was lifted already.")
+        reasons.append(ErrorDetail("This legal hold has already been lifted.", code="hold_already_lifted"))
     if why is not None and not why.strip():
         reasons.append("Say why.")
     return reasons

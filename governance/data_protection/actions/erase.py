@@ -48,6 +48,7 @@ from governance.models.redaction.hidden import withheld
 from governance.models.redaction.matching import Copy, copies_of, with_texts, without
 from governance.models.redaction.reader import neutral_address
 from governance.signals import record_changed
+from signpost.errors import ErrorDetail
 
 # Whose titles and names stand as labels in Wagtail's logs.
 _LOGGED = (Document, Edition, Person, Pin)
@@ -84,19 +85,36 @@ def refusals(
     name = subject_of(subject)
     if part and part not in texts(type(subject)):
         known = ", ".join(texts(type(subject))) or "none"
-        reasons.append(f"There is no part “{part}” to erase. Leave it empty for all, or use one of: {known}.")
+        reasons.append(
+            ErrorDetail(
+                f"There is no field “{part}” to erase. Leave it blank to erase everything, or use one of: {known}.",
+                code="unknown_part",
+            )
+        )
     if basis is not None and basis not in Basis.values:
-        reasons.append("Say on which basis.")
+        reasons.append(ErrorDetail("Enter the legal basis.", code="basis_required"))
     if reason is not None and not reason.strip():
-        reasons.append("Say why, without the words themselves.")
+        reasons.append(
+            ErrorDetail("Enter a reason that does not repeat the text to be erased.", code="reason_required")
+        )
     elif reason and any(each.is_in(reason) for each in _said(erasure_scope.own(subject).words)):
-        reasons.append("Your reason repeats the words that are to go. It stays, so say it without them.")
+        reasons.append(
+            ErrorDetail(
+                "Your reason repeats the text to be erased. The reason is kept, so rewrite it without that text.",
+                code="reason_repeats_text",
+            )
+        )
     if ErasureRequest.objects.filter(subject=name, part=part or "", state=ErasureRequest.State.ASKED).exists():
-        reasons.append("It was asked for already and waits for the second officer.")
+        reasons.append(
+            ErrorDetail(
+                "Erasure has already been requested and is awaiting a second officer’s approval.",
+                code="erasure_pending",
+            )
+        )
     if basis == Basis.RETENTION:
         reasons += retention.refusals_to_dispose(subject)
     elif basis is not None and not _is_withheld(subject, part or ""):
-        reasons.append(f"{_still_read(subject)} Withhold it first: erasing is the second step.")
+        reasons.append(ErrorDetail(f"{_still_read(subject)} Withhold it before you erase it.", code="still_public"))
     return reasons
 
 
@@ -116,12 +134,14 @@ def refusals_to_agree(*, request: ErasureRequest, by: Person) -> list[str]:
     """Why it is not erased."""
     reasons = lacks(by)
     if request.state != ErasureRequest.State.ASKED:
-        reasons.append(f"It is settled already: {request.get_state_display().lower()}.")
+        reasons.append(
+            ErrorDetail(f"This request is closed ({request.get_state_display().lower()}).", code="request_closed")
+        )
     if request.asked_by_id == by.pk:
-        reasons.append("You asked for it, so another officer must agree.")
+        reasons.append(ErrorDetail("You made this request, so another officer must approve it.", code="own_request"))
     row = erasure_scope.row_of(request.subject)
     if row is None:
-        return [*reasons, "It is not in the record any more."]
+        return [*reasons, ErrorDetail("The record no longer exists.", code="record_gone")]
     reasons += [*_in_the_way(row), *(retention.refusals_to_dispose(row) if _is_disposal(request) else ())]
     return reasons + _not_offered(request, row)
 
@@ -154,27 +174,43 @@ def refusals_to_refuse(*, request: ErasureRequest, by: Person, why: str | None =
     """Why it cannot be refused."""
     reasons = lacks(by)
     if request.state != ErasureRequest.State.ASKED:
-        reasons.append(f"It is settled already: {request.get_state_display().lower()}.")
+        reasons.append(
+            ErrorDetail(f"This request is closed ({request.get_state_display().lower()}).", code="request_closed")
+        )
     if why is not None and not why.strip():
-        reasons.append("Say why it stays: the person has a right to know.")
+        reasons.append(
+            ErrorDetail("Enter the reason for refusing. The person has a right to know it.", code="reason_required")
+        )
     return reasons
 
 
 def lacks(by: Person) -> list[str]:
     held = Appointment.objects.on(timezone.localdate()).filter(post__in=OFFICERS, person=by)
-    return [] if held.exists() else ["Only the data protection officer or the monitoring officer does this."]
+    return (
+        []
+        if held.exists()
+        else [
+            ErrorDetail(
+                "Only the data protection officer or the monitoring officer can do this.",
+                code="not_data_protection_officer",
+            )
+        ]
+    )
 
 
 def _in_the_way(row: Model) -> list[str]:
     reasons = [*erasure_scope.held_back(row), *erasure_scope.duties(row)]
     if Erasure.objects.filter(subject=subject_of(row), request__subject=subject_of(row), request__part="").exists():
-        reasons.append("It was erased already.")
+        reasons.append(ErrorDetail("This has already been erased.", code="already_erased"))
     return reasons
 
 
 def _kept_among(rows: Collection[Model]) -> list[str]:
     """The holds on any of the other rows that would lose the same words, or the same file."""
-    return [f"{subject_of(row)}, {row}: {reason}" for row, reason in erasure_scope.holds_on(rows)]
+    return [
+        ErrorDetail(f"{subject_of(row)}, {row}: {reason}", code="related_record_needed")
+        for row, reason in erasure_scope.holds_on(rows)
+    ]
 
 
 def _not_offered(request: ErasureRequest, row: Model) -> list[str]:
@@ -185,8 +221,11 @@ def _not_offered(request: ErasureRequest, row: Model) -> list[str]:
         return []
     named = "; ".join(f"{each.row} ({each.subject})" for each in new)
     return [
-        f"Others have the same name, and nobody has said yet whether it means this person in: {named}. "
-        "Refuse this, and have it asked for anew."
+        ErrorDetail(
+            f"Other people have the same name, and these mentions have not been reviewed: {named}. "
+            "Refuse this request and ask for a new one.",
+            code="namesakes_unreviewed",
+        )
     ]
 
 
@@ -214,9 +253,9 @@ def _named_in(person: Person) -> QuerySet[Membership]:
 def _still_read(row: Model) -> str:
     """What of it the public reads. A name is withheld with each seat that it stands beside, so these are named."""
     if not isinstance(row, Person):
-        return "The public can still read it."
+        return "This is still public."
     seats = "; ".join(f"{each.body} ({subject_of(each)})" for each in _named_in(row))
-    return f"The public can still read the name of this member: {seats}."
+    return f"This member’s name is still public: {seats}."
 
 
 def _is_disposal(request: ErasureRequest) -> bool:

@@ -12,6 +12,7 @@ from governance.ledger import chain
 from governance.models import Decision, Meeting, Person, Rectification
 from governance.rules import double_submit
 from governance.signals import record_changed
+from signpost.errors import ErrorDetail
 
 
 def add_note(*, about: Decision | Meeting, note: str, asked_on: date, by: Person) -> Rectification:
@@ -35,9 +36,15 @@ def refusals(
     """Why no note is added."""
     found = erase.lacks(by)
     if isinstance(about, Decision) and Decision.objects.filter(replaces=about).exists():
-        found.append("It was recorded anew, and nobody reads this entry. Add the note to the new one.")
+        found.append(
+            ErrorDetail(
+                "This decision has been re-recorded. Add the note to the new record.", code="decision_re_recorded"
+            )
+        )
     if note is not None and not note.strip():
-        found.append("Say what is not right, and what is: anyone reads it.")
+        found.append(
+            ErrorDetail("Enter what is wrong and what is correct. The note will be public.", code="note_required")
+        )
     if asked_on and asked_on > timezone.localdate():
-        found.append("That day is still to come. Give the day on which it was asked for.")
+        found.append(ErrorDetail("The date of the request cannot be in the future.", code="date_in_future"))
     return found

@@ -15,6 +15,7 @@ from governance.models.redaction.hidden import withheld
 from governance.signals import record_changed
 from governance.states import GRANTING, RESOLVABLE, EditionState, Outcome, SubmissionState
 from signpost.dates import format_date
+from signpost.errors import ErrorDetail
 
 NOT_STATED = "not stated"
 # No council of today decided anything before.
@@ -64,13 +65,18 @@ def import_edition(
 
 def refusals(*, document: Document, slug: str, state: EditionState, source: str) -> list[str]:
     """Why the edition cannot be imported."""
-    reasons = [] if source.strip() else ["Say which paper it is known from."]
+    reasons = [] if source.strip() else [ErrorDetail("Enter the source document.", code="source_required")]
     if document.editions.filter(slug=slug).exists():
-        reasons.append(f"{document} has an edition at “{slug}” already.")
+        reasons.append(ErrorDetail(f"{document} already has an edition with the slug “{slug}”.", code="slug_taken"))
     if state not in KNOWN_FROM_ELSEWHERE:
-        reasons.append("An edition is adopted here by decisions recorded here, not by import.")
+        reasons.append(
+            ErrorDetail(
+                "An edition cannot be imported as adopted. Record the decisions that adopt it.",
+                code="cannot_import_adopted",
+            )
+        )
     if state == EditionState.IN_FORCE and document.editions.filter(state=EditionState.IN_FORCE).exists():
-        reasons.append(f"Another edition of {document} is in force.")
+        reasons.append(ErrorDetail(f"Another edition of {document} is in force.", code="another_in_force"))
     return reasons
 
 
@@ -173,14 +179,25 @@ def refusals_to_put_right(*, decision: Decision, by: Person) -> list[str]:
     """Why the entry stays as it is: its body's clerk puts right what was imported, the last entry of it."""
     reasons = permissions.lacks(by, post=Post.CLERK, body=decision.body, on=timezone.localdate())
     if decision.basis != Basis.IMPORTED:
-        reasons.append("It was recorded here, not taken in from another record.")
+        reasons.append(ErrorDetail("This decision was recorded here, not imported.", code="not_imported"))
     if Decision.objects.filter(replaces=decision).exists():
-        reasons.append("It was put right already. Open the entry that took its place.")
+        reasons.append(
+            ErrorDetail(
+                "This record has already been corrected. Open the record that replaced it.", code="already_corrected"
+            )
+        )
     if Decision.objects.settled().filter(concerns=decision).exists():
-        reasons.append("The body has decided about it since, so it stays.")
+        reasons.append(
+            ErrorDetail("A later decision refers to this one, so it cannot be changed.", code="later_decision")
+        )
     hidden = withheld()
     if subject_of(decision) in {*hidden.parts, *hidden.erased}:
-        reasons.append("Part of it is withheld or erased, and another entry would say that again. It stays.")
+        reasons.append(
+            ErrorDetail(
+                "Part of this record is withheld or erased. A correction would publish that text again.",
+                code="partly_redacted",
+            )
+        )
     return reasons
 
 
@@ -201,27 +218,41 @@ def refusals_of_decision(
     minute_number: str = "",
 ) -> list[str]:
     """Why the decision cannot be imported: its body's clerk does it, or a command."""
-    reasons = [] if source.strip() else ["Say which paper it is known from."]
+    reasons = [] if source.strip() else [ErrorDetail("Enter the source document.", code="source_required")]
     reasons += refusals_of_source(source)
     said = {"title": title, "source": source, "date_stated": date_stated, "minute_number": minute_number}
     reasons += [sentence for name, text in said.items() if (sentence := _too_long(name, text))]
     if isinstance(by, Person):
         reasons += permissions.lacks(by, post=Post.CLERK, body=body, on=timezone.localdate())
     if not title.strip():
-        reasons.append("Say what was decided on.")
+        reasons.append(ErrorDetail("Enter the title of the decision.", code="title_required"))
     if outcome not in RESOLVABLE:
-        reasons.append(f"“{outcome}” is no outcome. Use one of: {', '.join(RESOLVABLE)}.")
+        reasons.append(
+            ErrorDetail(f"“{outcome}” is not an outcome. Use one of: {', '.join(RESOLVABLE)}.", code="outcome_unknown")
+        )
     if edition and edition.pins.exists():
-        reasons.append(f"{edition} goes through its bodies here; their decisions are recorded at meetings.")
+        reasons.append(
+            ErrorDetail(
+                f"{edition} is being approved in Signpost, so record its decisions at meetings.",
+                code="edition_in_approval",
+            )
+        )
     if decided_on and decided_on > timezone.localdate():
-        reasons.append("That day has not come yet.")
+        reasons.append(ErrorDetail("The date cannot be in the future.", code="date_in_future"))
     if decided_on and meeting_on and decided_on < meeting_on:
         reasons.append(
-            f"It is dated {format_date(decided_on)}, before its meeting on {format_date(meeting_on)}. Put the day right that is "
-            "wrong."
+            ErrorDetail(
+                f"The decision is dated {format_date(decided_on)}, before its meeting on "
+                f"{format_date(meeting_on)}. Correct one of the dates.",
+                code="before_meeting",
+            )
         )
     if decided_on and decided_on < EARLIEST:
-        reasons.append(f"{decided_on} is before {EARLIEST.year}. Write the year with four figures, like 18/06/2019.")
+        reasons.append(
+            ErrorDetail(
+                f"{decided_on} is before {EARLIEST.year}. Use a 4-digit year, like 18/06/2019.", code="date_too_early"
+            )
+        )
     return reasons
 
 
@@ -229,7 +260,11 @@ def refusals_of_source(source: str) -> list[str]:
     """Why a source is not taken: an address in it is one that a reader can open."""
     if source.partition(":")[0].strip().casefold() not in _SCRIPTS:
         return []
-    return ["The source is a paper’s name, or an address that begins with https://. Give one of these."]
+    return [
+        ErrorDetail(
+            "The source must be the name of a document or a URL that starts with https://.", code="source_invalid"
+        )
+    ]
 
 
 def _too_long(name: str, text: str) -> str:
@@ -237,7 +272,11 @@ def _too_long(name: str, text: str) -> str:
     if longest is None or len(text) <= longest:
         return ""
     word = name.replace("_", " ")
-    return f"The {word} has {len(text)} characters; {longest} are kept. Shorten it, and put the rest into the wording."
+    return ErrorDetail(
+        f"The {word} has {len(text)} characters and the limit is {longest}. Shorten it and put "
+        "the rest in the wording.",
+        code="too_long",
+    )
 
 
 def _submission_of(

@@ -18,6 +18,7 @@ from governance.ledger.serializers import subject_of
 from governance.lib.dates import when
 from governance.models import AgendaItem, Attendance, Body, Decision, LedgerEntry, Meeting, Membership, Person, Post
 from governance.states import MeetingState, Outcome
+from signpost.errors import ErrorDetail
 from signpost.transactions import batch_transaction, batched, discard_writes
 
 _TITLES = re.compile(r"\b(councillor|cllr|dr|mr|mrs|ms|miss|prof|professor|rev)\b\.?", re.IGNORECASE)
@@ -134,19 +135,36 @@ def refusals(*, published: moderngov.PublishedMeeting, body: Body, by: Actor) ->
     if isinstance(by, Person):
         reasons += permissions.lacks(by, post=Post.CLERK, body=body, on=timezone.localdate())
     if body.official_record != Body.OfficialRecord.ELSEWHERE:
-        reasons.append(f"The official record of the {body} is kept here, so its meetings are not imported.")
+        reasons.append(
+            ErrorDetail(
+                f"Signpost holds the official record of the {body}, so its meetings cannot be imported.",
+                code="record_kept_here",
+            )
+        )
     if published.committee and body.modern_gov_id and published.committee != body.modern_gov_id:
         reasons.append(
-            f"It is a meeting of committee {published.committee}, and the {body} is committee {body.modern_gov_id}."
+            ErrorDetail(
+                f"This meeting belongs to committee {published.committee}, but the {body} is committee "
+                f"{body.modern_gov_id}.",
+                code="wrong_committee",
+            )
         )
-    for held, of in ((published.items, "items"), (published.attendees, "people who came")):
+    for held, of in ((published.items, "items"), (published.attendees, "attendees")):
         if len(held) > MOST:
             reasons.append(
-                f"It has {len(held):,} {of}, and a meeting has {MOST} at most. Save the answer of one meeting."
+                ErrorDetail(
+                    f"The file has {len(held):,} {of} and the limit is {MOST}. Save the response for a single meeting.",
+                    code="too_large",
+                )
             )
     existing = Meeting.objects.filter(body=body, modern_gov_id=published.id).first()
     if existing and not _can_resume(existing, published):
-        reasons.append(f"Meeting {published.id} is in the record already. Enter what changed as a correction.")
+        reasons.append(
+            ErrorDetail(
+                f"Meeting {published.id} has already been imported. Enter any changes as corrections.",
+                code="already_imported",
+            )
+        )
     return reasons
 
 
@@ -173,7 +191,7 @@ def _decision(
 ) -> Decision | None:
     outcome: Outcome | None = moderngov.outcome_of(published.resolution)
     if outcome is None:
-        say(f"Item {item.number}, {item.title}: what was decided is not clear from its words. Enter it on the item.")
+        say(f"Item {item.number}, {item.title}: the outcome is not clear. Record it on the agenda item.")
         return None
     return _record(item, outcome=outcome, wording=published.resolution, minute_number=published.minute_number, by=by)
 
@@ -206,12 +224,19 @@ def refusals_to_enter(*, agenda_item: AgendaItem, by: Person, wording: str | Non
     """Why no outcome is entered from the minutes of a meeting that is known from elsewhere."""
     meeting = agenda_item.meeting
     if meeting.state != MeetingState.REPORTED:
-        return ["What this meeting resolves is recorded on its item."]
+        return [
+            ErrorDetail("This meeting was not imported. Record the decision on its agenda item.", code="not_imported")
+        ]
     found = permissions.lacks(by, post=Post.CLERK, body=meeting.body, on=timezone.localdate())
     if entered := Decision.objects.standing().filter(agenda_item=agenda_item).first():
-        found.append(f"This item was already entered {when(entered.recorded_at)}: {entered.resolved}.")
+        found.append(
+            ErrorDetail(
+                f"A decision on this item was already recorded {when(entered.recorded_at)}: {entered.resolved}.",
+                code="already_recorded",
+            )
+        )
     if wording is not None and not wording.strip():
-        found.append("Give the resolution, word for word.")
+        found.append(ErrorDetail("Enter the exact wording of the resolution.", code="wording_required"))
     return found
 
 
@@ -222,10 +247,10 @@ def _attendance(
     seats = Membership.objects.on(timezone.localdate(meeting.starts_at)).filter(body=meeting.body)
     named = [seat for seat in seats.select_related("person") if _bare(seat.person.name) == _bare(published.name)]
     if len(named) != 1 or published.state is None:
-        say(f"{published.name}: holds no seat here that day under this name, or how they came is not clear.")
+        say(f"{published.name}: not a member on that date under this name, or the attendance status is not clear.")
         return
     if meeting.attendance.filter(membership=named[0]).exists():
-        say(f"{published.name}: is named twice; the first stands.")
+        say(f"{published.name}: listed twice. The first entry was used.")
         return
     attendance = Attendance(meeting=meeting, membership=named[0], state=published.state)
     chain.keep(attendance, action="attendance.imported", by=by)

@@ -31,6 +31,7 @@ from governance.redaction import actions as redaction_actions
 from governance.rules import agenda, exempt_information
 from governance.signals import record_changed
 from governance.states import HAS_MET, MeetingState, SubmissionState
+from signpost.errors import ErrorDetail
 
 
 def close_item(
@@ -101,7 +102,9 @@ def refusals(*, agenda_item: AgendaItem, by: Person) -> list[str]:
     reasons = permissions.lacks(by, post=Post.CLERK, body=agenda_item.meeting.body, on=timezone.localdate())
     reasons += agenda.refusals(agenda_item)
     if agenda_item.access not in CLOSED:
-        reasons.append("Say on which ground: exempt, confidential, or not for publication.")
+        reasons.append(
+            ErrorDetail("Choose a ground: exempt, confidential or not for publication.", code="ground_required")
+        )
     return reasons + exempt_information.refusals(agenda_item)
 
 
@@ -119,10 +122,17 @@ def refusals_of_what_is_public(*, agenda_item: AgendaItem) -> list[str]:
     counts = decided.filter(Q(published_notice__isnull=False) | Q(pk__in=Decision.objects.settled()))
     if not (counts.exists() or _has_confirmed_minutes(agenda_item)):
         return []
-    what = "What was decided on it is confirmed or published" if counts.exists() else "The minutes of it are confirmed"
+    what = (
+        "The decision on this item has been confirmed or published"
+        if counts.exists()
+        else "The minutes of this item have been approved"
+    )
     return [
-        f"{what}, so everyone may read it. Published words are taken back by "
-        "the monitoring officer alone: ask them to withhold what must not be read. Its page then says so, with the day."
+        ErrorDetail(
+            f"{what}, so it is already public. Ask the monitoring officer to withhold any text that "
+            "must not be published.",
+            code="already_public",
+        )
     ]
 
 
@@ -137,9 +147,9 @@ def stays_public(*, agenda_item: AgendaItem) -> list[str]:
         edition = agenda_item.submission.passage.edition_id
         decided = Decision.objects.open().standing().filter(submission__passage__edition=edition)
         if decided.exclude(agenda_item=agenda_item).exists():
-            found.append("what was decided on this text in public before, with the text that it had then")
+            found.append("earlier public decisions on this document, and the version they considered")
     if any(map(_has_confirmed_minutes, _elsewhere(agenda_item))):
-        found.append("the confirmed minutes of the earlier meeting from which it came")
+        found.append("the approved minutes of the meeting that this item came from")
     return found
 
 
@@ -162,7 +172,7 @@ def refusals_to_open_item(*, agenda_item: AgendaItem, by: Person, reason: str | 
     """Why the item stays private."""
     reasons = agenda.refusals(agenda_item)
     if not exempt_information.is_private(agenda_item):
-        reasons.append("The item is open: everyone reads it as it is.")
+        reasons.append(ErrorDetail("This item is already public.", code="item_is_public"))
     elif agenda_item.submission:
         return reasons + refusals_to_open_text(edition=agenda_item.submission.passage.edition, by=by, reason=reason)
     return reasons + _not_theirs_to_open([agenda_item.meeting.body], by) + _without(reason)
@@ -208,7 +218,7 @@ def refusals_to_open_text(*, edition: Edition, by: Person, reason: str | None = 
     which it is closed, or the lead officer as long as no body has it on an agenda or ever took it."""
     closed = list(_closed(edition))
     if not closed:
-        return ["It is not private: nothing has to be opened."]
+        return [ErrorDetail("This document is already public.", code="not_private")]
     reasons = _not_theirs_to_open([each.body for each in closed], by)
     if not any(_came_before_its_body(each) for each in closed):
         lead = permissions.lacks(by, post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=timezone.localdate())
@@ -271,9 +281,14 @@ def open_decision(*, decision: Decision, reason: str, by: Person) -> Decision:
 def refusals_to_open_decision(*, decision: Decision, by: Person, reason: str | None = None) -> list[str]:
     """Why the decision stays private. The monitoring officer opens it, or the clerk of the body for which it was made."""
     if not decision.is_kept_private:
-        return ["It was not taken in private between meetings, so it is opened with its item or not at all."]
+        return [
+            ErrorDetail(
+                "This is not a private decision made between meetings. To publish it, make its agenda item public.",
+                code="not_private_decision",
+            )
+        ]
     if not Decision.objects.standing().made().filter(pk=decision.pk).exists():
-        return ["This entry was recorded anew, or nobody decided it, so it stays private."]
+        return [ErrorDetail("This record was replaced or voided, so it stays private.", code="decision_superseded")]
     if decision.submission and decision.submission.access in CLOSED:
         return refusals_to_open_text(edition=decision.submission.passage.edition, by=by, reason=reason)
     return _not_theirs_to_open([decision.body], by) + _without(reason)
@@ -312,7 +327,10 @@ def _not_theirs_to_open(bodies: Iterable[Body], by: Person) -> list[str]:
         return []
     return list(
         dict.fromkeys(
-            f"Only the monitoring officer, or who is clerk of the {body}, opens what was private there."
+            ErrorDetail(
+                f"Only the monitoring officer or the clerk of the {body} can make this public.",
+                code="not_clerk_or_monitoring_officer",
+            )
             for body in bodies
             if permissions.lacks(by, post=Post.CLERK, body=body, on=today)
         )
@@ -320,7 +338,11 @@ def _not_theirs_to_open(bodies: Iterable[Body], by: Person) -> list[str]:
 
 
 def _without(reason: str | None) -> list[str]:
-    return ["Say why it can be read now."] if reason is not None and not reason.strip() else []
+    return (
+        [ErrorDetail("Enter the reason for making it public.", code="reason_required")]
+        if reason is not None and not reason.strip()
+        else []
+    )
 
 
 def summarise_item(
@@ -340,5 +362,5 @@ def refusals_to_summarise(*, agenda_item: AgendaItem, by: Person) -> list[str]:
     reasons = permissions.lacks(by, post=Post.CLERK, body=agenda_item.meeting.body, on=timezone.localdate())
     reasons += agenda.refusals(agenda_item)
     if not exempt_information.is_private(agenda_item):
-        reasons.append("The item is open: everyone reads it as it is.")
+        reasons.append(ErrorDetail("This item is public, so it does not need a summary.", code="item_is_public"))
     return reasons + exempt_information.refusals_to_publish_outcome(agenda_item)

@@ -16,6 +16,7 @@ from governance.rules import effective_dates, terms_of_reference
 from governance.signals import record_changed
 from governance.states import CALL_IN_TRANSITIONS, HAS_MET, CallInState, EditionState
 from signpost.dates import format_date
+from signpost.errors import ErrorDetail
 
 # Who hears a call-in that waits for its answer: scrutiny, and the Council only what scrutiny sent there.
 HEARS = {CallInState.ACCEPTED: LegalKind.SCRUTINY, CallInState.TO_COUNCIL: LegalKind.COUNCIL_COMMITTEE}
@@ -43,13 +44,27 @@ def refusals(*, decision: Decision, by: Person, received_at: datetime | None = N
     found = permissions.lacks(by, post=Post.CLERK, body=decision.body, on=timezone.localdate())
     found += effective_dates.why_not_called_in(decision)
     if Decision.objects.filter(replaces=decision).exists():
-        found.append("The clerk has recorded it anew. Enter the request for the new entry.")
+        found.append(
+            ErrorDetail(
+                "This decision has been re-recorded. Log the call-in against the new record.",
+                code="decision_re_recorded",
+            )
+        )
     if effective_dates.granted_by(decision) != decision:
-        found.append("It puts right the minutes of an earlier decision. Enter the request for that.")
+        found.append(
+            ErrorDetail(
+                "This record corrects an earlier decision. Log the call-in against that decision.",
+                code="decision_is_correction",
+            )
+        )
     if decision.call_ins.exclude(state=CallInState.REFUSED).exists():
-        found.append("It was called in already, and a decision can be called in once.")
+        found.append(
+            ErrorDetail(
+                "This decision has already been called in, and can only be called in once.", code="already_called_in"
+            )
+        )
     if received_at is not None and received_at > timezone.now():
-        found.append("That moment has not come yet.")
+        found.append(ErrorDetail("The date and time cannot be in the future.", code="date_in_future"))
     return found
 
 
@@ -69,14 +84,19 @@ def refusals_to_accept(*, call_in: CallIn, by: Person) -> list[str]:
     found += permissions.lacks(by, post=Post.CLERK, body=decision.body, on=timezone.localdate())
     found += _out_of_time(call_in)
     if not call_in.grounds.strip():
-        found.append("A call-in gives its grounds.")
+        found.append(ErrorDetail("A call-in must give its grounds.", code="grounds_required"))
     found += _too_few(call_in)
     if decision.submission and decision.submission.passage.edition.state not in (
         EditionState.IN_GOVERNANCE,
         EditionState.ADOPTED,
         EditionState.IN_FORCE,
     ):
-        found.append("The edition was given up or replaced since, so there is nothing to look at again.")
+        found.append(
+            ErrorDetail(
+                "The document has since been withdrawn or replaced, so there is nothing to reconsider.",
+                code="edition_ended",
+            )
+        )
     return found
 
 
@@ -90,7 +110,7 @@ def refusals_to_refuse(*, call_in: CallIn, by: Person, reason: str | None = None
     found = _may_become(call_in, CallInState.REFUSED)
     found += permissions.lacks(by, post=Post.CLERK, body=call_in.decision.body, on=timezone.localdate())
     if reason is not None and not reason.strip():
-        found.append("Say why the request is not valid.")
+        found.append(ErrorDetail("Enter why the request is not valid.", code="reason_required"))
     return found
 
 
@@ -118,18 +138,27 @@ def refusals_to_answer(
     """Why that is not the answer: a meeting that was held hears it, and its clerk writes down what it resolved."""
     found = _may_become(call_in, state or CallInState.UPHELD)
     if answer is not None and not answer.strip():
-        found.append("Write down what the meeting resolved.")
+        found.append(ErrorDetail("Enter what the meeting resolved.", code="resolution_required"))
     if heard_at is None:
         return found
     found += permissions.lacks(by, post=Post.CLERK, body=heard_at.body, on=timezone.localdate())
     if heard_at.state not in HAS_MET:
-        found.append("Nothing can be recorded before the meeting is marked as held.")
+        found.append(ErrorDetail("Mark the meeting as held first.", code="meeting_not_held"))
     if not _hears(heard_at, call_in):
         found.append(
-            f"The {heard_at.body} does not hear this call-in now. Name the meeting {whose_meeting(call_in)} that heard it."
+            ErrorDetail(
+                f"The {heard_at.body} cannot hear this call-in at this stage. Choose the meeting "
+                f"{whose_meeting(call_in)} that heard it.",
+                code="wrong_body",
+            )
         )
     if heard_at.starts_at < call_in.received_at:
-        found.append("That meeting was before the request came. Name the one that heard it.")
+        found.append(
+            ErrorDetail(
+                "That meeting was before the request was received. Choose the meeting that heard it.",
+                code="meeting_before_request",
+            )
+        )
     return found
 
 
@@ -157,7 +186,13 @@ def refusals_to_end(*, call_in: CallIn, by: Person, reason: str | None = None) -
     found = _may_become(call_in, CallInState.UPHELD)
     found += permissions.lacks(by, post=Post.CLERK, body=call_in.decision.body, on=timezone.localdate())
     if reason is not None and not reason.strip():
-        found.append("Say why nobody hears it: who withdrew it, or by which rule its time is over.")
+        found.append(
+            ErrorDetail(
+                "Enter why there will be no hearing, such as who withdrew the call-in or the rule under "
+                "which it lapsed.",
+                code="reason_required",
+            )
+        )
     return found
 
 
@@ -188,19 +223,32 @@ def _may_become(call_in: CallIn, state: CallInState) -> list[str]:
     if state in CALL_IN_TRANSITIONS[CallInState(call_in.state)]:
         return []
     return [
-        f"This call-in is “{call_in.get_state_display().lower()}” and cannot become “{CallInState(state).label.lower()}”."
+        ErrorDetail(
+            f"This call-in is “{call_in.get_state_display().lower()}” and cannot become “{CallInState(state).label.lower()}”.",
+            code="invalid_transition",
+        )
     ]
 
 
 def _out_of_time(call_in: CallIn) -> list[str]:
     open_for = effective_dates.window(call_in.decision)
     if open_for is None:
-        return ["The decision is not published yet, so the time for calling it in has not begun."]
+        return [
+            ErrorDetail(
+                "The decision has not been published, so the call-in period has not started.",
+                code="decision_unpublished",
+            )
+        ]
     if call_in.received_at < open_for.opens:
-        return ["The request came before the decision was published."]
+        return [ErrorDetail("The request was received before the decision was published.", code="before_publication")]
     if not open_for.is_open(call_in.received_at):
         closed = timezone.localtime(open_for.closes)
-        return [f"The request came too late: the time for it ended on {format_date(closed.date())} at {closed:%H:%M}."]
+        return [
+            ErrorDetail(
+                f"The request is too late. The call-in period ended on {format_date(closed.date())} at {closed:%H:%M}.",
+                code="call_in_late",
+            )
+        ]
     return []
 
 
@@ -215,9 +263,19 @@ def _too_few(call_in: CallIn) -> list[str]:
     found = []
     if strangers := Person.objects.filter(pk__in=set(call_in.signatories) - those):
         names = ", ".join(str(person) for person in strangers)
-        found.append(f"Only councillors outside the {call_in.decision.body} sign a call-in. Leave out: {names}.")
+        found.append(
+            ErrorDetail(
+                f"Only councillors who are not on the {call_in.decision.body} can sign a call-in. Remove: {names}.",
+                code="signatory_not_eligible",
+            )
+        )
     if len(those) < needed:
-        found.append(f"{needed} councillors must sign a call-in, and {len(those)} did.")
+        found.append(
+            ErrorDetail(
+                f"A call-in needs {needed} councillors’ signatures. This one has {len(those)}.",
+                code="too_few_signatories",
+            )
+        )
     return found
 
 

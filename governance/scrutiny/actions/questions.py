@@ -12,6 +12,7 @@ from governance.rules import agenda, double_submit, terms_of_reference
 from governance.scrutiny import selectors
 from governance.states import HAS_MET
 from signpost.dates import format_date
+from signpost.errors import ErrorDetail
 
 
 def record_question(
@@ -26,7 +27,7 @@ def record_question(
         errors = validate_question(agenda_item=agenda_item, by=by)
         errors += validate_deadline(agenda_item=agenda_item, due_on=due_on, response=response)
         if not (text.strip() and put_to.strip()):
-            errors.append("Enter the question and who it was put to.")
+            errors.append(ErrorDetail("Enter the question and who it was put to.", code="question_required"))
         refuse_for(errors)
         question = MeetingAction(
             body=meeting.body, agenda_item=agenda_item, text=text, owner_title=put_to, due_on=due_on
@@ -44,18 +45,30 @@ def validate_question(*, agenda_item: AgendaItem, by: Person) -> list[str]:
     meeting = agenda_item.meeting
     terms = terms_of_reference.in_force(meeting.body, timezone.localdate(meeting.starts_at))
     if terms is None or terms.legal_kind != LegalKind.SCRUTINY:
-        return [f"The {meeting.body} is not a scrutiny board."]
+        return [ErrorDetail(f"The {meeting.body} is not a scrutiny board.", code="not_scrutiny")]
     errors = _validate_board_officer(meeting.body, by) + agenda.refusals(agenda_item)
     if meeting.state not in HAS_MET:
-        errors.append("Mark the meeting as held before you record its questions.")
+        errors.append(ErrorDetail("Mark the meeting as held before you record its questions.", code="meeting_not_held"))
     return errors
 
 
 def validate_deadline(*, agenda_item: AgendaItem, due_on: date | None, response: str) -> list[str]:
     met_on = timezone.localdate(agenda_item.meeting.starts_at)
     if due_on is None:
-        return [] if response.strip() else ["Enter a deadline, or the response that was given at the meeting."]
-    return [f"The deadline must be on or after {format_date(met_on)}."] if due_on < met_on else []
+        return (
+            []
+            if response.strip()
+            else [
+                ErrorDetail(
+                    "Enter a deadline, or the response that was given at the meeting.", code="deadline_required"
+                )
+            ]
+        )
+    return (
+        [ErrorDetail(f"The deadline must be on or after {format_date(met_on)}.", code="deadline_too_early")]
+        if due_on < met_on
+        else []
+    )
 
 
 def record_response(*, question: MeetingAction, answer: str, answered_on: date, by: Person) -> MeetingAction:
@@ -65,7 +78,7 @@ def record_response(*, question: MeetingAction, answer: str, answered_on: date, 
         refuse_for(
             validate_response(question=question, by=by)
             or validate_response_date(question=question, answered_on=answered_on)
-            or ([] if answer.strip() else ["Enter the response."])
+            or ([] if answer.strip() else [ErrorDetail("Enter the response.", code="response_required")])
         )
         question.answer, question.answered_on = answer, answered_on
         return chain.keep(question, action="action.answered", by=by)
@@ -73,7 +86,7 @@ def record_response(*, question: MeetingAction, answer: str, answered_on: date, 
 
 def validate_response(*, question: MeetingAction, by: Person) -> list[str]:
     if not ScrutinyDetail.objects.filter(meeting_action=question, is_question=True).exists():
-        return ["This is not a scrutiny question."]
+        return [ErrorDetail("This is not a scrutiny question.", code="not_a_question")]
     return _validate_board_officer(question.body, by)
 
 
@@ -81,7 +94,7 @@ def validate_response_date(*, question: MeetingAction, answered_on: date) -> lis
     asked_on = timezone.localdate(question.agenda_item.meeting.starts_at) if question.agenda_item else date.min
     if asked_on <= answered_on <= timezone.localdate():
         return []
-    return [f"The date must be between {format_date(asked_on)} and today."]
+    return [ErrorDetail(f"The date must be between {format_date(asked_on)} and today.", code="date_out_of_range")]
 
 
 def link_plan_action(*, action: MeetingAction, plan_action: PlanAction | None, by: Person) -> ScrutinyDetail:
@@ -89,7 +102,7 @@ def link_plan_action(*, action: MeetingAction, plan_action: PlanAction | None, b
     with chain.writing():
         errors = validate_link(action=action, by=by)
         if plan_action and plan_action.is_removed:
-            errors.append("That action has been removed from the plan.")
+            errors.append(ErrorDetail("That action has been removed from the plan.", code="action_removed"))
         refuse_for(errors)
         detail = ScrutinyDetail.objects.filter(meeting_action=action).first() or ScrutinyDetail(meeting_action=action)
         detail.plan_action = plan_action
@@ -98,7 +111,7 @@ def link_plan_action(*, action: MeetingAction, plan_action: PlanAction | None, b
 
 def validate_link(*, action: MeetingAction, by: Person) -> list[str]:
     if not MeetingAction.objects.filter(selectors.FROM_SCRUTINY, pk=action.pk).exists():
-        return ["This is not a scrutiny question or recommendation."]
+        return [ErrorDetail("This is not a scrutiny question or recommendation.", code="not_scrutiny_item")]
     return permissions.validate_partnership_officer(by)
 
 
@@ -106,4 +119,4 @@ def _validate_board_officer(body: Body, by: Person) -> list[str]:
     today = timezone.localdate()
     if any(permissions.holds(by, post=post, body=body, on=today) for post in (Post.CLERK, Post.SCRUTINY_OFFICER)):
         return []
-    return [f"Only the clerk or scrutiny officer of the {body} can do this."]
+    return [ErrorDetail(f"Only the clerk or scrutiny officer of the {body} can do this.", code="not_board_officer")]

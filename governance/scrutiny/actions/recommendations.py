@@ -14,6 +14,7 @@ from governance.meetings.actions import action_items
 from governance.models import AgendaItem, Body, LegalKind, MeetingAction, Person, Post
 from governance.rules import double_submit, notice_periods, terms_of_reference
 from signpost.dates import format_date
+from signpost.errors import ErrorDetail
 
 # Who has an executive's duty to answer.
 ANSWERING = frozenset({LegalKind.EXECUTIVE, LegalKind.INDIVIDUAL_MEMBER})
@@ -49,15 +50,30 @@ def refusals(
     met_on = timezone.localdate(agenda_item.meeting.starts_at)
     found = action_items.refusals(by=by, body=scrutiny, agenda_item=agenda_item)
     if _kind(scrutiny, met_on) != LegalKind.SCRUTINY:
-        found.append(f"Only scrutiny recommends to an executive, and the {scrutiny} is none. Note an action instead.")
+        found.append(
+            ErrorDetail(
+                f"The {scrutiny} is not a scrutiny board, so it cannot make a formal recommendation. Add "
+                "an action instead.",
+                code="not_scrutiny",
+            )
+        )
     if to and _kind(to, met_on) not in ANSWERING:
-        found.append(f"The {to} is no executive, so no law says when it answers. Note an action instead.")
+        found.append(
+            ErrorDetail(
+                f"Signpost tracks formal recommendations to executive bodies only. Add an action for the {to} instead.",
+                code="not_executive",
+            )
+        )
     if text is not None and not text.strip():
-        found.append("Say what is recommended.")
+        found.append(ErrorDetail("Enter the recommendation.", code="text_required"))
     if received_on and received_on < met_on:
-        found.append(f"It was not received before it was made, on {format_date(met_on)}. Put the day right.")
+        found.append(
+            ErrorDetail(
+                f"The date received cannot be before the meeting on {format_date(met_on)}.", code="received_before_made"
+            )
+        )
     if received_on and received_on > timezone.localdate():
-        found.append("That day is still to come. Enter it once it was received.")
+        found.append(ErrorDetail("The date received cannot be in the future.", code="date_in_future"))
     return found
 
 
@@ -76,20 +92,32 @@ def refusals_to_answer(
 ) -> list[str]:
     """Why no answer is entered."""
     if action.asked_of is None:
-        return ["It was asked of no executive, so there is no answer to enter. Say how far it is."]
+        return [
+            ErrorDetail(
+                "This action is not a recommendation to an executive, so it has no formal response. "
+                "Update its progress instead.",
+                code="not_a_recommendation",
+            )
+        ]
     found = action_items.closed(action)
     today = timezone.localdate()
     entering = ((Post.RESPONDER, action.asked_of), (Post.CLERK, action.asked_of), (Post.CLERK, action.body))
     if not any(permissions.holds(by, post=post, body=body, on=today) for post, body in entering):
         found.append(
-            f"Only the responder or the clerk of the {action.asked_of}, or the clerk of the {action.body}, enters the "
-            "answer."
+            ErrorDetail(
+                f"Only the responder or clerk of the {action.asked_of}, or the clerk of the "
+                f"{action.body}, can record the response.",
+                code="not_responder",
+            )
         )
     if answer is not None and not answer.strip():
-        found.append("Give the answer, word for word.")
+        found.append(ErrorDetail("Enter the exact wording of the response.", code="response_required"))
     if action.received_on and answered_on and not action.received_on <= answered_on <= today:
         found.append(
-            f"It was received on {format_date(action.received_on)}. Give the day of the answer, from then to today."
+            ErrorDetail(
+                f"The response date must be between {format_date(action.received_on)} and today.",
+                code="date_out_of_range",
+            )
         )
     return found
 

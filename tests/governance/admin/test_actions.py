@@ -94,7 +94,7 @@ def test_an_edition_is_submitted_in_private_and_opened_later(lead, send, monitor
     refused = lead.post(there, typed | {"exempt_paragraph": "3"})
 
     assert refused.status_code == 422
-    assert "decides under no rules on exempt information" in officers.text(refused)
+    assert "rules on exempt information do not apply" in officers.text(refused)
     assert 'value="A contract"' in officers.text(refused)
     done(lead, "edition", edition, "submit-privately", **typed | {"access": "not_for_publication"})
     submission = making.waiting(edition)

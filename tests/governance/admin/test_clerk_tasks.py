@@ -20,6 +20,7 @@ from governance.models import Condition, ImplicationType, LegalKind, Override, P
 from governance.redaction import actions as redaction_actions
 from governance.scrutiny.actions import call_in as call_in_actions
 from governance.states import Outcome
+from tests.errors import raises_code
 from tests.factories import governance as making
 from tests.factories.governance import (
     adopted,
@@ -184,7 +185,7 @@ def test_terms_that_end_with_none_after_them_are_asked_for_and_nothing_is_decide
     appointments.end(dated=send.body.terms.get(), on=today - timedelta(days=1), by=making.BY)
 
     assert [each.action for each in todo.due(send.clerk)] == ["Enter"]
-    with pytest.raises(Refused, match="nobody knows by which rules it decided"):
+    with raises_code(Refused, "terms_ended"):
         record(send, listed)
 
     appointments.agree_terms(body=send.body, legal_kind=LegalKind.PARTNERSHIP, valid_from=today, by=making.BY)

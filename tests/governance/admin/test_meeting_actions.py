@@ -240,7 +240,7 @@ def test_an_item_is_taken_in_private_with_what_everyone_may_read(clerk, coming):
     empty = officers.text(clerk.get(reverse("governance_admin:act", args=["item", item.pk, "close"])))
     assert '<option value="not_for_publication" selected' in empty  # a partnership's own ground, as the law leaves it
     refused = do(clerk, item, "close", access="exempt", public_title="A contract", closed_reason="Prices")
-    assert "meets under no rules on exempt information" in officers.text(refused)
+    assert "rules on exempt information do not apply" in officers.text(refused)
     assert 'value="A contract"' in officers.text(refused)
 
     do(
@@ -539,7 +539,7 @@ def test_what_its_words_left_unclear_is_entered_on_the_item_once(elsewhere, cler
 
     decision = budget.decisions.get()
     assert (decision.outcome, decision.basis, decision.wording) == (typed["outcome"], "imported", typed["wording"])
-    assert "This item was already entered" in officers.text(again)
+    assert "was already recorded" in officers.text(again)
 
 
 def test_what_is_no_meeting_is_refused_with_what_to_do(elsewhere, clerk):

@@ -305,7 +305,7 @@ def test_the_quorum_is_worked_out_for_what_is_being_typed(clerk, meeting, member
     enough = clerk.get(address, attendance(members, asha="present", cal="present")).json()
 
     assert "No NHS representative was present." in few["sentences"]
-    assert "That was enough." in enough["sentences"]
+    assert "The meeting was quorate." in enough["sentences"]
     assert not Attendance.objects.exists()
 
 

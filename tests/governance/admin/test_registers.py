@@ -189,7 +189,7 @@ def test_nobody_else_withholds(cast, decision):
     clerk = officers.signed_in(cast.clerk)
     there = reverse("governance_admin:act", args=["decision", decision.pk, "withhold"])
 
-    assert "Only the monitoring officer or a deputy does this" in officers.text(clerk.get(there))
+    assert "Only the current monitoring officer or a deputy" in officers.text(clerk.get(there))
     clerk.post(there, {"ground": "personal"})
 
     assert not Withholding.objects.exists()

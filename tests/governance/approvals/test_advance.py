@@ -194,7 +194,7 @@ class TestSubmitting:
                 submit(edition, route, send)
 
     def test_a_route_names_bodies(self, send):
-        with pytest.raises(Refused, match="names no body"):
+        with raises_code(Refused, "route_empty"):
             submit(draft(send, slug="2030"), registers.enter(row=Route(name="Nowhere"), by=BY), send)
 
     def test_an_edition_without_a_page_has_no_text(self, send, route, edition):

@@ -125,7 +125,7 @@ def test_it_can_be_cancelled_until_the_draft_is_submitted_and_corrected_afterwar
 
 def test_a_workshop_must_come_first_and_be_followed_by_a_board(cast, default):
     stage = {"body": approval_routes.workshop_stage(default).body, "purpose": "workshop", "accepts": [Outcome.NOTED]}
-    with pytest.raises(Refused, match="must be the first stage"):
+    with raises_code(Refused, "workshop_not_first"):
         registers.enter(row=RouteStage(route=cast.route, number=3, **stage), by=cast.clerk)
 
     alone = registers.enter_route(name="Workshop only", stages=[stage], by=making.BY)

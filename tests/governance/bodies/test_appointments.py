@@ -101,7 +101,7 @@ def test_terms_follow_one_another(send):
 
 
 def test_a_quorum_rule_can_be_computed(send):
-    with pytest.raises(Refused, match="how many members at least"):
+    with raises_code(Refused, "quorum_minimum_required"):
         appointments.agree_terms(
             body=send.body,
             legal_kind=LegalKind.PARTNERSHIP,

@@ -37,6 +37,8 @@ from governance.models import (
 from governance.models.redaction.columns import ERASED
 from governance.models.redaction.matching import plainly
 from governance.redaction import actions as redaction_actions
+from signpost.errors import error_codes
+from tests.errors import raises_code
 from tests.factories import governance as making
 from tests.factories.files import pdf
 from tests.factories.governance import BY, LONG_AGO
@@ -87,7 +89,7 @@ def test_nothing_goes_before_a_second_officer_agrees(monitoring, protection, dec
     request = erase.ask_erasure(subject=decision, by=protection, **ASKED)
 
     assert SECRET in Decision.objects.get().wording
-    with pytest.raises(Refused, match="another officer must agree"):
+    with raises_code(Refused, "own_request"):
         erase.agree_erasure(request=request, by=protection)
 
 
@@ -112,7 +114,7 @@ def test_what_was_recorded_anew_without_the_words_is_erased_too(monitoring, prot
     item = making.item(send)
     first = making.record(send, item, wording=f"That {OTHER} be placed.")
     withheld(first, monitoring)
-    with pytest.raises(Refused, match="record it anew without the words"):
+    with raises_code(Refused, "decision_unconfirmed"):
         erase.ask_erasure(subject=first, by=protection, **ASKED)
     making.settle(send, making.record(send, item, wording="That a child be placed.", replaces=first))
 
@@ -276,7 +278,7 @@ def test_a_withdrawn_text_goes_with_its_pins_drafts_and_revisions(monitoring, pr
 
 class TestRefusals:
     def test_what_the_public_still_reads(self, protection, decision):
-        with pytest.raises(Refused, match="Withhold it first"):
+        with raises_code(Refused, "still_public"):
             erase.ask_erasure(subject=decision, by=protection, **ASKED)
 
     def test_minutes_are_withheld_first_only_once_they_are_published(self, protection, send):
@@ -287,7 +289,7 @@ class TestRefusals:
 
         minutes = minutes_actions.publish_minutes(minutes=minutes, by=send.clerk)
 
-        assert "Withhold it first" in erase.refusals(subject=minutes, basis=Basis.PERSON, by=protection)[0]
+        assert "still_public" in error_codes(erase.refusals(subject=minutes, basis=Basis.PERSON, by=protection))
 
     def test_a_hold(self, monitoring, protection, decision):
         withheld(decision, monitoring)
@@ -378,39 +380,39 @@ class TestRefusals:
         pin = making.adopted(send).pins.get()
         withheld(pin, monitoring)
 
-        with pytest.raises(Refused, match="its text is still needed"):
+        with raises_code(Refused, "text_needed"):
             erase.ask_erasure(subject=pin, by=protection, **ASKED)
 
     def test_somebody_who_still_sits(self, protection, send):
         seat = making.member(send.body, Seat.NHS, "Nia Nurse")
 
-        with pytest.raises(Refused, match="They have a seat on the SEND Board today"):
+        with raises_code(Refused, "holds_seat"):
             erase.ask_erasure(subject=seat.person, by=protection, **ASKED)
 
     def test_a_reason_that_repeats_the_words(self, monitoring, protection, decision):
         withheld(decision, monitoring)
 
-        with pytest.raises(Refused, match="say it without them"):
+        with raises_code(Refused, "reason_repeats_text"):
             erase.ask_erasure(
                 subject=decision, by=protection, basis=Basis.PERSON, reason=f"“That {SECRET} be placed.” is wrong."
             )
 
     def test_the_clerk(self, send, decision):
-        with pytest.raises(Refused, match="Only the data protection officer"):
+        with raises_code(Refused, "not_data_protection_officer"):
             erase.ask_erasure(subject=decision, by=send.clerk, **ASKED)
 
     def test_twice(self, monitoring, protection, decision):
         withheld(decision, monitoring)
         erased(decision, monitoring, protection)
 
-        with pytest.raises(Refused, match="erased already"):
+        with raises_code(Refused, "already_erased"):
             erase.ask_erasure(subject=decision, by=protection, **ASKED)
 
     def test_it_stays_withheld(self, monitoring, protection, decision):
         standing = withheld(decision, monitoring)
         erased(decision, monitoring, protection)
 
-        with pytest.raises(Refused, match="nothing is left to show"):
+        with raises_code(Refused, "already_erased"):
             redaction_actions.lift(withholding=standing, why="Better so.", by=monitoring)
 
     def test_a_refusal_gives_its_reason(self, monitoring, protection, decision):
@@ -470,7 +472,7 @@ class TestDisposal:
         )
         rows = [line.row for line in retention.due()]
         assert by_name.person not in rows
-        with pytest.raises(Refused, match="are kept for good"):
+        with raises_code(Refused, "permanent_record"):
             dispose.put_forward(rows=[by_name.person], reason="Over.", by=protection)
 
         dispose.dispose(requests=dispose.put_forward(rows=rows, reason="Over.", by=protection), by=monitoring)
@@ -545,7 +547,7 @@ class TestDisposal:
 
     def test_what_is_not_due_is_refused(self, protection, decision):
         dispose.enter_rules(by=BY)
-        with pytest.raises(Refused, match="time is not over"):
+        with raises_code(Refused, "retention_not_ended"):
             dispose.put_forward(rows=[decision], reason="Tidy up.", by=protection)
 
     def test_a_hold_takes_it_off_the_batch(self, protection, seat):

@@ -11,6 +11,7 @@ from governance.data_protection.actions import rectify
 from governance.exceptions import Refused
 from governance.ledger import chain, visibility
 from governance.models import Access, Decision, Post
+from tests.errors import raises_code
 from tests.factories.governance import board, council_officer, item, record, settle
 from tests.governance.support import officers
 
@@ -49,17 +50,17 @@ def test_a_note_stands_beside_what_is_recorded_of_a_meeting(client, protection, 
 @pytest.mark.parametrize(
     ("told", "because"),
     [
-        ({"note": "  "}, "Say what is not right, and what is"),
-        ({"asked_on": timezone.localdate() + timedelta(days=2)}, "That day is still to come"),
+        ({"note": "  "}, "note_required"),
+        ({"asked_on": timezone.localdate() + timedelta(days=2)}, "date_in_future"),
     ],
 )
 def test_a_note_is_refused_with_what_to_do(protection, decision, told, because):
-    with pytest.raises(Refused, match=because):
+    with raises_code(Refused, because):
         add(decision, protection, **told)
 
 
 def test_only_the_two_officers_of_the_council_add_one(send, decision):
-    with pytest.raises(Refused, match="Only the data protection officer or the monitoring officer"):
+    with raises_code(Refused, "not_data_protection_officer"):
         add(decision, send.clerk)
 
 

@@ -15,6 +15,7 @@ from governance.exports import minutes as printed
 from governance.exports.outline import Paragraph
 from governance.meetings.actions import minutes as minutes_actions
 from governance.models import AgendaItem, Attendance, Person, RetentionRule, Seat
+from tests.errors import raises_code
 from tests.factories import governance as making
 from tests.governance.support import officers
 
@@ -48,9 +49,9 @@ def test_what_the_law_keeps_for_good_is_given_no_end_and_only_two_officers_posts
     assert (
         "Only the data protection officer" in dispose.refusals_to_change_rule(retention_rule=minutes, by=send.clerk)[0]
     )
-    with pytest.raises(Refused, match="are kept for good"):
+    with raises_code(Refused, "permanent_record"):
         dispose.change_rule(retention_rule=minutes, months=72, authority="Schedule 7", reason="Space", by=protection)
-    with pytest.raises(Refused, match="by which law"):
+    with raises_code(Refused, "authority_required"):
         dispose.change_rule(retention_rule=minutes, months=None, authority=" ", reason="Space", by=protection)
 
 
@@ -85,7 +86,7 @@ def test_what_was_disposed_of_is_not_said_to_be_unrecorded(client, send, protect
     requests = dispose.put_forward(rows=Attendance.objects.all(), reason="Its time is over.", by=protection)
     dispose.dispose(requests=requests, by=monitoring)
 
-    said = f"{timezone.localdate():%-d %B %Y}: such records are kept for a limited time."
+    said = f"{timezone.localdate():%-d %B %Y}, at the end of its retention period."
     assert said in printed.begun(listed.meeting)
     assert "not recorded" not in printed.begun(listed.meeting)
     assert said in client.get(f"/meetings/{listed.meeting_id}/").content.decode()

@@ -300,7 +300,7 @@ class TestInTheMeeting:
         amended = amend_actions.amend_in_meeting(agenda_item=agenda_item, by=send.lead)
 
         assert why_not_recorded(agenda_item=agenda_item, by=send.clerk, amended=amended) == [
-            "You wrote some of this text, so another person must record the decision on it."
+            "You helped to write this document, so someone else must record the decision on it."
         ]
 
 

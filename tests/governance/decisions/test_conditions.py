@@ -63,7 +63,7 @@ def meet(send, owed, **changed):
 
 def test_an_approval_with_conditions_names_them(send, item):
     refused(
-        "Write down the conditions",
+        "conditions_required",
         record_decision,
         agenda_item=item,
         outcome=CONDITIONS,
@@ -77,7 +77,7 @@ def test_conditions_hang_on_nothing_else(send, item):
     with_one = {"conditions": [condition()]}
 
     assert any(
-        "Conditions hang on an approval" in sentence
+        sentence.code == "conditions_not_allowed"
         for sentence in why_not_recorded(agenda_item=item, by=send.clerk, outcome=Outcome.REJECTED, **with_one)
     )
     assert why_not_recorded(agenda_item=item, by=send.clerk, outcome=CONDITIONS, **with_one) == []
@@ -86,11 +86,11 @@ def test_conditions_hang_on_nothing_else(send, item):
 @pytest.mark.parametrize(
     ("changed", "because"),
     [
-        ({"text": " "}, "say what must be done"),
-        ({"owner_title": ""}, "say who must see to it"),
-        ({"due_on": None}, "say by when"),
-        ({"due_on": timezone.localdate() - timedelta(days=400)}, "its day is before the decision"),
-        ({"discharging": Condition.Discharging.OFFICER}, "name the officer"),
+        ({"text": " "}, "enter what must be done"),
+        ({"owner_title": ""}, "choose an owner"),
+        ({"due_on": None}, "enter a due date"),
+        ({"due_on": timezone.localdate() - timedelta(days=400)}, "due date is before the decision"),
+        ({"discharging": Condition.Discharging.OFFICER}, "choose the officer"),
     ],
 )
 def test_a_condition_has_words_an_owner_a_day_and_who_discharges_it(send, item, changed, because):
@@ -177,7 +177,7 @@ def test_its_owner_neither_says_nor_records_that_it_is_met(send, edition, submis
         "by": send.clerk,
     }
 
-    refused("had to see to this condition", conditions.discharge_condition, **recording)
+    refused("owner_conflict", conditions.discharge_condition, **recording)
 
     override(owed.decision.agenda_item, send.chair, Override.Duty.DISCHARGE, asked_by=send.lead, by=send.clerk)
     assert conditions.discharge_condition(**recording)

@@ -315,7 +315,7 @@ class TestBySheet:
         sheet = file_actions.keep_file(name="other.pdf", data=pdf("other"), by=by_sheet.lead)
 
         refused(
-            "You wrote some of this text",
+            "author_conflict",
             confirm.confirm_against_sheet,
             decision=decision,
             sheet=sheet,
@@ -358,13 +358,13 @@ class TestBySheet:
     def test_a_text_is_no_scan(self, by_sheet, decision):
         text = file_actions.keep_file(name="signed.txt", data=b"I sign.", by=by_sheet.lead)
 
-        refused("is no scan", confirm.confirm_against_sheet, decision=decision, sheet=text, by=by_sheet.lead)
+        refused("sheet_not_scan", confirm.confirm_against_sheet, decision=decision, sheet=text, by=by_sheet.lead)
 
     def test_a_file_from_before_the_decision_was_not_signed_for_it(self, by_sheet, decision, sheet):
         later = record(by_sheet, item(by_sheet))
 
         refused(
-            "was handed in before this decision was recorded",
+            "sheet_too_old",
             confirm.confirm_against_sheet,
             decision=later,
             sheet=sheet,
@@ -377,7 +377,7 @@ class TestBySheet:
         same = file_actions.keep_file(name="again.pdf", data=pdf("signed"), by=by_sheet.lead)
 
         refused(
-            "is the signed sheet of a decision elsewhere",
+            "sheet_reused",
             confirm.confirm_against_sheet,
             decision=later,
             sheet=same,
@@ -388,7 +388,7 @@ class TestBySheet:
         paper = file_actions.keep_file(name="paper.pdf", data=pdf("paper"), by=by_sheet.clerk)
         papers.attach_paper(agenda_item=item(by_sheet, held=False), title="A paper", file=paper, by=by_sheet.clerk)
 
-        refused("held as a paper", confirm.confirm_against_sheet, decision=decision, sheet=paper, by=by_sheet.lead)
+        refused("sheet_is_paper", confirm.confirm_against_sheet, decision=decision, sheet=paper, by=by_sheet.lead)
 
 
 class TestWhoWasThere:

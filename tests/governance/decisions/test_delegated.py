@@ -29,6 +29,7 @@ from governance.models import (
 )
 from governance.rules.types import Mandate, Privacy, Votes
 from governance.states import EditionState, Outcome, SubmissionState
+from signpost.errors import error_codes
 from tests.factories.governance import (
     BY,
     LONG_AGO,
@@ -186,9 +187,9 @@ class TestTheResolutionThatGivesThePower:
         yesterday = timezone.localdate() - timedelta(days=1)
         until = timezone.localdate() + timedelta(days=40)
 
-        refused("gives nobody power", lambda: record(send, listed, Outcome.REJECTED, **power))
-        refused("cannot end on", lambda: record(send, listed, delegates_until=yesterday, **power))
-        refused("and to nobody", lambda: record(send, listed, delegates_until=until))
+        refused("outcome_cannot_delegate", lambda: record(send, listed, Outcome.REJECTED, **power))
+        refused("delegation_ends_too_early", lambda: record(send, listed, delegates_until=yesterday, **power))
+        refused("delegation_missing", lambda: record(send, listed, delegates_until=until))
         decision = record(send, listed, delegates_until=until, **power)
 
         page = client.get(decision.get_absolute_url()).content.decode()
@@ -308,10 +309,10 @@ def in_writing(before, **answers):
 @pytest.mark.parametrize(
     ("votes", "because"),
     [
-        (Votes(), "0 of 5 members answered, and 3 are needed"),
-        (Votes(votes_for=2, votes_against=0), "2 of 5 members answered, and 3 are needed"),
-        (Votes(votes_for=1, votes_against=3), "More voted against it"),
-        (Votes(votes_for=6, votes_against=0), "5 had a vote that day"),
+        (Votes(), "too_few_responses"),
+        (Votes(votes_for=2, votes_against=0), "too_few_responses"),
+        (Votes(votes_for=1, votes_against=3), "not_carried"),
+        (Votes(votes_for=6, votes_against=0), "too_many_responses"),
     ],
 )
 def test_a_written_procedure_decides_with_as_many_answers_as_a_meeting_needs(db, votes, because):
@@ -338,12 +339,12 @@ def test_a_written_procedure_that_failed_is_recorded_as_deferred_with_its_answer
     }
     address = reverse("governance_admin:act", args=["body", five.body.pk, "decide"])
 
-    assert "nothing was decided in writing" in officers.text(browser.post(address, typed))
+    assert "a written resolution needs" in officers.text(browser.post(address, typed))
     browser.post(address, typed | {"outcome": "deferred"})
 
     decision = settle(five, Decision.objects.get())
     page = officers.text(client.get(decision.get_absolute_url()))
-    assert "2 of 5 members answered in writing." in page
+    assert "2 of 5 members responded in writing." in page
     assert "1 for, 1 against" in page
 
 
@@ -445,10 +446,10 @@ class TestInPrivate:
     @pytest.mark.parametrize(
         ("changed", "because"),
         [
-            ({"public_title": " "}, "Give it a title that anyone may read"),
-            ({"public_wording": ""}, "Write the part of the decision that anyone may read"),
-            ({"privacy": Privacy(access=Access.NOT_FOR_PUBLICATION)}, "Say why keeping it private"),
-            ({"privacy": Privacy(access=Access.EXEMPT, closed_reason="So.")}, "under no rules on exempt information"),
+            ({"public_title": " "}, "public_title_required"),
+            ({"public_wording": ""}, "public_wording_required"),
+            ({"privacy": Privacy(access=Access.NOT_FOR_PUBLICATION)}, "public_interest_required"),
+            ({"privacy": Privacy(access=Access.EXEMPT, closed_reason="So.")}, "wrong_ground"),
         ],
     )
     def test_its_lawful_public_part_is_needed(self, send, changed, because):
@@ -459,9 +460,9 @@ class TestInPrivate:
         delegated = {"basis": Basis.DELEGATED, "decided_by": executive.lead, "alternatives": "None."}
         refusing = deciding_for(executive, **self.PRIVATELY | delegated)
 
-        refused("as exempt or confidential only", decide_between_meetings, **refusing)
+        refused("wrong_ground", decide_between_meetings, **refusing)
         exempt = Privacy(access=Access.EXEMPT, closed_reason="It is a bid.")
-        refused("under which paragraph", decide_between_meetings, **refusing | {"privacy": exempt})
+        refused("exempt_paragraph_required", decide_between_meetings, **refusing | {"privacy": exempt})
         exempt = Privacy(access=Access.EXEMPT, exempt_paragraph=3, closed_reason="It is a bid.")
         decision = decide_between_meetings(**refusing | {"privacy": exempt})
         assert decision.exempt_paragraph == 3
@@ -486,7 +487,7 @@ class TestInPrivate:
         decision = settle(send, decided(send, **self.PRIVATELY))
         before = Decision.objects.filter(pk=decision.pk).values().get()
         theirs = private_session.refusals_to_open_decision(decision=decision, by=wellbeing.clerk)
-        assert "Only the monitoring officer, or who is clerk of the SEND Board" in " ".join(theirs)
+        assert "not_clerk_or_monitoring_officer" in error_codes(theirs)
         clerk = officers.signed_in(send.clerk, role="Governance officer")
         address = reverse("governance_admin:act", args=["decision", decision.pk, "open"])
         inspected = clerk.get(reverse("governance_decisions_modeladmin_inspect", args=[decision.pk]))
@@ -505,9 +506,7 @@ class TestInPrivate:
         assert Decision.objects.filter(pk=decision.pk).values().get() == before
         assert "The lease is signed." in LedgerEntry.objects.get(action="decision.opened").payload.canonical
         assert integrity.verify().is_whole
-        refused(
-            "was not taken in private", private_session.open_decision, decision=decision, reason="Again", by=send.clerk
-        )
+        refused("not_private_decision", private_session.open_decision, decision=decision, reason="Again", by=send.clerk)
 
     @pytest.mark.slow
     def test_one_on_a_private_text_is_opened_with_it(self, client, send, submission, monitoring):
@@ -614,7 +613,7 @@ def test_a_body_lets_an_edition_go_at_its_meeting(send, edition, submission):
     agenda_item = item(send, submission)
 
     refused(
-        "Say who asked for it to be withdrawn",
+        "withdrawal_reason_required",
         record_decision,
         agenda_item=agenda_item,
         outcome=Outcome.WITHDRAWN,
@@ -631,7 +630,7 @@ def test_a_referral_says_why_and_what_must_change(send, submission):
     agenda_item = item(send, submission)
 
     assert why_not_recorded(agenda_item=agenda_item, by=send.clerk, outcome=Outcome.REFERRED_BACK, reasons=" ") == [
-        "Say why it is referred back, and what must change."
+        "Enter why it is referred back and what must change."
     ]
 
 
@@ -642,5 +641,5 @@ def test_a_workshop_decides_nothing(outcome, db):
     day = timezone.localdate(agenda_item.meeting.starts_at)
 
     found = why_not_recorded(agenda_item=agenda_item, by=workshop.clerk, outcome=outcome, decided_on=day)
-    assert found == ["The Workshop gathers views and decides nothing. Note what came out of it in its minutes."]
+    assert error_codes(found) == ["body_cannot_decide"]
     assert why_not_recorded(agenda_item=agenda_item, by=workshop.clerk, outcome=Outcome.NOTED, decided_on=day) == []

@@ -126,7 +126,7 @@ def test_who_wrote_some_of_the_text_does_not_record(send, route):
     edition = draft(send, slug="2030", author=author)
     item = on_the_agenda(send, submit(edition, route, send))
 
-    refused("You wrote some of this text", record_decision, **recording(send, item))
+    refused("author_conflict", record_decision, **recording(send, item))
 
     deputy = board("Another board").clerk
     appointments.appoint(person=deputy, body=send.body, post=Post.CLERK, valid_from=LONG_AGO, by=BY)
@@ -139,7 +139,7 @@ def test_who_declared_an_interest_does_not_record(send, item):
     )
     attendance.declare_interest(agenda_item=item, membership=seat, by=send.clerk)
 
-    refused("You declared an interest", record_decision, **recording(send, item))
+    refused("interest_conflict", record_decision, **recording(send, item))
 
 
 def test_a_second_recorder_is_told_what_was_recorded(send, item):
@@ -158,7 +158,7 @@ def test_a_second_recorder_is_told_what_was_recorded(send, item):
 def test_a_meeting_decides_on_its_own_day(send, item, days):
     day = timezone.localdate(item.meeting.starts_at) + timedelta(days=days)
 
-    refused("so it decided on that day", record_decision, **recording(send, item, decided_on=day))
+    refused("not_meeting_date", record_decision, **recording(send, item, decided_on=day))
 
 
 def test_the_wording_is_needed(send, item):
@@ -253,7 +253,7 @@ def test_a_replaced_attachment_in_the_store_stops_the_decision(send, item, submi
     storage.path(sha256).chmod(0o644)
     storage.path(sha256).write_bytes(b"another plan")
 
-    refused("missing from the store or was changed", record_decision, **recording(send, item))
+    refused("sheet_missing", record_decision, **recording(send, item))
 
     storage.store(b"the plan")
     assert record(send, item).pin == submission.pin
@@ -345,14 +345,14 @@ def test_an_author_does_not_confirm_even_as_chair(send, route):
     edition = draft(send, slug="2030", author=send.chair)
     decision = record(send, on_the_agenda(send, submit(edition, route, send)))
 
-    refused("You wrote some of this text", confirm.confirm_decision, decision=decision, by=send.chair)
+    refused("author_conflict", confirm.confirm_decision, decision=decision, by=send.chair)
 
 
 def test_a_chair_with_an_interest_does_not_confirm(send, item):
     seat = appointments.seat_member(person=send.chair, body=send.body, seat=Seat.COUNCILLOR, valid_from=LONG_AGO, by=BY)
     attendance.declare_interest(agenda_item=item, membership=seat, by=send.clerk)
 
-    refused("You declared an interest", confirm.confirm_decision, decision=record(send, item), by=send.chair)
+    refused("interest_conflict", confirm.confirm_decision, decision=record(send, item), by=send.chair)
 
 
 def test_it_is_confirmed_once(send, item):
@@ -400,7 +400,7 @@ def test_a_file_that_was_changed_since_it_was_recorded_stops_the_confirmation(se
     decision = record(send, item)
     storage.path(sha256).unlink()
 
-    refused("missing from the store or was changed", confirm.confirm_decision, decision=decision, by=send.chair)
+    refused("sheet_missing", confirm.confirm_decision, decision=decision, by=send.chair)
 
     storage.store(b"the plan of the day")
     assert confirm.confirm_decision(decision=decision, by=send.chair)

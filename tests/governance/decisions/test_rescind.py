@@ -148,7 +148,7 @@ def test_nobody_rescinds_or_corrects_without_a_quorum(three, quorate):
     for kind in (RESCISSION, CORRECTION):
         for outcome in (Outcome.APPROVED, Outcome.NOTED, Outcome.DEFERRED):
             without_quorum = recorded | {"outcome": outcome, **about(first, kind)}
-            refused("can neither take back nor correct", record_decision, **without_quorum)
+            refused("inquorate", record_decision, **without_quorum)
     assert Decision.objects.holding().get(pk=first.pk)
 
 
@@ -156,7 +156,7 @@ def test_to_note_a_motion_to_rescind_takes_nothing_back(send):
     first = settle(send, record(send, item(send)))
 
     refused(
-        "To rescind is approved or rejected",
+        "rescission_outcome_invalid",
         record_decision,
         **recording(send, outcome=Outcome.NOTED, **about(first, RESCISSION)),
     )
@@ -172,7 +172,7 @@ def test_what_was_recorded_without_a_quorum_before_that_was_refused_is_not_confi
 
     found = confirm.refusals_to_confirm(decision=old, by=three.chair)
 
-    assert [sentence[:20] for sentence in found] == ["To rescind is approv", "The quorum was not m"]
+    assert error_codes(found) == ["rescission_outcome_invalid", "inquorate"]
 
 
 @pytest.mark.slow
@@ -300,7 +300,7 @@ class TestRescission:
         first = settle(send, record(send, item(send)))
         later(send, first, RESCISSION)
 
-        refused("no longer holds", record_decision, **recording(send, kind=RESCISSION, concerns=first))
+        refused("earlier_decision_superseded", record_decision, **recording(send, kind=RESCISSION, concerns=first))
 
     @pytest.mark.slow
     def test_what_was_corrected_is_rescinded_as_it_was_corrected(self, client, send, edition, submission):
@@ -424,7 +424,7 @@ class TestCorrection:
         in_ten_weeks = timezone.localdate() + timedelta(days=70)
 
         refused(
-            "is in force already",
+            "already_in_force",
             record_decision,
             **recording(wellbeing, effective_on=in_ten_weeks, **about(adoption)),
         )
@@ -492,7 +492,7 @@ class TestCorrection:
 
         assert (right.quorum["present"], right.quorum_of_outcome["present"]) == (2, 3)
         page = client.get(right.get_absolute_url()).content.decode()
-        assert "Who corrected the minutes" in page
+        assert "Quorum for the correction" in page
         assert all(sentence in page for sentence in (*first.quorum["sentences"], *right.quorum["sentences"]))
 
     def test_it_gives_no_body_the_quorum_that_it_did_not_have(self, quorate, three):
@@ -500,7 +500,7 @@ class TestCorrection:
 
         found = why_not_recorded(agenda_item=quorate(three, 2), by=three.clerk, outcome=CORRECTING, **about(noted))
 
-        assert any("so it should have read noted or deferred" in sentence for sentence in found)
+        assert "original_inquorate" in error_codes(found)
 
     @pytest.mark.slow
     def test_in_force_it_lapses_when_it_was_never_approved(self, send, wellbeing, edition):
@@ -785,4 +785,4 @@ def test_nothing_is_taken_back_at_an_earlier_meeting(send, kind):
         decided_on=timezone.localdate(earlier.meeting.starts_at),
     )
 
-    assert [sentence for sentence in found if "which is earlier" in sentence]
+    assert "before_earlier_decision" in error_codes(found)

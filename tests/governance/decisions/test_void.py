@@ -19,6 +19,7 @@ from governance.models import Access, Basis, Condition, Decision, LegalKind, Pla
 from governance.rules import effective_dates
 from governance.rules.types import Formalities, Privacy
 from governance.states import ConditionState, EditionState, Outcome, SubmissionState
+from signpost.errors import error_codes
 from tests.factories.governance import (
     BY,
     board,
@@ -439,7 +440,7 @@ class TestOnceItWasConfirmed:
 
         found = why_not_recorded(agenda_item=listed, by=send.clerk, kind=kind, concerns=mistake, reasons=WHY)
 
-        assert "Record what was decided as a decision of its own" in " ".join(found)
+        assert "already_void" in error_codes(found)
         clerk = officers.signed_in(send.clerk, role="Governance officer")
         page = officers.text(clerk.get(reverse("governance_admin:meeting", args=[listed.meeting_id])))
         assert "takes back, corrects or decides again" not in page
@@ -451,12 +452,12 @@ class TestOnceItWasConfirmed:
 
         for about in ({}, {"kind": Decision.Kind.CORRECTION, "concerns": first}):
             found = why_not_recorded(agenda_item=listed, by=send.clerk, **said, **about)
-            assert "Only a decision between meetings can have been entered by mistake" in " ".join(found)
+            assert "cannot_void" in error_codes(found)
 
 
 def test_no_source_says_it(send):
     refused(
-        "is no outcome",
+        "outcome_unknown",
         historic.record_imported_decision,
         body=send.body,
         outcome=MISTAKE,

@@ -9,6 +9,7 @@ from governance.forward_plan import actions as forward_plan_actions
 from governance.models import CallIn, Decision, PlannedDecision
 from governance.rules.types import Formalities
 from governance.states import CallInState, Outcome
+from signpost.errors import error_codes
 from tests.factories.governance import (
     cabinet,
     clock,
@@ -67,7 +68,7 @@ def test_a_key_decision_has_had_28_clear_days(executive):
 def test_what_the_forward_plan_calls_a_key_decision_is_not_recorded_as_another(executive):
     (sentence,) = why_not(executive, Formalities(planned=planned_by(executive, 29)))
 
-    assert "says that it is a key decision" in sentence
+    assert sentence.code == "must_be_key"
 
 
 def test_a_key_decision_is_put_off_for_want_of_notice(executive):
@@ -82,7 +83,7 @@ def test_a_key_decision_is_put_off_for_want_of_notice(executive):
 def test_a_day_less_is_too_short(executive):
     (sentence,) = why_not(executive, Formalities(is_key=True, planned=planned_by(executive, 28)))
 
-    assert sentence.startswith("Notice was given 27 clear days before; 28 are needed")
+    assert sentence.code == "notice_too_short"
 
 
 @pytest.mark.parametrize("is_key", [True, False])
@@ -92,7 +93,7 @@ def test_nothing_is_decided_before_the_day_that_the_public_was_told(executive, i
 
     (sentence,) = why_not(executive, Formalities(is_key=is_key, planned=entry))
 
-    assert sentence.startswith(f"The public was told that this is decided from {entry.decide_from:%-d %B %Y}.")
+    assert sentence.code == "before_notified_date"
     assert "special urgency" in sentence
     urgent = {"urgency": URGENCY.SPECIAL_URGENCY, "urgency_agreed_by": "The chair of scrutiny"}
     assert why_not(executive, Formalities(is_key=is_key, planned=entry, **urgent)) == []
@@ -103,7 +104,7 @@ def test_nothing_is_decided_before_the_day_that_the_public_was_told(executive, i
 def test_without_notice_there_is_none(executive):
     (sentence,) = why_not(executive, Formalities(is_key=True))
 
-    assert "The public has not been told of this key decision" in sentence
+    assert sentence.code == "no_notice"
 
 
 def test_a_general_exception_says_who_was_told(executive):
@@ -118,7 +119,7 @@ def test_a_general_exception_says_who_was_told(executive):
     exception = {"is_key": True, "planned": entry, "urgency": URGENCY.GENERAL_EXCEPTION}
 
     assert why_not(executive, Formalities(urgency_agreed_by="The chair of scrutiny", **exception)) == []
-    assert "Say who agreed that it was urgent, or was told of it." in why_not(executive, Formalities(**exception))
+    assert "urgency_agreement_required" in error_codes(why_not(executive, Formalities(**exception)))
 
 
 def test_special_urgency_says_who_agreed(executive):
@@ -197,7 +198,7 @@ def test_a_board_that_is_no_executive_takes_no_key_decision(send):
 
     assert why_not_recorded(
         agenda_item=agenda_item, by=send.clerk, decided_on=day, formalities=Formalities(is_key=True)
-    ) == ["Only an executive takes key decisions, and the SEND Board is none."]
+    ) == ["Only an executive body can take a key decision, and the SEND Board is not one."]
 
 
 @pytest.mark.parametrize("missing", ["reasons", "alternatives"])
@@ -219,12 +220,10 @@ def test_bad_entries_are_refused(executive, send):
     today = timezone.localdate()
     usual = {"body": executive.body, "title": "The lease", "decide_from": today, "by": executive.clerk}
 
-    refused("takes none", forward_plan_actions.plan_decision, **usual | {"body": send.body, "by": send.clerk})
-    refused("Say what is to be decided", forward_plan_actions.plan_decision, **usual | {"title": " "})
-    refused(
-        "on a day to come", forward_plan_actions.plan_decision, **usual | {"decide_from": today - timedelta(days=1)}
-    )
-    refused("Swap them", forward_plan_actions.plan_decision, decide_to=today - timedelta(days=1), **usual)
+    refused("not_executive", forward_plan_actions.plan_decision, **usual | {"body": send.body, "by": send.clerk})
+    refused("title_required", forward_plan_actions.plan_decision, **usual | {"title": " "})
+    refused("date_in_past", forward_plan_actions.plan_decision, **usual | {"decide_from": today - timedelta(days=1)})
+    refused("dates_reversed", forward_plan_actions.plan_decision, decide_to=today - timedelta(days=1), **usual)
     refused("in private", forward_plan_actions.plan_decision, in_private=True, **usual)
     refused("not_clerk", forward_plan_actions.plan_decision, **usual | {"by": send.clerk})
 
@@ -235,7 +234,7 @@ def test_notice_is_given_once_and_says_why_it_is_urgent(executive):
     )
 
     refused(
-        "Say why it cannot wait",
+        "urgency_reason_required",
         forward_plan_actions.give_notice,
         planned=entry,
         urgency=URGENCY.SPECIAL_URGENCY,
@@ -243,7 +242,7 @@ def test_notice_is_given_once_and_says_why_it_is_urgent(executive):
         by=executive.clerk,
     )
     forward_plan_actions.give_notice(planned=entry, by=executive.clerk)
-    refused("Notice was given on", forward_plan_actions.give_notice, planned=entry, by=executive.clerk)
+    refused("notice_already_given", forward_plan_actions.give_notice, planned=entry, by=executive.clerk)
 
 
 @pytest.mark.parametrize("private", [{"is_key": True}, {"in_private": True, "private_reason": "It names a price."}])
@@ -273,7 +272,7 @@ def test_it_moves_to_later_days_and_can_be_withdrawn(executive):
     sooner = entry.decide_from - timedelta(days=1)
 
     refused(
-        "Notice was given of a later day",
+        "earlier_than_notice",
         forward_plan_actions.move_decision,
         planned=entry,
         decide_from=sooner,
@@ -361,7 +360,7 @@ def test_it_does_not_move_to_a_last_day_before_the_first(executive):
     to = timezone.localdate() + timedelta(days=40)
 
     refused(
-        "The last day is before the first",
+        "dates_reversed",
         forward_plan_actions.move_decision,
         planned=entry,
         decide_from=to,

@@ -90,7 +90,7 @@ def test_a_decision_on_a_day_to_come_is_refused(send, table):
     said: list[str] = []
     import_decisions(table=rows(table(TABLE.replace("2019-09-17", "2999-09-17"))), by=BY, say=said.append)
 
-    assert said == ["refused line 3: That day has not come yet."]
+    assert said == ["refused line 3: The date cannot be in the future."]
 
 
 def test_a_decision_dated_before_its_meeting_is_refused_by_its_row(send, table):
@@ -182,13 +182,19 @@ def test_the_command_says_when_there_is_no_file(db, tmp_path, capsys):
 @pytest.mark.parametrize(
     ("row", "because"),
     [
-        (f"SEND Board,{'Budget ' * 60},Approved,2019-06-18,3,,paper", "The title has 419 characters; 255 are kept."),
-        (f"SEND Board,Budget,Approved,2019-06-18,3,,{'x' * 301}", "The source has 301 characters; 300 are kept."),
+        (
+            f"SEND Board,{'Budget ' * 60},Approved,2019-06-18,3,,paper",
+            "The title has 419 characters and the limit is 255.",
+        ),
+        (
+            f"SEND Board,Budget,Approved,2019-06-18,3,,{'x' * 301}",
+            "The source has 301 characters and the limit is 300.",
+        ),
         ("SEND Board,Budget,Approved,2019-06-18,123456789012345678901,,paper", "The minute number has 21 characters"),
-        ("SEND Board,Budget,Approved,0001-01-01,3,,paper", "is before 1900. Write the year with four figures"),
+        ("SEND Board,Budget,Approved,0001-01-01,3,,paper", "is before 1900. Use a 4-digit year"),
         ("SEND Board,Budget,Approved,18/06/19,3,,paper", "is no day. Write it like"),
-        ("SEND Board,Budget,Approved,9999-12-31,3,,paper", "That day has not come yet."),
-        ("SEND Board,Budget,Approved,2019-06-18,3,,javascript:alert(1)", "an address that begins with https://"),
+        ("SEND Board,Budget,Approved,9999-12-31,3,,paper", "The date cannot be in the future."),
+        ("SEND Board,Budget,Approved,2019-06-18,3,,javascript:alert(1)", "a URL that starts with https://"),
     ],
 )
 def test_a_row_that_cannot_be_right_is_refused_with_what_to_do_and_the_rest_is_kept(send, table, row, because):

@@ -12,6 +12,8 @@ from governance.models import Decision
 from governance.public import selectors as public_selectors
 from governance.redaction import actions as redaction_actions
 from governance.states import EditionState, Outcome
+from signpost.errors import error_codes
+from tests.errors import raises_code
 from tests.factories.governance import BY, item, record, settle
 
 PAPER = "Scrutiny Board, 13 March 2025"
@@ -94,9 +96,7 @@ def test_what_was_typed_otherwise_than_the_source_says_is_put_right_and_both_sta
     assert [step.detail for step in public_selectors.route_of(old)] == ["Noted"]
     assert client.get(f"/decisions/{wrong.pk}/").url == f"/decisions/{right.pk}/"
     assert [each["id"] for each in client.get("/decisions.json").json()["decisions"]] == [right.pk]
-    assert historic.refusals_to_put_right(decision=wrong, by=send.clerk) == [
-        "It was put right already. Open the entry that took its place."
-    ]
+    assert error_codes(historic.refusals_to_put_right(decision=wrong, by=send.clerk)) == ["already_corrected"]
     assert historic.refusals_to_put_right(decision=right, by=send.lead)
     assert integrity.verify().is_whole
 
@@ -130,21 +130,21 @@ def test_recorded_at_is_the_clock_whatever_the_day_was(old, send):
 @pytest.mark.parametrize(
     ("changed", "because"),
     [
-        ({"source": " "}, "Say which paper"),
+        ({"source": " "}, "source_required"),
         ({"decided_on": date(2999, 1, 1)}, "has not come yet"),
     ],
 )
 def test_a_decision_is_refused(old, send, changed, because):
     usual = {"edition": old, "body": send.body, "outcome": Outcome.APPROVED, "source": PAPER, "by": BY}
 
-    with pytest.raises(Refused, match=because):
+    with raises_code(Refused, because):
         historic.record_imported_decision(**usual | changed)
 
     assert not Decision.objects.exists()
 
 
 def test_an_edition_on_its_route_here_takes_no_imported_decision(submission, edition, send):
-    with pytest.raises(Refused, match="their decisions are recorded at meetings"):
+    with raises_code(Refused, "edition_in_approval"):
         historic.record_imported_decision(
             edition=edition, body=send.body, outcome=Outcome.APPROVED, source=PAPER, by=BY
         )
@@ -153,10 +153,10 @@ def test_an_edition_on_its_route_here_takes_no_imported_decision(submission, edi
 @pytest.mark.parametrize(
     ("changed", "because"),
     [
-        ({"source": ""}, "Say which paper"),
-        ({"slug": "2026"}, "an edition at “2026” already"),
-        ({"state": EditionState.ADOPTED}, "not by import"),
-        ({"state": EditionState.IN_FORCE}, "Another edition"),
+        ({"source": ""}, "source_required"),
+        ({"slug": "2026"}, "slug_taken"),
+        ({"state": EditionState.ADOPTED}, "cannot_import_adopted"),
+        ({"state": EditionState.IN_FORCE}, "another_in_force"),
     ],
 )
 def test_an_edition_is_refused(old, edition, changed, because):
@@ -169,7 +169,7 @@ def test_an_edition_is_refused(old, edition, changed, because):
         "by": BY,
     }
 
-    with pytest.raises(Refused, match=because):
+    with raises_code(Refused, because):
         historic.import_edition(**usual | changed)
 
     assert historic.import_edition(**usual).state == EditionState.SUPERSEDED

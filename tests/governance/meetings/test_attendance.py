@@ -188,7 +188,7 @@ def test_a_substitute_counts_in_the_place_and_the_seat_of_a_member_who_is_not_th
 
     found = quorum.for_item(agenda_item)
     assert (found.present, found.members, found.met) == (2, 3, True)
-    assert "One of them sat in a member’s place, as a substitute." in found.sentences
+    assert "One of them attended as a substitute." in found.sentences
     assert attendance_rules.entitled(agenda_item) == [head, deputy]
 
 
@@ -201,7 +201,7 @@ def test_a_substitute_beside_the_member_does_not_count(send, agenda_item):
 
     found = quorum.for_item(agenda_item)
     assert found.present == 2
-    assert "One substitute does not count, since the member they stand in for was there." in found.sentences
+    assert "One substitute does not count, because the member they substitute for was present." in found.sentences
     assert deputy not in attendance_rules.entitled(agenda_item)
 
 
@@ -329,10 +329,10 @@ def test_the_roll_says_of_everybody_how_they_stand(send, agenda_item):
     said = {line.membership: line.sentence for line in attendance_rules.roll(agenda_item)}
 
     assert said == {
-        nurse: "Counts and votes.",
+        nurse: "Counts towards the quorum and may vote.",
         head: "Declared an interest and left for this item.",
         parent: "Apologies.",
-        observer: "Was there, without a vote.",
+        observer: "Present, but not a voting member.",
         silent: "Not said.",
     }
 
@@ -340,7 +340,7 @@ def test_the_roll_says_of_everybody_how_they_stand(send, agenda_item):
 def test_nothing_said_of_a_member_is_not_an_absence(send, agenda_item):
     attend(agenda_item, send.clerk, send.members[0])
 
-    assert "Whether 2 members came is not said yet." in quorum.of_meeting(agenda_item.meeting).sentences
+    assert "Attendance has not been recorded for 2 members." in quorum.of_meeting(agenda_item.meeting).sentences
 
 
 def test_before_a_meeting_its_quorum_is_only_the_rule(send):
@@ -349,7 +349,7 @@ def test_before_a_meeting_its_quorum_is_only_the_rule(send):
 
     for found in (quorum.of_meeting(meeting), quorum.for_item(listed)):
         assert found.met is None
-        assert found.sentences == ("The quorum is 2, among them at least 1 NHS representative.",)
+        assert found.sentences == ("The quorum is 2, including at least 1 NHS representative.",)
 
 
 def test_attendance_stands_once_the_minutes_are_confirmed(send, agenda_item):

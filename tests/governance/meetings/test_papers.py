@@ -21,6 +21,7 @@ from governance.meetings import papers as meeting_papers
 from governance.meetings.actions import agenda, papers, schedule
 from governance.models import Access, AgendaItem, KeptFile, Paper
 from governance.states import MeetingState, SubmissionState
+from signpost.errors import error_codes
 from signpost.inputs import limits
 from tests.errors import raises_code
 from tests.factories.files import pdf
@@ -175,7 +176,7 @@ def test_what_was_changed_on_disk_is_not_published(send, meeting, listed):
     kept.chmod(0o644)
     kept.write_bytes(b"Somebody else wrote this.")
 
-    with pytest.raises(Refused, match="is missing from the store or was changed"):
+    with raises_code(Refused, "sheet_missing"):
         publish(meeting, send.clerk)
 
 
@@ -264,29 +265,28 @@ def word_file() -> bytes:
     ("name", "data", "said"),
     [
         ("minutes.docx", word_file(), ""),
-        ("minutes.docx", word_file()[:-200], "is not what its name says"),
-        ("minutes.docx", archive("word/document.xml"), "is not what its name says"),
+        ("minutes.docx", word_file()[:-200], "file_content_mismatch"),
+        ("minutes.docx", archive("word/document.xml"), "file_content_mismatch"),
         ("minutes.odt", archive("content.xml"), ""),
-        ("minutes.docx", archive("xl/workbook.xml"), "is not what its name says"),
-        ("minutes.docx", b"%PDF-1.7", "is not what its name says"),
-        ("minutes.pdf", b"PK", "is not what its name says"),
+        ("minutes.docx", archive("xl/workbook.xml"), "file_content_mismatch"),
+        ("minutes.docx", b"%PDF-1.7", "file_content_mismatch"),
+        ("minutes.pdf", b"PK", "file_content_mismatch"),
         ("minutes.pdf", pdf(), ""),
-        ("minutes.pdf", b"%PDF-1.7 by its first words alone", "does not open as a PDF"),
-        ("minutes.pdf", pdf()[:-100], "does not open as a PDF"),
-        ("minutes.pdf", pdf(password="secret"), "Open it, print it to a new PDF without a password"),
-        ("minutes.pdf", pdf(script="app.alert(1)"), "has a program in it"),
-        ("minutes.txt", b"a\0b", "is not what its name says"),
-        ("minutes.pdf", b"", "is empty"),
-        ("minutes.exe", b"MZ", "is of a kind that is not kept"),
-        ("minutes", b"text", "is of a kind that is not kept"),
-        (f"{'m' * 255}.txt", b"text", "longer than 255 characters"),
+        ("minutes.pdf", b"%PDF-1.7 by its first words alone", "pdf_damaged"),
+        ("minutes.pdf", pdf()[:-100], "pdf_damaged"),
+        ("minutes.pdf", pdf(password="secret"), "pdf_encrypted"),
+        ("minutes.pdf", pdf(script="app.alert(1)"), "pdf_has_script"),
+        ("minutes.txt", b"a\0b", "file_content_mismatch"),
+        ("minutes.pdf", b"", "file_empty"),
+        ("minutes.exe", b"MZ", "file_type"),
+        ("minutes", b"text", "file_type"),
+        (f"{'m' * 255}.txt", b"text", "file_name_too_long"),
     ],
 )
 def test_only_a_file_that_can_be_read_later_is_kept(name, data, said):
     reasons = file_actions.refusals(name=name, data=data)
 
-    assert len(reasons) == bool(said)
-    assert said in " ".join(reasons)
+    assert error_codes(reasons) == ([said] if said else [])
 
 
 @pytest.mark.parametrize("types", ["<Types/>", "<a><b></a>", "", "<Types xmlns='x'><Override/></Types>"])
@@ -296,7 +296,7 @@ def test_a_word_file_whose_parts_do_not_fit_is_refused(types):
         package.writestr("[Content_Types].xml", types)
         package.writestr("word/document.xml", "<w/>")
 
-    assert "Save it anew" in file_actions.refusals(name="minutes.docx", data=data.getvalue())[0]
+    assert "Save it again" in file_actions.refusals(name="minutes.docx", data=data.getvalue())[0]
 
 
 @tried(max_examples=examples(15), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
@@ -311,7 +311,7 @@ def test_no_word_file_brings_its_reader_down(chosen, put):
             at = chosen.randrange(len(part) + 1) if name == broken else len(part)
             package.writestr(name, part[:at] + (put if name == broken else b""))
 
-    assert all("Save it anew" in reason for reason in file_actions.refusals(name="minutes.docx", data=data.getvalue()))
+    assert all("Save it again" in reason for reason in file_actions.refusals(name="minutes.docx", data=data.getvalue()))
 
 
 def test_an_archive_that_unpacks_to_more_than_anyone_wrote_is_not_opened(monkeypatch):

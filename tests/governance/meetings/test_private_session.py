@@ -107,7 +107,7 @@ def test_that_a_private_item_is_urgent_is_public_and_why_is_not(client, committe
     texts = [client.get(f"/meetings/{first.meeting_id}/{part}").content.decode() for part in ("", "agenda/", "pack/")]
 
     assert not [text for text in texts if SECRET in text]
-    assert all("Private, as the item is." in text for text in texts)
+    assert all("Withheld, because the item is private." in text for text in texts)
 
 
 @pytest.mark.slow
@@ -179,7 +179,7 @@ def test_what_stands_in_confirmed_minutes_is_not_closed_by_the_clerk(committee):
     minutes = minutes_actions.write_minutes(meeting=taken.meeting, text="The plan was discussed.", by=committee.clerk)
     minutes_actions.confirm_minutes(minutes=minutes, at_meeting=making.item(committee).meeting, by=committee.clerk)
 
-    with pytest.raises(Refused, match="The minutes of it are confirmed"):
+    with raises_code(Refused, "already_public"):
         close(committee, taken)
 
 
@@ -290,15 +290,15 @@ def test_the_summary_of_a_private_item_is_public(client, committee, secret):
 @pytest.mark.parametrize(
     ("changed", "because"),
     [
-        ({"public_title": " "}, "a title that anyone may read"),
-        ({"exempt_paragraph": 9}, "which paragraph"),
-        ({"closed_reason": ""}, "outweighs the public interest"),
-        ({"access": Access.OPEN}, "on which ground"),
-        ({"access": Access.NOT_FOR_PUBLICATION}, "exempt or confidential only"),
+        ({"public_title": " "}, "public_title_required"),
+        ({"exempt_paragraph": 9}, "exempt_paragraph_required"),
+        ({"closed_reason": ""}, "public_interest_required"),
+        ({"access": Access.OPEN}, "ground_required"),
+        ({"access": Access.NOT_FOR_PUBLICATION}, "wrong_ground"),
     ],
 )
 def test_publishing_without_the_lawful_public_part_is_refused(committee, secret, changed, because):
-    with pytest.raises(Refused, match=because):
+    with raises_code(Refused, because):
         close(committee, secret, **changed)
 
 
@@ -357,7 +357,7 @@ def test_the_clerk_reads_first_what_stays_public_of_an_item_that_is_taken_in_pri
 
     again = making.item(committee, making.waiting(edition), held=False)
 
-    assert "what was decided on this text in public before" in CloseItemForm(about=again).says
+    assert "earlier public decisions on this document" in CloseItemForm(about=again).says
 
 
 @pytest.mark.slow
@@ -501,7 +501,7 @@ def test_confirmed_minutes_are_read_as_they_are_when_an_item_is_taken_in_private
     minutes_actions.confirm_minutes(minutes=minutes, at_meeting=last, by=committee.clerk)
 
     taken = last.agenda.get(title=SECRET)
-    assert "the confirmed minutes of the earlier meeting" in CloseItemForm(about=taken).says
+    assert "the approved minutes of the meeting" in CloseItemForm(about=taken).says
     close(committee, taken)
 
     assert "Two came, and went home." in client.get(f"/meetings/{first.pk}/minutes/").content.decode()
@@ -543,7 +543,7 @@ def test_only_the_clerk_closes_an_item(send, committee, secret):
 def test_a_summary_without_the_resolution_to_exclude_is_refused(committee, secret):
     close(committee, secret)
 
-    with pytest.raises(Refused, match="resolution to exclude"):
+    with raises_code(Refused, "exclusion_resolution_required"):
         private_session.summarise_item(agenda_item=secret, public_summary="A contract.", by=committee.clerk)
 
 
@@ -569,7 +569,7 @@ def test_what_one_body_took_in_private_stays_private_before_the_next(client, com
     assert listed.access == Access.EXEMPT
     assert f"pin:{decision.pin_id}" in visibility.grounds()
     assert exempt_information.columns(listed) == EXEMPT
-    with pytest.raises(Refused, match="under no rules on exempt information"):
+    with raises_code(Refused, "wrong_ground"):
         paper_actions.publish_papers(meeting=listed.meeting, short_notice_reason="Urgent.", by=wellbeing.clerk)
 
 
@@ -642,16 +642,16 @@ def test_a_text_submitted_in_private_is_read_by_nobody_outside_from_its_draft_to
 @pytest.mark.parametrize(
     ("changed", "because"),
     [
-        ({"public_title": " "}, "a title that anyone may read"),
-        ({"exempt_paragraph": None}, "which paragraph"),
-        ({"closed_reason": ""}, "outweighs the public interest"),
-        ({"access": Access.NOT_FOR_PUBLICATION}, "exempt or confidential only"),
+        ({"public_title": " "}, "public_title_required"),
+        ({"exempt_paragraph": None}, "exempt_paragraph_required"),
+        ({"closed_reason": ""}, "public_interest_required"),
+        ({"access": Access.NOT_FOR_PUBLICATION}, "wrong_ground"),
     ],
 )
 def test_who_submits_in_private_says_on_which_ground(committee, changed, because):
     edition = making.draft(committee, SECRET, titled=SECRET)
 
-    with pytest.raises(Refused, match=because):
+    with raises_code(Refused, because):
         submit_in_private(committee, edition, **changed)
 
     edition.refresh_from_db()
@@ -671,9 +671,9 @@ def test_what_is_decided_between_meetings_on_a_private_text_says_on_which_ground
 def test_the_lead_officer_opens_what_no_body_has_before_it_yet(client, committee, send):
     edition = making.draft(committee, SECRET, titled=SECRET)
     submission = submit_in_private(committee, edition)
-    with pytest.raises(Refused, match="Only the monitoring officer, or who is clerk of the Health Board"):
+    with raises_code(Refused, "not_clerk_or_monitoring_officer"):
         private_session.open_text(edition=edition, reason="The contract is signed.", by=send.lead)
-    with pytest.raises(Refused, match="Say why it can be read now"):
+    with raises_code(Refused, "reason_required"):
         private_session.open_text(edition=edition, reason=" ", by=committee.lead)
     item = making.item(committee, submission, held=False)
     assert private_session.refusals_to_open_text(edition=edition, by=committee.lead)
@@ -682,9 +682,7 @@ def test_the_lead_officer_opens_what_no_body_has_before_it_yet(client, committee
     private_session.open_text(edition=edition, reason="The contract is signed.", by=committee.lead)
 
     assert SECRET in client.get("/strategies/").content.decode()
-    assert private_session.refusals_to_open_text(edition=edition, by=committee.lead) == [
-        "It is not private: nothing has to be opened."
-    ]
+    assert error_codes(private_session.refusals_to_open_text(edition=edition, by=committee.lead)) == ["not_private"]
 
 
 @pytest.mark.slow
@@ -694,7 +692,7 @@ def test_what_a_body_put_off_in_private_its_lead_officer_does_not_open(committee
     submit_in_private(committee, edition)
     making.decide(committee, edition, Outcome.DEFERRED)
 
-    with pytest.raises(Refused, match="Only the monitoring officer, or who is clerk of the Health Board"):
+    with raises_code(Refused, "not_clerk_or_monitoring_officer"):
         private_session.open_text(edition=edition, reason="The contract is signed.", by=committee.lead)
     assert private_session.refusals_to_open_text(edition=edition, by=committee.clerk) == []
 

@@ -439,13 +439,13 @@ def test_an_hour_that_the_clock_leaves_out_is_refused_and_one_that_comes_twice_i
 
 def test_a_body_that_has_no_exempt_items_lists_and_holds_none(send):
     meeting = meeting_of(send, days=20)
-    with pytest.raises(Refused, match="Mark it “not for publication”"):
+    with raises_code(Refused, "wrong_ground"):
         agenda_actions.list_item(meeting=meeting, title="A child", access=Access.EXEMPT, by=send.clerk)
     offered = dict(AgendaItemForm(waiting=Submission.objects.none(), meeting=meeting).fields["access"].choices)
     assert list(offered) == [Access.OPEN, Access.NOT_FOR_PUBLICATION]
 
     agenda_actions.list_item(meeting=meeting, title="A child", access=Access.NOT_FOR_PUBLICATION, by=send.clerk)
-    with pytest.raises(Refused, match="give it a title that anyone may read"):
+    with raises_code(Refused, "public_title_required"):
         schedule.hold_meeting(meeting=meeting, by=send.clerk)
 
 
@@ -579,7 +579,7 @@ def test_nothing_more_is_done_to_an_item_that_was_taken_off(send):
         duty_overrides.refusals_to_agree,
         work_programme.refusals_to_refer,
     ):
-        assert "It was taken off the agenda. " in " ".join(refusals(agenda_item=off, by=send.clerk)), refusals
+        assert "item_removed" in error_codes(refusals(agenda_item=off, by=send.clerk)), refusals
     assert "It was taken off" in action_items.refusals(by=send.clerk, body=send.body, agenda_item=off)[0]
     papers.publish_papers(meeting=meeting, by=send.clerk)
     meeting.refresh_from_db()

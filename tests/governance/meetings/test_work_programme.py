@@ -237,7 +237,7 @@ def test_an_overdue_action_is_chased_once_a_day(send):
 def test_what_is_sent_twice_is_entered_once(send, enter, another):
     enter(send)
 
-    with pytest.raises(Refused, match="The very same was entered already"):
+    with raises_code(Refused, "duplicate"):
         enter(send)
     assert enter(send, **another)
 

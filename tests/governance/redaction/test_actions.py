@@ -17,6 +17,7 @@ from governance.models.redaction.reader import as_the_public
 from governance.redaction import actions as redaction_actions
 from governance.redaction import references
 from governance.states import Outcome
+from tests.errors import raises_code
 from tests.factories import governance as making
 from tests.factories.governance import BY
 
@@ -295,7 +296,7 @@ def test_only_the_monitoring_officer_withholds(send, decision):
 def test_twice_is_refused(officer, decision):
     redaction_actions.withhold(subject=decision, ground=PERSONAL, by=officer)
 
-    with pytest.raises(Refused, match="withheld already"):
+    with raises_code(Refused, "already_withheld"):
         redaction_actions.withhold(subject=decision, ground=PERSONAL, by=officer)
 
 

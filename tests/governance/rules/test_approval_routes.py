@@ -137,7 +137,7 @@ def test_a_route_that_comes_back_to_where_it_was_is_refused(send, wellbeing, rou
     third = making.board("Schools Forum")
     put_on(route, third, 3)
 
-    with pytest.raises(Refused, match="The route comes back to the SEND Board to decide, as before"):
+    with raises_code(Refused, "route_loops"):
         put_on(route, send, 4)
     with pytest.raises(Refused, match="The Schools Forum would be asked twice running"):
         put_on(route, third, 4, RouteStage.Purpose.NOTE)

@@ -8,6 +8,7 @@ from hypothesis import strategies as st
 
 from governance.lib.dates import ENGLAND, EVERY_DAY
 from governance.rules.notice_periods import LONDON, ClearDays, Publicity, refusals_of_key_decision
+from signpost.errors import error_codes
 
 CLOSING = time(16, 30)
 moments = st.datetimes(
@@ -115,7 +116,7 @@ def test_a_key_decision_needs_twenty_eight_clear_days():
 
     assert refusals_of_key_decision(publicity, decided_on=date(2026, 12, 1)) == []
     assert refusals_of_key_decision(publicity, decided_on=date(2026, 11, 30)) == [
-        "Notice was given 27 clear days before; 28 are needed, which is 1 December 2026 or later."
+        "Only 27 clear days’ notice was given and 28 are needed. The earliest date is 1 December 2026."
     ]
 
 
@@ -142,4 +143,4 @@ def test_special_urgency_needs_someones_agreement(agreed_by, allowed):
 
 
 def test_a_key_decision_nobody_was_told_of_is_refused():
-    assert "not been told" in refusals_of_key_decision(Publicity(), decided_on=date(2026, 11, 24))[0]
+    assert error_codes(refusals_of_key_decision(Publicity(), decided_on=date(2026, 11, 24))) == ["no_notice"]

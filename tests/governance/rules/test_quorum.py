@@ -42,12 +42,12 @@ def of(present, *, rule=RULE, taken_at=HALF_PAST_TWO, in_the_room_only=False, se
 @pytest.mark.parametrize(
     ("seats", "met", "said"),
     [
-        (SEATS, True, "That was enough."),
-        ((Seat.COUNCILLOR, Seat.NHS, Seat.SCHOOL), True, "That was enough."),
-        ((Seat.COUNCILLOR, Seat.NHS), False, "That was one member too few."),
+        (SEATS, True, "The meeting was quorate."),
+        ((Seat.COUNCILLOR, Seat.NHS, Seat.SCHOOL), True, "The meeting was quorate."),
+        ((Seat.COUNCILLOR, Seat.NHS), False, "The meeting was one member short of a quorum."),
         ((Seat.COUNCILLOR, Seat.SCHOOL, Seat.PARENT_CARER), False, "No NHS representative was present."),
         ((Seat.NHS, Seat.SCHOOL, Seat.PARENT_CARER), False, "No councillor was present."),
-        ((), False, "That was 3 members too few."),
+        ((), False, "The meeting was 3 members short of a quorum."),
     ],
 )
 def test_a_quorum_counts_members_and_seats(seats, met, said):
@@ -59,7 +59,7 @@ def test_a_quorum_counts_members_and_seats(seats, met, said):
 
 
 def test_the_rule_is_said_in_words():
-    assert "The quorum is 3, among them at least 1 councillor and 1 NHS representative." in of([]).sentences
+    assert "The quorum is 3, including at least 1 councillor and 1 NHS representative." in of([]).sentences
 
 
 def test_it_says_how_many_of_a_seat_were_missing():
@@ -106,7 +106,7 @@ def test_members_online_count_at_a_partnership_and_not_at_a_council_committee(in
     )
 
     assert found.met is met
-    said = "One member took part online; for this body only members in the room count."
+    said = "One member attended online. Only members in the room count for this body."
     assert (said in found.sentences) is in_the_room_only
 
 
@@ -192,10 +192,10 @@ def test_it_is_read_from_attendance_interests_and_the_terms_of_the_day():
 
     assert quorum.for_item(agenda_item).sentences == (
         "2 of 4 members were present for this item.",
-        "Whether one member came is not said yet.",
+        "Attendance has not been recorded for one member.",
         "One member declared an interest and left the room for this item.",
-        "The quorum is 3, among them at least 1 councillor and 1 NHS representative.",
-        "That was one member too few.",
+        "The quorum is 3, including at least 1 councillor and 1 NHS representative.",
+        "The meeting was one member short of a quorum.",
         "No councillor was present.",
     )
 

@@ -11,6 +11,7 @@ from governance.decisions import selectors as decision_selectors
 from governance.decisions.actions import confirm, duty_overrides
 from governance.meetings.actions import attendance
 from governance.models import Override, Seat
+from signpost.errors import error_codes
 from tests.factories.governance import (
     BY,
     LONG_AGO,
@@ -67,9 +68,7 @@ def overridden(send, agenda_item, duty=Override.Duty.RECORD, **changed):
 
 
 def test_an_author_may_then_record(send, written_by_the_clerk):
-    assert why_not_recorded(agenda_item=written_by_the_clerk, by=send.clerk) == [
-        "You wrote some of this text, so another person must record the decision on it."
-    ]
+    assert error_codes(why_not_recorded(agenda_item=written_by_the_clerk, by=send.clerk)) == ["author_conflict"]
 
     overridden(send, written_by_the_clerk)
 

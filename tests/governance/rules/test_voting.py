@@ -11,6 +11,7 @@ from governance.models import Body, LegalKind, Seat, Terms
 from governance.rules import voting
 from governance.rules.types import Votes
 from governance.states import Outcome
+from signpost.errors import error_codes
 from tests.factories.governance import BY, attend, board, item
 
 SEATS = (Seat.NHS, Seat.SCHOOL, Seat.PARENT_CARER, Seat.VOLUNTARY)
@@ -44,29 +45,28 @@ def test_a_partnership_needs_neither_votes_nor_movers(agenda_item):
     ("votes", "outcome", "said"),
     [
         (Votes(votes_for=3, votes_against=1), Outcome.APPROVED, ""),
-        (Votes(votes_for=4, votes_against=0, abstentions=1), Outcome.APPROVED, "5 votes are recorded, and 4 members"),
-        (Votes(votes_for=1, votes_against=3), Outcome.APPROVED, "More voted against it than for it"),
+        (Votes(votes_for=4, votes_against=0, abstentions=1), Outcome.APPROVED, "too_many_votes"),
+        (Votes(votes_for=1, votes_against=3), Outcome.APPROVED, "not_carried"),
         (Votes(votes_for=1, votes_against=3), Outcome.REJECTED, ""),
-        (Votes(votes_for=3, votes_against=1), Outcome.REJECTED, "so it was carried and not rejected"),
+        (Votes(votes_for=3, votes_against=1), Outcome.REJECTED, "carried_not_rejected"),
         (Votes(votes_for=2, votes_against=2), Outcome.REJECTED, ""),
-        (Votes(votes_for=2, votes_against=2), Outcome.APPROVED, "Votes were equal, so it was not carried"),
-        (Votes(votes_for=0, votes_against=0), Outcome.APPROVED, "which decides nothing"),
-        (Votes(votes_for=0, votes_against=0, abstentions=0), Outcome.REJECTED, "which decides nothing"),
-        (Votes(votes_for=0, votes_against=0, abstentions=4), Outcome.APPROVED, "Votes were equal"),
-        (Votes(votes_for=3), None, "Give both the votes for and the votes against"),
+        (Votes(votes_for=2, votes_against=2), Outcome.APPROVED, "vote_tied"),
+        (Votes(votes_for=0, votes_against=0), Outcome.APPROVED, "no_votes"),
+        (Votes(votes_for=0, votes_against=0, abstentions=0), Outcome.REJECTED, "no_votes"),
+        (Votes(votes_for=0, votes_against=0, abstentions=4), Outcome.APPROVED, "vote_tied"),
+        (Votes(votes_for=3), None, "votes_incomplete"),
         (Votes(by_consensus=True), Outcome.APPROVED, ""),
-        (Votes(by_consensus=True, votes_for=4, votes_against=0), None, "by consensus or by votes, not by both"),
-        (Votes(votes_for=2, votes_against=2, casting_vote=True), None, "give the chair no casting vote"),
+        (Votes(by_consensus=True, votes_for=4, votes_against=0), None, "consensus_and_votes"),
+        (Votes(votes_for=2, votes_against=2, casting_vote=True), None, "no_casting_vote"),
     ],
 )
 def test_votes_are_possible_and_carried_what_is_recorded(agenda_item, votes, outcome, said):
     reasons = voting.refusals(item=agenda_item, votes=votes, outcome=outcome)
 
-    assert len(reasons) == bool(said)
-    assert said in " ".join(reasons)
+    assert error_codes(reasons) == ([said] if said else [])
 
 
-@pytest.mark.parametrize(("votes_for", "said"), [(2, ""), (3, "only when votes are equal")])
+@pytest.mark.parametrize(("votes_for", "said"), [(2, ""), (3, "only when the vote is tied")])
 def test_a_casting_vote_decides_a_tie_where_the_terms_give_one(send, agenda_item, votes_for, said):
     agree(send.body, casting_vote=True)
     votes = Votes(votes_for=votes_for, votes_against=4 - votes_for, casting_vote=True)
@@ -87,7 +87,7 @@ def test_a_body_that_decides_by_consensus_counts_no_votes(send, agenda_item):
 
     reasons = voting.refusals(item=agenda_item, votes=Votes(votes_for=4, votes_against=0))
 
-    assert reasons == ["By its terms this body decides by consensus. Leave the votes empty."]
+    assert error_codes(reasons) == ["consensus_only"]
 
 
 def test_who_left_for_an_interest_neither_votes_nor_moves(send, agenda_item):
@@ -98,7 +98,7 @@ def test_who_left_for_an_interest_neither_votes_nor_moves(send, agenda_item):
     attendance.declare_interest(agenda_item=agenda_item, membership=mover, by=send.clerk)
 
     reasons = " ".join(voting.refusals(item=agenda_item, votes=moved))
-    assert "4 votes are recorded, and 3 members were there and entitled to vote" in reasons
+    assert "4 votes are recorded, but only 3 members were present and entitled to vote" in reasons
     assert "The mover must be a member who was there" in reasons
     assert "The seconder" not in reasons
 
@@ -106,7 +106,7 @@ def test_who_left_for_an_interest_neither_votes_nor_moves(send, agenda_item):
 def test_nobody_seconds_what_they_moved(send, agenda_item):
     mover = send.members[0]
 
-    assert "Nobody seconds what they moved" in " ".join(
+    assert "seconder must be different" in " ".join(
         voting.refusals(item=agenda_item, votes=Votes(mover=mover, seconder=mover))
     )
     assert "no mover" in " ".join(voting.refusals(item=agenda_item, votes=Votes(seconder=mover)))

@@ -31,6 +31,7 @@ from governance.rules.notice_periods import LONDON
 from governance.rules.types import Formalities
 from governance.scrutiny.actions import call_in as call_in_actions
 from governance.states import CallInState, EditionState, Outcome
+from signpost.errors import error_codes
 from tests import databases
 from tests.factories.governance import (
     BY,
@@ -171,7 +172,7 @@ class TestBeforeAnyCallIn:
             urgent = settle(executive, record(executive, another_edition(executive), formalities=URGENT, **WHY))
 
         assert effective_dates.why_not_called_in(urgent) == [
-            "It is exempt: The chair of scrutiny agreed that it could not wait."
+            "This decision is exempt from call-in: The chair of scrutiny agreed that it was urgent."
         ]
         assert edition_of(urgent).state == EditionState.IN_FORCE
 
@@ -183,7 +184,7 @@ class TestBeforeAnyCallIn:
     def test_a_report_that_was_only_noted_is_neither_to_be_published_nor_called_in(self, executive):
         noted = settle(executive, record(executive, item(executive), Outcome.NOTED, **WHY))
 
-        assert "nothing to call in" in " ".join(effective_dates.why_not_called_in(noted))
+        assert "nothing_to_call_in" in error_codes(effective_dates.why_not_called_in(noted))
         assert effective_dates.unpublished([executive.body]) == []
 
     def test_what_should_have_read_approved_is_published_and_can_be_called_in(self, executive):
@@ -235,7 +236,7 @@ class TestARequest:
     def test_refused_it_lets_the_decision_go_on(self, executive, published):
         call_in = called_in(executive, published, may(6, 10), signed=("Ada",))
         refused(
-            "2 councillors must sign a call-in, and 1 did",
+            "too_few_signatories",
             call_in_actions.accept_call_in,
             call_in=call_in,
             by=executive.clerk,
@@ -288,14 +289,14 @@ class TestARequest:
     def test_it_gives_grounds(self, executive, published):
         call_in = called_in(executive, published, may(6, 10), grounds=" ")
 
-        refused("gives its grounds", call_in_actions.accept_call_in, call_in=call_in, by=executive.clerk)
+        refused("grounds_required", call_in_actions.accept_call_in, call_in=call_in, by=executive.clerk)
 
     def test_it_comes_once(self, executive, published):
         called_in(executive, published, may(6, 10))
 
         with clock(may(6, 11)):
             refused(
-                "can be called in once",
+                "already_called_in",
                 call_in_actions.receive_call_in,
                 decision=published,
                 received_at=may(6, 11),
@@ -340,7 +341,7 @@ class TestARequest:
     def test_before_it_is_published_none_is_in_time(self, executive, decision):
         call_in = called_in(executive, decision, may(1, 10))
 
-        refused("not published yet", call_in_actions.accept_call_in, call_in=call_in, by=executive.clerk)
+        refused("decision_unpublished", call_in_actions.accept_call_in, call_in=call_in, by=executive.clerk)
 
 
 class TestTheAnswer:
@@ -409,7 +410,7 @@ class TestTheAnswer:
         with clock(may(20, 14)):
             again = settle(executive, record(executive, item(executive, waiting(edition_of(published))), **WHY))
             assert effective_dates.why_not_called_in(again) == [
-                "A decision can be called in once, and this one was decided again after that."
+                "This decision was reconsidered after a call-in and cannot be called in again."
             ]
 
     @pytest.mark.slow
@@ -492,7 +493,7 @@ class TestTheAnswer:
             refused("Another entry decides this again already", another)
             again = settle(executive, record(executive, agenda_item, concerns=lease, replaces=drafted, **WHY))
 
-            assert "can be called in once" in effective_dates.why_not_called_in(again)[0]
+            assert error_codes(effective_dates.why_not_called_in(again)) == ["already_reconsidered"]
             assert follow_up.of(lease).decided_again_by == again
             refused("Another entry decides this again already", another)
 
@@ -558,7 +559,7 @@ class TestTheAnswer:
             meeting = settle(mistaken, record(mistaken, item(mistaken))).agenda_item.meeting
         with clock(may(20, 14)):
             answering = {"call_in": call_in, "state": CallInState.UPHELD, "answer": "Resolved.", "by": mistaken.clerk}
-            refused("does not hear this call-in", call_in_actions.answer_call_in, heard_at=meeting, **answering)
+            refused("wrong_body", call_in_actions.answer_call_in, heard_at=meeting, **answering)
             appointments.end(dated=mistaken.body.terms.get(), on=may(19).date(), by=mistaken.clerk)
             appointments.agree_terms(
                 body=mistaken.body,
@@ -580,15 +581,13 @@ class TestTheAnswer:
         answering = {"call_in": call_in, "state": CallInState.UPHELD, "answer": "Resolved."}
 
         refused(
-            "before the meeting is marked as held",
+            "meeting_not_held",
             call_in_actions.answer_call_in,
             heard_at=planned,
             by=scrutiny.clerk,
             **answering,
         )
-        refused(
-            "does not hear this call-in", call_in_actions.answer_call_in, heard_at=other, by=send.clerk, **answering
-        )
+        refused("wrong_body", call_in_actions.answer_call_in, heard_at=other, by=send.clerk, **answering)
         refused(
             "not_clerk",
             call_in_actions.answer_call_in,
@@ -599,9 +598,7 @@ class TestTheAnswer:
 
     def test_withdrawn_before_anybody_heard_it_the_decision_stands_from_that_day(self, executive, published, call_in):
         with clock(may(12, 14)):
-            refused(
-                "Say why nobody hears it", call_in_actions.end_call_in, call_in=call_in, reason=" ", by=executive.clerk
-            )
+            refused("reason_required", call_in_actions.end_call_in, call_in=call_in, reason=" ", by=executive.clerk)
             call_in_actions.end_call_in(call_in=call_in, reason="Both withdrew it.", by=executive.clerk)
 
             told = follow_up.sentences(follow_up.of(published))
@@ -761,7 +758,7 @@ class TestWhatHappenedMeanwhile:
             assert adopt.effective_date(edition_of(published).passages.get()) is None
             assert effective_dates.is_suspended(correction)
             refused(
-                "Enter the request for that",
+                "decision_is_correction",
                 call_in_actions.receive_call_in,
                 decision=correction,
                 received_at=may(12, 15),

@@ -96,7 +96,7 @@ def test_only_a_scrutiny_boards_officers_record_questions(beginning, committee, 
     cabinet = beginning["cabinet"]
     with raises_code(Refused, "not_partnership_officer"):
         ask(item, cabinet.clerk)
-    with pytest.raises(Refused, match="not a scrutiny board"):
+    with raises_code(Refused, "not_scrutiny"):
         ask(making.item(cabinet), cabinet.clerk)
 
 
