@@ -37,6 +37,11 @@ def _day(anchor: str, offset: int, today: date) -> date:
     return first + timedelta(weeks=offset)
 
 
+def weekday(day: date) -> date:
+    """Return `day`, or the Friday before it if it falls at a weekend."""
+    return day - timedelta(days=max(0, day.weekday() - 4))
+
+
 @contextmanager
 def as_of(moment: datetime) -> Iterator[None]:
     """As if it were that moment: a story in which days must pass between its steps is loaded at one go. For this command

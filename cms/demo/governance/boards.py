@@ -13,7 +13,7 @@ from zoneinfo import ZoneInfo
 from django.utils import timezone
 
 from cms.demo.accounts import CAST
-from cms.demo.dates import as_of
+from cms.demo.dates import as_of, weekday
 from cms.demo.governance import engagement, plan, workshops
 from cms.demo.governance.texts import (
     ACTION_PLAN,
@@ -517,6 +517,7 @@ def _meeting_with(
 
     The papers of a held meeting were published in time, unless there is a `late_reason`.
     """
+    day = weekday(day)
     prepared_at = moment(day - timedelta(days=4 if late_reason else 16)) if is_held else timezone.now()
     with as_of(prepared_at):
         meeting = schedule.schedule_meeting(

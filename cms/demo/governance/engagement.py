@@ -2,7 +2,7 @@
 
 from datetime import date, timedelta
 
-from cms.demo.dates import as_of
+from cms.demo.dates import as_of, weekday
 from governance.coproduction import actions
 from governance.models import Edition, Engagement, FeedbackTheme, Person, StakeholderGroup
 from governance.plan import selectors as plan_selectors
@@ -57,7 +57,7 @@ def log_engagements(edition: Edition, lead: Person, submitted_on: date) -> None:
             edition=edition,
             group=StakeholderGroup.objects.get(name=name),
             method=method,
-            held_on=day - timedelta(days=max(0, day.weekday() - 4)),
+            held_on=weekday(day),
             number_reached=number_reached,
             summary=summary,
             by=lead,

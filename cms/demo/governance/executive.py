@@ -21,6 +21,8 @@ def load(today: date) -> None:
     """After `boards.load`; each step on its own day, the last of them two weeks ago."""
     cabinet, scrutiny = (Body.objects.get(slug=slug) for slug in ("cabinet-member", "scrutiny-board-2"))
     clerk = Person.objects.get(appointments__post=Post.CLERK, appointments__body=cabinet)
+    # Count from a Tuesday, so that the decision, the call-in and its hearing all fall on weekdays.
+    today -= timedelta(days=(today.weekday() - 1) % 7)
     decided_on = today - timedelta(weeks=4)
     with as_of(moment(today - timedelta(weeks=10))):
         planned = _tell_the_public(cabinet, decided_on, clerk)

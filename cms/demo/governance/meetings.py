@@ -3,6 +3,7 @@ taken in private, a condition that was met. All of it invented."""
 
 from datetime import date, timedelta
 
+from cms.demo.dates import weekday
 from cms.demo.governance.boards import record_health_inequalities
 from governance.approvals.actions import submit
 from governance.bodies.actions import registers
@@ -65,7 +66,7 @@ def _meet_a_condition(clerk: Person, chair: Person, today: date) -> None:
     met = conditions.discharge_condition(
         condition=condition,
         wording="That the finance sign-off has been given, and the condition is met.",
-        decided_on=today - timedelta(weeks=4),
+        decided_on=weekday(today - timedelta(weeks=4)),
         decided_by=chair,
         evidence="Letter of the Head of Finance",
         by=clerk,
@@ -107,7 +108,7 @@ def _plan_ahead(board: Body, cabinet: Body, clerk: Person, today: date) -> None:
         title="Short breaks: new contracts from April",
         about="Which organisations run short breaks for disabled children for the next three years.",
         is_key=True,
-        decide_from=today + timedelta(weeks=7),
+        decide_from=weekday(today + timedelta(weeks=7)),
         consulted="Families who use short breaks, and the parent carer forum",
         contact="The clerk",
         by=clerk,

@@ -4,6 +4,7 @@ good, a note says what is not right, and scrutiny waits for an answer. All of it
 from datetime import date, datetime, time, timedelta
 from zoneinfo import ZoneInfo
 
+from cms.demo.dates import weekday
 from governance.data_protection.actions import erase, rectify
 from governance.decisions.actions import duty_overrides
 from governance.meetings.actions import action_items, agenda, schedule
@@ -85,7 +86,7 @@ def _erase_what_names_a_child(meeting: Meeting, clerk: Person, protection: Perso
 
 def _scrutiny_waits(scrutiny: Body, cabinet: Body, clerk: Person, today: date) -> None:
     """Ten weeks ago scrutiny recommended something, and the two months to answer are over."""
-    day = today - timedelta(weeks=10)
+    day = weekday(today - timedelta(weeks=10))
     meeting = schedule.schedule_meeting(
         body=scrutiny,
         starts_at=datetime.combine(day, time(14), tzinfo=LONDON),

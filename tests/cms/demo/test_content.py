@@ -6,7 +6,7 @@ from django.utils import timezone
 
 from cms.models import User
 from governance.audit import integrity
-from governance.models import Access, Appointment, Basis, Body, Decision, Post
+from governance.models import Access, Appointment, Basis, Body, Decision, Meeting, Post
 from governance.rules import effective_dates
 from governance.states import CallInState
 from localoffer.listings.questionnaire import FOURTEEN
@@ -82,3 +82,10 @@ def test_who_runs_a_listing_has_a_number_at_those_who_watch_over_it(name, said, 
     shown = officers.text(client.get(Service.objects.get(name=name).get_absolute_url()))
 
     assert said in shown
+
+
+def test_meetings_are_on_weekdays(demonstration):
+    weekdays = {timezone.localtime(meeting.starts_at).isoweekday() for meeting in Meeting.objects.all()}
+
+    assert weekdays
+    assert weekdays <= {1, 2, 3, 4, 5}
