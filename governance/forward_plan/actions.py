@@ -148,16 +148,34 @@ def notice_due(planned: PlannedDecision) -> date:
     return notice_periods.FOR_KEY_DECISIONS.latest(planned.decide_from, days)
 
 
+def second_notice_due(planned: PlannedDecision) -> date | None:
+    """Return the last day for the second notice of a private meeting (regulation 5(4)), or None if none is needed."""
+    if not planned.in_private or planned.urgency == Decision.Urgency.SPECIAL_URGENCY:
+        return None
+    return notice_periods.ClearDays().latest(planned.decide_from, notice_periods.DAYS_FOR_A_SECOND_NOTICE)
+
+
 def _too_late(planned: PlannedDecision, urgency: Decision.Urgency | str) -> list[str]:
-    """The clear days that begin today end after the day of the decision (regulations 5, 9 and 10)."""
+    """Check that notice given today leaves enough clear days (regulations 5, 9 and 10).
+
+    The general exception applies only to key decisions. Only agreed urgency shortens the notice of a private meeting.
+    """
     if urgency == Decision.Urgency.SPECIAL_URGENCY or not (planned.is_key or planned.in_private):
         return []
     clear, needed = notice_periods.FOR_KEY_DECISIONS, notice_periods.DAYS_FOR_A_KEY_DECISION
-    if urgency == Decision.Urgency.GENERAL_EXCEPTION:
+    if urgency == Decision.Urgency.GENERAL_EXCEPTION and not planned.in_private:
         clear, needed = notice_periods.ClearDays(), notice_periods.DAYS_FOR_A_GENERAL_EXCEPTION
     first = clear.earliest(timezone.now(), needed)
     if planned.decide_from >= first:
         return []
+    if planned.in_private:
+        return [
+            ErrorDetail(
+                f"A private meeting needs {needed} clear days’ notice, and the general exception does not apply to it "
+                f"(regulation 5). Move it to {format_date(first)} or later, or choose special urgency and enter who agreed.",
+                code="private_notice_too_short",
+            )
+        ]
     return [
         ErrorDetail(
             f"This decision needs {needed} clear days’ notice. Move it to {format_date(first)} or "

@@ -15,6 +15,8 @@ LONDON = ZoneInfo("Europe/London")
 # SI 2012/2089, regulations 9(2) and 10(1)(c).
 DAYS_FOR_A_KEY_DECISION = 28
 DAYS_FOR_A_GENERAL_EXCEPTION = 5
+# SI 2012/2089, regulation 5(4).
+DAYS_FOR_A_SECOND_NOTICE = 5
 
 
 @dataclass(frozen=True, slots=True)

@@ -383,6 +383,12 @@ def _plans(bodies: list[Body], on: date) -> Iterator[Due]:
         elif each.noticed_at is None:
             sentence = f"Give notice in the forward plan: {each.title} ({each.body})"
             yield Due(forward_plan_actions.notice_due(each), sentence, "Give notice", each.body)
+        elif (due_on := forward_plan_actions.second_notice_due(each)) and on <= due_on:
+            sentence = (
+                "Publish the second notice of the private meeting, with any representations received and the "
+                f"response to them: {each.title} ({each.body})"
+            )
+            yield Due(due_on, sentence, "Open", each.body)
 
 
 def _confirmations(bodies: list[Body], on: date) -> Iterator[Due]:

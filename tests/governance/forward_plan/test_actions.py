@@ -3,6 +3,7 @@
 from datetime import UTC, date, datetime, timedelta
 
 import pytest
+from django.urls import reverse
 from django.utils import timezone
 
 from governance.forward_plan import actions as forward_plan_actions
@@ -367,3 +368,41 @@ def test_it_does_not_move_to_a_last_day_before_the_first(executive):
         decide_to=to - timedelta(days=1),
         by=executive.clerk,
     )
+
+
+def private_entry(executive, decide_from):
+    return forward_plan_actions.plan_decision(
+        body=executive.body,
+        title="The lease of the centre",
+        decide_from=decide_from,
+        in_private=True,
+        private_reason="Commercial terms.",
+        by=executive.clerk,
+    )
+
+
+def test_only_agreed_urgency_shortens_the_notice_of_a_private_meeting(executive):
+    entry = private_entry(executive, timezone.localdate() + timedelta(days=20))
+    notice = {
+        "planned": entry,
+        "urgency_reason": "The offer ends.",
+        "urgency_agreed_by": "Chair",
+        "by": executive.clerk,
+    }
+
+    refused("private_notice_too_short", forward_plan_actions.give_notice, urgency=URGENCY.GENERAL_EXCEPTION, **notice)
+    entry = forward_plan_actions.give_notice(urgency=URGENCY.SPECIAL_URGENCY, **notice)
+
+    assert entry.noticed_at
+    assert forward_plan_actions.second_notice_due(entry) is None
+
+
+def test_the_clerk_is_reminded_of_the_second_notice_of_a_private_meeting(executive):
+    entry = private_entry(executive, timezone.localdate() + timedelta(days=60))
+    entry = forward_plan_actions.give_notice(planned=entry, by=executive.clerk)
+
+    dashboard = officers.text(officers.signed_in(executive.clerk).get(reverse("governance_admin:desk")))
+
+    assert "Publish the second notice of the private meeting" in dashboard
+    entry.decide_from = date(2027, 3, 17)
+    assert forward_plan_actions.second_notice_due(entry) == date(2027, 3, 9)
