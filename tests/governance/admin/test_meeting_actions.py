@@ -514,7 +514,7 @@ def test_a_meeting_from_modern_gov_is_tried_before_it_is_taken_in(elsewhere, cle
 
     tried = clerk.post(address, {"body": elsewhere.pk, "file": SimpleUploadedFile("meeting.xml", GET_MEETING)})
     assert "Import preview" in officers.text(tried)
-    assert "Enter it on the item." in officers.text(tried)
+    assert "Record it on the agenda item." in officers.text(tried)
     assert "<li>1. Self-evaluation &amp; next steps: noted</li>" in officers.text(tried)
     assert (Meeting.objects.count(), officers.entries()) == (0, before)
 

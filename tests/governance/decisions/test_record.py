@@ -69,7 +69,7 @@ def test_the_clerk_records_what_was_resolved(send, item, submission):
     submission.refresh_from_db()
     assert submission.state == SubmissionState.DECIDED
     assert (decision.pin, decision.recorded_by, decision.title) == (submission.pin, send.clerk, item.title)
-    assert decision.quorum["sentences"][-1] == "Its terms set no quorum."
+    assert decision.quorum["sentences"][-1] == "The terms of reference set no quorum."
     assert LedgerEntry.objects.filter(subject=f"decision:{decision.pk}", actor=f"person:{send.clerk.pk}").count() == 1
 
 
@@ -474,4 +474,4 @@ def test_nobody_is_added_to_those_who_counted_for_a_confirmed_item(send, item):
 def test_a_slip_in_the_year_of_its_effect_is_refused(send, item, days):
     day = min(date(9999, 12, 31), timezone.localdate() + timedelta(days=min(days, 2_900_000)))
 
-    assert "Look at the year" in " ".join(why_not_recorded(agenda_item=item, by=send.clerk, effective_on=day))
+    assert "Check the year" in " ".join(why_not_recorded(agenda_item=item, by=send.clerk, effective_on=day))

@@ -1,5 +1,7 @@
 """That something is refused, with which words, and that nothing was written."""
 
+import re
+
 import pytest
 
 from governance.exceptions import Refused
@@ -13,6 +15,5 @@ def refused(because, act, **arguments):
     is_code = re.fullmatch("[a-z_]+", because)
     with raises_code(Refused, because) if is_code else pytest.raises(Refused, match=re.escape(because)) as raised:
         act(**arguments)
-    assert because in raised.value.codes or because in str(raised.value), (raised.value.codes, str(raised.value))
     assert LedgerEntry.objects.count() == entries
     return str(raised.value)
