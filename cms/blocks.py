@@ -1,27 +1,44 @@
-"""What editors build pages from: blocks that any reader can follow and that can be pinned as plain text."""
+"""The blocks of a governed document: the shared blocks, adapted so that a snapshot can store all that they show."""
 
 from typing import Any
 
 from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString
 from wagtail import blocks
-from wagtail.contrib.typed_table_block.blocks import TypedTableBlock
+from wagtail.contrib.typed_table_block.blocks import TypedTable, TypedTableBlock
 from wagtail.documents.blocks import DocumentChooserBlock
 
 from governance.documents import serializers as document_serializers
+from governance.files import images, snapshot_html
+from signpost.blocks import ContentStreamBlock
+from signpost.blocks.media import ImageBlock
+from signpost.blocks.text import HeadingBlock, TableBlock
 
-# Neither pictures nor files stand in a paragraph: a file has its own block, so that it is pinned.
-PARAGRAPH = ["h3", "bold", "italic", "ol", "ul", "link"]
+# Earlier migrations refer to HeadingBlock in this module.
+__all__ = ["AttachmentBlock", "GovernedStreamBlock", "HeadingBlock", "PrioritiesBlock"]
 
 
-class HeadingBlock(blocks.CharBlock):
-    """A section's heading."""
+class SnapshotImageBlock(ImageBlock):
+    """An image embedded in the HTML, from where the snapshot takes its own copy."""
 
-    def render_basic(self, value: str, context: Any = None) -> SafeString:
-        return format_html("<h2>{}</h2>", value)
+    def render(self, value: Any, context: Any = None) -> SafeString:
+        if value["image"] is None:
+            return format_html("<p>{}</p>", "This image was deleted.")
+        try:
+            source = snapshot_html.data_url(*images.web_copy(value["image"]))
+        except FileNotFoundError:
+            return format_html("<p>{}</p>", "This image’s file is missing.")
+        caption = format_html("<figcaption>{}</figcaption>", value["caption"]) if value["caption"] else ""
+        return format_html(
+            '<figure class="figure"><p><img src="{}" alt="{}"></p>{}</figure>', source, value["alt"] or "", caption
+        )
 
-    class Meta:
-        icon = "title"
+
+class SnapshotTableBlock(TableBlock):
+    """A table in Wagtail's own markup, which existing snapshots were hashed with."""
+
+    def render_basic(self, value: TypedTable, context: Any = None) -> SafeString:
+        return TypedTableBlock.render_basic(self, value, context)
 
 
 class PriorityBlock(blocks.StructBlock):
@@ -48,7 +65,7 @@ class AttachmentBlock(DocumentChooserBlock):
 
     def render_basic(self, value: Any, context: Any = None) -> SafeString:
         if value is None:
-            return format_html("<p>{}</p>", "The file that stood here was deleted.")
+            return format_html("<p>{}</p>", "This document was deleted.")
         try:
             anchor = document_serializers.attachment(value).anchor
         except FileNotFoundError:
@@ -56,13 +73,13 @@ class AttachmentBlock(DocumentChooserBlock):
         return format_html('<p><a href="#{}">{}</a></p>', anchor, value.title)
 
     class Meta:
+        label = "Document"
         icon = "doc-full"
+        description = "A file to download. It is approved with the text."
 
 
-GOVERNED_TEXT = [
-    ("heading", HeadingBlock()),
-    ("paragraph", blocks.RichTextBlock(features=PARAGRAPH)),
-    ("table", TypedTableBlock([("text", blocks.CharBlock(required=False))])),
-    ("priorities", PrioritiesBlock(PriorityBlock())),
-    ("attachment", AttachmentBlock()),
-]
+class GovernedStreamBlock(ContentStreamBlock):
+    image = SnapshotImageBlock()
+    table = SnapshotTableBlock()
+    attachment = AttachmentBlock()
+    priorities = PrioritiesBlock(PriorityBlock())

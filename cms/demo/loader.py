@@ -65,6 +65,9 @@ def load(report: Callable[[str], None]) -> bool:
     report("postcodes and places")
     area.load()
     site.refresh_from_db()
+    # The strategy's snapshot includes a chart of this area's figures.
+    site.council_area_code = area.CODE
+    site.save()
     with outbox.gathering():
         _load_records(report)
     report("search index")
@@ -74,7 +77,6 @@ def load(report: Callable[[str], None]) -> bool:
         site.demonstration_notice = NOTICE
         site.site_name = "Coventry SEND"
         site.council_name = "Coventry (demonstration)"
-        site.council_area_code = area.CODE
         site.contact_phone = "01632 960999"
         site.contact_hours = "Monday to Friday, 9am to 5pm"
         site.contact_email = "send@example.org"

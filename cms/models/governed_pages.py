@@ -5,12 +5,11 @@ from typing import Any
 from django.db import models
 from django.utils.safestring import SafeString
 from wagtail.admin.panels import FieldPanel
-from wagtail.fields import StreamField
 
-from cms.blocks import GOVERNED_TEXT
 from governance.documents.pages import GovernedPage
 from governance.models import Document
 from governance.plan import snapshot
+from signpost.blocks import ContentField
 
 
 class EditionPage(GovernedPage):
@@ -21,8 +20,8 @@ class EditionPage(GovernedPage):
     pinned_fields = ("title", "summary", "body")
     pinned_schema = 1
 
-    summary = models.TextField(blank=True, help_text="What it says, in two or three sentences anyone can read.")
-    body = StreamField(GOVERNED_TEXT, blank=True)
+    summary = models.TextField(blank=True, help_text="Summarise the document in two or three plain sentences.")
+    body = ContentField("cms.blocks.GovernedStreamBlock", blank=True)
 
     content_panels = [*GovernedPage.content_panels, FieldPanel("summary"), FieldPanel("body")]
 

@@ -17,6 +17,7 @@ from wagtail.jinja2tags import WagtailCoreExtension
 from cms.models import SiteSettings
 from cms.templating import filters, navigation
 from cms.templating.linkify import with_ways_to_reach
+from governance.files import snapshot_html
 from localoffer.listings.related import services_that_help
 from localoffer.search import browse
 from localoffer.shortlist.cookie import MyList, my_list
@@ -75,6 +76,9 @@ def environment(**options: Any) -> Environment:
         "browse_links": browse.front,
         "guides_by_topic": browse.shelves,
         "services_that_help": services_that_help,
+        "snapshot_html": snapshot_html.with_linked_images,
+        "snapshot_attachments": snapshot_html.list_attachments,
+        "with_contents": snapshot_html.with_contents,
     }
     env.globals.update(globals_of_ours)
     env.filters.update(filters.FILTERS | {"with_ways_to_reach": with_ways_to_reach})

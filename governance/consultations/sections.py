@@ -20,9 +20,9 @@ class Section:
     html: str
 
 
-def split_sections(pin: Pin) -> list[Section]:
+def split_sections(markup: str) -> list[Section]:
     """Return the sections in order. Section 0 stands for the whole draft and holds any text before the first heading."""
-    preamble, *parts = _HEADING.split(pin.html)
+    preamble, *parts = _HEADING.split(markup)
     sections = [Section(WHOLE_DRAFT, "The whole draft", preamble)]
     for number, (heading, body) in enumerate(zip(parts[::2], parts[1::2], strict=True), start=1):
         sections.append(Section(number, html.unescape(strip_tags(heading)).strip(), body))
@@ -30,4 +30,4 @@ def split_sections(pin: Pin) -> list[Section]:
 
 
 def section_headings(pin: Pin) -> dict[int, str]:
-    return {section.number: section.heading for section in split_sections(pin)}
+    return {section.number: section.heading for section in split_sections(pin.html)}

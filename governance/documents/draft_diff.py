@@ -7,7 +7,7 @@ from html.parser import HTMLParser
 from governance.ledger.canonical_json import canonical
 from governance.models import Edition, Pin
 
-BLOCKS = frozenset({"h2", "h3", "h4", "p", "br", "hr", "blockquote", "li", "caption", "tr"})
+BLOCKS = frozenset({"h2", "h3", "h4", "p", "br", "hr", "blockquote", "li", "caption", "tr", "figcaption", "summary"})
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,6 +58,8 @@ class _Text(HTMLParser):
     def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
         if tag in BLOCKS:
             self.text.append("\n")
+        if image := dict(attrs).get("data-image"):
+            self.text.append(f"(file {image[:8]}) ")
 
     def handle_data(self, data: str) -> None:
         self.text.append(data)

@@ -22,6 +22,7 @@ from wagtail.models import Page, Revision
 
 from governance.documents import approval_status, serializers
 from governance.documents.permissions import GovernedPagePermissions
+from governance.files import snapshot_html
 from governance.models import Edition
 from governance.models.redaction import columns, reader
 from governance.redaction import permissions as redaction_permissions
@@ -38,8 +39,15 @@ SEES_RECORD = "governance.view_edition"
 READABLE_TAGS = {
     *("h2", "h3", "h4", "p", "br", "hr", "blockquote", "strong", "b", "em", "i", "a", "ul", "ol", "li"),
     *("table", "caption", "thead", "tbody", "tr", "th", "td"),
+    *("code", "div", "span", "figure", "figcaption", "details", "summary"),
 }
-READABLE_ATTRIBUTES = {"a": {"href"}, "th": {"scope"}}
+READABLE_ATTRIBUTES = {
+    **{tag: {"class"} for tag in ("p", "strong", "ol", "ul", "figure", "details", "summary")},
+    "a": {"href"},
+    "th": {"scope"},
+    "div": {"class", "tabindex"},
+    "span": {"class", "aria-hidden", "data-image"},
+}
 
 
 class PassageLock(BaseLock):
@@ -50,15 +58,15 @@ class PassageLock(BaseLock):
 
     def get_message(self, user: Any) -> str:
         return format_html(
-            "<b>{}</b> is on its way through the boards, so nobody can change it until they have decided.",
+            "<b>{}</b> is awaiting approval, so it cannot be edited.",
             self.object.title,
         )
 
     def get_locked_by(self, user: Any) -> str:
-        return "Locked while boards decide"
+        return "Locked: awaiting approval"
 
     def get_description(self, user: Any) -> str:
-        return "To change the text, take it back to its draft first"
+        return "Return it to draft to edit the text"
 
 
 class SettledLock(BaseLock):
@@ -69,15 +77,15 @@ class SettledLock(BaseLock):
 
     def get_message(self, user: Any) -> str:
         return format_html(
-            "The text of <b>{}</b> is settled, so you cannot change it. Its lead officer can have it amended.",
+            "<b>{}</b> is no longer a draft, so you cannot edit it. Ask its lead officer about an amendment.",
             self.object.title,
         )
 
     def get_locked_by(self, user: Any) -> str:
-        return "Locked: it is part of the record"
+        return "Locked: no longer a draft"
 
     def get_description(self, user: Any) -> str:
-        return "A new text is a new edition, with a page of its own"
+        return "Start a new edition to change the text"
 
 
 class EditionPanel(Panel):
@@ -122,7 +130,11 @@ class GovernedPage(Page):
     # What is pinned
 
     def pinned_content(self) -> dict[str, Any]:
-        """The declared fields in JSON's own types: equal exactly when the text is the same."""
+        """Return the declared fields as JSON values, which are equal exactly when the draft is the same.
+
+        A live block contributes its settings. The values it shows are stored with the snapshot's HTML and files, so
+        that new data does not make a locked draft count as altered.
+        """
         return {name: self._pinned_value(name) for name in self.pinned_fields}
 
     def _pinned_value(self, name: str) -> Any:
@@ -132,9 +144,21 @@ class GovernedPage(Page):
         return field.value_to_string(self) if value is not None else None
 
     def readable_html(self) -> SafeString:
-        """The text as anyone can read it, without the title: headings, paragraphs, lists, tables, nothing else."""
-        parts = "\n".join(self._readable(name) for name in self.pinned_fields if name != "title")
-        return mark_safe(nh3.clean(parts, tags=READABLE_TAGS, attributes=READABLE_ATTRIBUTES))  # noqa: S308 (just cleaned)
+        """Return the sanitised HTML that a snapshot stores: no title, and a placeholder for each image."""
+        markup, _ = self._render()
+        return mark_safe(nh3.clean(markup, tags=READABLE_TAGS, attributes=READABLE_ATTRIBUTES))  # noqa: S308 (just cleaned)
+
+    def preview_html(self) -> SafeString:
+        """Return the draft as the public would see it, with its images embedded."""
+        sources = {file.sha256: snapshot_html.data_url(file.media_type, file.data) for file in self._images()}
+        return snapshot_html.insert_images(self.readable_html(), sources)
+
+    def _render(self) -> tuple[str, dict[str, bytes]]:
+        parts = (self._readable(name) for name in self.pinned_fields if name != "title")
+        return snapshot_html.extract_images("\n".join(parts))
+
+    def _images(self) -> list[serializers.Attachment]:
+        return [serializers.Attachment(name, data) for name, data in self._render()[1].items()]
 
     def _readable(self, name: str) -> str:
         value = getattr(self, name)
@@ -149,11 +173,13 @@ class GovernedPage(Page):
         ]
 
     def attachments(self) -> list[serializers.Attachment]:
-        """The files the text refers to, each once. Raises FileNotFoundError when one is gone."""
+        """Return the documents and images that a snapshot stores, each once. Raises FileNotFoundError if one is missing."""
+        for stream in self.pinned_streams():
+            serializers.require_image_files(stream)
         documents = (
             each for stream in self.pinned_streams() for each in serializers.documents(stream.stream_block, stream)
         )
-        files = {file.anchor: file for file in map(serializers.attachment, documents)}
+        files = {file.anchor: file for file in (*self._images(), *map(serializers.attachment, documents))}
         return sorted(files.values(), key=lambda file: (file.name, file.sha256))
 
     def faults(self) -> list[str]:

@@ -18,6 +18,10 @@ from wagtail.blocks.struct_block import BaseStructBlock
 from wagtail.contrib.typed_table_block.blocks import BaseTypedTableBlock
 from wagtail.documents.blocks import DocumentChooserBlock
 from wagtail.documents.models import AbstractDocument
+from wagtail.images.blocks import ImageChooserBlock
+from wagtail.images.models import AbstractImage
+
+from governance.files import images
 
 
 @dataclass(frozen=True)
@@ -61,7 +65,7 @@ def faults(stream: StreamValue) -> list[str]:
 
 
 def _place(stream: StreamValue, index: int) -> str:
-    """Where a block stands, as its reader would say it: “Under “Early help”, paragraph 2”. It has a number where
+    """Where a block stands, as its reader would say it: “Under “Early help”, table 2”. It has a number where
     several of its kind stand under the same heading."""
     headings = [position for position in range(index) if _heading(stream[position])]
     begins = headings[-1] if headings else -1
@@ -71,7 +75,7 @@ def _place(stream: StreamValue, index: int) -> str:
     ]
     label = str(stream[index].block.label).lower()
     kind = f"{label} {alike.index(index) + 1}" if len(alike) > 1 else label
-    return f"Under “{_heading(stream[begins])}”, {kind}" if headings else f"At the beginning of the text, {kind}"
+    return f"Under “{_heading(stream[begins])}”, {kind}" if headings else f"Before the first heading, {kind}"
 
 
 def _heading(child: StreamValue.StreamChild) -> str:
@@ -124,6 +128,8 @@ def _values(block: Block, value: Any) -> Any:
     match block:
         case DocumentChooserBlock():
             return _described(value)
+        case ImageChooserBlock():
+            return _describe_image(value)
         case BaseStreamBlock():
             return [{"type": child.block_type, "value": _values(child.block, child.value)} for child in value]
         case ListBlock():
@@ -149,14 +155,34 @@ def _described(document: AbstractDocument | None) -> dict[str, str] | None:
     return {"title": document.title, "name": document.filename, "sha256": sha256}
 
 
+def _describe_image(image: AbstractImage | None) -> dict[str, str] | None:
+    if image is None:
+        return None
+    try:
+        return {"sha256": hashlib.sha256(images.read_original(image)).hexdigest()}
+    except FileNotFoundError:
+        return {"sha256": "missing"}
+
+
 def documents(block: Block, value: Any) -> Iterator[AbstractDocument]:
     """Every document that `value` refers to, however deep."""
-    if isinstance(block, DocumentChooserBlock):
+    return _chosen(DocumentChooserBlock, block, value)
+
+
+def require_image_files(stream: StreamValue) -> None:
+    """Raise FileNotFoundError if the file of an image in the stream is missing."""
+    for image in _chosen(ImageChooserBlock, stream.stream_block, stream):
+        if not image.file.storage.exists(image.file.name):
+            raise FileNotFoundError(image.file.name)
+
+
+def _chosen(chooser: type[Block], block: Block, value: Any) -> Iterator[Any]:
+    if isinstance(block, chooser):
         if value is not None:
             yield value
         return
     for child, child_value in _children(block, value):
-        yield from documents(child, child_value)
+        yield from _chosen(chooser, child, child_value)
 
 
 def _children(block: Block, value: Any) -> Iterator[tuple[Block, Any]]:

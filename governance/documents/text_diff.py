@@ -13,7 +13,7 @@ from governance.models.decisions import DecisionQuerySet
 from governance.states import Outcome
 
 # What stands as one paragraph to a reader.
-_PARAGRAPHS = ("h2", "h3", "h4", "p", "li", "blockquote", "caption", "tr")
+_PARAGRAPHS = ("h2", "h3", "h4", "p", "li", "blockquote", "caption", "tr", "figcaption", "summary")
 # From here on two paragraphs are the same one, changed.
 _ALIKE = 0.6
 
@@ -120,7 +120,9 @@ def _read(pin: Pin) -> list[str]:
     found = [pin.title]
     for element in soup.find_all(_PARAGRAPHS):
         if not element.find(_PARAGRAPHS) and (text := " ".join(element.get_text(" ").split())):
-            found.append(text)
+            # The hash shows that an image was replaced even when its alt text is the same.
+            image = element.select_one("[data-image]")
+            found.append(f"{text} (file {image['data-image'][:8]})" if image else text)
     return found
 
 

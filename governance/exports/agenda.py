@@ -6,6 +6,7 @@ from governance.coproduction import selectors as coproduction_selectors
 from governance.documents import implications
 from governance.exports import formatting
 from governance.exports.outline import Bullets, Heading, Outline, Paragraph, Part, PinnedText, Table, paragraphs
+from governance.files import snapshot_html
 from governance.meetings import papers, work_programme
 from governance.models import AgendaItem, Meeting, MeetingAction, Paper
 from governance.rules import exempt_information
@@ -91,7 +92,7 @@ def _papers(meeting: Meeting) -> Iterator[Part]:
         yield Heading(formatting.paper(paper))
         if paper.pin:
             yield from _changes(paper, meeting.body_name)
-            yield PinnedText(paper.pin.html)
+            yield PinnedText(snapshot_html.with_embedded_images(paper.pin))
             yield Paragraph(paper.pin.fingerprint, "Document hash (SHA-256)")
         elif file := papers.file_of(paper):
             yield Paragraph(f"{file.name}, {file.size:,} bytes", "File")

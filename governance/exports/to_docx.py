@@ -2,6 +2,7 @@
 
 Word saves only the styles that a file uses, so any that the template lacks are copied from the default template."""
 
+from base64 import b64decode
 from copy import deepcopy
 from io import BytesIO
 from pathlib import Path
@@ -14,13 +15,14 @@ from docx.opc.constants import RELATIONSHIP_TYPE
 from docx.opc.exceptions import PackageNotFoundError
 from docx.oxml import OxmlElement
 from docx.oxml.ns import qn
-from docx.shared import Cm
+from docx.shared import Cm, Emu
 
 from governance.exports.letterhead import Letterhead
 from governance.exports.outline import Bullets, Heading, Image, Outline, Paragraph, Part, PinnedText, Table, with_texts
 from governance.lib.csv_export import without_unseen
 
 IMAGE_WIDTH = Cm(8)
+MAX_IMAGE_SIZE = Cm(15)
 NUMBER_WIDTH = Cm(1.25)
 
 
@@ -153,36 +155,60 @@ def _add_table(document: WordFile, table: Table) -> None:
 # In HTML a line ends where it says so, never where its source does.
 _LINE_BREAK = "\v"
 _LISTS = {"ul": "List Bullet", "ol": "List Number"}
+_STYLES = {"blockquote": "Quote", "figcaption": "Caption"}
 # Deeper lists look like the third level.
 _DEEPEST = 3
 
 
 def _add_html(document: WordFile, html: str) -> None:
-    """A pinned text: its headings below the paper's own, its paragraphs, lists and tables."""
-    soup = BeautifulSoup(html, "html.parser")
-    for each in soup.find_all("br"):
-        each.replace_with(_LINE_BREAK)
+    """Add a snapshot's HTML, with its headings one level below the paper's own."""
     counted: dict[int, int | None] = {}
-    for block in soup.find_all(["h1", "h2", "h3", "h4", "p", "li", "blockquote", "table"]):
-        if not isinstance(block, Tag) or block.find_parent("table"):
-            continue
+    for block in _parse_blocks(html):
         text = _own_text(block)
         if block.name == "table":
-            rows = [
-                [" ".join(cell.get_text(" ").split()) for cell in row.find_all(["th", "td"])]
-                for row in block.find_all("tr")
-            ]
-            width = max(map(len, rows), default=0)
-            if width:
-                padded = [tuple(row + [""] * (width - len(row))) for row in rows]
-                caption = block.find("caption")
-                _add_table(document, Table(caption.get_text() if caption else "Table", padded[0], tuple(padded[1:])))
+            _add_html_table(document, block)
+        elif block.name == "img":
+            _add_embedded_image(document, block)
+        elif block.name == "summary":
+            document.add_paragraph().add_run(text).bold = True
         elif text and block.name.startswith("h"):
             document.add_heading(text, level=min(int(block.name[1]) + 1, 4))
         elif text and block.name == "li":
             _add_line_of_list(document, block, text, counted)
         elif text and not (block.name == "p" and block.find_parent(["li", "blockquote"])):
-            document.add_paragraph(text, style="Quote" if block.name == "blockquote" else None)
+            document.add_paragraph(text, style=_STYLES.get(block.name))
+
+
+def _parse_blocks(html: str) -> list[Tag]:
+    soup = BeautifulSoup(html, "html.parser")
+    for each in soup.find_all("br"):
+        each.replace_with(_LINE_BREAK)
+    for warning in soup.select(".govuk-warning-text"):
+        for paragraph in warning.select("p, li", limit=1):
+            paragraph.insert(0, "Warning: ")
+    # A step or a quotation becomes one Word paragraph, with a line for each of its own.
+    for paragraph in soup.select("li > p, blockquote > p"):
+        paragraph.append(_LINE_BREAK)
+    blocks = soup.select("h1, h2, h3, h4, p, li, blockquote, table, img, figcaption, summary")
+    return [block for block in blocks if not block.find_parent("table")]
+
+
+def _add_html_table(document: WordFile, table: Tag) -> None:
+    rows = [
+        [" ".join(cell.get_text(" ").split()) for cell in row.find_all(["th", "td"])] for row in table.find_all("tr")
+    ]
+    if width := max(map(len, rows), default=0):
+        padded = [tuple(row + [""] * (width - len(row))) for row in rows]
+        caption = table.find("caption")
+        _add_table(document, Table(caption.get_text() if caption else "Table", padded[0], tuple(padded[1:])))
+
+
+def _add_embedded_image(document: WordFile, image: Tag) -> None:
+    """Add an image from a data URL, reduced if necessary to fit the page."""
+    picture = document.add_picture(BytesIO(b64decode(str(image["src"]).partition(",")[2])))
+    scale = min(1, MAX_IMAGE_SIZE / max(picture.width, picture.height))
+    picture.width, picture.height = Emu(int(picture.width * scale)), Emu(int(picture.height * scale))
+    picture._inline.docPr.set("descr", str(image.get("alt", "")))
 
 
 def _add_line_of_list(document: WordFile, line: Tag, text: str, counted: dict[int, int | None]) -> None:

@@ -13,6 +13,7 @@ from governance.documents import selectors as document_selectors
 from governance.documents.selectors import Shelf
 from governance.exports import decision_notice
 from governance.exports.outline import Bullets, Heading, Outline, Paragraph, Part, PinnedText, Table, paragraphs
+from governance.files import snapshot_html
 from governance.indicators.selectors import load_series
 from governance.indicators.values import NO_FIGURE, format_value, suppress
 from governance.models import Consultation, Decision, Edition, Measure, PlanYear, Workshop
@@ -65,7 +66,10 @@ def document(shelf: Shelf) -> Outline:
     if edition.effective_on:
         parts.append(Paragraph(format_date(edition.effective_on), "In force from"))
     if shelf.text:
-        parts += [PinnedText(shelf.text.html), Paragraph(shelf.text.fingerprint, "Document hash (SHA-256)")]
+        parts += [
+            PinnedText(snapshot_html.with_embedded_images(shelf.text)),
+            Paragraph(shelf.text.fingerprint, "Document hash (SHA-256)"),
+        ]
     else:
         parts.append(Paragraph("The full text is not held on this website."))
         parts += [*paragraphs(edition.excerpt, label="Extract"), *paragraphs(edition.source, label="Source")]

@@ -25,6 +25,7 @@ from cms.demo.governance.texts import (
     SEF_IN_THE_PAPER,
     Text,
 )
+from cms.demo.images import image_block
 from cms.models import ActionPlanPage, StrategiesPage, StrategyPage, User
 from governance.approvals.actions import default_route, submit
 from governance.bodies.actions import appointments, registers
@@ -42,6 +43,7 @@ from governance.models import (
     Condition,
     Document,
     Edition,
+    Indicator,
     LegalKind,
     Membership,
     Person,
@@ -382,6 +384,16 @@ def _a_plan_in_force(
     plan.report_current_year(edition, today)
 
 
+def _illustrated_strategy() -> Text:
+    """Return the draft strategy with an image in its first section and a chart after its priorities."""
+    body = list(DRAFT_STRATEGY.body)
+    indicator = Indicator.objects.get(slug="supported-internships")
+    after_priorities = [block["type"] for block in body].index("priorities") + 1
+    body.insert(after_priorities, {"type": "indicator_chart", "value": {"indicator": str(indicator.pk)}})
+    body.insert(2, image_block("meeting", "Families and professionals worked on the priorities together."))
+    return Text(DRAFT_STRATEGY.summary, body)
+
+
 def _a_strategy_on_its_route(
     bodies: dict[str, Body], documents: dict[str, Document], route: Route, people: dict[str, Person], today: date
 ) -> None:
@@ -391,7 +403,7 @@ def _a_strategy_on_its_route(
         edition = _draft(
             documents["strategy"],
             StrategyPage,
-            DRAFT_STRATEGY,
+            _illustrated_strategy(),
             slug="refresh",
             title="Draft SEND and AP Strategy (title not stated)",
             title_stated=False,

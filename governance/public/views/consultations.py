@@ -6,6 +6,7 @@ from django.core.exceptions import PermissionDenied
 from django.core.paginator import Paginator
 from django.http import FileResponse, Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
 from django.views.decorators.cache import never_cache
 from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import require_http_methods, require_safe
@@ -15,6 +16,7 @@ from governance.consultations.actions import comments
 from governance.consultations.forms import CommentForm
 from governance.consultations.screening import get_screening
 from governance.consultations.sections import section_headings, split_sections
+from governance.files import snapshot_html
 from governance.models import Consultation, ConsultationComment
 from governance.public.presenters.coproduction import get_responses
 from governance.public.views.documents import served
@@ -35,7 +37,10 @@ def index(request: HttpRequest) -> HttpResponse:
 @require_safe
 def detail(request: HttpRequest, pk: int) -> HttpResponse:
     consultation = _get_consultation(pk)
-    context = {"consultation": consultation, "sections": split_sections(consultation.pin)}
+    markup = snapshot_html.with_images(
+        consultation.pin, lambda image: reverse("governance:consultation-file", args=[pk, image.sha256, image.name])
+    )
+    context = {"consultation": consultation, "sections": split_sections(markup)}
     return render(request, "governance/consultations/consultation.html", context)
 
 

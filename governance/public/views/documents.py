@@ -68,10 +68,11 @@ def edition(request: HttpRequest, document: str, edition: str) -> HttpResponse:
 def file(request: HttpRequest, document: str, edition: str, sha256: str, name: str) -> FileResponse:
     """A pinned attachment, byte for byte as it was."""
     candidates = PinnedFile.objects.filter(sha256=sha256, pin__edition=_edition(document, edition))
-    found = next((each for each in candidates.select_related("pin__edition") if each.name == name), None)
-    if found is None or not approval_status.is_readable(found.pin):
-        raise Http404
-    return served(found)
+    # Several versions may hold the same file, and only some of them may be public.
+    for candidate in candidates.select_related("pin__edition"):
+        if candidate.name == name and approval_status.is_readable(candidate.pin):
+            return served(candidate)
+    raise Http404
 
 
 def _edition(document: str, edition: str) -> Edition:

@@ -179,11 +179,11 @@ HEADING = ("heading", "What we will do")
     [
         ("", [HEADING], "Title: "),
         ("Strategy", [HEADING, ("heading", "")], "Under “What we will do”, heading: nothing is filled in."),
-        ("Strategy", [("paragraph", "")], "At the beginning of the text, paragraph: nothing is filled in."),
+        ("Strategy", [("paragraph", "")], "Before the first heading, text: nothing is filled in."),
         (
             "Strategy",
             [("paragraph", "<p>Before.</p>"), HEADING, ("paragraph", "<p>Here.</p>"), ("paragraph", "")],
-            "Under “What we will do”, paragraph 2: nothing is filled in.",
+            "Under “What we will do”, text 2: nothing is filled in.",
         ),
         (
             "Strategy",
@@ -193,7 +193,7 @@ HEADING = ("heading", "What we will do")
         (
             "Strategy",
             [HEADING, ("attachment", None)],
-            "Under “What we will do”, attachment: nothing is filled in.",
+            "Under “What we will do”, document: nothing is filled in.",
         ),
         ("Strategy", [], "There is no text yet."),
         ("Strategy", [("paragraph", "<p> </p>")], "There is no text yet."),
@@ -225,4 +225,4 @@ def test_a_page_that_no_board_decides_on_is_refused_in_words(edition, send):
 def test_a_text_is_named_by_the_hour_of_the_people():
     pin = Pin(title="The plan", pinned_at=datetime(2026, 7, 1, 15, 2, tzinfo=UTC))
 
-    assert str(pin) == "The plan, as it stood on 1 July 2026 at 16:02"
+    assert str(pin) == "The plan, version of 1 July 2026 at 16:02"
