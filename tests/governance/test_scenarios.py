@@ -376,7 +376,7 @@ def test_scenario_18_scrutiny_unanswered_for_two_months_is_on_both_desks_and_the
     )
 
     assert asked.due_on == notice_periods.response_due(day) < timezone.localdate()
-    late = "Overdue: answer the Scrutiny: Publish waiting times. (Cabinet)"
+    late = "Overdue: respond to the Scrutiny: Publish waiting times. (Cabinet)"
     assert late in [each.sentence for each in todo.due(executive.clerk)]
     assert "Overdue action for Cabinet: Publish waiting times." in " ".join(
         each.sentence for each in todo.due(scrutiny.clerk)

@@ -461,7 +461,7 @@ def test_a_recommendation_is_made_answered_and_handed_over_on_the_screens():
     done(clerk, "item", asked_at, "recommend", **words)
     asked = MeetingAction.objects.get()
 
-    assert "Overdue: answer the Scrutiny" in officers.text(answering.get(reverse("governance_admin:desk")))
+    assert "Overdue: respond to the Scrutiny" in officers.text(answering.get(reverse("governance_admin:desk")))
     done(answering, "action", asked, "answer", answer="From May.", answered_on=today())
     asked.refresh_from_db()
     assert (asked.answer, asked.answered_on.isoformat()) == ("From May.", today())
