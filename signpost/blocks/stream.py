@@ -75,7 +75,7 @@ class ContentStreamBlock(blocks.StreamBlock):
         live = {name: import_string(path)() for name, path in settings.LIVE_BLOCKS.items()}
         for name, block in live.items():
             block.set_name(name)
-        return {**live, **self._declared_blocks}
+        return {**self._declared_blocks, **live}
 
     def render_basic(self, value: blocks.StreamValue, context: Any = None) -> SafeString:
         """Render the blocks in order, with an anchor on each heading and subheading."""
