@@ -150,6 +150,7 @@ def seat(send):
     dispose.enter_rules(by=BY)
     return appointments.seat_member(
         person=making.person("Nia Nurse"),
+        public_form="seat",
         body=send.body,
         seat=Seat.NHS,
         valid_from=LONG_AGO,

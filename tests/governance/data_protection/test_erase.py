@@ -431,7 +431,13 @@ class TestDisposal:
         dispose.enter_rules(by=BY)
         person = making.person("Nia Nurse")
         return appointments.seat_member(
-            person=person, body=send.body, seat=Seat.NHS, valid_from=LONG_AGO, valid_to=date(2020, 2, 1), by=BY
+            person=person,
+            public_form="seat",
+            body=send.body,
+            seat=Seat.NHS,
+            valid_from=LONG_AGO,
+            valid_to=date(2020, 2, 1),
+            by=BY,
         )
 
     def test_a_batch_is_put_forward_agreed_and_gone(self, monitoring, protection, seat):

@@ -41,7 +41,13 @@ pytestmark = pytest.mark.django_db
 def test_a_name_is_erased_from_people_history_and_texts(monitoring, protection, send, item):
     person = registers.enter(row=Person(name="Nia Nurse", organisation="Nia Nurse Ltd"), by=BY)
     seat = appointments.seat_member(
-        person=person, body=send.body, seat=Seat.NHS, valid_from=LONG_AGO, valid_to=date(2021, 1, 1), by=BY
+        person=person,
+        public_form="seat",
+        body=send.body,
+        seat=Seat.NHS,
+        valid_from=LONG_AGO,
+        valid_to=date(2021, 1, 1),
+        by=BY,
     )
     chain.keep(
         Minutes(meeting=item.meeting, text="Nia Nurse spoke.", written_at=timezone.now()),

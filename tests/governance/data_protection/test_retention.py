@@ -60,6 +60,7 @@ def test_a_seat_is_due_once_its_time_is_over_and_so_is_the_name(send):
     person = registers.enter(row=Person(name="Nia Nurse"), by=making.BY)
     seat = appointments.seat_member(
         person=person,
+        public_form="seat",
         body=send.body,
         seat=Seat.NHS,
         valid_from=making.LONG_AGO,

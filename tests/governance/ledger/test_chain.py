@@ -189,7 +189,7 @@ PAST_THE_LEDGER = [
         "UPDATE governance_confirmation SET confirmed_at = '2020-01-01 10:00:00+00:00'",
         ": confirmed_at.",
     ),
-    ("governance_confirmation", "DELETE FROM governance_confirmation", ", is gone."),
+    ("governance_confirmation", "DELETE FROM governance_confirmation", ", is missing."),
     (
         "governance_pin",
         "UPDATE governance_pin SET html = '<p>Other</p>'",
@@ -235,7 +235,7 @@ def test_guards_that_were_taken_away_are_named(send, table):
 
     (found,) = integrity.verify().problems
 
-    assert found.startswith(f"{table} is not guarded")
+    assert found.startswith(f"{table} is not protected")
     assert all(name in found for name in names)
 
 
@@ -333,7 +333,7 @@ def test_a_page_that_says_something_else_is_a_difference_and_no_breakage(in_forc
 
     assert report.is_whole
     assert len(report.differences) == 1
-    assert f"Page {page.pk} is not the text that was adopted" in report.differences[0]
+    assert f"Page {page.pk} differs from the adopted version" in report.differences[0]
 
 
 def test_the_export_is_what_interchange_says(send, item, tmp_path):
@@ -421,7 +421,7 @@ class TestCommand:
         broken = last_check.last()
 
         assert whole.report == integrity.Report(LedgerEntry.objects.count(), chain.head().hash, (), ())
-        assert f"all {whole.report.entries} entries hold" in whole.sentence
+        assert f"no problems found in {whole.report.entries} entries" in whole.sentence
         assert broken.at > whole.at
         assert "the integrity check failed" in broken.sentence
         file = settings.DATA_DIR / "checkpoints" / "last-check.json"

@@ -56,7 +56,7 @@ def _agree(body, kind=LegalKind.PARTNERSHIP, rule=RULE, **terms):
 
 def substitute(body, seat=Seat.NHS, name="Stand-in"):
     return appointments.seat_member(
-        person=person(name), body=body, seat=seat, substitute=True, valid_from=LONG_AGO, by=BY
+        person=person(name), public_form="seat", body=body, seat=seat, substitute=True, valid_from=LONG_AGO, by=BY
     )
 
 

@@ -54,6 +54,7 @@ def with_quorum(board: Body) -> list[Membership]:
     return [
         appointments.seat_member(
             person=registers.enter(row=Person(name=name), by=approval_rounds.BY),
+            public_form="seat",
             body=board,
             seat=seat,
             valid_from=approval_rounds.LONG_AGO,
