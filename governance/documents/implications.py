@@ -10,6 +10,7 @@ from django.utils.formats import date_format
 
 from governance.models import Body, Edition, Implication, ImplicationType, Meeting, Submission
 from governance.models.redaction.reader import Reading, redacted
+from signpost.errors import ErrorDetail
 
 # Both boards on the default strategy route require this. One statement answers for every body that does.
 HEALTH_INEQUALITIES = "Health inequalities impact"
@@ -28,9 +29,9 @@ class Line:
 
     @property
     def text(self) -> str:
-        """For a reader: what it means, or why nothing needs to be said; “Not set out yet”."""
+        """For a reader: what it means, or why nothing needs to be said; “Not yet provided”."""
         if self.said is None:
-            return "Not set out yet."
+            return "Not yet provided."
         return self.said.text or f"None needed: {self.said.none_needed_because}"
 
     @property
@@ -96,15 +97,18 @@ def names_missing(edition: Edition, body: Body) -> list[str]:
 def missing(meeting: Meeting) -> list[str]:
     """What the papers of a meeting must still set out, in sentences: an edition each."""
     items = meeting.agenda.order_by("number")
-    sentences = []
+    sentences: list[str] = []
     for item in items.select_related("submission__passage__edition__document"):
         if item.submission is None:
             continue
         edition = item.submission.passage.edition
         if short := names_missing(edition, meeting.body):
             sentences.append(
-                f"Item {item.number} does not say yet what it means for: {', '.join(short)}. "
-                f"The lead officer sets that out on the page of “{edition}”."
+                ErrorDetail(
+                    f"Item {item.number} is missing required implications: {', '.join(short)}. "
+                    f"Ask the lead officer to add them to “{edition}”.",
+                    code="implications_missing",
+                )
             )
     return sentences
 

@@ -47,7 +47,7 @@ def test_each_row_that_decides_who_may_act_is_entered_with_who_did_it(send, well
     ]
     line = timeline.of_record(along)[-1]
     assert line.why == "The terms of the board say so."
-    assert [change.sentence for change in line.changes] == ["effective after days: from “0” to “5”"]
+    assert [change.sentence for change in line.changes] == ["days until it takes effect: from “0” to “5”"]
     assert integrity.verify().is_whole
 
 

@@ -55,8 +55,9 @@ def set_out(cast, edition, kind, **said):
 
 
 def test_papers_are_not_published_before_they_say_what_they_mean(cast, edition, equality, meeting):
-    with pytest.raises(Refused, match="does not say yet what it means for: Equality"):
+    with raises_code(Refused, "implications_missing") as raised:
         papers.publish_papers(meeting=meeting, by=cast.clerk)
+    assert "Equality" in str(raised.value)
 
     set_out(cast, edition, equality)
 

@@ -176,7 +176,7 @@ def test_what_was_changed_on_disk_is_not_published(send, meeting, listed):
     kept.chmod(0o644)
     kept.write_bytes(b"Somebody else wrote this.")
 
-    with raises_code(Refused, "sheet_missing"):
+    with raises_code(Refused, "file_damaged"):
         publish(meeting, send.clerk)
 
 

@@ -199,7 +199,9 @@ class TestBeforeAnyCallIn:
         assert call_in_actions.refusals(decision=approved, by=executive.clerk) == []
 
     def test_it_is_published_once_by_the_clerk(self, executive, scrutiny, published):
-        refused("It was published on 30 April 2026", publish.publish_notice, decision=published, by=executive.clerk)
+        assert "30 April 2026" in refused(
+            "already_published", publish.publish_notice, decision=published, by=executive.clerk
+        )
         refused("not_clerk", publish.publish_notice, decision=published, by=scrutiny.clerk)
 
 
@@ -313,7 +315,7 @@ class TestARequest:
         call_in = called_in(executive, unconfirmed, may(6, 10))
         anew = partial(record, executive, unconfirmed.agenda_item, replaces=unconfirmed, **WHY)
 
-        refused("It was called in, so it stays as it was published", anew)
+        refused("decision_called_in", anew)
         call_in_actions.refuse_call_in(
             call_in=call_in, reason="The words were wrong; see the new entry.", by=executive.clerk
         )
@@ -490,12 +492,12 @@ class TestTheAnswer:
             assert lease in offered.fields["concerns"].queryset
             drafted = record(executive, agenda_item, concerns=lease, **WHY)
             another = partial(record, executive, item(executive, days_ago=1), concerns=lease, **WHY)
-            refused("Another entry decides this again already", another)
+            refused("already_reconsidered", another)
             again = settle(executive, record(executive, agenda_item, concerns=lease, replaces=drafted, **WHY))
 
             assert error_codes(effective_dates.why_not_called_in(again)) == ["already_reconsidered"]
             assert follow_up.of(lease).decided_again_by == again
-            refused("Another entry decides this again already", another)
+            refused("already_reconsidered", another)
 
     @pytest.mark.slow
     def test_what_comes_before_nobody_by_itself_is_on_the_clerks_desk_until_it_is_decided_again(
