@@ -331,9 +331,7 @@ class TestARequest:
         amending = {"mistaken": executive.body.terms.get(), "by": executive.clerk}
 
         for less in ({"call_in_days": 3}, {"call_in_days": None, "call_in_until": None}):
-            refused(
-                "was called in within the time that these terms gave", appointments.amend_terms, agreed=less, **amending
-            )
+            refused("call_in_would_be_late", appointments.amend_terms, agreed=less, **amending)
         appointments.amend_terms(agreed={"call_in_days": 10}, **amending)
 
         assert effective_dates.came_in_time(call_in)
