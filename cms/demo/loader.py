@@ -25,6 +25,7 @@ from cms.demo.governance import (
     scrutiny,
 )
 from cms.demo.governance import reports as board_reports
+from cms.demo.images import illustration
 from cms.demo.localoffer import (
     feedback,
     imports,
@@ -41,6 +42,7 @@ from cms.demo.localoffer import (
 )
 from cms.models import SiteSettings
 from governance.ledger import checkpoints
+from localoffer.guides.files import export_file
 from localoffer.guides.importer import import_guides
 from localoffer.imports.actions.run import import_services
 from localoffer.models import SchoolTerm, Source
@@ -149,4 +151,7 @@ def _load_guides(day: date) -> None:
     with tempfile.TemporaryDirectory() as folder:
         for path in (FILES / "guides").glob("*.md"):
             (Path(folder) / path.name).write_text(resolve_text(path.read_text(), day))
+        bus = illustration("bus")
+        bus.get_file_hash()  # the importer recognises an image that is already in the library by its hash
+        export_file(bus, Path(folder) / "bus.png")
         import_guides(Path(folder))

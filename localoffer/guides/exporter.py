@@ -1,11 +1,14 @@
 """Guides as a folder of Markdown files with front matter (interchange 2), which `import_guides` takes in again."""
 
 from collections.abc import Callable
+from functools import partial
 from pathlib import Path
 from typing import Any
 
 import yaml
 
+from localoffer.guides.body_writer import PathOf, write_body
+from localoffer.guides.files import UnreadableFileError, export_file, export_path
 from localoffer.imports.actions.run import Imported
 from localoffer.imports.formats.row import on_one_line
 from localoffer.models import GuidePage
@@ -17,7 +20,7 @@ def export_guides(folder: Path, *, say: Callable[[str], None] = lambda line: Non
     folder.mkdir(parents=True, exist_ok=True)
     outcome, written = Imported(), set()
     for guide in GuidePage.objects.live().public().order_by("slug").prefetch_related("terms__term__vocabulary"):
-        path, text = folder / f"{guide.slug}.md", written_out(guide)
+        path, text = folder / f"{guide.slug}.md", written_out(guide, partial(_copy, folder, guide, say))
         before = path.read_bytes() if path.exists() else None
         did = "added" if before is None else "unchanged" if before == text.encode() else "changed"
         if did != "unchanged":
@@ -31,7 +34,17 @@ def export_guides(folder: Path, *, say: Callable[[str], None] = lambda line: Non
     return outcome
 
 
-def written_out(guide: GuidePage) -> str:
+def _copy(folder: Path, guide: GuidePage, say: Callable[[str], None], item: Any) -> str:
+    """Copy one of a guide's images or documents into `folder` and return its path there."""
+    path = export_path(item)
+    try:
+        export_file(item, folder / path)
+    except UnreadableFileError as error:
+        say(on_one_line(f"file {guide.slug}: “{item.title}” {error}"))
+    return path
+
+
+def written_out(guide: GuidePage, path_of: PathOf) -> str:
     """The text of its file. What is empty is left out."""
     front: dict[str, Any] = {
         "title": guide.title,
@@ -49,7 +62,7 @@ def written_out(guide: GuidePage) -> str:
     }
     given = {name: value for name, value in front.items() if value not in (None, "", [])}
     lines = yaml.safe_dump(given, allow_unicode=True, sort_keys=False, default_flow_style=None, width=10**9)
-    return f"---\n{lines}---\n{guide.body.strip()}\n"
+    return f"---\n{lines}---\n{write_body(guide.body, path_of)}\n"
 
 
 def _age(years: float | None) -> float | int | None:

@@ -12,6 +12,9 @@ import yaml
 from django.core.exceptions import ValidationError
 from wagtail.models import Page
 
+from localoffer.guides.body_reader import BodyReader
+from localoffer.guides.body_writer import write_body
+from localoffer.guides.files import fingerprint
 from localoffer.imports.actions.run import Imported
 from localoffer.imports.formats.row import Refused, on_one_line
 from localoffer.imports.term_mapping import Terms, vocabularies_for
@@ -71,13 +74,17 @@ def import_guides(folder: Path, *, say: Callable[[str], None] = lambda line: Non
     for path in _files(folder):
         try:
             guide = read(path.stem, _text_of(path), terms)
+            reader = BodyReader(folder)
             with batch_transaction():
+                guide.values["body"] = reader.blocks(guide.values["body"])
                 did = _publish(guide, shelf, terms, by)
         except Refused as refused:
             outcome.refused += 1
             say(on_one_line(f"refused {path.stem}: {refused.field}: {refused.reason}"))
             continue
         setattr(outcome, did, getattr(outcome, did) + 1)
+        for problem in reader.problems:
+            say(on_one_line(f"image {path.stem}: {problem}. The guide has a reference to it instead of the image"))
         for name, word in guide.unknown:
             say(on_one_line(f"unknown {path.stem}: {name}: “{word[:60]}” {NONE_OF_OURS}"))
     return outcome
@@ -259,6 +266,10 @@ def _publish(guide: Guide, shelf: GuideIndexPage, terms: Terms, by: Any) -> str:
 
 def _is_as(page: GuidePage, guide: Guide, terms: Terms) -> bool:
     held = {link.term_id for link in page.terms.all()}
-    return held == {terms.ids[code] for code in guide.terms} and all(
-        getattr(page, name) == value for name, value in guide.values.items()
+    # Bodies are compared as Markdown, which leaves out block ids and the editor's own markup.
+    body = GuidePage.body.field.to_python(guide.values["body"])
+    return (
+        held == {terms.ids[code] for code in guide.terms}
+        and all(getattr(page, name) == value for name, value in guide.values.items() if name != "body")
+        and write_body(page.body, fingerprint) == write_body(body, fingerprint)
     )

@@ -1,67 +1,51 @@
-"""Guides' Markdown as HTML that is safe to show, and as plain text."""
+"""Parse Markdown (CommonMark with tables) into sanitised HTML."""
 
-import html
 import re
 
-import markdown
 import nh3
+from markdown_it import MarkdownIt
 
 TAGS = {
-    "p", "br", "h2", "h3", "h4", "ul", "ol", "li", "strong", "em", "a", "blockquote", "code", "pre", "hr",
-    "table", "thead", "tbody", "tr", "th", "td",
+    "p", "br", "h1", "h2", "h3", "h4", "h5", "h6", "ul", "ol", "li", "strong", "em", "b", "i", "a", "blockquote",
+    "code", "pre", "hr", "table", "thead", "tbody", "tr", "th", "td", "img",
 }  # fmt: skip
-ATTRIBUTES = {"a": {"href", "title"}, "th": {"scope"}, "h2": {"id"}, "h3": {"id"}, "ol": {"start"}}
+ATTRIBUTES = {"a": {"href", "title"}, "ol": {"start"}, "img": {"src", "alt", "title"}, "code": {"class"}}
 SCHEMES = {"http", "https", "mailto", "tel"}
-# A guide's own headings begin below the page's title, whatever its author wrote.
-TOP_HEADING = re.compile(r"^#(?=\s)", re.MULTILINE)
 
-# Each open bracket is looked for to the end of its text: many of them take minutes to read.
-MOST_BRACKETS = 2_000
-# How far quotations within quotations are followed depends on what called: the same guide would be read differently.
-_TOO_DEEP = re.compile(r"^(?:[ \t]*>){21}", re.MULTILINE)
-# The time to parse a run of backticks grows faster than its length.
+MAX_BRACKETS = 2_000
 MAX_BACKTICKS = 100
-# Markdown parses nested lists recursively. A level is an indent, a list marker or a quotation mark.
+MAX_QUOTE_DEPTH = 20
 MAX_LIST_DEPTH = 40
-_LIST_TOO_DEEP = re.compile(
-    rf"^(?> {{4}}|\t| {{0,3}}(?:>|(?:[-*+]|\d+\.)[ \t]+)){{{MAX_LIST_DEPTH + 1}}}(?![-* \t\r]*$)", re.MULTILINE
-)
+MAX_HTML_DEPTH = 120
+_TAG = re.compile(r"<(/?)(\w+)")
 
-# A link to another website tells it nothing of where the family was.
-ELSEWHERE = re.compile(r'<a (?=[^>]*href="https?://)')
+# The parser drops anything nested deeper than `maxNesting`, so it must be above what `refusals()` allows.
+PARSER = MarkdownIt("commonmark", {"maxNesting": 2 * MAX_LIST_DEPTH + MAX_QUOTE_DEPTH + 5}).enable("table")
 
 
-def rendered(text: str) -> str:
-    """`text` as HTML: only the tags above, no script, no style, no picture from elsewhere."""
-    made = markdown.markdown(
-        TOP_HEADING.sub("##", text), extensions=["tables", "sane_lists", "toc"], output_format="html"
-    )
-    made = made.replace("<th>", '<th scope="col">')
-    cleaned = nh3.clean(made, tags=TAGS, attributes=ATTRIBUTES, url_schemes=SCHEMES, link_rel=None)
-    return ELSEWHERE.sub('<a rel="noopener noreferrer" ', cleaned)
+def to_html(text: str) -> str:
+    """Return `text` as HTML with only the tags above. Images still have their original `src`."""
+    return nh3.clean(PARSER.render(text), tags=TAGS, attributes=ATTRIBUTES, url_schemes=SCHEMES, link_rel=None)
 
 
 def refusals(text: str) -> list[str]:
-    """What stands in the way of showing `text`; nothing where it can be read as quickly as any page."""
-    refused = []
-    if _TOO_DEEP.search(text):
-        refused.append("has too many quotations within quotations")
-    elif _LIST_TOO_DEEP.search(text):
-        refused.append(f"has lists nested more than {MAX_LIST_DEPTH} levels deep")
+    """Return the limits that `text` exceeds, as messages."""
     if "`" * (MAX_BACKTICKS + 1) in text:
-        refused.append(f"has more than {MAX_BACKTICKS} backticks in a row")
-    if text.count("[") > MOST_BRACKETS:
-        refused.append(f"has more than {MOST_BRACKETS:,} square brackets")
-    return refused
-
-
-def before_and_from(made: str, heading: str) -> tuple[str, str]:
-    """Rendered HTML in two: up to the second-level heading with the id `heading`, and from it on."""
-    before, found, after = made.partition(f'<h2 id="{heading}">')
-    return before, found + after
-
-
-def plain_text(text: str) -> str:
-    """The words of `text` without its marks."""
-    spaced = re.sub(r"</(?:p|li|h\d|td|th|tr)>", "\n", markdown.markdown(text, extensions=["tables", "sane_lists"]))
-    return re.sub(r"\n{3,}", "\n\n", html.unescape(nh3.clean(spaced, tags=set()))).strip()
+        return [f"has more than {MAX_BACKTICKS} backticks in a row"]
+    if text.count("[") > MAX_BRACKETS:
+        return [f"has more than {MAX_BRACKETS:,} square brackets"]
+    quotes = lists = 0
+    for token in PARSER.parse(text):
+        quotes += token.nesting if token.tag == "blockquote" else 0
+        lists += token.nesting if token.tag in ("ul", "ol") else 0
+        if quotes > MAX_QUOTE_DEPTH:
+            return ["has too many quotations within quotations"]
+        if lists > MAX_LIST_DEPTH:
+            return [f"has lists nested more than {MAX_LIST_DEPTH} levels deep"]
+    depth = 0
+    for closes, name in _TAG.findall(to_html(text)):
+        if name not in ("br", "hr", "img"):
+            depth += -1 if closes else 1
+        if depth > MAX_HTML_DEPTH:
+            return [f"has formatting nested more than {MAX_HTML_DEPTH} levels deep"]
+    return []

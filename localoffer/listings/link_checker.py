@@ -7,6 +7,7 @@ import time
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
 from datetime import date, timedelta
+from html import unescape
 from urllib.parse import urlsplit
 from urllib.robotparser import RobotFileParser
 
@@ -63,7 +64,7 @@ def addresses() -> set[str]:
     """Every address that what the public reads leads to."""
     found = _led_to_by(Service.objects.published())
     for body in GuidePage.objects.live().values_list("body", flat=True):
-        found |= links_in(body)
+        found |= links_in_blocks(list(body.raw_data))
     return set(filter(_can_be_asked, found))
 
 
@@ -85,6 +86,14 @@ def _can_be_asked(address: str) -> bool:
 
 def links_in(text: str) -> set[str]:
     return {found.rstrip(".,;:!?*_") for found in _IN_TEXT.findall(text)}
+
+
+def links_in_blocks(data: object) -> set[str]:
+    """Return the URLs anywhere in raw StreamField data."""
+    if isinstance(data, str):
+        return links_in(unescape(data))
+    children = data.values() if isinstance(data, dict) else data if isinstance(data, list) else ()
+    return {link for child in children for link in links_in_blocks(child)}
 
 
 def check(*, today: date, sleep: Callable[[float], None] = time.sleep) -> Checked:
@@ -117,7 +126,7 @@ def listings_with_broken_links() -> Q:
 def guides_with_broken_links() -> list[int]:
     broken = set(WebLink.objects.broken().values_list("address", flat=True))
     bodies = GuidePage.objects.live().values_list("pk", "body") if broken else ()
-    return [pk for pk, body in bodies if broken & links_in(body)]
+    return [pk for pk, body in bodies if broken & links_in_blocks(list(body.raw_data))]
 
 
 def broken_links_of(service: Service) -> list[WebLink]:

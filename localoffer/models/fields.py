@@ -1,5 +1,6 @@
-"""Short lists in one column, edited as ticks or as one line each."""
+"""Model fields: short lists in one column, and a guide's body."""
 
+import json
 from collections.abc import Callable
 from datetime import date
 from typing import Any
@@ -7,6 +8,10 @@ from typing import Any
 from django import forms
 from django.core.exceptions import ValidationError
 from django.db import models
+from wagtail.blocks import StreamValue
+
+from localoffer.lib.markdown_blocks import MarkdownConverter
+from signpost.blocks import ContentField
 
 
 class Ticks(models.JSONField):
@@ -86,3 +91,29 @@ class Dates(Lines):
             return date.fromisoformat(line).isoformat()
         except ValueError:
             raise ValidationError(f"“{line}” is not a date. Use the format 2026-11-28.") from None
+
+
+class MarkdownContentField(ContentField):
+    """A StreamField of the shared blocks that converts an assigned string from Markdown."""
+
+    def deconstruct(self) -> tuple[str, str, list[Any], dict[str, Any]]:
+        name, _, args, kwargs = super().deconstruct()
+        return name, "localoffer.models.fields.MarkdownContentField", args, kwargs
+
+    def to_python(self, value: Any) -> StreamValue:
+        if isinstance(value, str) and not _is_stream_json(value):
+            value = MarkdownConverter().blocks(value)
+        return super().to_python(value)
+
+    def get_db_prep_save(self, value: Any, connection: Any) -> Any:
+        """Convert a string given to `QuerySet.update()`."""
+        return super().get_db_prep_save(self.to_python(value) if isinstance(value, str) else value, connection)
+
+
+def _is_stream_json(text: str) -> bool:
+    """Return whether `text` is a JSON list of blocks, which is how revisions store them."""
+    try:
+        parsed = json.loads(text)
+    except (ValueError, RecursionError):
+        return False
+    return isinstance(parsed, list) and all(isinstance(block, dict) and "type" in block for block in parsed)

@@ -1,19 +1,26 @@
 """The pages of the Local Offer: its front, the guides' shelf, and guides that explain."""
 
+import re
+from html import unescape
 from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.db import models
+from django.utils.html import strip_tags
 from modelcluster.fields import ParentalKey
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel
 from wagtail.models import Page
 
-from localoffer.lib.safe_markdown import before_and_from, refusals, rendered
-from localoffer.models.fields import Lines
+from localoffer.models.fields import Lines, MarkdownContentField
 from localoffer.models.services import AGE
 from localoffer.models.taxonomy import Term
 from search.crisis import detection as crisis_detection
 from signpost.reserved_urls import OrdinaryPageMixin
+
+_EXTERNAL_LINK = re.compile(r'<a (?![^>]*\brel=")(?=[^>]*href="https?://)')
+_END_OF_PARAGRAPH = re.compile(r"</(?:p|li|h\d|td|th|tr)>")
+_LINE_BREAK = re.compile(r"<br/?>\n?|\n?<[uo]l\b[^>]*>\n?")
+_GLOSSARY = '<h2 id="words-used-here">'
 
 
 class LocalOfferPage(OrdinaryPageMixin, Page):
@@ -66,7 +73,7 @@ class GuideKind(models.TextChoices):
 
 
 class GuidePage(Page):
-    """A page that explains, such as “How to ask for an EHC needs assessment”; its body is Markdown."""
+    """A page that explains, such as “How to ask for an EHC needs assessment”."""
 
     template = "localoffer/guides/guide.html"
     # `base_form_class` is set in LocalOfferConfig.ready(), because the form imports the models.
@@ -91,7 +98,7 @@ class GuidePage(Page):
         help_text="The page gets an “Exit this page” button. "
         "If you choose “Unknown”, this is worked out from the guide’s title and other names.",
     )
-    body = models.TextField("text", help_text="Markdown: ## for a heading, - for a list, **bold**.")
+    body = MarkdownContentField()
 
     content_panels = [
         *Page.content_panels,
@@ -122,8 +129,6 @@ class GuidePage(Page):
         super().clean()
         if self.min_age is not None and self.max_age is not None and self.max_age < self.min_age:
             raise ValidationError({"max_age": "The maximum age cannot be lower than the minimum age."})
-        if refused := refusals(self.body or ""):
-            raise ValidationError({"body": [f"The text {reason}." for reason in refused]})
 
     def with_content_json(self, content: dict[str, Any]) -> "GuidePage":
         """A version of the guide, about what its terms mean now: some were merged since it was written."""
@@ -149,14 +154,28 @@ class GuidePage(Page):
 
     @property
     def html(self) -> str:
-        """The body as HTML that is safe to show."""
-        return rendered(self.body)
+        """The rendered body. External links send no referrer, which could reveal what a family was reading."""
+        return _EXTERNAL_LINK.sub('<a rel="noopener noreferrer" ', str(self.body))
+
+    @property
+    def plain_text(self) -> str:
+        """The body's text for search, with a blank line between paragraphs."""
+        parts = []
+        for child in self.body:
+            if child.block_type == "paragraph":
+                spaced = _LINE_BREAK.sub("\n", _END_OF_PARAGRAPH.sub("\n\n", child.value.source))
+                parts.append(unescape(strip_tags(spaced)))
+            elif child.block_type == "image":
+                parts.append(child.value["caption"] or "")  # alt text describes the picture, not the guide
+            else:
+                parts += child.block.get_searchable_content(child.value)
+        return re.sub(r"\n{3,}", "\n\n", "\n\n".join(parts)).strip()
 
     def get_context(self, request: Any, *args: Any, **kwargs: Any) -> dict[str, Any]:
         if self.pk:  # a preview of a new guide holds its terms in memory
             models.prefetch_related_objects([self], "terms__term__vocabulary")
-        text, words = before_and_from(self.html, "words-used-here")
-        context = {"guide": self, "text": text, "words": words}
+        text, heading, glossary = self.html.partition(_GLOSSARY)
+        context = {"guide": self, "text": text, "words": heading + glossary}
         said = self.is_about_danger
         context["is_about_danger"] = (
             crisis_detection.is_about((self.title, *self.also_called)) if said is None else said

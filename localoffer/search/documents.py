@@ -9,7 +9,6 @@ from uuid import UUID
 from wagtail.models import PageQuerySet
 
 from localoffer.lib.formatting import ages
-from localoffer.lib.safe_markdown import plain_text
 from localoffer.listings.cards import FAR, card, card_at, summary
 from localoffer.listings.facets import codes, schedules
 from localoffer.match_keys import signs
@@ -325,7 +324,7 @@ def document_of_guide(guide: GuidePage) -> SearchDocument:
         summary=guide.summary,
         other_names=_joined(guide.also_called),
         terms=_joined(name for link in guide.terms.all() for name in _names(link.term)),
-        body=_joined((guide.summary, plain_text(guide.body))),
+        body=_joined((guide.summary, guide.plain_text)),
         codes={facet: frozenset(values) for facet, values in found.items()},
         reach="city",
         minimum_age=guide.min_age,

@@ -5,7 +5,6 @@ from contextlib import suppress
 from pathlib import Path
 
 import pytest
-from django.core.exceptions import ValidationError
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 from wagtail.models import Revision
@@ -13,7 +12,7 @@ from wagtail.models import Revision
 from localoffer.guides.importer import import_guides, read
 from localoffer.imports.formats.row import Refused
 from localoffer.imports.term_mapping import Terms
-from localoffer.lib.safe_markdown import plain_text, refusals, rendered
+from localoffer.lib.safe_markdown import refusals
 from localoffer.models import GuidePage, Term, TermMapping
 from localoffer.search import documents
 from search.models import Note
@@ -62,7 +61,7 @@ def test_a_guide_is_published_at_its_files_name(tmp_path: Path) -> None:
     assert [term.name for term in guide.topics()] == ["Your rights and disagreements"]
     assert [term.name for term in guide.needs()] == ["Autism"]
     assert guide.looked_after_by == "SEND team"
-    assert guide.body == "## What you can do now\n\n1. Write to the council.\n"
+    assert guide.plain_text == "What you can do now\n\nWrite to the council."
 
 
 def test_twice_is_once(tmp_path: Path) -> None:
@@ -187,15 +186,6 @@ def test_a_text_that_would_take_minutes_to_show_is_refused_in_words(tmp_path: Pa
     assert said[-1] == "1 added, 0 changed, 0 unchanged, 0 gone, 1 refused"
 
 
-def test_an_editor_is_told_the_same(tmp_path: Path) -> None:
-    run("import_guides", in_folder(tmp_path, ask_for_a_plan=GUIDE))
-    guide = GuidePage.objects.get()
-    guide.body = "[" * 20_000
-
-    with pytest.raises(ValidationError, match="square brackets"):
-        guide.full_clean()
-
-
 def test_a_guide_full_of_links_is_no_slow_one() -> None:
     assert refusals("[a link](https://example.org/)\n" * 500) == []
 
@@ -232,22 +222,6 @@ def test_a_guide_with_a_new_address_is_taken_from_the_old_one(tmp_path: Path) ->
     guide.save_revision().publish()
 
     assert {"ask-for-a-plan", "ehc-needs-assessment"} <= set(Note.objects.values_list("document_id", flat=True))
-
-
-def test_markdown_is_rendered_without_anything_dangerous() -> None:
-    html = rendered(
-        "# Top\n\n[Bad](javascript:alert(1)) <script>alert(1)</script> <img src=x onerror=alert(1)> **Good**\n\n| A |\n|---|\n| 1 |\n"
-    )
-
-    assert "script" not in html
-    assert "<img" not in html
-    assert "<strong>Good</strong>" in html
-    assert ">Top</h2>" in html
-    assert '<th scope="col">A</th>' in html
-
-
-def test_the_plain_text_of_markdown() -> None:
-    assert plain_text("## Head\n\n- *One*\n- Two &amp; three") == "Head\n\nOne\n\nTwo & three"
 
 
 def test_control_characters_and_lines_in_front_matter_never_reach_the_database(tmp_path: Path) -> None:
