@@ -31,10 +31,10 @@ class InterestForm(forms.Form):
 
     membership = forms.ModelChoiceField(Membership.objects.none(), required=False, label="Member")
     kind = forms.ChoiceField(choices=Interest.Kind, required=False, initial=Interest.Kind.NOT_STATED)
-    nature = forms.CharField(required=False, label="What the interest is")
-    left_room = forms.BooleanField(required=False, initial=True, label="Left for this item")
+    nature = forms.CharField(required=False, label="Nature of interest")
+    left_room = forms.BooleanField(required=False, initial=True, label="Left the room for this item")
     dispensation = forms.CharField(
-        required=False, max_length=300, help_text="If one was granted: what for and until when."
+        required=False, max_length=300, help_text="If one was granted, say what it covers and when it ends."
     )
     dispensation_by = forms.ModelChoiceField(
         people(), required=False, label="Granted by", help_text="The monitoring officer."
@@ -49,7 +49,7 @@ class InterestForm(forms.Form):
     def clean(self) -> dict[str, Any]:
         typed = any(self.cleaned_data.get(name) for name in ("nature", "dispensation", "dispensation_by"))
         if typed and not self.cleaned_data.get("membership"):
-            self.add_error("membership", "Say which member declared the interest.")
+            self.add_error("membership", "Select the member who declared the interest.")
         return self.cleaned_data
 
     def clean_kind(self) -> Interest.Kind:
@@ -58,53 +58,62 @@ class InterestForm(forms.Form):
 
 class TakenForm(forms.Form):
     taken_at = forms.TimeField(
-        required=False, widget=ClockInput(), label="Taken at", help_text="From this follows who was there for the item."
+        required=False,
+        widget=ClockInput(),
+        label="Time considered",
+        help_text="Only needed if someone arrived late or left early.",
     )
 
 
 class DecisionForm(forms.Form):
     """What was resolved."""
 
-    outcome = forms.ChoiceField(error_messages={"required": "Choose what the body resolved."})
+    outcome = forms.ChoiceField(error_messages={"required": "Select an outcome."})
     wording = forms.CharField(
         widget=lines(4),
-        label="Resolution, word for word",
-        help_text="Started from the recommendation.",
-        error_messages={"required": "Write down what was resolved, word for word."},
+        label="Resolution",
+        help_text="Prefilled from the recommendation. Edit it to match what was agreed.",
+        error_messages={"required": "Enter the exact wording of the resolution."},
     )
     reasons = forms.CharField(required=False, widget=lines(3))
     alternatives = forms.CharField(required=False, widget=lines(2), label="Alternatives considered")
     minute_number = forms.CharField(max_length=20, required=False)
     effective_on = forms.DateField(
-        required=False, widget=DayInput(), label="Has effect from", help_text="Leave empty: from the day it may."
+        required=False,
+        widget=DayInput(),
+        label="Effective date",
+        help_text="Leave blank for the earliest date allowed.",
     )
     amended = forms.ModelChoiceField(
         Pin.objects.none(),
         required=False,
-        label="The text as the body changed it",
-        empty_label="It changed nothing",
+        label="Version as amended at the meeting",
+        empty_label="No amendments",
     )
-    kind = forms.ChoiceField(choices=Decision.Kind, required=False, label="It is")
+    kind = forms.ChoiceField(choices=Decision.Kind, required=False, label="Type of decision")
     concerns = EarlierDecision(
         Decision.objects.none(),
         required=False,
-        label="The decision that it takes back, corrects or decides again",
-        help_text="To rescind: the outcome above is that of the motion, approved or rejected. To correct the minutes: give "
-        "above the outcome of that decision as it should have read, and its words.",
+        label="Earlier decision being rescinded, corrected or reconsidered",
+        help_text="To rescind a decision, enter the outcome of the motion to rescind. To correct the minutes, enter "
+        "the outcome and resolution as they should have been recorded.",
     )
     delegates = forms.ChoiceField(
-        choices=[("", "Nothing"), *((each.value, each.label) for each in OUTSIDE_A_MEETING)],
+        choices=[("", "None"), *((each.value, each.label) for each in OUTSIDE_A_MEETING)],
         required=False,
-        label="What it lets somebody decide between meetings",
+        label="Authority delegated",
     )
     delegates_until = forms.DateField(
-        required=False, widget=DayInput(), label="Until when", help_text="Leave empty: until it is taken back."
+        required=False,
+        widget=DayInput(),
+        label="Delegation end date",
+        help_text="Leave blank if it applies until revoked.",
     )
     public_wording = forms.CharField(
         widget=lines(3),
-        label="The part of the resolution that anyone may read",
-        help_text="It stands on the public page, under the title that everyone reads.",
-        error_messages={"required": "Write the part that anyone may read. It can say as little as that it was agreed."},
+        label="Public summary of the resolution",
+        help_text="Published under the item’s public title.",
+        error_messages={"required": "Enter a public summary. It can simply say that the recommendation was agreed."},
     )
     shortfall_reason = build_reason_field("Reason for late or missing papers, notice or implications")
 
@@ -174,16 +183,16 @@ class VotesForm(forms.Form):
     CONSENSUS = "consensus"
 
     carried = forms.ChoiceField(
-        choices=[("", "Not said"), (CONSENSUS, "By consensus"), ("votes", "By votes")],
+        choices=[("", "Not recorded"), (CONSENSUS, "By consensus"), ("votes", "By vote")],
         required=False,
-        label="How it was agreed",
+        label="Method of decision",
     )
     votes_for = forms.IntegerField(required=False, min_value=0, max_value=999, label="For")
     votes_against = forms.IntegerField(required=False, min_value=0, max_value=999, label="Against")
     abstentions = forms.IntegerField(required=False, min_value=0, max_value=999)
-    casting_vote = forms.BooleanField(required=False, label="The chair’s casting vote decided it")
-    mover = forms.ModelChoiceField(Membership.objects.none(), required=False, empty_label="Nobody named")
-    seconder = forms.ModelChoiceField(Membership.objects.none(), required=False, empty_label="Nobody named")
+    casting_vote = forms.BooleanField(required=False, label="Decided by the chair’s casting vote")
+    mover = forms.ModelChoiceField(Membership.objects.none(), required=False, empty_label="Not specified")
+    seconder = forms.ModelChoiceField(Membership.objects.none(), required=False, empty_label="Not specified")
 
     def __init__(self, *args: Any, members: QuerySet[Membership], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -200,15 +209,15 @@ class VotesForm(forms.Form):
 class FormalitiesForm(forms.Form):
     """What the law asks of an executive decision (SI 2012/2089, regulations 9 to 13)."""
 
-    is_key = forms.BooleanField(required=False, label="A key decision")
+    is_key = forms.BooleanField(required=False, label="Key decision")
     planned = forms.ModelChoiceField(
-        PlannedDecision.objects.none(), required=False, label="Its entry in the forward plan", empty_label="None"
+        PlannedDecision.objects.none(), required=False, label="Forward plan entry", empty_label="None"
     )
     urgency = forms.ChoiceField(choices=Decision.Urgency, required=False)
     urgency_agreed_by = forms.CharField(
-        max_length=200, required=False, label="Who agreed that it was urgent, or was told", help_text="By post."
+        max_length=200, required=False, label="Urgency agreed by, or notified to", help_text="Job title."
     )
-    conflicts = forms.CharField(required=False, widget=lines(2), label="Conflicts of interest that were declared")
+    conflicts = forms.CharField(required=False, widget=lines(2), label="Conflicts of interest declared")
     dispensations = forms.CharField(required=False, widget=lines(2), label="Dispensations, and who granted them")
 
     def __init__(self, *args: Any, body: Body, **kwargs: Any) -> None:
@@ -223,15 +232,19 @@ class FormalitiesForm(forms.Form):
 class ConditionForm(forms.Form):
     """A condition of an approval; what is missing in it is for the rules to say."""
 
-    text = forms.CharField(required=False, widget=lines(2), label="What must be done")
-    owner_title = forms.CharField(required=False, max_length=200, label="By whom", help_text="By post, for everyone.")
-    owner = forms.ModelChoiceField(people(), required=False, label="Who that is", empty_label="Nobody named")
-    due_on = forms.DateField(required=False, widget=DayInput(), label="By when")
-    suspensive = forms.BooleanField(required=False, label="The edition waits until it is met")
-    discharging = forms.ChoiceField(
-        choices=Condition.Discharging, required=False, initial=Condition.Discharging.BODY, label="Who says it is met"
+    text = forms.CharField(required=False, widget=lines(2), label="Condition")
+    owner_title = forms.CharField(
+        required=False, max_length=200, label="Responsible post", help_text="Job title or role. This is published."
     )
-    discharger = forms.ModelChoiceField(people(), required=False, label="Which officer", empty_label="Nobody named")
+    owner = forms.ModelChoiceField(people(), required=False, label="Owner", empty_label="Not specified")
+    due_on = forms.DateField(required=False, widget=DayInput(), label="Due date")
+    suspensive = forms.BooleanField(required=False, label="Must be met before the edition can proceed")
+    discharging = forms.ChoiceField(
+        choices=Condition.Discharging, required=False, initial=Condition.Discharging.BODY, label="To be signed off by"
+    )
+    discharger = forms.ModelChoiceField(
+        people(), required=False, label="Officer who signs off", empty_label="Not specified"
+    )
 
     @property
     def is_empty(self) -> bool:
@@ -301,8 +314,8 @@ class ItemForms:
             # Nothing can be resolved, so what was recommended is not where the words start.
             if self.decision.initial.get("wording") == item.recommendation:
                 self.decision.initial["wording"] = ""
-            self.decision.fields["wording"].label = "What was noted, or until when it is put off"
-            self.decision.fields["wording"].help_text = "The quorum was not met, so nothing can be resolved."
+            self.decision.fields["wording"].label = "What was noted, or the date it is deferred to"
+            self.decision.fields["wording"].help_text = "The meeting was inquorate, so no resolution can be passed."
         self.votes = VotesForm(data, prefix=f"{prefix}-votes", members=self.members, initial=dict(initial))
         asked = resolutions.is_executive(item.meeting.body, attendance.day_of(item.meeting))
         self.formalities = (

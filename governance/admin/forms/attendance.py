@@ -16,14 +16,14 @@ class AttendanceForm(forms.Form):
     in the meantime."""
 
     state = forms.ChoiceField(
-        choices=[("", "Not said"), *Attendance.State.choices],
+        choices=[("", "Not recorded"), *Attendance.State.choices],
         widget=forms.RadioSelect(),
         initial="",
         required=False,
         show_hidden_initial=True,
     )
     in_place_of = forms.ModelChoiceField(
-        Membership.objects.none(), required=False, empty_label="Nobody", show_hidden_initial=True
+        Membership.objects.none(), required=False, empty_label="No one", show_hidden_initial=True
     )
     mode = forms.ChoiceField(choices=Attendance.Mode, initial=Attendance.Mode.IN_ROOM, show_hidden_initial=True)
     arrived_at = forms.TimeField(required=False, widget=ClockInput(), show_hidden_initial=True)
@@ -61,7 +61,7 @@ class AttendanceForm(forms.Form):
         if arrived and left and self._since_start(left) <= self._since_start(arrived):
             self.add_error("left_at", f"{self.membership.person} left before they arrived. Check the times.")
         if self.cleaned_data.get("left_again_at") and not self.cleaned_data.get("back_at"):
-            self.add_error("back_at", f"{self.membership.person} left again: say when they had come back.")
+            self.add_error("back_at", f"{self.membership.person} left a second time. Enter the time they returned.")
         return self.cleaned_data
 
     def _since_start(self, at: time) -> timedelta:
@@ -115,11 +115,11 @@ class AttendanceForm(forms.Form):
 
 # What a column says to who does not see its head.
 _COLUMNS = {
-    "in_place_of": "in whose place",
-    "mode": "how",
+    "in_place_of": "substituting for",
+    "mode": "in person or online",
     "arrived_at": "arrived at",
     "left_at": "left at",
-    "back_at": "came back at",
+    "back_at": "returned at",
     "left_again_at": "left again at",
 }
 

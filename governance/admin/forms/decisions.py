@@ -64,7 +64,7 @@ class MomentInput(forms.DateTimeInput):
 
 
 class WithdrawForm(WhyForm):
-    says = "It is given up for good. Nothing that was recorded is lost."
+    says = "Withdrawal is permanent. The edition’s history is kept."
 
 
 class OpenForm(WhyForm):
@@ -74,16 +74,16 @@ class OpenForm(WhyForm):
         edition = about if isinstance(about, Edition) else about.submission and about.submission.passage.edition
         if edition and (titles := private_session.opened_with(edition)):
             self.says = (
-                f"Everyone will read the text “{edition}”, and what was said and decided on it in private: "
-                f"{'; '.join(f'“{title}”' for title in titles)}. If one of these was not about this text, say of that "
-                "first that it was entered by mistake: it stays private then, and gives the text back by itself."
+                f"This will publish “{edition}” and the private items and decisions about it: "
+                f"{'; '.join(f'“{title}”' for title in titles)}. If one of these was recorded against the wrong edition, "
+                "mark it as entered in error first. It will then stay private and no longer restrict this edition."
             )
 
 
 class ResubmitForm(WhyForm):
     says = (
-        "It goes to the body that referred it back, whose clerk must agree that what changed is minor. Those before keep "
-        "their decisions. When more has changed, submit it for approval: every body then looks again."
+        "The draft returns to the board that referred it back, whose clerk must agree that the change is minor. Earlier "
+        "approvals remain valid. For a material change, submit it for approval so that every board considers it again."
     )
 
 
@@ -96,17 +96,17 @@ class OfChangeForm(ActForm):
 
 
 class AgreeMinorForm(OfChangeForm):
-    says = "The bodies before keep their decisions."
+    says = "Earlier approvals remain valid."
 
 
 class FindMaterialForm(OfChangeForm, WhyForm):
-    says = "Every body on its route looks at it again, from the first."
+    says = "The draft restarts its approval route, and every board considers it again."
 
 
 class OfDecisionForm(ActForm):
     """Whoever confirms has before them all that this makes final."""
 
-    says = "By confirming you say that all of this is right. It cannot be changed afterwards."
+    says = "You are confirming that this is an accurate record. It cannot be changed afterwards."
 
     def choose(self, about: Decision) -> None:
         self.made_final = confirmation_summary.made_final(about)
@@ -116,11 +116,11 @@ class ConfirmForm(OfDecisionForm):
     def choose(self, about: Decision) -> None:
         super().choose(about)
         if about.is_mistake:
-            self.says = "By confirming you say that nobody decided this, and that it was entered by mistake."
+            self.says = "You are confirming that this decision was never taken and was entered in error."
 
 
 class LinkForm(ActForm):
-    person = forms.ModelChoiceField(Person.objects.none(), label="To", empty_label=None)
+    person = forms.ModelChoiceField(Person.objects.none(), label="Send to", empty_label=None)
 
     def choose(self, about: Decision) -> None:
         chairs = Person.objects.none()
@@ -132,14 +132,14 @@ class LinkForm(ActForm):
 
 class SheetForm(OfDecisionForm):
     sheet = DocumentField(
-        label="The signed sheet",
+        label="Signed decision sheet",
         help_text="A scan: PDF, PNG or JPEG.",
         widget=forms.ClearableFileInput({"accept": ".pdf,.png,.jpg,.jpeg"}),
     )
 
 
 class CallInForm(ActForm):
-    received_at = forms.DateTimeField(widget=MomentInput(), label="When it came")
+    received_at = forms.DateTimeField(widget=MomentInput(), label="Date and time received")
     grounds = forms.CharField(widget=lines(4))
     signatories = forms.ModelMultipleChoiceField(
         Person.objects.none(), label="Signed by", widget=forms.CheckboxSelectMultiple
@@ -155,10 +155,10 @@ class AnswerForm(ActForm):
         choices=[
             (each.value, each.label) for each in (CallInState.UPHELD, CallInState.REFERRED_BACK, CallInState.TO_COUNCIL)
         ],
-        label="What the meeting resolved",
+        label="Outcome",
     )
-    heard_at = forms.ModelChoiceField(Meeting.objects.none(), label="Heard at", empty_label="Choose the meeting")
-    answer = forms.CharField(widget=lines(3), label="Word for word")
+    heard_at = forms.ModelChoiceField(Meeting.objects.none(), label="Heard at", empty_label="Select a meeting")
+    answer = forms.CharField(widget=lines(3), label="Resolution")
 
     def choose(self, about: CallIn) -> None:
         met = Meeting.objects.filter(state__in=HAS_MET, starts_at__gte=about.received_at)
@@ -166,8 +166,8 @@ class AnswerForm(ActForm):
         offer(self, "heard_at", heard.select_related("body").distinct())
         if not heard.exists():
             self.fields["heard_at"].help_text = (
-                f"No meeting {call_in.whose_meeting(about)} is recorded as held since the request came. Enter that body, "
-                "if it is not here yet, and its meeting first."
+                f"No meeting {call_in.whose_meeting(about)} has been held since the request was received. Add the meeting, "
+                "and the committee if necessary, first."
             )
 
     def clean_state(self) -> CallInState:
@@ -175,18 +175,18 @@ class AnswerForm(ActForm):
 
 
 class CorrectionForm(ActForm):
-    basis = forms.TypedChoiceField(coerce=Basis, label="How it was decided")
+    basis = forms.TypedChoiceField(coerce=Basis, label="Basis of decision")
     authority_clause = forms.CharField(
         max_length=300,
         required=False,
-        label="Under the constitution",
-        help_text="The part and paragraph. Leave empty when the decision itself left it to them.",
+        label="Constitution reference",
+        help_text="Part and paragraph. Leave blank if the original decision delegated this.",
     )
-    amended = forms.ModelChoiceField(Pin.objects.none(), label="The text as corrected", empty_label=None)
-    wording = forms.CharField(widget=lines(3), label="What was decided, word for word")
+    amended = forms.ModelChoiceField(Pin.objects.none(), label="Corrected version", empty_label=None)
+    wording = forms.CharField(widget=lines(3), label="Wording of decision")
     reasons = forms.CharField(widget=lines(2))
     decided_by = forms.ModelChoiceField(people(), label="Decided by")
-    decided_on = forms.DateField(widget=DayInput(), label="On")
+    decided_on = forms.DateField(widget=DayInput(), label="Date of decision")
 
     def choose(self, about: Decision) -> None:
         newest = amendments.newest_of(about)
@@ -200,7 +200,10 @@ class CorrectionAnewForm(CorrectionForm):
     """The same, started from the entry that its recorder puts right."""
 
     outcome = forms.TypedChoiceField(
-        choices=[(Outcome.APPROVED, "Yes, to the text below"), (Outcome.REJECTED, "No, it stays as it was")],
+        choices=[
+            (Outcome.APPROVED, "Yes, as in the corrected version"),
+            (Outcome.REJECTED, "No, the text is unchanged"),
+        ],
         coerce=Outcome,
         label="Was the text corrected?",
     )
@@ -215,18 +218,21 @@ class CorrectionAnewForm(CorrectionForm):
 
 class DischargeForm(ActForm):
     is_met = forms.TypedChoiceField(
-        choices=[(Outcome.APPROVED, "Yes, it is met"), (Outcome.REJECTED, "No, this does not meet it")],
+        choices=[(Outcome.APPROVED, "Yes"), (Outcome.REJECTED, "No")],
         coerce=Outcome,
-        label="Is it met?",
+        label="Has the condition been met?",
     )
-    wording = forms.CharField(widget=lines(2), label="What was decided, word for word")
-    evidence = forms.CharField(required=False, widget=lines(2), label="What shows it")
-    evidence_file = DocumentField(required=False, label="A file that shows it")
-    decided_by = forms.ModelChoiceField(Person.objects.none(), label="Said by")
-    agenda_item = forms.ModelChoiceField(AgendaItem.objects.none(), label="At")
-    decided_on = forms.DateField(widget=DayInput(), label="On")
+    wording = forms.CharField(widget=lines(2), label="Wording of decision")
+    evidence = forms.CharField(required=False, widget=lines(2), label="Evidence")
+    evidence_file = DocumentField(required=False, label="Evidence file")
+    decided_by = forms.ModelChoiceField(Person.objects.none(), label="Signed off by")
+    agenda_item = forms.ModelChoiceField(AgendaItem.objects.none(), label="Agenda item")
+    decided_on = forms.DateField(widget=DayInput(), label="Date of decision")
     amended = forms.ModelChoiceField(
-        Pin.objects.none(), required=False, label="The text that meets it", help_text="If the text had to change."
+        Pin.objects.none(),
+        required=False,
+        label="Amended version",
+        help_text="Only if the condition required a change to the text.",
     )
     shortfall_reason = build_reason_field(
         "Reason for late or missing papers or notice",
@@ -245,7 +251,7 @@ class DischargeForm(ActForm):
             is_chair = about.discharging == Condition.Discharging.CHAIR
             offer(self, "decided_by", chairs if is_chair else Person.objects.filter(pk__in=[about.discharger_id]))
             self.fields["decided_by"].required = self.fields["agenda_item"].required = False
-            self.fields["agenda_item"].label = "Or by the body itself, at"
+            self.fields["agenda_item"].label = "Or the agenda item at which the board signed it off"
         newest = amendments.newest_of(about.decision)
         offer(self, "amended", newest.amended_by.all() if newest else Pin.objects.none())
 
@@ -271,12 +277,12 @@ class DischargeAnewForm(DischargeForm):
 
 
 class OverrideForm(ActForm):
-    person = forms.ModelChoiceField(people(), label="Who does both duties")
-    duty = forms.ChoiceField(choices=Override.Duty, label="May")
+    person = forms.ModelChoiceField(people(), label="Person who needs the override")
+    duty = forms.ChoiceField(choices=Override.Duty, label="Permitted to")
     reason = forms.CharField(
         widget=lines(2),
-        label="Why nobody else can",
-        help_text="Another officer agrees to it, signed in, within a week.",
+        label="Reason no one else can do this",
+        help_text="A second officer must approve the request within a week.",
     )
 
 
@@ -284,11 +290,11 @@ class ProposalField(forms.ModelChoiceField):
     """What was asked for, each with its reason: the second officer agrees to that too."""
 
     def label_from_instance(self, obj: OverrideProposal) -> str:
-        return f"{obj}. The reason: {obj.reason}"
+        return f"{obj}. Reason: {obj.reason}"
 
 
 class AgreeForm(ActForm):
-    proposal = ProposalField(OverrideProposal.objects.none(), label="What was asked for", empty_label=None)
+    proposal = ProposalField(OverrideProposal.objects.none(), label="Override request", empty_label=None)
 
     def choose(self, about: AgendaItem) -> None:
         offer(self, "proposal", duty_overrides.open_proposals(about))
@@ -299,7 +305,7 @@ class WaitingEditionField(forms.ModelChoiceField):
 
     def label_from_instance(self, obj: Submission) -> str:
         edition = str(obj.passage.edition)
-        return edition if obj.state == SubmissionState.PROPOSED else f"{edition} (on an agenda: only to let it go)"
+        return edition if obj.state == SubmissionState.PROPOSED else f"{edition} (on an agenda: can only be withdrawn)"
 
 
 def an_answer(label: str) -> forms.IntegerField:
@@ -311,48 +317,54 @@ class BetweenMeetingsForm(ActForm):
     submission = WaitingEditionField(
         Submission.objects.none(),
         required=False,
-        label="On the edition",
+        label="Edition",
         empty_label="None",
-        help_text="Its text is the one that was pinned when it was put before the body.",
+        help_text="The decision applies to the version that was submitted.",
     )
     title = forms.CharField(
-        max_length=255, required=False, label="Or on anything else", help_text="What it was about, in a few words."
+        max_length=255, required=False, label="Or another subject", help_text="A short title for the decision."
     )
     concerns = EarlierDecision(
         Decision.objects.none(),
         required=False,
-        label="It decides again",
-        empty_label="Nothing that was sent back",
-        help_text="What councillors called in and scrutiny sent back.",
+        label="Decision being reconsidered",
+        empty_label="None",
+        help_text="A decision that was called in and referred back by scrutiny.",
     )
     basis = forms.ChoiceField(choices=[(each.value, each.label) for each in OUTSIDE_A_MEETING])
     outcome = forms.ChoiceField(choices=OUTCOMES)
-    wording = forms.CharField(widget=lines(4), label="What was decided, word for word")
+    wording = forms.CharField(widget=lines(4), label="Wording of decision")
     reasons = forms.CharField(required=False, widget=lines(3))
     alternatives = forms.CharField(required=False, widget=lines(2), label="Alternatives considered")
     shortfall_reason = build_reason_field(
         "Reason for missing implications", when="Only needed if the edition lacks a required implication."
     )
-    decided_by = forms.ModelChoiceField(people(), required=False, help_text="Leave empty for a written procedure.")
-    votes_for = an_answer("Answered in writing: for")
-    votes_against = an_answer("Answered in writing: against")
-    abstentions = an_answer("Answered in writing: abstained")
-    decided_on = forms.DateField(widget=DayInput(), label="On")
+    decided_by = forms.ModelChoiceField(people(), required=False, help_text="Leave blank for a written procedure.")
+    votes_for = an_answer("Written votes for")
+    votes_against = an_answer("Written votes against")
+    abstentions = an_answer("Written abstentions")
+    decided_on = forms.DateField(widget=DayInput(), label="Date of decision")
     authorised_by = EarlierDecision(
-        Decision.objects.none(), required=False, label="Under the resolution", help_text="That gave the power."
+        Decision.objects.none(),
+        required=False,
+        label="Delegating resolution",
+        help_text="The resolution that delegated this decision.",
     )
     clause = forms.CharField(
-        max_length=300, required=False, label="Or under the constitution", help_text="The part and paragraph."
+        max_length=300, required=False, label="Or constitution reference", help_text="Part and paragraph."
     )
 
-    access = forms.ChoiceField(choices=Access, initial=Access.OPEN, label="Who may read it")
+    access = forms.ChoiceField(choices=Access, initial=Access.OPEN, label="Public or exempt")
     exempt_paragraph = a_paragraph(of="decision")
     closed_reason = a_closed_reason()
     public_title = forms.CharField(
-        max_length=255, required=False, label="A title that everyone may read", help_text="Of a private decision."
+        max_length=255, required=False, label="Public title", help_text="Only for an exempt or confidential decision."
     )
     public_wording = forms.CharField(
-        required=False, widget=lines(3), label="The part that anyone may read", help_text="Of a private decision."
+        required=False,
+        widget=lines(3),
+        label="Public summary",
+        help_text="Only for an exempt or confidential decision.",
     )
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
@@ -398,7 +410,7 @@ class BetweenMeetingsForm(ActForm):
 
     def clean(self) -> dict[str, Any]:
         if self.conditions.is_bound and not self.conditions.is_valid():
-            self.add_error(None, "Some of a condition cannot be read. It is marked there.")
+            self.add_error(None, "Correct the errors in the conditions below.")
         else:
             self.cleaned_data["conditions"] = self.conditions.written
         submission = self.cleaned_data.get("submission") if "submission" in self.fields else self.about.submission
@@ -422,40 +434,40 @@ class RecordAnewForm(BetweenMeetingsForm):
 class StrikeOutForm(ActForm):
     reason = forms.CharField(
         widget=lines(3),
-        label="Why it is not so",
-        help_text="Anyone reads it who reads the decision. Say nothing that is private.",
+        label="Reason",
+        help_text="This is shown with the decision. Do not include private information.",
     )
     says = (
-        "Nobody decided this. Both entries stay, and the second says so. Once that is confirmed, what it was about waits "
-        "for the body as before."
+        "Use this if the decision was never taken. Both entries stay in the audit trail. Once this is confirmed, the matter "
+        "returns to the board."
     )
 
 
 class PutRightForm(ActForm):
     """What a source says of a decision, started from how it was entered."""
 
-    title = forms.CharField(max_length=255, label="What it was about")
+    title = forms.CharField(max_length=255, label="Title")
     outcome = forms.TypedChoiceField(choices=OUTCOMES, coerce=Outcome)
-    wording = forms.CharField(required=False, widget=lines(4), label="What was decided, word for word")
-    decided_on = forms.DateField(required=False, widget=DayInput(), label="On")
+    wording = forms.CharField(required=False, widget=lines(4), label="Wording of decision")
+    decided_on = forms.DateField(required=False, widget=DayInput(), label="Date of decision")
     date_stated = forms.CharField(
-        max_length=50, required=False, label="Or when, in the words of the source", help_text="For example: June 2024."
+        max_length=50, required=False, label="Or the date as given in the source", help_text="For example: June 2024."
     )
     minute_number = forms.CharField(max_length=20, required=False, label="Minute number")
-    source = forms.CharField(max_length=300, help_text="The paper it is known from, or its address.")
+    source = forms.CharField(max_length=300, help_text="The title or URL of the source document.")
 
     def choose(self, about: Decision) -> None:
         self.initial.update({name: getattr(about, name) for name in self.fields})
 
 
 class ReviewForm(ActForm):
-    review_by = forms.DateField(widget=DayInput(), label="To be looked at again by")
+    review_by = forms.DateField(widget=DayInput(), label="Next review date")
 
     def choose(self, about: Edition) -> None:
         self.initial.setdefault("review_by", about.review_by)
 
 
 class EndReviewForm(ActForm):
-    says = "If something is to change, begin the next edition instead: once that is in force, this review is over."
-    reason = forms.CharField(widget=lines(3), label="What was found")
-    review_by = forms.DateField(widget=DayInput(), label="To be looked at again by")
+    says = "If changes are needed, start a new edition instead. The review ends when that edition takes effect."
+    reason = forms.CharField(widget=lines(3), label="Review findings")
+    review_by = forms.DateField(widget=DayInput(), label="Next review date")

@@ -73,11 +73,14 @@ class AmendDocumentForm(AsItStandsForm):
 
     title = forms.CharField(max_length=200)
     overseen_by = forms.ModelChoiceField(
-        Body.objects.all(), empty_label=None, help_text="Its lead officer writes the editions from now on."
+        Body.objects.all(),
+        empty_label=None,
+        label="Responsible board",
+        help_text="This board’s lead officer writes future drafts.",
     )
-    summary = forms.CharField(required=False, widget=lines(2), help_text="What it is, in a sentence anyone can read.")
+    summary = forms.CharField(required=False, widget=lines(2), help_text="One sentence for the public page.")
     review_months = forms.IntegerField(
-        required=False, min_value=1, max_value=600, label="Written anew every … months", help_text="Empty: no rule."
+        required=False, min_value=1, max_value=600, label="Review cycle", help_text="In months."
     )
 
 
@@ -86,9 +89,7 @@ class AmendEditionForm(AsItStandsForm):
 
     title = forms.CharField(max_length=255)
     period = forms.CharField(max_length=100, required=False, help_text="For example “2026 to 2029”.")
-    period_ends = forms.DateField(
-        required=False, widget=DayInput(), label="Last day of the period", help_text="Leave empty if it has none."
-    )
+    period_ends = forms.DateField(required=False, widget=DayInput(), label="End date")
 
 
 def build_recommendation_field() -> forms.CharField:
@@ -169,11 +170,11 @@ class ImplicationForm(ImplicationTextForm, ActForm):
 class AskForImplicationForm(ActForm):
     name = forms.CharField(max_length=100, help_text="For example “Equality”, “Finance” or “Data protection”.")
     document_kind = forms.ChoiceField(
-        choices=[("", "Every kind"), *Document.Kind.choices], required=False, label="In papers on"
+        choices=[("", "All types"), *Document.Kind.choices], required=False, label="Document type"
     )
     required = forms.BooleanField(
         required=False,
         initial=True,
-        label="The papers are not published without it",
-        help_text="Else it may be left out.",
+        label="Required before the agenda is published",
+        help_text="Leave unticked if it is optional.",
     )

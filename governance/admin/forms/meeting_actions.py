@@ -46,15 +46,15 @@ class PublishForm(ActForm):
     short_notice_reason = forms.CharField(
         required=False,
         widget=lines(2),
-        label="Why they come late",
-        help_text="Only if they do: the reason as the chair agreed it. Everyone reads it, so say nothing that is private.",
+        label="Reason for late publication",
+        help_text="Only needed if the papers are late. Give the reason agreed by the chair. It is published.",
     )
 
 
 class MeetAnewForm(ActForm):
-    day = forms.DateField(widget=DayInput(), label="On which day")
-    begins = forms.TimeField(widget=ClockInput(), label="Begins at")
-    place = forms.CharField(max_length=200, required=False, help_text="Leave empty for the same place.")
+    day = forms.DateField(widget=DayInput(), label="Date")
+    begins = forms.TimeField(widget=ClockInput(), label="Start time")
+    place = forms.CharField(max_length=200, required=False, label="Venue", help_text="Leave blank for the same venue.")
 
     def choose(self, about: Meeting) -> None:
         self.initial.setdefault("begins", timezone.localtime(about.starts_at).time())
@@ -69,7 +69,7 @@ class MeetAnewForm(ActForm):
 class AmendMeetingForm(MeetAnewForm):
     """The same meeting, with what was typed wrong put right."""
 
-    place = forms.CharField(max_length=200, required=False, help_text="A room, or how to join online.")
+    place = forms.CharField(max_length=200, required=False, label="Venue", help_text="A room, or how to join online.")
 
     def choose(self, about: Meeting) -> None:
         super().choose(about)
@@ -81,7 +81,7 @@ class OtherDayForm(MeetAnewForm, WhyForm):
 
 
 class RelistForm(ActForm):
-    onto = MeetingOfTheBody(Meeting.objects.none(), label="Its next meeting", empty_label=None)
+    onto = MeetingOfTheBody(Meeting.objects.none(), label="Meeting", empty_label=None)
 
     def choose(self, about: Meeting) -> None:
         offer(self, "onto", to_come(about.body))
@@ -94,17 +94,17 @@ def to_come(body: Body) -> Any:
 
 
 class OfficialRecordForm(ActForm):
-    address = forms.URLField(required=False, assume_scheme="https", label="Address of the official record")
-    signed = a_file(required=False, label="The signed minutes", help_text="A scan is enough.")
+    address = forms.URLField(required=False, assume_scheme="https", label="URL of the official record")
+    signed = a_file(required=False, label="Signed minutes", help_text="You can upload a scan.")
 
     def choose(self, about: Meeting) -> None:
         self.initial.setdefault("address", about.official_record_url)
 
 
 class PaperForm(ActForm):
-    title = forms.CharField(max_length=255, required=False, help_text="Leave empty to use the name of the file.")
-    file = a_file(required=False, label="File", help_text="Leave it out if the paper is to follow.")
-    is_background = forms.BooleanField(required=False, label="A background paper")
+    title = forms.CharField(max_length=255, required=False, help_text="Leave blank to use the name of the file.")
+    file = a_file(required=False, label="File", help_text="Leave blank if the paper is to follow.")
+    is_background = forms.BooleanField(required=False, label="Background paper")
 
 
 class SupplyForm(ActForm):
@@ -112,18 +112,18 @@ class SupplyForm(ActForm):
 
 
 class CorrectPaperForm(ActForm):
-    file = a_file(label="The corrected paper")
-    why = forms.CharField(widget=lines(2), label="What was wrong with it")
+    file = a_file(label="Corrected paper")
+    why = forms.CharField(widget=lines(2), label="Reason for correction")
 
 
 class AmendItemForm(AsItStandsForm):
     title = forms.CharField(max_length=255)
     number = forms.IntegerField(
-        min_value=1, required=False, label="Its place on the agenda", help_text="The others make room for it."
+        min_value=1, required=False, label="Item number", help_text="The other items will be renumbered."
     )
-    recommendation = forms.CharField(required=False, widget=lines(3), help_text="What the body is asked to resolve.")
+    recommendation = forms.CharField(required=False, widget=lines(3), help_text="What the board is asked to agree.")
     purpose = forms.ChoiceField(choices=AgendaItem.Purpose)
-    presented_by = forms.CharField(max_length=200, required=False, help_text="By post.")
+    presented_by = forms.CharField(max_length=200, required=False, help_text="Job title.")
 
     def clean_purpose(self) -> AgendaItem.Purpose:
         return AgendaItem.Purpose(self.cleaned_data["purpose"])
@@ -133,11 +133,11 @@ class PrivateForm(ActForm):
     """On which ground something is private, and what everyone may read of it all the same."""
 
     access = forms.ChoiceField(
-        choices=[(each.value, each.label) for each in Access if each != Access.OPEN], label="On which ground"
+        choices=[(each.value, each.label) for each in Access if each != Access.OPEN], label="Ground for exclusion"
     )
     exempt_paragraph = a_paragraph(of="item")
     public_title = forms.CharField(
-        max_length=255, label="A title that everyone may read", help_text="It gives nothing away."
+        max_length=255, label="Public title", help_text="Must not reveal the exempt information."
     )
     closed_reason = a_closed_reason()
 
@@ -153,8 +153,8 @@ class CloseItemForm(PrivateForm):
         self.initial.setdefault("access", lawful[0])
         if public := private_session.stays_public(agenda_item=about):
             self.says = (
-                f"Everyone goes on reading {' and '.join(public)}. If nobody may read that any more, ask the monitoring "
-                "officer to withhold it."
+                f"The public can still read {' and '.join(public)}. If that must be removed, ask the monitoring "
+                "officer to redact it."
             )
 
 
@@ -173,10 +173,15 @@ class SubmitPrivatelyForm(PrivateForm):
 
 class SummaryForm(ReplacingForm):
     public_summary = forms.CharField(
-        widget=lines(3), label="What happened, for everyone", help_text="Without the private part (section 100C(2))."
+        widget=lines(3),
+        label="Public summary",
+        help_text="Leave out the exempt information (Local Government Act 1972, section 100C(2)).",
     )
     exclusion_resolution = forms.CharField(
-        required=False, widget=lines(2), label="The resolution to exclude the public", help_text="Of an exempt item."
+        required=False,
+        widget=lines(2),
+        label="Resolution to exclude the press and public",
+        help_text="Only for an exempt item.",
     )
 
     def choose(self, about: AgendaItem) -> None:
@@ -184,17 +189,19 @@ class SummaryForm(ReplacingForm):
 
 
 class ActionForm(ActForm):
-    text = forms.CharField(widget=lines(2), label="What is to be done")
-    owner_title = forms.CharField(max_length=200, required=False, label="By whom", help_text="By post, for everyone.")
-    owner = forms.ModelChoiceField(people(), required=False, label="Who that is", empty_label="Nobody named")
-    due_on = forms.DateField(required=False, widget=DayInput(), label="By when")
+    text = forms.CharField(widget=lines(2), label="Action")
+    owner_title = forms.CharField(
+        max_length=200, required=False, label="Responsible post", help_text="Job title or role. This is published."
+    )
+    owner = forms.ModelChoiceField(people(), required=False, label="Owner", empty_label="Not specified")
+    due_on = forms.DateField(required=False, widget=DayInput(), label="Due date")
 
 
 class RecommendForm(ActForm):
     to = forms.ModelChoiceField(Body.objects.none(), empty_label=None)
-    text = forms.CharField(widget=lines(3), label="What is recommended, word for word")
+    text = forms.CharField(widget=lines(3), label="Recommendation")
     received_on = forms.DateField(
-        widget=DayInput(), label="Received on", help_text="From that day they have two months to answer."
+        widget=DayInput(), label="Received on", help_text="A response is due within two months of this date."
     )
 
     def choose(self, about: AgendaItem) -> None:
@@ -204,7 +211,7 @@ class RecommendForm(ActForm):
 
 class ProgressForm(ReplacingForm):
     progress = forms.CharField(
-        widget=lines(2), label="How far it is", error_messages={"required": "Say how far it is."}
+        widget=lines(2), label="Progress", error_messages={"required": "Enter a progress update."}
     )
 
     def standing(self) -> str:
@@ -212,8 +219,8 @@ class ProgressForm(ReplacingForm):
 
 
 class AnswerRecommendationForm(ReplacingForm):
-    answer = forms.CharField(widget=lines(4), label="The answer, word for word")
-    answered_on = forms.DateField(widget=DayInput(), label="Given on")
+    answer = forms.CharField(widget=lines(4), label="Response")
+    answered_on = forms.DateField(widget=DayInput(), label="Date of response")
 
     def standing(self) -> str:
         return str(self.about.answer)
@@ -223,7 +230,7 @@ class EnterOutcomeForm(ActForm):
     """What the signed minutes of a meeting elsewhere say of an item."""
 
     outcome = forms.ChoiceField(choices=OUTCOMES)
-    wording = forms.CharField(widget=lines(3), label="The resolution, word for word")
+    wording = forms.CharField(widget=lines(3), label="Resolution")
     minute_number = forms.CharField(max_length=20, required=False)
 
     def clean_outcome(self) -> Outcome:
@@ -232,20 +239,18 @@ class EnterOutcomeForm(ActForm):
 
 class ReferForm(ActForm):
     to = forms.ModelChoiceField(Body.objects.none(), empty_label=None)
-    note = forms.CharField(required=False, widget=lines(2), label="What it is asked")
-    wanted_by = forms.DateField(required=False, widget=DayInput(), label="Wanted by")
+    note = forms.CharField(required=False, widget=lines(2), label="Reason for referral")
+    wanted_by = forms.DateField(required=False, widget=DayInput(), label="Needed by")
 
     def choose(self, about: AgendaItem) -> None:
         offer(self, "to", Body.objects.exclude(pk=about.meeting.body_id))
 
 
 class ProgrammeForm(ActForm):
-    title = forms.CharField(max_length=255, label="What comes back")
+    title = forms.CharField(max_length=255, label="Title")
     purpose = forms.ChoiceField(choices=AgendaItem.Purpose, initial=AgendaItem.Purpose.DISCUSS)
-    meeting = MeetingOfTheBody(
-        Meeting.objects.none(), required=False, label="At which meeting", empty_label="Not said yet"
-    )
-    wanted_by = forms.DateField(required=False, widget=DayInput(), label="Wanted by")
+    meeting = MeetingOfTheBody(Meeting.objects.none(), required=False, label="Meeting", empty_label="Not yet decided")
+    wanted_by = forms.DateField(required=False, widget=DayInput(), label="Needed by")
     note = forms.CharField(required=False, widget=lines(2))
 
     def choose(self, about: AgendaItem) -> None:
@@ -259,8 +264,8 @@ class ProgrammeForm(ActForm):
 class MinutesForm(ReplacingForm):
     text = forms.CharField(
         widget=lines(24),
-        label="The minutes",
-        help_text="Started from what is recorded of the meeting. "
+        label="Minutes",
+        help_text="Prefilled from the meeting record. "
         "A line that begins with # is a heading; lines that begin with - are a list.",
     )
 
@@ -269,12 +274,12 @@ class MinutesForm(ReplacingForm):
         self.initial.setdefault("text", written.text if written else begun(about))
         is_public = written is not None and not written.is_unpublished
         self.says = (
-            "The draft is published: everyone reads what you save at once."
+            "The draft minutes are published, so your changes will be public as soon as you save."
             if is_public
-            else "Officers alone read what you save, until you publish the draft."
+            else "Only officers can see the draft minutes until you publish them."
         )
         if written and (private := minutes_actions.closed_since(written)):
-            self.says += f" These words were written before {private}. Take out what not everyone may read."
+            self.says += f" These minutes were written before {private}. Remove any exempt information."
 
     def standing(self) -> str:
         written = minutes_actions.latest(self.about)
@@ -282,17 +287,17 @@ class MinutesForm(ReplacingForm):
 
 
 class PublishMinutesForm(ActForm):
-    says = "Everyone reads the draft from now on, and what you change in it."
+    says = "The draft minutes, and any later changes to them, will be public."
 
 
 class SignedForm(ActForm):
-    signed = a_file(label="The signed minutes", help_text="A scan is enough.")
+    signed = a_file(label="Signed minutes", help_text="You can upload a scan.")
 
 
 class LaterMeetingForm(ActForm):
     """What a later meeting did with the minutes, or with an action."""
 
-    at_meeting = MeetingOfTheBody(Meeting.objects.none(), label="At the meeting of", empty_label=None)
+    at_meeting = MeetingOfTheBody(Meeting.objects.none(), label="Meeting", empty_label=None)
 
     def choose(self, about: Any) -> None:
         body = about.meeting.body if isinstance(about, Minutes) else about.body
@@ -306,15 +311,15 @@ class LaterMeetingForm(ActForm):
 
 class ConfirmMinutesForm(LaterMeetingForm):
     correction = forms.CharField(
-        required=False, widget=lines(2), label="What was corrected", help_text="Leave empty if nothing was."
+        required=False, widget=lines(2), label="Corrections", help_text="Leave blank if there were none."
     )
-    signed = a_file(required=False, label="The signed minutes", help_text="A scan is enough.")
+    signed = a_file(required=False, label="Signed minutes", help_text="You can upload a scan.")
 
 
 class CorrectMinutesForm(LaterMeetingForm):
-    text = forms.CharField(widget=lines(24), label="The minutes as corrected")
-    correction = forms.CharField(widget=lines(2), label="What was corrected")
-    signed = a_file(required=False, label="The signed minutes as corrected")
+    text = forms.CharField(widget=lines(24), label="Corrected minutes")
+    correction = forms.CharField(widget=lines(2), label="Corrections")
+    signed = a_file(required=False, label="Signed corrected minutes")
 
     def choose(self, about: Any) -> None:
         super().choose(about)
@@ -322,8 +327,8 @@ class CorrectMinutesForm(LaterMeetingForm):
 
 
 class CloseActionForm(LaterMeetingForm):
-    state = forms.ChoiceField(label="It is")
-    progress = forms.CharField(required=False, widget=lines(2), label="What was done, or why it is dropped")
+    state = forms.ChoiceField(label="Status")
+    progress = forms.CharField(required=False, widget=lines(2), label="Outcome, or reason for dropping the action")
 
     def choose(self, about: Any) -> None:
         super().choose(about)
@@ -334,23 +339,23 @@ class CloseActionForm(LaterMeetingForm):
 
 
 class AssignForm(ActForm):
-    text = forms.CharField(widget=lines(2), label="What is to be done")
-    owner = forms.ModelChoiceField(people(), required=False, label="By whom")
+    text = forms.CharField(widget=lines(2), label="Action")
+    owner = forms.ModelChoiceField(people(), required=False, label="Owner")
     owner_title = forms.CharField(
-        max_length=200, required=False, label="By which post", help_text="As the public reads it."
+        max_length=200, required=False, label="Responsible post", help_text="Job title or role. This is published."
     )
-    due_on = forms.DateField(required=False, widget=DayInput(), label="By when")
+    due_on = forms.DateField(required=False, widget=DayInput(), label="Due date")
 
 
 class HandOverForm(ActForm):
     owner = forms.ModelChoiceField(
         Person.objects.none(),
-        label="Of whom",
+        label="Current owner",
         empty_label=None,
-        help_text="All of it that is still open goes over. It is entered action by action, with your reason.",
+        help_text="All their open actions will be reassigned. Your reason is recorded against each one.",
     )
-    to = forms.ModelChoiceField(people(), label="To whom")
-    reason = forms.CharField(widget=lines(2), label="Why", help_text="For example: they left on 3 May.")
+    to = forms.ModelChoiceField(people(), label="New owner")
+    reason = forms.CharField(widget=lines(2), label="Reason", help_text="For example: they left on 3 May.")
 
     def choose(self, about: Body) -> None:
         still_open = MeetingAction.objects.filter(body=about, state=MeetingAction.State.OPEN)

@@ -42,27 +42,29 @@ class AgendaItemForm(forms.Form):
     submission = WaitingSubmission(
         Submission.objects.none(),
         required=False,
-        label="Edition to decide on",
-        empty_label="None: another kind of item",
+        label="Edition for decision",
+        empty_label="None (other business)",
     )
-    title = forms.CharField(max_length=255, required=False, help_text="Leave empty to use the edition’s own title.")
+    title = forms.CharField(max_length=255, required=False, help_text="Leave blank to use the edition’s own title.")
     recommendation = forms.CharField(
-        required=False, widget=lines(3), help_text="What the body is asked to resolve. The decision starts from this."
+        required=False,
+        widget=lines(3),
+        help_text="This prefills the resolution. Leave blank to use the lead officer’s recommendation for an edition.",
     )
     purpose = forms.ChoiceField(choices=AgendaItem.Purpose, required=False, initial=AgendaItem.Purpose.DECIDE)
-    presented_by = forms.CharField(max_length=200, required=False, help_text="By post.")
+    presented_by = forms.CharField(max_length=200, required=False, help_text="Job title.")
     urgent_reason = forms.CharField(
         required=False,
         widget=lines(2),
-        label="Why it cannot wait",
-        help_text="Only once the papers are out: the chair’s reason for taking it without notice.",
+        label="Reason for urgency",
+        help_text="Only needed after the agenda is published. Give the chair’s reason for accepting a late item.",
     )
     access = forms.ChoiceField(
         choices=Access,
         initial=Access.OPEN,
-        label="Read by everyone, or not",
-        help_text="Of a private item everyone reads its public title and the ground: say them with “Take it in private”.",
-        error_messages={"invalid_choice": "The body cannot take an item in private on that ground. Choose another."},
+        label="Public or exempt",
+        help_text="For a private item, add its public title and ground afterwards with “Make exempt (Part 2)”.",
+        error_messages={"invalid_choice": "This board cannot exclude the public on that ground. Select another."},
     )
 
     def __init__(self, *args: Any, waiting: QuerySet[Submission], meeting: Meeting, **kwargs: Any) -> None:

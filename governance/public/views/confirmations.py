@@ -16,7 +16,7 @@ from governance.models import ConfirmationLink
 from governance.models.redaction.reader import as_held
 
 NO_SUCH_CODE = (
-    "That code is not right, or the link has ended. Copy the code from the mail, or ask the clerk for another."
+    "That code is not right, or the link has expired. Copy the code from your email, or ask the clerk for a new link."
 )
 
 

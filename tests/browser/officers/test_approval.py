@@ -57,7 +57,7 @@ def test_an_edition_goes_from_the_lead_officer_to_the_chair(officer):
     assert decision.conditions.get().text == "The Head of Finance signs the costs off."
     assert "Condition 1: The Head of Finance signs the costs off." in words_of(minutes)
     assert edition.state == EditionState.IN_GOVERNANCE
-    assert "It is here" in lead.goto(f"/admin/governance/editions/{edition.pk}/").text()
+    assert "Current stage" in lead.goto(f"/admin/governance/editions/{edition.pk}/").text()
 
 
 def begin(lead: Page) -> None:

@@ -23,12 +23,12 @@ def test_a_chair_confirms_by_a_link(live_demonstration: str, phone: Page) -> Non
 
     phone.goto(f"{live_demonstration}{address.group()}")
     checks.all_of_them(phone)
-    phone.get_by_label("Code from the mail").fill(code.group())
+    phone.get_by_label("Code from your email").fill(code.group())
     follow(phone.get_by_role("button", name="Read the decision"))
     checks.all_of_them(phone)
     assert not Confirmation.objects.filter(decision=decision).exists()
-    follow(phone.get_by_role("button", name="Confirm that this was resolved"))
+    follow(phone.get_by_role("button", name="Confirm decision"))
 
-    phone.get_by_text("is now in the record").wait_for()
+    phone.get_by_text("has been confirmed").wait_for()
     checks.all_of_them(phone)
     assert Confirmation.objects.get(decision=decision).confirmed_by == linked.chair

@@ -90,14 +90,14 @@ def test_a_chair_confirms_by_code_by_keyboard_only(live_demonstration: str, phon
     assert code is not None
     phone.goto(f"{live_demonstration}{address.group()}")
 
-    type_by_tab(phone.get_by_label("Code from the mail"), "ABCD-EFGH-JKLM-NPQR")
+    type_by_tab(phone.get_by_label("Code from your email"), "ABCD-EFGH-JKLM-NPQR")
     phone.keyboard.press("Enter")
     phone.get_by_text("That code is not right").first.wait_for()
-    type_by_tab(phone.get_by_label("Code from the mail"), code.group())
+    type_by_tab(phone.get_by_label("Code from your email"), code.group())
     phone.keyboard.press("Enter")
-    open_by_tab(phone.get_by_role("button", name="Confirm that this was resolved"))
+    open_by_tab(phone.get_by_role("button", name="Confirm decision"))
 
-    phone.get_by_text("is now in the record").wait_for()
+    phone.get_by_text("has been confirmed").wait_for()
     assert Confirmation.objects.get(decision=decision).confirmed_by == linked.chair
 
 
@@ -126,7 +126,7 @@ def ask_for_two_duties(clerk: Page, tonight: AgendaItem) -> None:
     open_by_tab(clerk.get_by_role("navigation", name="On this page").get_by_role("link", name="Agenda"))
     open_by_tab(clerk.get_by_role("link", name="Request separation-of-duties override"))
     type_by_tab(clerk.get_by_label("Who does both duties"), "Leo")
-    type_by_tab(clerk.get_by_label("Why nobody else can"), "Nobody else is here tonight.")
+    type_by_tab(clerk.get_by_label("Reason no one else can do this"), "Nobody else is here tonight.")
     done(clerk, "Request separation-of-duties override", "Override requested")
 
 
@@ -141,7 +141,7 @@ def take_in_private(clerk: Page, tonight: AgendaItem) -> None:
     clerk.goto(agenda_item_panel.address(tonight))
     open_by_tab(clerk.get_by_role("link", name="Take it in private"))
     type_by_tab(clerk.get_by_label("On which ground"), "Not")
-    type_by_tab(clerk.get_by_label("A title that everyone may read"), "A lease")
+    type_by_tab(clerk.get_by_label("Public title"), "A lease")
     type_by_tab(clerk.get_by_label("Why keeping it private"), "Naming the rent would harm the bargaining.")
     done(clerk, "Take it in private", "Taken in private")
 
@@ -150,14 +150,14 @@ def decide_between_meetings(clerk: Page) -> None:
     board_page = reverse("governance_bodies_modeladmin_inspect", args=[_board().pk])
     clerk.goto(board_page)
     open_by_tab(clerk.get_by_role("link", name="Record a decision between meetings"))
-    type_by_tab(clerk.get_by_label("Or on anything else"), "Room for the youth forum")
+    type_by_tab(clerk.get_by_label("Or another subject"), "Room for the youth forum")
     type_by_tab(clerk.get_by_label("Basis"), "Chair")
     type_by_tab(clerk.get_by_label("What was decided, word for word"), "That the room be hired.")
     type_by_tab(clerk.get_by_label("Reasons"), "The forum meets before the Board does.")
     type_by_tab(clerk.get_by_label("Alternatives considered"), "To wait.")
     type_by_tab(clerk.get_by_label("Decided by"), "Priya")
     fill_day(clerk.locator("#id_decided_on"))
-    type_by_tab(clerk.get_by_label("Or under the constitution"), "Part 3, paragraph 9")
+    type_by_tab(clerk.get_by_label("Or constitution reference"), "Part 3, paragraph 9")
     done(clerk, "Record a decision between meetings", "Decision recorded")
     checks.accessible_once_still(clerk)
 

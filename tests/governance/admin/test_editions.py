@@ -113,7 +113,7 @@ def test_the_lead_officer_submits_and_the_page_says_where_it_is(cast, lead, edit
     shown = officers.text(response)
     assert "Its text is pinned as it stands." in shown
     assert "Waits for a meeting" in shown
-    assert "The draft is the same text." in shown
+    assert "The draft matches this version." in shown
     assert "Rowan Lead submitted Strategy 2026." in shown
 
 

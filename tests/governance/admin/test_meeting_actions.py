@@ -129,7 +129,7 @@ def test_what_cannot_happen_stands_with_its_reason_before_anyone_tries(clerk, co
 
     assert "<dt>Say that it was held</dt><dd>The meeting has not started yet.</dd>" in shown
     assert "<dt>Too few came</dt><dd>The meeting has not started yet" in shown
-    assert "<dt>Adjourn it to another day</dt><dd>Mark the meeting as held first" in shown
+    assert "<dt>Adjourn meeting</dt><dd>Mark the meeting as held first" in shown
 
 
 @pytest.mark.slow
@@ -161,7 +161,7 @@ def test_a_cancelled_meeting_is_relisted_in_two_clicks(cast, clerk, coming):
     following = schedule.schedule_meeting(body=cast.board, starts_at=timezone.now() + timedelta(days=60), by=cast.clerk)
 
     shown = officers.text(clerk.get(page(coming)))  # the first
-    assert "Put its items on another agenda" in shown
+    assert "Move items to another meeting" in shown
     assert f'<option value="{following.pk}">' in shown
     response = do(clerk, coming, "relist", onto=following.pk)  # the second
 
@@ -175,8 +175,8 @@ def test_a_cancelled_meeting_is_relisted_with_a_day_and_an_hour_when_the_diary_i
     day = timezone.localdate() + timedelta(days=60)
 
     shown = officers.text(clerk.get(page(coming)))
-    assert "Schedule another meeting with its items" in shown
-    assert "Put its items on another agenda" not in shown
+    assert "Move items to a new meeting" in shown
+    assert "Move items to another meeting" not in shown
     refused = do(clerk, coming, "relist-anew", day="1926-01-01", begins="18:00")
     assert "is in the past. Choose another date" in officers.text(refused)
     assert Meeting.objects.count() == 1
@@ -226,7 +226,7 @@ def test_an_item_is_taken_off_until_the_agenda_is_out_and_the_page_says_what_the
     do(clerk, strategy, "take-off", reason="It comes in May.")
 
     shown = officers.text(clerk.get(page(coming)))
-    assert "Taken off the agenda (1)" in shown
+    assert "Removed from the agenda (1)" in shown
     assert "1. The plan" in shown
     line = clerk.get(reverse("governance_admin:record", args=["agendaitem", strategy.pk]))
     assert "It comes in May." in officers.text(line)
@@ -261,7 +261,7 @@ def test_a_draft_agenda_is_a_word_file_before_anyone_may_read_it(client, clerk, 
     response = clerk.get(reverse("governance_admin:printed-file", args=[coming.pk, "agenda", "docx"]))
 
     assert "word/document.xml" in zipfile.ZipFile(io.BytesIO(response.content)).namelist()
-    assert "A draft: the public cannot read it yet." in officers.text(
+    assert "This draft has not been published." in officers.text(
         clerk.get(reverse("governance_admin:printed", args=[coming.pk, "agenda"]))
     )
     assert client.get(reverse("governance_admin:printed", args=[coming.pk, "agenda"])).status_code == 302
@@ -354,7 +354,7 @@ def test_an_interest_without_a_member_is_asked_after_and_nothing_is_lost(clerk, 
     response = record(clerk, item, reasons="Families asked.", **{"interest-new-nature": "Works there"})
 
     assert response.status_code == 422
-    for kept in ("Say which member declared the interest.", "Works there", "Families asked."):
+    for kept in ("Select the member who declared the interest.", "Works there", "Families asked."):
         assert kept in officers.text(response)
     assert not Decision.objects.exists()
 

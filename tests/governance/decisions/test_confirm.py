@@ -123,7 +123,7 @@ class TestByLink:
         page = client.get(address)
 
         assert page.status_code == 200
-        assert "Code from the mail" in page.content.decode()
+        assert "Code from your email" in page.content.decode()
         assert decision.title not in page.content.decode()
         assert not Confirmation.objects.filter(decision=decision).exists()
         assert LedgerEntry.objects.count() == entries
@@ -133,7 +133,7 @@ class TestByLink:
 
         page = client.post(address, {"code": typed["code"].lower().replace("-", " ")})
 
-        assert "Confirm that this was resolved" in page.content.decode()
+        assert "Confirm decision" in page.content.decode()
         assert not Confirmation.objects.filter(decision=decision).exists()
 
     @pytest.mark.slow

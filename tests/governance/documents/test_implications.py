@@ -110,7 +110,7 @@ def test_only_the_clerk_of_a_body_says_what_its_papers_set_out(cast, edition):
 
 
 def test_implications_are_set_out_on_the_screens_printed_and_read_by_everyone(cast, clerk, lead, edition, meeting):
-    assert "Its papers are not published without it." in officers.text(lead.get(page(edition)))
+    assert "Required before the agenda can be published." in officers.text(lead.get(page(edition)))
     sent = {
         "kind": ImplicationType.objects.get().pk,
         "text": "Girls wait longer.",

@@ -45,7 +45,7 @@ def _may_summarise(*, agenda_item: AgendaItem, by: Person) -> list[str]:
     is_open = (
         agenda.refusals(agenda_item)
         if exempt_information.is_private(agenda_item)
-        else ["The item is open: everyone reads it as it is."]
+        else ["This item is public, so it does not need a public summary."]
     )
     return [*is_open, *base.refusals(body=agenda_item.meeting.body, by=by)]
 
@@ -60,7 +60,7 @@ def _on_the_clock(typed: dict[str, Any]) -> str:
 
 MEETING = {
     "publish": GovernanceAction(
-        "Publish the papers",
+        "Publish agenda and papers",
         "Papers published: {about}.",
         papers.publish_papers,
         "meeting",
@@ -68,8 +68,8 @@ MEETING = {
         form=forms.PublishForm,
     ),
     "put-right": GovernanceAction(
-        "Put right when and where it is",
-        "Put right when and where it is.",
+        "Edit date and venue",
+        "Date and venue updated.",
         schedule.amend_meeting,
         "meeting",
         schedule.refusals_to_amend_meeting,
@@ -77,8 +77,8 @@ MEETING = {
         cautions=_on_the_clock,
     ),
     "postpone": GovernanceAction(
-        "Put it off to another day",
-        "Put off to another day: {about}.",
+        "Postpone meeting",
+        "Meeting postponed: {about}.",
         schedule.postpone_meeting,
         "meeting",
         schedule.refusals_to_postpone,
@@ -86,7 +86,7 @@ MEETING = {
         cautions=_on_the_clock,
     ),
     "cancel": GovernanceAction(
-        "Cancel it",
+        "Cancel meeting",
         "Cancelled: {about}.",
         schedule.cancel_meeting,
         "meeting",
@@ -94,24 +94,24 @@ MEETING = {
         form=WhyForm,
     ),
     "inquorate": GovernanceAction(
-        "Too few came",
-        "Noted that too few came: {about}.",
+        "Record as inquorate",
+        "Recorded as inquorate: {about}.",
         schedule.find_inquorate,
         "meeting",
         _may_call_off(MeetingState.INQUORATE),
         form=WhyForm,
     ),
     "not-held": GovernanceAction(
-        "It was not held after all",
-        "Not held after all: {about}.",
+        "Mark as not held",
+        "Marked as not held: {about}.",
         schedule.take_back_held,
         "meeting",
         schedule.refusals_to_take_back_held,
         form=WhyForm,
     ),
     "adjourn": GovernanceAction(
-        "Adjourn it to another day",
-        "Adjourned to another day: {about}.",
+        "Adjourn meeting",
+        "Meeting adjourned: {about}.",
         schedule.adjourn_meeting,
         "meeting",
         schedule.refusals_to_adjourn,
@@ -119,16 +119,16 @@ MEETING = {
         cautions=_on_the_clock,
     ),
     "relist": GovernanceAction(
-        "Put its items on another agenda",
-        "Items put on another agenda: {about}.",
+        "Move items to another meeting",
+        "Items moved to another meeting: {about}.",
         schedule.relist,
         "meeting",
         schedule.refusals_to_relist,
         form=forms.RelistForm,
     ),
     "relist-anew": GovernanceAction(
-        "Schedule another meeting with its items",
-        "Another meeting scheduled, with its items: {about}.",
+        "Move items to a new meeting",
+        "Items moved to a new meeting: {about}.",
         schedule.relist_anew,
         "meeting",
         schedule.refusals_to_relist_anew,
@@ -136,23 +136,23 @@ MEETING = {
         cautions=_on_the_clock,
     ),
     "draft-agenda": GovernanceAction(
-        "Put it on this agenda",
-        "On the agenda: what was planned for {about}.",
+        "Add planned items",
+        "Planned items added to {about}.",
         work_programme.draft_agenda,
         "meeting",
         work_programme.refusals_to_draft,
         form=DraftAgendaForm,
     ),
     "take-again": GovernanceAction(
-        "Put these on this agenda",
-        "On the agenda: what is taken again at {about}.",
+        "Add recurring items",
+        "Recurring items added to {about}.",
         work_programme.take_again,
         "meeting",
         work_programme.refusals_to_take_again,
         form=TakeAgainForm,
     ),
     "minutes": GovernanceAction(
-        "Write the minutes",
+        "Write minutes",
         "Minutes saved: {about}.",
         minutes_actions.write_minutes,
         "meeting",
@@ -160,8 +160,8 @@ MEETING = {
         form=forms.MinutesForm,
     ),
     "record": GovernanceAction(
-        "Say where its official record is",
-        "Saved where the official record is: {about}.",
+        "Save official record",
+        "Official record saved: {about}.",
         minutes_actions.file_official_record,
         "meeting",
         minutes_actions.refusals_to_file_record,
@@ -180,23 +180,23 @@ ITEM = {
         reads=with_files,
     ),
     "action": GovernanceAction(
-        "Note an action",
-        "Action noted: {about}.",
+        "Add action",
+        "Action added: {about}.",
         action_items.assign_action,
         "agenda_item",
         _may_assign,
         form=forms.ActionForm,
     ),
     "outcome": GovernanceAction(
-        "Enter what was decided",
-        "Entered what was decided: {about}.",
+        "Record outcome",
+        "Outcome recorded: {about}.",
         meetings.enter_outcome,
         "agenda_item",
         meetings.refusals_to_enter,
         form=forms.EnterOutcomeForm,
     ),
     "recommend": GovernanceAction(
-        "Recommend it to an executive",
+        "Make recommendation to executive",
         "Recommended to an executive: {about}.",
         recommendations.recommend,
         "agenda_item",
@@ -204,15 +204,15 @@ ITEM = {
         form=forms.RecommendForm,
     ),
     "refer": GovernanceAction(
-        "Refer it to another body",
-        "Referred to another body: {about}.",
+        "Refer to another board",
+        "Referred to another board: {about}.",
         work_programme.refer_item,
         "agenda_item",
         work_programme.refusals_to_refer,
         form=forms.ReferForm,
     ),
     "programme": GovernanceAction(
-        "Add to the work programme",
+        "Add to work programme",
         "Added to the work programme: {about}.",
         _plan,
         "agenda_item",
@@ -220,40 +220,40 @@ ITEM = {
         form=forms.ProgrammeForm,
     ),
     "put-right": GovernanceAction(
-        "Put it right, or move it on the agenda",
-        "Put right on the agenda.",
+        "Edit or reorder item",
+        "Agenda item updated.",
         agenda_actions.amend_item,
         "agenda_item",
         agenda_actions.refusals_to_amend,
         form=forms.AmendItemForm,
     ),
     "take-off": GovernanceAction(
-        "Take it off the agenda",
-        "Taken off the agenda: {about}.",
+        "Remove from agenda",
+        "Removed from the agenda: {about}.",
         agenda_actions.take_off_item,
         "agenda_item",
         agenda_actions.refusals_to_take_off,
         form=WhyForm,
     ),
     "close": GovernanceAction(
-        "Take it in private",
-        "Taken in private: {about}.",
+        "Make exempt (Part 2)",
+        "Moved to Part 2: {about}.",
         private_session.close_item,
         "agenda_item",
         _may_close,
         form=forms.CloseItemForm,
     ),
     "open": GovernanceAction(
-        "Open it to the public",
-        "Open to the public: {about}.",
+        "Make public",
+        "Made public: {about}.",
         private_session.open_item,
         "agenda_item",
         private_session.refusals_to_open_item,
         form=OpenForm,
     ),
     "summarise": GovernanceAction(
-        "Write what everyone may read of it",
-        "Saved what everyone may read: {about}.",
+        "Write public summary",
+        "Public summary saved: {about}.",
         private_session.summarise_item,
         "agenda_item",
         _may_summarise,
@@ -262,8 +262,8 @@ ITEM = {
 }
 PAPER = {
     "supply": GovernanceAction(
-        "Hand it in",
-        "Handed in: {about}.",
+        "Upload paper",
+        "Paper uploaded: {about}.",
         papers.supply_paper,
         "paper",
         papers.refusals_to_supply,
@@ -271,7 +271,7 @@ PAPER = {
         reads=with_files,
     ),
     "correct": GovernanceAction(
-        "Replace it",
+        "Replace paper",
         "Replaced: {about}.",
         papers.correct_paper,
         "paper",
@@ -282,7 +282,7 @@ PAPER = {
 }
 MINUTES = {
     "publish": GovernanceAction(
-        "Publish the draft",
+        "Publish draft minutes",
         "Draft published: {about}.",
         minutes_actions.publish_minutes,
         "minutes",
@@ -290,8 +290,8 @@ MINUTES = {
         form=forms.PublishMinutesForm,
     ),
     "confirm": GovernanceAction(
-        "Say that they were confirmed",
-        "Noted as confirmed: {about}.",
+        "Record approval of minutes",
+        "Approval recorded: {about}.",
         minutes_actions.confirm_minutes,
         "minutes",
         minutes_actions.refusals_to_confirm,
@@ -299,8 +299,8 @@ MINUTES = {
         reads=with_files,
     ),
     "correct": GovernanceAction(
-        "Enter the corrected minutes",
-        "Corrected minutes entered: {about}.",
+        "Correct minutes",
+        "Minutes corrected: {about}.",
         minutes_actions.correct_minutes,
         "minutes",
         minutes_actions.refusals_to_correct,
@@ -308,7 +308,7 @@ MINUTES = {
         reads=with_files,
     ),
     "sign": GovernanceAction(
-        "Attach the signed minutes",
+        "Attach signed minutes",
         "Signed minutes attached: {about}.",
         minutes_actions.sign_minutes,
         "minutes",
@@ -319,23 +319,23 @@ MINUTES = {
 }
 ACTION = {
     "progress": GovernanceAction(
-        "Say how far it is",
-        "Progress noted: {about}.",
+        "Update progress",
+        "Progress updated: {about}.",
         action_items.report_progress,
         "action",
         action_items.refusals_to_report,
         form=forms.ProgressForm,
     ),
     "answer": GovernanceAction(
-        "Enter the answer",
-        "Answer entered: {about}.",
+        "Record response",
+        "Response recorded: {about}.",
         recommendations.answer,
         "action",
         recommendations.refusals_to_answer,
         form=forms.AnswerRecommendationForm,
     ),
     "close": GovernanceAction(
-        "Close it",
+        "Close action",
         "Closed: {about}.",
         action_items.close_action,
         "action",
