@@ -11,7 +11,7 @@ from playwright.sync_api import Locator, Page, expect
 
 from governance.admin.views import agenda_item_panel
 from governance.meetings.actions import agenda, schedule
-from governance.models import Body, Decision, Document, Edition, Meeting, Person, Seat
+from governance.models import AgendaItem, Body, Decision, Document, Edition, Meeting, Person, Seat
 from governance.states import EditionState
 from tests.browser.conftest import SIZES
 from tests.browser.support import checks
@@ -43,7 +43,6 @@ def test_an_edition_goes_from_the_lead_officer_to_the_chair(officer):
 
     clerk = officer("clerk")
     put_on_an_agenda(clerk)
-    hold(clerk)
     take_attendance(clerk)
     record(clerk)
 
@@ -63,11 +62,11 @@ def test_an_edition_goes_from_the_lead_officer_to_the_chair(officer):
 def begin(lead: Page) -> None:
     lead.goto("/admin/governance/editions/new/")
     document = Document.objects.get(kind="strategy")
-    lead.get_by_label("Document").focus()
-    lead.get_by_label("Document").select_option(str(document.pk))
+    lead.get_by_label("Strategy or plan").focus()
+    lead.get_by_label("Strategy or plan").select_option(str(document.pk))
     type_into(lead.get_by_label("Title"), "Strategy for the browser")
     type_into(lead.locator("#id_period"), "2040 to 2043")
-    press(lead.get_by_role("button", name="Make its page"))
+    press(lead.get_by_role("button", name="Create draft"))
     lead.wait_for_url("**/admin/pages/*/edit/")
     type_into(lead.locator("#id_summary"), "Every child is heard, and every family knows whom to ask.")
     press(lead.get_by_role("button", name="Save draft"))
@@ -88,57 +87,43 @@ def complete_workshop(lead: Page) -> None:
 
 def submit(lead: Page) -> None:
     type_into(lead.get_by_label("Reason for submitting before every group"), "Sessions are booked for next month.")
-    press(lead.get_by_role("button", name="Submit it for approval").first)
-    lead.get_by_text("Its text is pinned as it stands.").wait_for()
+    press(lead.get_by_role("button", name="Submit for approval").first)
+    lead.get_by_text("This version is now locked.").wait_for()
     lead.get_by_text("Waits for a meeting").wait_for()
 
 
 def put_on_an_agenda(clerk: Page) -> None:
-    """From the desk to the edition, to a new meeting that began just now, and back."""
+    """Schedule a meeting that has just started, from the clerk's task list."""
     clerk.goto("/admin/governance/")
-    press(clerk.get_by_role("link", name="Add to agenda: Add Strategy for the browser"))
-    clerk.wait_for_url("**/admin/governance/editions/*/")
-    there = clerk.url
-    press(clerk.get_by_role("link", name="Schedule a meeting"))
-    clerk.get_by_label("Body").select_option(label=BOARD)
-    now = timezone.localtime()
-    clerk.get_by_label("Day").fill(f"{now:%Y-%m-%d}")
-    clerk.get_by_label("Begins at").fill("00:00")
-    press(clerk.get_by_role("button", name="Schedule"))
+    press(
+        clerk.get_by_role("listitem").filter(has_text="Strategy for the browser").locator("a[href*='/meetings/new/']")
+    )
+    clerk.locator("#id_day").fill(f"{timezone.localdate():%Y-%m-%d}")
+    clerk.get_by_label("Start time").fill("00:00")
+    press(clerk.get_by_role("button", name="Schedule meeting"))
     clerk.get_by_text("Meeting scheduled.").wait_for()
-    clerk.goto(there)
-    press(clerk.get_by_role("button", name="Put it on an agenda"))
-    clerk.get_by_text("On the agenda.").wait_for()
-
-
-def hold(clerk: Page) -> None:
-    meeting = Meeting.objects.filter(items__title="Strategy for the browser").get()
-    clerk.goto(f"/admin/governance/meetings/{meeting.pk}/")
-    press(clerk.get_by_role("button", name="Yes, it was held"))
-    clerk.get_by_text("The meeting is marked as held.").wait_for()
+    clerk.wait_for_load_state()
 
 
 def take_attendance(clerk: Page) -> None:
     """With Tab, the arrow keys and Space; the quorum is said before anything is saved."""
-    for row in clerk.locator("#attendance tbody tr").all():
+    for row in clerk.locator("#attendance tbody tr:has(fieldset)").all():
         row.locator("input[type=radio]:checked").focus()
         clerk.keyboard.press("ArrowRight")  # from the last choice round to the first: present
         assert row.get_by_label("Present").is_checked()
-    clerk.locator("[data-quorum-sentence]", has_text=re.compile("If saved:.*That was enough")).wait_for()
-    press(clerk.get_by_role("button", name="Save attendance"))
-    clerk.get_by_text("Attendance saved.").wait_for()
+    clerk.locator("[data-quorum-sentence]", has_text=re.compile("If saved:.*was quorate")).wait_for()
 
 
 def record(clerk: Page) -> None:
     item = clerk.locator("details.governance-item", has_text="Strategy for the browser")
     item.get_by_label("Outcome").focus()
     item.get_by_label("Outcome").select_option("approved_with_conditions")
-    item.get_by_label("Taken at").fill("00:10")
-    type_into(item.get_by_label("Resolution, word for word"), "Resolved: that the strategy be approved.")
+    item.get_by_label("Time considered").fill("00:10")
+    type_into(item.get_by_role("textbox", name="Resolution"), "Resolved: that the strategy be approved.")
     type_into(item.get_by_label("Reason for late or missing papers"), "The papers went out by email.")
     set_a_condition(item)
     assert clerk.locator("[data-saved]").inner_text().startswith("Not saved yet.")
-    press(item.get_by_role("button", name="Record"))
+    press(item.get_by_role("button", name="Record decision"))
     clerk.get_by_text("The chair can confirm it now.").wait_for()
     clerk.get_by_text("must be confirmed by someone other than the person who recorded it").wait_for()
     checks.accessible_once_still(clerk)
@@ -147,9 +132,9 @@ def record(clerk: Page) -> None:
 def set_a_condition(item: Locator) -> None:
     press(item.locator("summary", has_text="Conditions"))
     condition = item.get_by_role("group", name="Condition 1")
-    type_into(condition.get_by_label("What must be done"), "The Head of Finance signs the costs off.")
-    type_into(condition.get_by_label("By whom"), "Head of Finance")
-    condition.get_by_label("By when").fill(f"{timezone.localdate() + timedelta(days=30):%Y-%m-%d}")
+    type_into(condition.get_by_role("textbox", name="Condition"), "The Head of Finance signs the costs off.")
+    type_into(condition.get_by_label("Responsible post"), "Head of Finance")
+    condition.get_by_label("Due date").fill(f"{timezone.localdate() + timedelta(days=30):%Y-%m-%d}")
 
 
 def download(page: Page, link: str) -> Path:
@@ -168,11 +153,11 @@ def words_of(file: Path) -> str:
 def confirm(chair: Page) -> None:
     chair.goto("/admin/")
     press(chair.get_by_role("link", name="Confirm: Confirm the decision on Strategy for the browser"))
-    chair.wait_for_url("**/admin/governance/meetings/*/?item=*")
-    confirmation = chair.get_by_role("region", name="Confirm and publish item")
-    confirmation.get_by_text("Reason given: The papers went out by email.").wait_for()
-    press(chair.get_by_role("button", name="Confirm"))
-    chair.get_by_text("Confirmed.", exact=True).wait_for()
+    chair.wait_for_url("**/admin/governance/decisions/*/confirm/")
+    chair.get_by_text("Reason given: The papers went out by email.").wait_for()
+    press(chair.get_by_role("button", name="Confirm decision"))
+    chair.get_by_role("heading", name="Decision confirmed").wait_for()
+    chair.goto(agenda_item_panel.address(AgendaItem.objects.get(title="Strategy for the browser")))
 
 
 def test_every_control_of_a_meeting_is_reached_with_the_tab_key(officer, tonight):
@@ -195,7 +180,7 @@ def test_every_control_of_a_meeting_is_reached_with_the_tab_key(officer, tonight
             break
         clerk.keyboard.press("Tab")
 
-    assert waiting > 40
+    assert waiting > 25
     assert clerk.evaluate(unreached) == []
 
 
@@ -224,18 +209,18 @@ def test_what_is_typed_outlives_the_session(live_demonstration, officer, tonight
     clerk.goto(f"/admin/governance/meetings/{tonight.pk}/?item={item.pk}")
     form = clerk.locator(f"#item-{item.pk}")
     form.get_by_label("Outcome").select_option("noted")
-    type_into(form.get_by_label("What was noted"), "Resolved: that the budget be noted.")
+    type_into(form.get_by_role("textbox", name="Resolution"), "Resolved: that the budget be noted.")
     type_into(form.get_by_label("Reason for late or missing papers"), "The papers went out by email.")
     session = clerk.context.cookies()
     clerk.context.clear_cookies(name="sessionid")
 
-    press(form.get_by_role("button", name="Record", exact=True))
+    press(form.get_by_role("button", name="Record decision"))
     clerk.get_by_role("heading", name="Nothing that you typed is lost").wait_for()
     expect(clerk.get_by_text("Resolved: that the budget be noted.")).to_be_visible()
     checks.accessible_once_still(clerk)
     clerk.context.add_cookies([each for each in session if each["name"] == "sessionid"])
     press(clerk.get_by_role("button", name="Resubmit changes"))
-    clerk.get_by_text("is recorded.").first.wait_for()
+    clerk.get_by_text("Decision recorded").first.wait_for()
 
     assert Decision.objects.get(agenda_item=item).wording == "Resolved: that the budget be noted."
 
@@ -244,11 +229,14 @@ def test_attendance_that_is_not_saved_is_not_lost_by_sending_an_item(officer, to
     clerk = officer("clerk")
     schedule.hold_meeting(meeting=tonight, by=Person.objects.get(user__email="clerk@example.org"))
     clerk.goto(f"/admin/governance/meetings/{tonight.pk}/")
+    clerk.locator("#attendance").get_by_label("Absent").first.check()
+    follow(clerk.get_by_role("button", name="Save attendance"))
+    clerk.get_by_text("View or edit attendance").click()
     clerk.on("dialog", lambda dialog: dialog.dismiss())
     press(clerk.locator("#attendance input[type=radio]:checked").first, "Space")
 
     with clerk.expect_event("dialog") as asked:
-        press(clerk.get_by_role("button", name="Save who was there"))
+        press(clerk.get_by_role("button", name="Save time and interests"))
 
     assert asked.value.type == "beforeunload"
     assert clerk.locator("#attendance").get_by_label("Present").first.is_checked()

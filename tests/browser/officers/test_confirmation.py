@@ -24,7 +24,7 @@ def test_a_chair_confirms_by_a_link(live_demonstration: str, phone: Page) -> Non
     phone.goto(f"{live_demonstration}{address.group()}")
     checks.all_of_them(phone)
     phone.get_by_label("Code from your email").fill(code.group())
-    follow(phone.get_by_role("button", name="Read the decision"))
+    follow(phone.get_by_role("button", name="View decision"))
     checks.all_of_them(phone)
     assert not Confirmation.objects.filter(decision=decision).exists()
     follow(phone.get_by_role("button", name="Confirm decision"))

@@ -116,16 +116,17 @@ def answer_scrutiny(clerk: Page) -> None:
     """It is overdue, so it stands on the desk."""
     clerk.goto("/admin/governance/")
     open_by_tab(clerk.get_by_role("link", name="Answer: Overdue: answer"))
-    type_by_tab(clerk.get_by_label("The answer, word for word"), "They are published from May.")
-    fill_day(clerk.get_by_label("Given on"))
-    done(clerk, "Enter the answer", "Answer entered")
+    type_by_tab(clerk.get_by_role("textbox", name="Response").first, "They are published from May.")
+    fill_day(clerk.get_by_label("Date of response"))
+    done(clerk, "Record response", "Response recorded")
 
 
 def ask_for_two_duties(clerk: Page, tonight: AgendaItem) -> None:
     clerk.goto(f"/admin/governance/meetings/{tonight.meeting_id}/")
     open_by_tab(clerk.get_by_role("navigation", name="On this page").get_by_role("link", name="Agenda"))
+    open_by_tab(clerk.locator("summary", has_text="More actions for item"))
     open_by_tab(clerk.get_by_role("link", name="Request separation-of-duties override"))
-    type_by_tab(clerk.get_by_label("Who does both duties"), "Leo")
+    type_by_tab(clerk.get_by_label("Person who needs the override"), "Leo")
     type_by_tab(clerk.get_by_label("Reason no one else can do this"), "Nobody else is here tonight.")
     done(clerk, "Request separation-of-duties override", "Override requested")
 
@@ -139,11 +140,12 @@ def agree_to_two_duties(monitoring: Page, tonight: AgendaItem) -> None:
 
 def take_in_private(clerk: Page, tonight: AgendaItem) -> None:
     clerk.goto(agenda_item_panel.address(tonight))
-    open_by_tab(clerk.get_by_role("link", name="Take it in private"))
-    type_by_tab(clerk.get_by_label("On which ground"), "Not")
+    open_by_tab(clerk.locator("summary", has_text="More actions for item"))
+    open_by_tab(clerk.get_by_role("link", name="Make exempt (Part 2)"))
+    type_by_tab(clerk.get_by_label("Ground for exclusion"), "Not")
     type_by_tab(clerk.get_by_label("Public title"), "A lease")
     type_by_tab(clerk.get_by_label("Why keeping it private"), "Naming the rent would harm the bargaining.")
-    done(clerk, "Take it in private", "Taken in private")
+    done(clerk, "Make exempt (Part 2)", "Moved to Part 2")
 
 
 def decide_between_meetings(clerk: Page) -> None:
@@ -152,7 +154,7 @@ def decide_between_meetings(clerk: Page) -> None:
     open_by_tab(clerk.get_by_role("link", name="Record a decision between meetings"))
     type_by_tab(clerk.get_by_label("Or another subject"), "Room for the youth forum")
     type_by_tab(clerk.get_by_label("Basis"), "Chair")
-    type_by_tab(clerk.get_by_label("What was decided, word for word"), "That the room be hired.")
+    type_by_tab(clerk.get_by_label("Wording of decision"), "That the room be hired.")
     type_by_tab(clerk.get_by_label("Reasons"), "The forum meets before the Board does.")
     type_by_tab(clerk.get_by_label("Alternatives considered"), "To wait.")
     type_by_tab(clerk.get_by_label("Decided by"), "Priya")
@@ -166,8 +168,8 @@ def set_out(lead: Page) -> None:
     edition = Edition.objects.get(slug="refresh")
     lead.goto(f"/admin/governance/editions/{edition.pk}/")
     open_by_tab(lead.get_by_role("link", name="Add implications").first)
-    type_by_tab(lead.get_by_label("What it means for"), "Equality")
-    type_by_tab(lead.get_by_label("What it means", exact=True), "Disabled children gain most of all.")
+    type_by_tab(lead.get_by_label("Type of implication"), "Equality")
+    type_by_tab(lead.locator("#id_text"), "Disabled children gain most of all.")
     type_by_tab(lead.get_by_label("Signed off by"), "Head of Equalities")
     done(lead, "Add implications", "Implications saved")
 

@@ -32,6 +32,8 @@ SCREENS = (
     "editions/",
     "editions/new/",
     "editions/6/",
+    "editions/6/submit/",
+    "documents/new/",
     "meetings/",
     "meetings/new/",
     "meetings/5/",

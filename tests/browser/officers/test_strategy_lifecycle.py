@@ -5,7 +5,7 @@ from datetime import timedelta
 from django.utils import timezone
 from playwright.sync_api import Page, expect
 
-from governance.models import Document, Edition, Meeting
+from governance.models import Document, Edition
 from governance.states import EditionState
 from localoffer.lib import antispam
 from signpost.dates import format_date
@@ -44,8 +44,8 @@ def test_a_strategy_goes_from_workshop_to_delivery(live_demonstration, officer, 
     write_summary(lead, edition, REVISED_SUMMARY)
     submit(lead, edition)
     clerk = officer("clerk")
-    for board, chair in BOARDS:
-        hold_meeting(clerk, edition, board)
+    for _, chair in BOARDS:
+        hold_meeting(clerk, edition)
         record_approval(clerk)
         confirm_decision(officer(chair))
 
@@ -83,10 +83,10 @@ def open_edition(page: Page, edition: Edition) -> None:
 
 def start_draft(lead: Page) -> Edition:
     lead.goto("/admin/governance/editions/new/")
-    lead.get_by_label("Document").select_option(str(Document.objects.get(kind="strategy").pk))
+    lead.get_by_label("Strategy or plan").select_option(str(Document.objects.get(kind="strategy").pk))
     lead.get_by_label("Title").fill(TITLE)
     lead.locator("#id_period").fill("2040 to 2043")
-    click_button(lead, "Make its page")
+    click_button(lead, "Create draft")
     edition = Edition.objects.get(title=TITLE)
     write_summary(lead, edition, "Every child is heard.")
     return edition
@@ -144,52 +144,38 @@ def publish_results(lead: Page) -> None:
 
 
 def submit(lead: Page, edition: Edition) -> None:
-    """Add the required implication, then submit on whichever route is selected by default."""
+    """Submit with the required implication, on whichever route is selected by default."""
     open_edition(lead, edition)
-    click_link(lead, "Add implications")
-    lead.locator("#id_kind").select_option(label="Health inequalities impact")
-    lead.locator("#id_text").fill("It will narrow the gap in waiting times between areas.")
-    lead.get_by_label("Signed off by").fill("Director of Public Health")
-    follow(lead.locator(".governance-form").get_by_role("button"))
+    health = lead.get_by_role("group", name="Health inequalities impact")
+    health.get_by_label("Implications").fill("It will narrow the gap in waiting times between areas.")
+    health.get_by_label("Signed off by").fill("Director of Public Health")
     lead.get_by_label("Reason for submitting before every group").fill("All groups were invited to the consultation.")
-    click_button(lead, "Submit it for approval")
+    click_button(lead, "Submit for approval")
     expect(lead.locator("[aria-current=step]")).to_contain_text("Waits for a meeting")
 
 
-def hold_meeting(clerk: Page, edition: Edition, board: str) -> None:
-    clerk.goto("/admin/governance/meetings/new/")
-    clerk.get_by_label("Body").select_option(label=board)
-    clerk.get_by_label("Day").fill(timezone.localdate().isoformat())
-    clerk.get_by_label("Begins at").fill("00:00")
-    click_button(clerk, "Schedule")
-    meeting = Meeting.objects.filter(body__name=board).latest("pk")
-
+def hold_meeting(clerk: Page, edition: Edition) -> None:
     open_edition(clerk, edition)
-    clerk.locator("#id_meeting").select_option(str(meeting.pk))
-    click_button(clerk, "Put it on an agenda")
-
-    clerk.goto(f"/admin/governance/meetings/{meeting.pk}/")
-    click_button(clerk, "Yes, it was held")
-    for present in clerk.locator("#attendance").get_by_label("Present").all():
-        present.check()
-    click_button(clerk, "Save attendance")
+    click_link(clerk, "Schedule a meeting")
+    clerk.locator("#id_day").fill(timezone.localdate().isoformat())
+    clerk.get_by_label("Start time").fill("00:00")
+    click_button(clerk, "Schedule meeting")
+    clerk.get_by_role("button", name="Mark all present").click()
 
 
 def record_approval(clerk: Page) -> None:
     item = clerk.locator("details.governance-item", has_text=TITLE)
     item.get_by_label("Outcome").select_option("approved")
-    item.get_by_label("Taken at").fill("00:00")
-    item.get_by_label("Resolution, word for word").fill("That the strategy be approved.")
     item.get_by_label("Reason for late or missing papers").fill("The papers went out by email.")
-    follow(item.get_by_role("button", name="Record", exact=True))
+    follow(item.get_by_role("button", name="Record decision"))
     expect(clerk.get_by_text("The chair can confirm it now.")).to_be_visible()
 
 
 def confirm_decision(chair: Page) -> None:
     chair.goto("/admin/")
     click_link(chair, f"Confirm the decision on {TITLE}")
-    click_button(chair, "Confirm")
-    expect(chair.get_by_text("Confirmed.", exact=True)).to_be_visible()
+    click_button(chair, "Confirm decision")
+    expect(chair.get_by_role("heading", name="Decision confirmed")).to_be_visible()
 
 
 def update_progress(owner: Page) -> None:

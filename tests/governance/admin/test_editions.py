@@ -97,21 +97,21 @@ def test_two_routes_are_one_choice_with_where_each_leads(cast, lead, edition):
 
     shown = officers.text(lead.get(page(edition)))
 
-    assert shown.count("<h3>Submit it for approval</h3>") == 1
+    assert shown.count("<h3>Submit for approval</h3>") == 1
     assert shown.count('name="route"') == 1
     assert f"Another way: it goes to {cast.board}. It is assumed." in shown
     assert f"{cast.route.name}: it goes to" in shown
 
 
 def test_the_lead_officer_submits_and_the_page_says_where_it_is(cast, lead, edition):
-    assert "Submit it for approval" in officers.text(lead.get(page(edition)))
+    assert "Submit for approval" in officers.text(lead.get(page(edition)))
 
     response = lead.post(
         reverse("governance_admin:edition-submit", args=[edition.pk]), {"route": cast.route.pk}, follow=True
     )
 
     shown = officers.text(response)
-    assert "Its text is pinned as it stands." in shown
+    assert "This version is now locked." in shown
     assert "Waits for a meeting" in shown
     assert "The draft matches this version." in shown
     assert "Rowan Lead submitted Strategy 2026." in shown
@@ -134,7 +134,7 @@ def test_a_body_without_a_meeting_is_given_one(cast, edition):
 
     shown = officers.text(officers.signed_in(cast.clerk).get(page(edition)))
 
-    assert "The SEND Board has no meeting in the diary whose papers are not out yet." in shown
+    assert "Waiting for a meeting of the SEND Board." in shown
     assert reverse("governance_admin:meeting-new") in shown
 
 
@@ -154,7 +154,7 @@ def test_the_clerk_puts_it_on_an_agenda(cast, edition):
 
     assert Meeting.objects.get().agenda.get().submission.passage.edition == edition
     assert "This submission cannot be added to an agenda" in officers.text(again)
-    assert "Mark the meeting as held before recording a decision." in officers.text(response)
+    assert "Publish agenda and papers" in officers.text(response)
 
 
 def test_it_is_withdrawn_with_a_reason_only(lead, edition):
@@ -179,7 +179,7 @@ def test_what_is_on_no_agenda_is_taken_back_to_its_draft(cast, lead, edition):
 
     edition.refresh_from_db()
     assert edition.state == EditionState.DRAFTING
-    assert "Submit it for approval" in officers.text(lead.get(page(edition)))
+    assert "Submit for approval" in officers.text(lead.get(page(edition)))
 
 
 @pytest.mark.slow
@@ -194,7 +194,7 @@ def test_a_draft_that_differs_from_the_pin_is_shown_line_by_line(cast, lead, edi
 
     assert "The figures are of last year." in shown
     assert "The draft differs in 1 line." in shown
-    assert '<del><span class="w-sr-only">Pinned: </span>Every child is heard.</del>' in shown
+    assert '<del><span class="w-sr-only">Submitted version: </span>Every child is heard.</del>' in shown
     assert "Every child and young person is heard.</ins>" in shown
 
 
@@ -204,7 +204,7 @@ def test_an_adopted_edition_shows_its_decisions_and_its_history(cast, edition):
 
     shown = officers.text(officers.of_role("Auditor").get(page(edition)))
 
-    assert "Nothing: it is in force." in shown
+    assert "This edition is in force." in shown
     assert "Rowan Chair confirmed a decision: Health and Wellbeing Board: approved, Strategy 2026." in shown
 
 
@@ -215,7 +215,7 @@ def test_the_list_shows_every_edition(cast, edition):
 def test_every_act_that_is_not_possible_stands_there_with_its_reason(lead, edition):
     shown = officers.text(lead.get(page(edition)))
 
-    assert "What cannot happen now, and why" in shown
+    assert "Not available now" in shown
     assert "<dt>Bring into force</dt><dd>Strategy 2026 has not been adopted." in shown
     assert "<dt>Resubmit with minor changes</dt><dd>It was not referred back" in shown
 

@@ -127,7 +127,7 @@ def test_the_papers_go_out_from_the_meetings_page(clerk, coming):
 def test_what_cannot_happen_stands_with_its_reason_before_anyone_tries(clerk, coming):
     shown = officers.text(clerk.get(page(coming)))
 
-    assert "<dt>Say that it was held</dt><dd>The meeting has not started yet.</dd>" in shown
+    assert "<dt>Mark as held</dt><dd>The meeting has not started yet.</dd>" in shown
     assert "<dt>Too few came</dt><dd>The meeting has not started yet" in shown
     assert "<dt>Adjourn meeting</dt><dd>Mark the meeting as held first" in shown
 
@@ -166,7 +166,7 @@ def test_a_cancelled_meeting_is_relisted_in_two_clicks(cast, clerk, coming):
     response = do(clerk, coming, "relist", onto=following.pk)  # the second
 
     assert following.agenda.get().recommendation == "That it be approved."
-    assert f'It goes on as <a href="{page(following)}">' in officers.text(response)
+    assert f'Continued at <a href="{page(following)}">' in officers.text(response)
 
 
 @pytest.mark.slow
@@ -186,7 +186,7 @@ def test_a_cancelled_meeting_is_relisted_with_a_day_and_an_hour_when_the_diary_i
     anew = coming.continued_as
     assert f"{timezone.localtime(anew.starts_at):%Y-%m-%d %H:%M}" == f"{day} 18:00"
     assert anew.agenda.get().recommendation == "That it be approved."
-    assert f'It goes on as <a href="{page(anew)}">' in officers.text(response)
+    assert f'Continued at <a href="{page(anew)}">' in officers.text(response)
 
 
 def last_sunday(year: int, month: int) -> date:
@@ -254,7 +254,7 @@ def test_an_item_is_taken_in_private_with_what_everyone_may_read(clerk, coming):
     do(clerk, item, "summarise", public_summary="A provider was chosen.")
 
     shown = officers.text(clerk.get(page(coming)))
-    assert "Everyone reads: “A contract”. A provider was chosen." in shown
+    assert "Public title: “A contract”. A provider was chosen." in shown
 
 
 def test_a_draft_agenda_is_a_word_file_before_anyone_may_read_it(client, clerk, coming):
@@ -420,7 +420,7 @@ def test_the_minutes_are_written_on_from_what_is_recorded(clerk, item):
     record(clerk, item)
     form = officers.text(clerk.get(reverse("governance_admin:act", args=["meeting", item.meeting_id, "minutes"])))
     assert "Resolution: approved: Resolved: that it be approved." in form
-    assert "Officers alone read what you save" in form
+    assert "Only officers can see the draft minutes" in form
 
     do(clerk, item.meeting, "minutes", text="The Board met and approved it.")
     do(clerk, Minutes.objects.get(), "publish")
@@ -495,7 +495,7 @@ def test_for_a_record_elsewhere_only_what_was_decided_is_asked(cast, elsewhere, 
     schedule.hold_meeting(meeting=meeting, by=cast.clerk)
     shown = officers.text(clerk.get(page(meeting)))
     assert "The signed minutes are the official record" in shown
-    assert "Who counts for this item: see the signed minutes" in shown
+    assert "Interests and quorum: see the signed minutes" in shown
 
     record(clerk, item, outcome="noted", taken_at="", minute_number="14")
     refused = do(clerk, meeting, "record", address="http://moderngov.example.org/mgMinutes.aspx?MId=3")

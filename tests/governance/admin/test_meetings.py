@@ -97,7 +97,7 @@ def test_a_clerk_schedules_a_meeting_and_puts_an_item_on_its_agenda(cast, clerk)
 def test_who_is_clerk_of_nothing_is_told_before_they_type(cast):
     response = officers.signed_in(cast.chair).get(reverse("governance_admin:meeting-new"))
 
-    assert "you are clerk of none today" in officers.text(response)
+    assert "Only the clerk of a committee or board" in officers.text(response)
     assert 'name="place"' not in officers.text(response)
 
 
@@ -140,7 +140,7 @@ def test_attendance_is_saved_row_by_row_and_the_quorum_is_said(clerk, meeting, m
     states = {each.membership.person.name: each.state for each in Attendance.objects.all()}
     assert states == {"Asha Nurse": "present", "Bola Head": "apologies", "Cal Parent": "absent"}
     assert "1 of 3 members was present at the meeting." in officers.text(response)
-    assert "That was one member too few." in officers.text(response)
+    assert "The meeting was one member short of a quorum." in officers.text(response)
 
 
 def test_saving_attendance_again_writes_only_what_changed(clerk, meeting, members):
@@ -309,10 +309,15 @@ def test_the_quorum_is_worked_out_for_what_is_being_typed(clerk, meeting, member
     assert not Attendance.objects.exists()
 
 
-def test_nothing_can_be_recorded_before_the_meeting_is_held(clerk, meeting):
-    shown = officers.text(clerk.get(page(meeting)))
+def test_nothing_can_be_recorded_before_the_meeting_starts(cast, clerk, submission):
+    meeting = schedule.schedule_meeting(body=cast.board, starts_at=timezone.now() + timedelta(weeks=3), by=cast.clerk)
+    item = agenda.list_item(meeting=meeting, submission=submission, by=cast.clerk)
 
-    assert "Mark the meeting as held before recording a decision." in shown
+    shown = officers.text(clerk.get(page(meeting)))
+    clerk.post(reverse("governance_admin:item", args=[item.pk]), decision_on(item, taken_at="", outcome="noted"))
+
+    assert not Decision.objects.exists()
+    assert Meeting.objects.get().state == MeetingState.SCHEDULED
     assert 'name="record"' not in shown
 
 
@@ -332,7 +337,7 @@ def test_the_clerk_records_and_the_chair_confirms(cast, clerk, item):
     assert "The chair can confirm it now" in officers.text(recorded)
     assert f"{decision.outcome}, {decision.quorum['present']}" == "approved, 3"
 
-    assert "By confirming you say" in officers.text(chair.get(page(item.meeting)))
+    assert "Review and confirm decision" in officers.text(chair.get(page(item.meeting)))
     chair.post(reverse("governance_admin:decision-confirm", args=[decision.pk]))
     assert Decision.objects.settled().get() == decision
 
@@ -379,7 +384,7 @@ def test_an_interest_of_the_wrong_member_is_struck_out_for_the_clerk_and_gone_fo
     assert address in before
     assert "declared an interest and left the room for this item." in before
     assert address not in after
-    assert "declared an interest" not in after.replace("A member declares an interest", "")
+    assert "declared an interest" not in after
     assert f"<del>{entered.membership}</del>" in after
     assert "Entered for the wrong member." in officers.text(
         clerk.get(reverse("governance_admin:record", args=["interest", entered.pk]))

@@ -131,11 +131,11 @@ def test_the_page_of_an_edition_that_waits_says_for_which_condition_and_leads_th
     page = reverse("governance_admin:edition", args=[edition.pk])
     shown = officers.text(officers.signed_in(send.clerk, role="Governance officer").get(page))
 
-    now = shown.partition("What can happen now")[2].partition("</section>")[0]
+    now = shown.partition("Next step")[2].partition("</section>")[0]
     assert owed.text in now
     assert "(Director of Education, by " in now
     assert reverse("governance_admin:act", args=["condition", owed.pk, "discharge"]) in now
-    assert "Confirm the decision" not in now
+    assert "Confirm decision" not in now
 
 
 @pytest.mark.slow

@@ -211,7 +211,7 @@ class TestByLink:
         shown = officers.text(client.post(*last_mail()))
 
         assert f"Moved by {mover.public_name}. 1 for, 0 against, 0 abstained." in shown
-        assert "you say that all of this is right: what was decided, on which conditions, who was there" in shown
+        assert "an accurate record of the decision, its conditions, the attendance" in shown
 
     def test_its_button_confirms_once(self, client, by_link, sent):
         decision, address, typed = sent

@@ -443,7 +443,7 @@ class TestOnceItWasConfirmed:
         assert "already_void" in error_codes(found)
         clerk = officers.signed_in(send.clerk, role="Governance officer")
         page = officers.text(clerk.get(reverse("governance_admin:meeting", args=[listed.meeting_id])))
-        assert "takes back, corrects or decides again" not in page
+        assert "being rescinded, corrected or reconsidered" not in page
 
     def test_of_what_a_meeting_decided_nobody_says_it(self, send):
         first = settle(send, record(send, item(send)))

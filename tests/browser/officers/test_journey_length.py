@@ -1,0 +1,161 @@
+"""Count the screens and clicks from a new draft to a public strategy, through a workshop and both boards.
+
+Counting rules:
+
+- A screen is counted each time someone arrives at a different URL path, including the first page they open and a page
+  they have seen before. A page that reloads itself to show a success message is a page load, but not another screen.
+- A link, a button or a field that is filled in is one click. A drop-down list is two: open and choose.
+- Signing in and keystrokes are not counted. The lead officer starts at the "New edition" form; clerks and chairs start
+  at the admin home page.
+- Every implication that the boards ask for is filled in. Optional fields, such as the venue, are left blank.
+- Each meeting is recorded on the day it is scheduled, with a reason for its papers not being published here.
+"""
+
+from dataclasses import dataclass, field
+from urllib.parse import urlsplit
+
+import pytest
+from django.utils import timezone
+from playwright.sync_api import Locator, Page, Request, expect
+
+from governance.documents import implications
+from governance.models import Decision, Document, Edition
+from governance.states import EditionState
+from tests.browser.support import checks
+from tests.browser.support.navigation import follow
+
+TITLE = "Every child belongs"
+SUMMARY = "Every child is heard, and gets help early."
+RECOMMENDATION = "That the strategy be approved and reviewed after a year."
+CONTROLS = "#main :is(input:not([type=hidden]), select, textarea, button)"
+
+
+@dataclass
+class Journey:
+    """Performs each step and counts it. Screens and forms are counted from the browser's own requests."""
+
+    screens: list[str] = field(default_factory=list)
+    page_loads: int = 0
+    forms: int = 0
+    clicks: int = 0
+
+    def start(self, page: Page, path: str) -> Page:
+        visited = []
+
+        def count_screen(page: Page) -> None:
+            self.page_loads += 1
+            current = urlsplit(page.url).path
+            if visited[-1:] != [current]:
+                self.screens.append(current)
+            visited.append(current)
+
+        def count_form(request: Request) -> None:
+            self.forms += request.is_navigation_request() and request.method == "POST"
+
+        page.on("domcontentloaded", count_screen)
+        page.on("request", count_form)
+        page.goto(path)
+        return page
+
+    def click(self, control: Locator) -> None:
+        self.clicks += 1
+        control.click()
+
+    def follow(self, control: Locator) -> None:
+        self.clicks += 1
+        follow(control)
+
+    def fill(self, control: Locator, text: str) -> None:
+        self.clicks += 1
+        control.fill(text)
+
+    def select(self, control: Locator, value: str) -> None:
+        self.clicks += 2
+        control.select_option(value)
+
+
+@pytest.mark.slow
+def test_a_strategy_is_approved_within_14_screens_and_45_clicks(officer):
+    journey = Journey()
+
+    lead = journey.start(officer("lead"), "/admin/governance/editions/new/")
+    write_draft(journey, lead)
+    submit(journey, lead)
+    for chair_account in ("chair", "hwb-chair"):
+        clerk = journey.start(officer("clerk"), "/admin/")
+        schedule_meeting(journey, clerk)
+        record_decision(journey, clerk)
+        chair = journey.start(officer(chair_account), "/admin/")
+        confirm_decision(journey, chair)
+    journey.follow(chair.get_by_role("link", name="View the published document"))
+
+    expect(chair.get_by_text(SUMMARY)).to_be_visible()
+    edition = Edition.objects.get(title=TITLE)
+    assert edition.state == EditionState.IN_FORCE
+    assert not any(line.is_missing for line in implications.of_edition(edition))
+    decisions = Decision.objects.settled().filter(submission__passage__edition=edition)
+    assert [each.wording for each in decisions] == [RECOMMENDATION, RECOMMENDATION]
+    print(  # noqa: T201 (shown with pytest -s)
+        f"{len(journey.screens)} screens, {journey.page_loads} page loads, {journey.forms} forms, {journey.clicks} clicks"
+    )
+    assert len(journey.screens) <= 14, journey.screens
+    assert journey.clicks <= 45
+    assert journey.forms <= 9
+
+
+def write_draft(journey: Journey, lead: Page) -> None:
+    journey.select(lead.get_by_label("Strategy or plan"), str(Document.objects.get(kind="strategy").pk))
+    journey.fill(lead.get_by_label("Title"), TITLE)
+    journey.fill(lead.locator("#id_period"), "2040 to 2043")
+    journey.follow(lead.get_by_role("button", name="Create draft"))
+    journey.fill(lead.locator("#id_summary"), SUMMARY)
+    journey.follow(lead.get_by_role("button", name="Save and continue to submit"))
+
+
+def submit(journey: Journey, lead: Page) -> None:
+    journey.fill(lead.get_by_label("Recommendation"), RECOMMENDATION)
+    journey.fill(lead.get_by_label("Reason for submitting before every group"), "Sessions are booked for next month.")
+    journey.fill(lead.get_by_label("Date of workshop"), timezone.localdate().isoformat())
+    journey.fill(lead.get_by_label("Organisations that attended"), "Parent carer forum")
+    journey.fill(lead.get_by_label("Shared priorities agreed"), "Earlier help")
+    for implication in lead.get_by_role("group").filter(has_text="Date signed off").all():
+        journey.fill(implication.get_by_label("Implications"), "Set out in section 4 of the strategy.")
+        journey.fill(implication.get_by_label("Signed off by"), "Director of Children’s Services")
+    checks.accessible_once_still(lead)
+    journey.follow(lead.get_by_role("button", name="Submit for approval"))
+    expect(lead.get_by_text("This version is now locked.")).to_be_visible()
+    checks.accessible_once_still(lead)
+
+
+def schedule_meeting(journey: Journey, clerk: Page) -> None:
+    task = clerk.get_by_role("listitem").filter(has_text=TITLE)
+    journey.follow(task.locator("a[href*='/meetings/new/']"))
+    journey.fill(clerk.locator("#id_day"), timezone.localdate().isoformat())
+    journey.fill(clerk.get_by_label("Start time"), "00:00")
+    checks.accessible_once_still(clerk)
+    journey.follow(clerk.get_by_role("button", name="Schedule meeting"))
+
+
+def record_decision(journey: Journey, clerk: Page) -> None:
+    expect(clerk.locator("[data-next-step]")).to_have_text("Record decision for item 1")
+    controls = clerk.locator(CONTROLS)
+    shown = controls.evaluate_all("(all) => all.filter((each) => each.checkVisibility()).length")
+    members = clerk.locator("[data-attendance] fieldset").count()
+    print(f"Meeting page: {shown} of {controls.count()} form controls shown, {members} members")  # noqa: T201 (shown with pytest -s)
+    assert shown <= 4 * members + 20
+    journey.click(clerk.get_by_role("button", name="Mark all present"))
+    expect(clerk.locator("[data-quorum-sentence]")).to_contain_text("If saved:")
+    journey.select(clerk.get_by_label("Outcome"), "approved")
+    journey.fill(clerk.get_by_label("Reason for late or missing papers"), "The papers went out by email.")
+    checks.accessible_once_still(clerk)
+    journey.follow(clerk.get_by_role("button", name="Record decision"))
+    expect(clerk.get_by_text("The chair can confirm it now.")).to_be_visible()
+
+
+def confirm_decision(journey: Journey, chair: Page) -> None:
+    task = chair.get_by_role("listitem").filter(has_text=TITLE)
+    journey.follow(task.locator("a[href$='/confirm/']"))
+    expect(chair.get_by_text(RECOMMENDATION)).to_be_visible()
+    checks.accessible_once_still(chair)
+    journey.follow(chair.get_by_role("button", name="Confirm decision"))
+    expect(chair.get_by_role("heading", name="Decision confirmed")).to_be_visible()
