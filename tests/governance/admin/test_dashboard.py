@@ -83,7 +83,7 @@ def test_an_appointment_that_ended_brings_nothing(cast, submission):
 
 def test_the_first_page_of_the_admin_and_the_desk_lead_to_what_is_due(cast, submission):
     clerk = officers.signed_in(cast.clerk)
-    address = reverse("governance_admin:edition", args=[submission.passage.edition_id])
+    address = f"{reverse('governance_admin:meeting-new')}?submission={submission.pk}"
 
     for screen in ("wagtailadmin_home", "governance_admin:desk"):
         assert address in officers.text(clerk.get(reverse(screen)))
