@@ -59,7 +59,9 @@ class PublishingMixin:
         messages.warning(self.request, "Some details are missing or may be wrong. The listing has not been published.")
         return False
 
-    def get_success_message(self, *args: Any) -> str:
+    def get_success_message(self, *args: Any) -> str | None:
+        if "action-preview" in self.request.POST:
+            return None  # the preview is a public page, so the message would wait for some later admin page
         if self.is_draft and self.object.status == Status.INACTIVE:
             return f"Draft “{self.object}” saved. It is not public."
         if self.is_draft and self.object.is_public:
