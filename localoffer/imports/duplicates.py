@@ -80,7 +80,7 @@ class Standing:
                 elsewhere = bool(said["postcode"]) and pk in self.postcodes and not common
                 found += [] if elsewhere else [(len(common) + 2, pk, ["name", *common])]
             elif common and len(words & theirs) / len(words | theirs) >= ALIKE:
-                found.append((len(common), pk, ["a like name", *common]))
+                found.append((len(common), pk, ["similar name", *common]))
         found.sort(key=lambda each: (-each[0], names[each[1]]))
         return [{"id": str(pk), "name": names[pk], "signs": common} for _, pk, common in found[:MOST]]
 

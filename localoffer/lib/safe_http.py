@@ -81,7 +81,7 @@ def ask(
     except ValueError:
         port = 0
     if parts.scheme not in PORTS or not parts.hostname or not port or parts.username is not None:
-        raise NotAllowedError("it is no address of the web")
+        raise NotAllowedError("it is not a web address")
     reached = _lookup(parts.hostname, port)
     target = (parts.path or "/") + (f"?{parts.query}" if parts.query else "")
     connection = _connection(parts.scheme, parts.hostname, port, reached)
@@ -93,7 +93,7 @@ def ask(
         said = _beginning(response, most) if method != "HEAD" else b""
         return Answered(response.status, {name.lower(): value for name, value in response.getheaders()}, said)
     except ssl.SSLError as error:
-        raise NotReachedError(f"its certificate is not good: {error.reason or error}"[:200]) from None
+        raise NotReachedError(f"its certificate is not valid: {error.reason or error}"[:200]) from None
     except (OSError, HTTPException, ValueError) as error:
         raise NotReachedError(str(error)[:200] or type(error).__name__) from None
     finally:
@@ -115,8 +115,8 @@ def follow(address: str, asked: Callable[[str], Answered]) -> tuple[str, Answere
         try:
             address = urljoin(address, said.headers["location"])
         except ValueError:
-            raise AstrayError("it leads on to what is no address") from None
-    raise AstrayError(f"it leads on more than {MOST_REDIRECTS} times")
+            raise AstrayError("it redirects to an invalid URL") from None
+    raise AstrayError(f"it redirects more than {MOST_REDIRECTS} times")
 
 
 def _beginning(response: HTTPResponse, most: int) -> bytes:
@@ -137,7 +137,7 @@ class _InTime(io.RawIOBase):
 
     def readinto(self, buffer: Any) -> int | None:
         if time.monotonic() > self._until:
-            raise TimeoutError("it took too long")
+            raise TimeoutError("the request timed out")
         return self._raw.readinto(buffer)
 
     def close(self) -> None:
@@ -155,9 +155,9 @@ def _lookup(host: str, port: int) -> str:
     try:
         found = [str(each[4][0]) for each in socket.getaddrinfo(host, port, type=socket.SOCK_STREAM)]
     except (OSError, UnicodeError):
-        raise NotReachedError(f"there is no {host}"[:200]) from None
+        raise NotReachedError(f"the host {host} was not found"[:200]) from None
     if not found or not all(is_public(each) for each in found):
-        raise NotAllowedError("it leads into a private network")
+        raise NotAllowedError("it points to a private network")
     return found[0]
 
 

@@ -158,7 +158,7 @@ class Access(Field):
         try:
             return self._points(service)[key.split("-", 2)[2]]
         except KeyError:
-            raise GoneError("This is not asked any more.") from None
+            raise GoneError("This question is no longer used.") from None
 
     def location(self, service: Service, key: str) -> Location:
         """The place that a key names; where the listing moved away from it by the same change, the new one."""
@@ -166,7 +166,7 @@ class Access(Field):
         for at in clusters.parts(service, "places"):
             if place in (at.location_id.hex, getattr(at, "moved_from", "")):
                 return at.location
-        raise GoneError("This place does not belong to the listing any more.")
+        raise GoneError("This venue is no longer part of the listing.")
 
     def _fact(self, service: Service, key: str) -> AccessFact:
         """What is known of it; a new one, not saved, where nothing is."""

@@ -42,7 +42,7 @@ class Questions(Field):
         question = next((each for each in (*SEVEN, REPORT, *FOURTEEN) if self._key(each) == key), "")
         found = self._found(service, key)
         if found is None and not question:
-            raise GoneError("This question is not asked any more.")
+            raise GoneError("This question is no longer used.")
         return found or ServiceAnswer(service=service, question=question)
 
     def read(self, service: Service, key: str) -> Value:

@@ -141,7 +141,7 @@ class Cancelled(Field):
     def write(self, service: Service, key: str, value: Value) -> None:
         found = self._schedule(service, key)
         if found is None:
-            raise GoneError("This time is not there any more.")
+            raise GoneError("This time has been deleted.")
         found.except_dates = value
 
     def keep(self, service: Service, key: str, value: Value, *, by: Any, reason: str) -> None:

@@ -75,7 +75,7 @@ def test_a_date_is_picked_from_a_calendar(live_demonstration, admin):
 def test_a_typed_day_is_never_turned_into_today(live_demonstration, admin):
     for begins, typed in ((2017, "12/07/2025"), (2018, "2025-07-12"), (2019, "31/02/2025")):
         admin.goto(f"{live_demonstration}/admin/offer_reviews/new/?begins={begins}")
-        day = admin.get_by_label("Looked at on")
+        day = admin.get_by_label("Review date")
         day.click()
         day.press_sequentially(typed)
         day.press("Tab")

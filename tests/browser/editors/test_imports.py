@@ -24,7 +24,7 @@ def test_from_a_feed_to_undoing_it(editor: Page, tmp_path: Path) -> None:
     page.get_by_label("Source").select_option(label="Avonford’s directory (invented)")
     page.get_by_label("File").set_input_files(file)
     checks.accessible_once_still(page)
-    follow(page.get_by_role("button", name="Read it"))
+    follow(page.get_by_role("button", name="Preview import"))
 
     page.get_by_role("heading", name="Kite makers’ Sunday").wait_for()
     follow(page.get_by_role("link", name="To update"))
@@ -33,14 +33,14 @@ def test_from_a_feed_to_undoing_it(editor: Page, tmp_path: Path) -> None:
     follow(page.get_by_role("link", name="Conflicts with local edits"))
     expect(page.get_by_label("Cost details")).not_to_be_checked()
     follow(page.get_by_role("link", name="Possible duplicates"))
-    page.get_by_text("the same name and web address").or_(page.get_by_text("a like name and web address")).wait_for()
+    page.get_by_text("name and web address").wait_for()
     checks.accessible_once_still(page)
     follow(page.get_by_role("button", name="Apply import"))
     page.get_by_text("1 listing will be added.").wait_for()
     checks.accessible_once_still(page)
     follow(page.get_by_role("button", name="Apply import"))
 
-    page.get_by_text("The import is applied.").wait_for()
+    page.get_by_text("Import applied.").wait_for()
     checks.accessible_once_still(page)
     bells = Service.objects.get(name="Bell ringing for beginners")
     assert (bells.fees, bells.description) == ("£1", "Learn to ring hand bells.")
@@ -50,9 +50,9 @@ def test_from_a_feed_to_undoing_it(editor: Page, tmp_path: Path) -> None:
     page.get_by_role("link", name="Open Government Licence v3.0").first.wait_for()
     page.go_back()
     follow(page.get_by_role("link", name="Undo"))
-    follow(page.get_by_role("button", name="Undo it"))
+    follow(page.get_by_role("button", name="Undo import"))
 
-    page.get_by_text("The import is undone.").wait_for()
+    page.get_by_text("Import undone.").wait_for()
     bells.refresh_from_db()
     assert bells.fees == "Free"
     assert not Service.objects.filter(pk=kites.pk).exists()

@@ -36,13 +36,13 @@ def test_an_editor_finds_corrects_and_confirms_a_listing_by_keyboard_alone(edito
     editor.wait_for_url("**/admin/service/edit/*/")
     type_by_tab(editor.get_by_role("textbox", name="Notice"), "We meet in the library now.")
     open_by_tab(editor.get_by_role("button", name="Save", exact=True))
-    open_by_tab(editor.locator(".messages").get_by_role("link", name="Confirm the details"))
+    open_by_tab(editor.locator(".messages").get_by_role("link", name="Confirm details"))
     tab_to(editor.get_by_label("Role of the person confirming"))
     editor.keyboard.press("Control+A")
     editor.keyboard.type("Local Offer officer")
-    open_by_tab(editor.locator("main").get_by_role("button", name="Confirm the details"))
+    open_by_tab(editor.locator("main").get_by_role("button", name="Confirm details"))
 
-    expect(editor.get_by_text(f"The details of “{name}” are confirmed.")).to_be_visible()
+    expect(editor.get_by_text(f"Details confirmed for “{name}”.")).to_be_visible()
     listing = Service.objects.get(name=name)
     assert (listing.alert, listing.checked_on) == ("We meet in the library now.", dates.today())
     assert listing.checked_role == "Local Offer officer"
@@ -56,10 +56,10 @@ def test_an_editor_closes_a_listing_and_says_why_by_keyboard_alone(editor: Page)
     editor.keyboard.press("Space")
     open_by_tab(editor.get_by_role("link", name="Change the status of the selected listings"))
     type_by_tab(editor.get_by_label("Status"), "Temporarily")
-    type_by_tab(editor.get_by_label("Why"), "The boiler is broken")
-    open_by_tab(editor.get_by_role("button", name="Change the status"))
+    type_by_tab(editor.get_by_label("Reason"), "The boiler is broken")
+    open_by_tab(editor.get_by_role("button", name="Change status"))
 
-    expect(editor.get_by_text("Change the status: 1 listing.")).to_be_visible()
+    expect(editor.get_by_text("Change status: 1 listing.")).to_be_visible()
     swim = Service.objects.get(name__startswith="Quiet swim")
     assert swim.is_closed
     assert swim.history.latest().history_change_reason == "The boiler is broken"
@@ -73,12 +73,12 @@ def test_a_moderator_splits_a_change_field_by_field_by_keyboard_alone(officer: C
     words = moderator.get_by_role("region", name="What happens there?")
     price = moderator.get_by_role("region", name=re.compile("^Price"))
 
-    choose(words.get_by_label("Take it", exact=True))
-    choose(price.get_by_label("Refuse it"))
-    type_by_tab(price.get_by_label("Why"), "Our leaflet says £3.20")
+    choose(words.get_by_label("Accept", exact=True))
+    choose(price.get_by_label("Reject"))
+    type_by_tab(price.get_by_label("Reason"), "Our leaflet says £3.20")
     open_by_tab(moderator.get_by_role("button", name="Save decisions"))
 
-    expect(moderator.get_by_text("That is decided.")).to_be_visible()
+    expect(moderator.get_by_text("Decisions saved.")).to_be_visible()
     swim = Service.objects.get(name__startswith="Quiet swim")
     assert "somebody is always there to work it" in swim.description
     assert {str(each.amount) for each in swim.cost_options.all()}.isdisjoint({"3.50"})

@@ -25,6 +25,7 @@ def editor(live_demonstration: str, open_page_to_read: Callable[..., Page]) -> P
 
 
 SCREENS = (
+    "",
     "service/",
     "service/?to_do=suspended",
     "service/new/",
@@ -38,6 +39,12 @@ SCREENS = (
     "term/tree/",
     "coverage_rows/",
     "coverage_rows/write-next/",
+    "claims/",
+    "reviews/",
+    "annual_reports/",
+    "short_breaks/",
+    "crisis-contacts/",
+    "search-words/publishing/versions/",
 )
 
 
@@ -55,6 +62,18 @@ def test_every_part_of_a_listings_form_can_be_used_by_anyone(editor: Page) -> No
     for part in editor.get_by_role("tab").all():
         part.click()
         usable_in_every_size(editor)
+
+
+def test_the_nested_menus_are_accessible(editor: Page) -> None:
+    editor.set_viewport_size(SIZES["desktop"])
+    editor.goto("/admin/")
+    editor.get_by_role("button", name="Local Offer", exact=True).click()
+    editor.get_by_role("button", name="Directory data").click()
+    editor.wait_for_function("() => document.getAnimations().length === 0")
+
+    checks.accessibility(editor, but=checks.WAGTAILS_MAP)
+    editor.get_by_role("link", name="Venues", exact=True).click()
+    editor.wait_for_url("**/admin/location/")
 
 
 def usable_in_every_size(page: Page) -> None:

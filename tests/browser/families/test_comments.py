@@ -40,15 +40,15 @@ def test_a_family_comments_an_editor_answers_and_everybody_reads_what_changed(
     checks.accessibility(editor)
     looked_at(editor, "one-comment")
     follow(editor.get_by_role("link", name="Respond and publish"))
-    editor.get_by_label("Our answer").fill("There is not one yet.")
-    editor.get_by_label("What we will do").fill("We have asked for one.")
+    editor.get_by_role("textbox", name="Response").fill("There is not one yet.")
+    editor.get_by_label("Action we will take").fill("We have asked for one.")
     checks.accessibility(editor)
     looked_at(editor, "answer")
     follow(editor.get_by_role("button", name="Respond and publish"))
     follow(editor.get_by_role("link", name="Record what changed"))
     editor.get_by_label("What changed").fill("There is a bench now.")
     follow(editor.get_by_role("button", name="Record what changed"))
-    follow(editor.get_by_role("link", name="See it as families do"))
+    follow(editor.get_by_role("link", name="View live"))
     looked_at(editor, "published")
 
     # Everybody

@@ -60,12 +60,12 @@ def test_a_provider_changes_a_listing_a_moderator_splits_it_and_a_family_sees_it
     follow(moderator.locator("table.listing tbody a").first)  # cost comes before words
     looked_at(moderator, "change")
     words = moderator.locator("section", has=moderator.get_by_role("heading", name="What happens there?"))
-    words.get_by_label("Take it", exact=True).check()
+    words.get_by_label("Accept", exact=True).check()
     price = moderator.locator("section", has=moderator.get_by_role("heading", name=re.compile("^Price")))
-    price.get_by_label("Refuse it").check()
-    price.get_by_label("Why").fill("Our leaflet says £3.20")
+    price.get_by_label("Reject").check()
+    price.get_by_label("Reason").fill("Our leaflet says £3.20")
     follow(moderator.get_by_role("button", name="Save decisions"))
-    expect(moderator.get_by_text("That is decided.")).to_be_visible()
+    expect(moderator.get_by_text("Decisions saved.")).to_be_visible()
 
     family = open_page("phone", java_script_enabled=False, base_url=live_demonstration)
     family.goto(swim.get_absolute_url())

@@ -63,7 +63,7 @@ def test_an_officer_sees_what_is_overdue_rings_and_confirms_in_one_click(editor:
     editor.goto("/admin/reviews/")
     checks.accessibility(editor)
     looked_at(editor, "reviews")
-    expect(editor.get_by_text("At this pace")).to_be_visible()
+    expect(editor.get_by_text("At the current rate")).to_be_visible()
 
     follow(editor.get_by_role("link", name="Call list").first)
     checks.accessibility(editor)
@@ -71,8 +71,8 @@ def test_an_officer_sees_what_is_overdue_rings_and_confirms_in_one_click(editor:
     follow(editor.locator("table.listing tbody a").first)
     checks.accessibility(editor)
     looked_at(editor, "call")
-    editor.get_by_label("Their role").fill("Manager")
-    follow(editor.get_by_role("button", name=re.compile("^Confirmed by phone")))
+    editor.get_by_label("Role of the person you spoke to").fill("Manager")
+    follow(editor.get_by_role("button", name=re.compile("^Record phone confirmation")))
     editor.get_by_text("confirmed by phone.").wait_for()
 
     editor.goto("/admin/review_rules/")

@@ -65,7 +65,7 @@ def test_what_both_changed_is_shown_and_written_only_when_it_is_saved_again(edit
 
     club.refresh_from_db()
     assert club.description == "Music and play"
-    assert "Now it says “Music and play”." in shown.content.decode()
+    assert "The saved value is now “Music and play”." in shown.content.decode()
     assert "Music and dance" in shown.content.decode()
     again = form | {"description": "Music and dance", "seen": shown.context["form"]["seen"].value()}
     assert editor.post(where(club), again).status_code == 302

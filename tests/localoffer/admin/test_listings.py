@@ -176,7 +176,7 @@ def test_everybody_is_offered_only_what_they_may_do_to_ticked_listings(editor: C
 def test_who_may_not_suspend_one_listing_may_not_suspend_several(editor: Client, sunbeams: Service) -> None:
     page = editor.get(ticked("suspend")).content.decode()
 
-    assert "You may not do this with" in page
+    assert "You do not have permission to do this for" in page
     editor.post(ticked("suspend"), {"reason": "Because"})
     assert not Service.objects.suspended().exists()
 
@@ -302,7 +302,7 @@ def test_the_first_page_says_what_waits_and_each_line_leads_to_just_that(editor:
     a_guide(review_by=dates.today() - timedelta(days=1))
     a_guide(review_by=dates.today())
 
-    of_the_site = ("coverage", "for people in danger", "school term", "to name somebody")
+    of_the_site = ("coverage", "for people in danger", "school term", "with nobody assigned")
     lines = {line: address for line, address in work(editor).items() if not any(said in line for said in of_the_site)}
 
     assert list(lines) == [
@@ -538,7 +538,7 @@ def saved_views(client: Client, address: str = "/admin/service/") -> dict[str, s
 def test_a_saved_view_stands_above_its_list_for_one_editor_or_for_all(editor: Client) -> None:
     moderator = signed_in("Moderator")
     form = saving("service:index", status="active", ordering="-checked_on", kind="", p=3, child="Sam")
-    assert "Give the view a name" in editor.post(form, {"name": " "}).content.decode()
+    assert "Enter a name for the view" in editor.post(form, {"name": " "}).content.decode()
     about_one = editor.post(saving("service:index", q="sam@example.org"), {"name": "Sam"})
     assert "Leave out an e-mail address" in about_one.content.decode()
 

@@ -38,7 +38,7 @@ def test_families_are_told_to_check_school_dates_until_an_editor_says_that_they_
 
 
 def test_the_next_school_year_is_to_be_added_before_the_last_term_ends(editor: Client, settings) -> None:
-    line = "1 school year to add: the last term we know ends on 20 December 2028"
+    line = "1 school year to add: the last term ends on 20 December 2028"
     settings.TODAY = date(2028, 8, 21)
     assert line not in work(editor)
 

@@ -315,7 +315,7 @@ def test_when_the_officer_has_left_everybody_who_may_answer_is_told_and_asked_fo
 
     assert held.owner is None
     assert [message.to for message in mail.outbox] == [["editor@example.org"], ["moderator@example.org"]]
-    asked = "1 job to name somebody for: comments lead"
+    asked = "1 role with nobody assigned: comments lead"
     assert asked in text(read(signed_in(editor).get("/admin/")))
     gone.delete()
     assert asked in text(read(signed_in(editor).get("/admin/")))
@@ -418,11 +418,11 @@ def test_whoever_left_an_address_is_told_once_where_the_answer_is(
 
 def test_who_left_a_phone_number_is_rung_and_that_is_work_until_somebody_has(editor: User) -> None:
     held, screens = a_comment(contact="01632 960111"), signed_in(editor)
-    work = "1 comment answered, to tell by phone"
+    work = "1 comment to follow up by phone"
     answer = {"public_words": "Nobody was there.", "response": "We are sorry.", "action": "We asked the club."}
 
     said = text(read(screens.post(f"/admin/comment/{held.pk}/answer/", answer, follow=True)))
-    assert "They left a phone number: 01632 960111. Ring them and tell them." in said
+    assert "The sender left a phone number: 01632 960111. Call them with the response." in said
     assert work in text(read(screens.get("/admin/")))
     assert f"/admin/comment/{held.pk}/" in screens.get("/admin/comment/?to_do=ring").content.decode()
 
@@ -437,7 +437,7 @@ def test_the_editor_reads_by_when_to_ring(editor: User, settings) -> None:
         settings.TODAY += timedelta(days=3)
 
     goes = TODAY + timedelta(days=28)
-    said = f"2 comments answered, to tell by phone before {goes.day} {goes:%B}: then the first number is deleted"
+    said = f"2 comments to follow up by phone before {goes.day} {goes:%B}, when the first phone number is deleted"
     assert said in text(read(signed_in(editor).get("/admin/")))
     assert respond.forget_contacts(today=goes - timedelta(days=1)) == 0
     assert respond.forget_contacts(today=goes) == 1
@@ -685,7 +685,7 @@ def test_an_editor_passes_one_on_and_the_team_gives_it_back(editor: User, modera
 def test_a_promise_whose_day_is_past_is_work_until_somebody_says_what_changed(editor: User, settings) -> None:
     held = answered(a_comment(), editor, act_by=TODAY + timedelta(days=7))
     screens = signed_in(editor)
-    promise = "1 comment past the day we promised something"
+    promise = "1 comment with an overdue action"
 
     assert f"By {held.act_by:%-d %B %Y}." in text(read(screens.get(held.get_own_url())))
     assert promise not in text(read(screens.get("/admin/")))
@@ -736,7 +736,7 @@ def test_of_two_who_answer_at_once_the_second_reads_the_first(editor: User, mode
     shown = second.post(where, other | {"response": "Thank you."})
 
     assert Comment.objects.get().response == "Sorry."
-    assert "Now it says “Sorry.”." in shown.content.decode()
+    assert "The saved value is now “Sorry.”." in shown.content.decode()
 
 
 def test_nothing_is_promised_for_a_day_that_is_over(editor: User) -> None:
@@ -745,7 +745,7 @@ def test_nothing_is_promised_for_a_day_that_is_over(editor: User) -> None:
 
     refused = signed_in(editor).post(where, answer | {"act_by": "2020-01-01"})
 
-    assert "Choose a day that is still to come." in refused.content.decode()
+    assert "Enter today’s date or a future date." in refused.content.decode()
 
 
 def test_one_comment_is_given_to_somebody_who_may_answer(editor: User, moderator: User) -> None:
@@ -764,7 +764,7 @@ def test_what_changed_is_seen_on_a_page_of_ours(editor: User, address: str) -> N
     sent = {"changed": "It is right.", "changed_address": address}
     response = signed_in(editor).post(f"/admin/comment/{held.pk}/change/", sent)
 
-    assert "Write a page of this site" in response.content.decode()
+    assert "Enter the path of a page on this site" in response.content.decode()
 
 
 def test_what_is_past_its_day_is_on_the_first_page_of_the_admin(editor: User) -> None:
@@ -791,7 +791,7 @@ def test_a_finished_comment_leads_nowhere_but_to_its_page(editor: User) -> None:
 
     response = signed_in(editor).get(f"/admin/comment/{held.pk}/answer/", follow=True)
 
-    assert "This comment is: withdrawn." in response.content.decode()
+    assert "status is: withdrawn." in response.content.decode()
 
 
 def test_every_state_is_reached_and_every_act_is_possible_somewhere() -> None:

@@ -143,7 +143,7 @@ def test_a_duplicate_is_joined_on_screen(editor: Client, source: Source) -> None
         begin(source=source), [a_service("Saturday Sunbeams") | {"id": "7d0f4d0c-2f0e-5d53-9a0b-0b3f5f3a1c01"}]
     )
     row, ours = plan.rows.get(), Service.objects.get()
-    assert "Perhaps it stands here already" in editor.get(reverse("imports:plan", args=[plan.pk])).content.decode()
+    assert "Possible duplicate of" in editor.get(reverse("imports:plan", args=[plan.pk])).content.decode()
 
     editor.post(
         reverse("imports:plan", args=[plan.pk]), {"row": row.pk, f"choice-{row.pk}": str(ours.pk), "apply": "1"}
@@ -166,7 +166,7 @@ def test_a_new_listing_is_shown_as_it_was_understood_with_a_postcode_that_cannot
     said = [" ".join(each.get_text(" ").split()) for each in BeautifulSoup(page.content, "html.parser").select("dl dd")]
     assert said == [
         "Ages 5 to 11",
-        "CV56 9ZZ. No postcode begins with CV56. Check it for a slip.",
+        "CV56 9ZZ. No postcode starts with CV56. Check for a typing error.",
         "Every Monday and Tuesday, 4pm",
         "£3.50",
     ]
@@ -179,7 +179,7 @@ def test_a_file_that_is_none_is_said_and_nothing_is_kept(editor: Client, source:
     assert ImportPlan.objects.get().state == PlanState.UNREADABLE
 
 
-@pytest.mark.parametrize(("name", "says"), [("clubs.exe", "must end with one of"), ("", "has no address of a feed")])
+@pytest.mark.parametrize(("name", "says"), [("clubs.exe", "must end with one of"), ("", "has no feed URL")])
 def test_what_cannot_be_read_at_all_is_refused_in_the_form(
     editor: Client, source: Source, name: str, says: str
 ) -> None:
@@ -194,7 +194,7 @@ def test_what_changes_nothing_leaves_no_plan(editor: Client, source: Source) -> 
 
     page = upload(editor, source, "clubs.ndjson", "\n")
 
-    assert "Nothing has changed there" in page.content.decode()
+    assert "No changes found" in page.content.decode()
     assert not ImportPlan.objects.exists()
 
 
@@ -292,7 +292,7 @@ def test_old_imports_lose_what_they_read_and_cannot_be_undone(editor: Client, so
 
     assert plan.rows.get().journal == []
     page = editor.post(reverse("imports:undo", args=[plan.pk]), follow=True)
-    assert "so old that the way back was erased" in page.content.decode()
+    assert "too old to undo" in page.content.decode()
     assert Service.objects.exists()
 
 

@@ -284,7 +284,7 @@ def test_what_was_changed_between_plan_and_acceptance_is_left(editor: User) -> N
 
     service = Service.objects.get()
     assert (service.fees, service.description) == ("£3.50", "Music and play")
-    assert plan.rows.get().reason == "Left, because it was changed here since: Cost details."
+    assert plan.rows.get().reason == "Skipped because these were edited after the preview: Cost details."
 
 
 def test_a_listing_that_was_taken_away_meanwhile_does_not_come_back(editor: User) -> None:
@@ -301,7 +301,7 @@ def test_a_listing_that_was_taken_away_meanwhile_does_not_come_back(editor: User
 def test_a_plan_is_applied_once(editor: User) -> None:
     plan = applied([a_service()], editor)
 
-    with pytest.raises(NotNow, match="does not wait"):
+    with pytest.raises(NotNow, match="no longer awaiting review"):
         apply(plan=plan, by=editor)
 
 
@@ -319,7 +319,7 @@ def test_a_source_that_is_read_twice_at_once_leaves_one_whole_plan() -> None:
     waits = source.plans.get(state=PlanState.WAITING)
     assert (waits.added, waits.rows.count()) == (2, 2)
     assert (first.state, first.rows.count()) == (PlanState.UNREADABLE, 0)
-    assert "read again" in first.trouble
+    assert "newer import" in first.trouble
 
 
 def test_a_new_reading_takes_the_place_of_a_plan_that_waits(editor: User) -> None:
@@ -350,8 +350,8 @@ def sunbeams(**values: Any) -> dict[str, Any]:
         (a_service("saturday sunbeams!"), ["name"]),
         (a_service("Saturday Sunbeams session"), ["name"]),
         (a_service("Sunbeams Saturday Club", url="http://www.sunbeams.example.org"), ["name", "web address"]),
-        (a_service("Sunbeams", contacts=[{"name": "Ann", "phones": [{"number": "+44 1632 960999"}]}]), ["a like name", "phone"]),
-        (a_service("The Sunbeams", service_at_locations=at_a_place(addresses=[{"postal_code": "cv11aa"}])), ["a like name", "postcode"]),
+        (a_service("Sunbeams", contacts=[{"name": "Ann", "phones": [{"number": "+44 1632 960999"}]}]), ["similar name", "phone"]),
+        (a_service("The Sunbeams", service_at_locations=at_a_place(addresses=[{"postal_code": "cv11aa"}])), ["similar name", "postcode"]),
     ],
 )  # fmt: skip
 def test_a_probable_duplicate_is_named_with_what_both_share(theirs: dict, signs: list[str]) -> None:
@@ -823,7 +823,7 @@ def test_undoing_tells_no_address_that_the_import_made_secret(editor: User, is_a
     assert service.places.get().location.mask_exact_address
     if is_another_place:
         assert service.fees == "£4"
-        assert plan.rows.get(outcome=Outcome.NOT_UNDONE).reason.startswith("The address is kept secret by now")
+        assert plan.rows.get(outcome=Outcome.NOT_UNDONE).reason.startswith("The address is now confidential")
     else:
         assert service.fees == "£3"
 

@@ -445,7 +445,7 @@ def test_who_is_written_over_a_person_in_the_form_is_not_named_by_their_agreemen
     held = Contact.objects.get()
     held.name = "Tom Hart"
 
-    with pytest.raises(ValidationError, match="Jane Lee agreed to this, and not Tom Hart"):
+    with pytest.raises(ValidationError, match="The consent was given by Jane Lee, not Tom Hart"):
         held.full_clean()
 
     held.agreed_with = "Tom Hart, by e-mail"

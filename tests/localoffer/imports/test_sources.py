@@ -166,5 +166,5 @@ def test_a_feed_that_leads_on_is_followed_but_never_inside(monkeypatch: pytest.M
 
 def test_a_feed_that_drips_is_given_up(serve: Any, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(sources, "SECONDS_A_PAGE", -1)
-    with pytest.raises(UnreadableInputError, match="too long"):
+    with pytest.raises(UnreadableInputError, match="timed out"):
         list(sources.rows(serve(lambda number: (200, page("One")))))

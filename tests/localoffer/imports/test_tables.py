@@ -84,7 +84,7 @@ def test_a_table_whose_columns_nobody_named_is_not_guessed_at(tmp_path: Path) ->
     said, code = run("import_services", file)
 
     assert code == 2
-    assert "which of its columns holds the name" in said[1]
+    assert "the column that contains the listing name" in said[1]
 
 
 def test_what_an_editor_said_of_the_columns_is_remembered(tmp_path: Path) -> None:

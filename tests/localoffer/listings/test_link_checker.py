@@ -60,7 +60,7 @@ def test_a_link_that_fails_for_two_nights_is_work_for_its_editor(editor: Client,
     server.answers["/gone"] = server.answers["/guide"] = (404, {})
 
     assert looked(server) == ["HEAD /gone", "GET /gone"]
-    assert "links that lead nowhere" not in str(work(editor))
+    assert "broken links" not in str(work(editor))
     assert looked(server, 1) == ["HEAD /gone", "GET /gone"]
 
     lines = work(editor)
@@ -70,7 +70,7 @@ def test_a_link_that_fails_for_two_nights_is_work_for_its_editor(editor: Client,
     assert set(guides_with_broken_links()) == set(GuidePage.objects.live().values_list("pk", flat=True))
     server.answers["/gone"] = (200, {})
     looked(server, 2)
-    assert "links that lead nowhere" not in next(iter(line for line in work(editor) if "listing with" in line), "")
+    assert "broken links" not in next(iter(line for line in work(editor) if "listing with" in line), "")
 
 
 def test_every_link_of_a_listing_is_looked_at_and_its_provider_reads_which_lead_nowhere(
@@ -142,7 +142,7 @@ def test_a_link_that_leads_on_is_followed_but_never_into_a_private_network(serve
     server.answers["/moved"] = (301, {"Location": "http://10.0.0.1/"})
     WebLink.objects.update(checked_on=None)
     looked(server)
-    assert WebLink.objects.get(address__endswith="/moved").answered == "No answer: it leads into a private network"
+    assert WebLink.objects.get(address__endswith="/moved").answered == "No response: it points to a private network"
 
 
 def test_what_is_no_address_keeps_no_other_from_being_looked_at(server: Server) -> None:
@@ -153,7 +153,7 @@ def test_what_is_no_address_keeps_no_other_from_being_looked_at(server: Server) 
     said = check(today=NIGHT, sleep=lambda seconds: None)
 
     assert (said.good, said.failing) == (1, 1)
-    assert WebLink.objects.get(failures=1).answered == "No answer: it leads on to what is no address"
+    assert WebLink.objects.get(failures=1).answered == "No response: it redirects to an invalid URL"
 
 
 def test_the_links_of_a_text() -> None:

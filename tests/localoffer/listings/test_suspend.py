@@ -212,7 +212,7 @@ def test_who_read_suspend_now_never_lifts_what_somebody_suspended_meanwhile(
 
     answer = moderator.post(address, form | {"reason": WHY}).content.decode()
 
-    assert "suspended already" in answer
+    assert "already suspended" in answer
     assert WHY in answer
     assert Service.objects.get(pk=swimming.pk).suspended_on
 

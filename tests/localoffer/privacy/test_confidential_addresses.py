@@ -515,7 +515,7 @@ def test_a_person_is_named_once_they_agreed_and_it_is_written_who_and_when(clien
 
 def test_a_person_who_is_typed_in_is_public_only_if_somebody_says_so(harbour: Service) -> None:
     typed = Contact(service=harbour, name="Jane Smith", phone="07700 900123")
-    with pytest.raises(ValidationError, match="Is this a person"):
+    with pytest.raises(ValidationError, match="Tick this box if these are personal details"):
         typed.full_clean()
     typed.is_personal = True
     typed.full_clean()
@@ -526,7 +526,7 @@ def test_a_person_who_is_typed_in_is_public_only_if_somebody_says_so(harbour: Se
     team.save()
     assert team.is_public
     team.name = "Jane Smith"
-    with pytest.raises(ValidationError, match="Is this a person"):
+    with pytest.raises(ValidationError, match="Tick this box if these are personal details"):
         team.full_clean()
 
 
@@ -540,10 +540,10 @@ def test_what_the_public_reads_is_never_saved(harbour: Service) -> None:
 def test_an_editor_is_told_on_saving_and_in_the_work_list(editor: Client, council: None) -> None:
     import_services([refuge()], source="harbour")
     service = Service.objects.with_parts().get(name=NAME)
-    assert "“description” says the postcode of a secret place" in repeated(service)
+    assert "“description” contains the postcode of a confidential address" in repeated(service)
 
     address = reverse("service:edit", args=[service.pk])
     answer = editor.post(address, form_of(editor, address), follow=True).content.decode()
 
-    assert "Families do not see these words, but take them out" in answer
+    assert "This is hidden from the public, but you should remove it" in answer
     assert work(editor)[next(line for line in work(editor) if "secret address" in line)].endswith("to_do=secrets")

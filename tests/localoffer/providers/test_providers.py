@@ -494,7 +494,7 @@ def test_nobody_says_still_right_of_what_was_changed_since_they_read_it(
     swimming.save()
 
     said = text(BeautifulSoup(send(signed_in, where, **before).content, "html.parser").main)
-    assert "Saturday swimming was changed since you opened this page" in said
+    assert "Saturday swimming changed after you opened this page" in said
     assert "£50" in said
     assert not swimming.confirmations.filter(way=Way.ACCOUNT).exists()
 
@@ -511,7 +511,7 @@ def test_nobody_says_still_right_while_a_change_of_it_waits(
     where = address("provider-still-right", swimming.slug)
 
     said = text(BeautifulSoup(send(signed_in, where, **form_of(signed_in, where)).content, "html.parser").main)
-    assert "A change that its provider sent still waits: Saturday swimming." in said
+    assert "A change request is awaiting review: Saturday swimming." in said
     assert not swimming.confirmations.filter(way=Way.ACCOUNT).exists()
 
     take(sent, moderator)
@@ -802,7 +802,7 @@ def test_what_waits_stands_before_what_is_done(swimming: Service) -> None:
 
 
 def test_a_postcode_that_cannot_be_is_said_at_once(signed_in: Client, swimming: Service, moderator: User) -> None:
-    slip = "No postcode begins with CV56."
+    slip = "No postcode starts with CV56."
     KnownPlace.objects.create(key="cv7", name="CV7", kind="outcode", latitude=52.5, longitude=-1.6)
 
     assert slip in change(signed_in, swimming, "where", **{"place-new-postcode": "CV56 9ZZ"}).content.decode()
@@ -1142,7 +1142,7 @@ def test_what_is_of_little_harm_takes_effect_at_once_for_who_was_right_often_eno
 def test_a_moderator_says_whom_we_trust(swimming: Service, provider: Provider) -> None:
     client, access = role("Moderator"), provider.accesses.get()
     screen = reverse("providers:end", args=[access.pk])
-    assert "0 changes of theirs were accepted in a row" in client.get(screen).content.decode()
+    assert "0 changes were accepted in a row" in client.get(screen).content.decode()
     client.post(reverse("providers:trust", args=[access.pk]), {"trust": "always"})
     assert proposed(swimming, provider, alert="Bring a towel.").closed_at
     client.post(reverse("providers:trust", args=[access.pk]), {"trust": "never"})
@@ -1180,7 +1180,7 @@ def test_a_tick_confirms_nothing_that_was_changed_since_the_last_page_was_opened
     swimming.save()
 
     said = text(BeautifulSoup(send(signed_in, where, **before, right="yes").content, "html.parser").main)
-    assert "Saturday swimming was changed since you opened this page" in said
+    assert "Saturday swimming changed after you opened this page" in said
     assert not swimming.patches.sent().exists()
 
     send(signed_in, where, **form_of(signed_in, where), right="yes")
@@ -1578,14 +1578,14 @@ def test_a_moderator_decides_field_by_field_on_one_screen(
         f"{row['alert']}-act": "refused",
     }
     refused = desk.post(where, form | chosen | {f"{row['fees']}-reason": "So we write it"})
-    assert "write why" in refused.content.decode()
+    assert "enter a reason" in refused.content.decode()
     assert "£2" in refused.content.decode()
 
     desk.post(where, form | chosen | {f"{row['fees']}-reason": "So we write it", f"{row['alert']}-reason": "Not now"})
 
     swimming.refresh_from_db()
     assert (swimming.description, swimming.fees, swimming.alert) == ("Swimming daily for all.", "£2", "")
-    assert "Took effect" not in text(rows_of(desk, where))
+    assert "Published automatically" not in text(rows_of(desk, where))
 
 
 @pytest.mark.slow
@@ -1601,7 +1601,7 @@ def test_a_second_moderator_reads_what_the_first_decided_meanwhile(
 
     said = desk.post(where, form | {f"row-{pk}-act": "taken" for pk in row.values()}).content.decode()
 
-    assert "somebody has decided this meanwhile" in said
+    assert "someone else has already reviewed this" in said
     assert set(waiting(swimming)) == {"fees"}
 
 
@@ -1610,7 +1610,7 @@ def test_a_moderator_reads_that_the_listing_changed_hands_since(
     desk: Client, swimming: Service, provider: Provider
 ) -> None:
     where = reverse("changes:detail", args=[proposed(swimming, provider, description="Ours.").pk])
-    warning = "does not look after the listing any more"
+    warning = "no longer manages this listing"
     assert warning not in desk.get(where).content.decode()
 
     swimming.organization = Organization.objects.create(name="New hands")
@@ -1653,7 +1653,7 @@ def test_a_moderator_sees_both_values_where_the_listing_moved_and_must_look_agai
     swimming.description = "Somebody else's words."
     swimming.save()
     answer = desk.post(where, form | {"all": "take"})
-    assert "Look again" in answer.content.decode()
+    assert "Check it again" in answer.content.decode()
     shown = rows_of(desk, where)
     assert text(shown.select_one(".patch-moved")) == "Somebody else's words."
 

@@ -444,7 +444,7 @@ def test_an_editor_writes_the_review_and_freezes_the_report(editor: Client) -> N
     a_document()
     a_comment(date(2026, 3, 1))
     assert work(editor)["1 annual report to freeze: 2025/26"] == "/admin/annual_reports/"
-    assert "Write the review of the Local Offer first" in text(page(editor, SCREEN))
+    assert "Complete the Local Offer review first" in text(page(editor, SCREEN))
     form = form_of(editor, "/admin/offer_reviews/new/?begins=2025")
     assert form["begins"] == ["2025"]
     parents = ConsultedGroup.objects.get(code="parents")
@@ -473,12 +473,12 @@ def test_an_editor_writes_the_review_and_freezes_the_report(editor: Client) -> N
 def test_an_editor_corrects_a_frozen_report_once_and_loses_no_word(editor: Client) -> None:
     reviewed()
     freeze(LAST, by=somebody())
-    assert "In the making" in text(page(editor, f"{SCREEN}?now"))
+    assert "The figures update automatically" in text(page(editor, f"{SCREEN}?now"))
     asked = {"version": "1", "said": "Ring 01632 960001 to hear what was wrong."}
 
     refused = editor.post(f"{SCREEN}correct/", asked).content.decode()
 
-    assert "Take a phone number out of what was wrong." in refused
+    assert "Remove a phone number from the reason for the correction." in refused
     assert asked["said"] in refused
     for _ in range(2):  # pressed twice
         editor.post(f"{SCREEN}correct/", asked | {"said": "A figure."})

@@ -151,7 +151,7 @@ def test_an_editor_changes_its_words_and_reads_what_is_missing(offer: None) -> N
     make_roles()
     editor = signed_in("Editor")
     a_break("Loft Nights", "evening")
-    assert "It does not say how to ask." in text(page(editor, SCREEN))
+    assert "Add how to apply." in text(page(editor, SCREEN))
 
     address = editor.get(WORDS, follow=True).redirect_chain[-1][0]
     words = {"how_to_ask": "Call us.", "targeted": "Any child.", "how_it_suits_carers": "Weekends are hardest."}
@@ -162,8 +162,8 @@ def test_an_editor_changes_its_words_and_reads_what_is_missing(offer: None) -> N
     assert statement.page is not None
     assert statement.history.count() >= 2
     said = text(page(editor, SCREEN))
-    assert "It does not say how to ask." not in said
-    assert "There is no short break: overnight." in said
+    assert "Add how to apply." not in said
+    assert "No short break is listed: overnight." in said
     assert not page(signed_in("Auditor"), SCREEN).select("form[action$='place/']")
 
 

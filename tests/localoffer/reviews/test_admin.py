@@ -71,7 +71,7 @@ def test_the_overview_says_how_many_are_overdue_by_topic_and_what_to_expect(
     soup = page(editor, "reviews:overview")
 
     assert "2 of 3 listings (67%) are overdue" in said(soup)
-    assert "At this pace (0.0 a week), 2 are overdue by February 2027" in said(soup)
+    assert "At the current rate (0.0 a week), 2 will be overdue by February 2027" in said(soup)
     rows = {row.th.get_text(): [cell.get_text() for cell in row.select("td")] for row in soup.select("tbody tr")}
     assert rows[Term.objects.get(code="things-to-do").name][:2] == ["100% (2)", "2"]
     assert rows[Term.objects.get(code="travel-and-transport").name][:2] == ["0% (0)", "1"]
@@ -110,7 +110,7 @@ def test_a_call_shows_the_script_the_numbers_and_what_each_listing_says(editor: 
     soup = page(editor, "reviews:call", clubs.pk)
 
     assert soup.select_one('a[href="tel:01632960111"]') is not None
-    assert "May I read to you what it says?" in said(soup)
+    assert "Can I read your listing to you?" in said(soup)
     assert [title.get_text() for title in soup.select("section h3")] == ["Knot club", "Rope club"]
 
 

@@ -155,7 +155,7 @@ def test_two_reminders_then_the_call_list() -> None:
         "Reminder: are your details still right",
         "Reminder: are your details still right",
     ]
-    assert "we will ring you" in mail.outbox[2].body
+    assert "we will call you" in mail.outbox[2].body
     (request,) = ReviewRequest.objects.to_call()
     assert request.call_reason == "no_answer"
 

@@ -132,7 +132,7 @@ def test_an_editor_confirms_nothing_that_was_changed_since_they_read_it(editor: 
 
     answer = editor.post(screen, said)
 
-    assert "Saturday swimming was changed since you opened this page" in answer.content.decode()
+    assert "Saturday swimming changed after you opened this page" in answer.content.decode()
     assert swimming.confirmations.count() == before
     editor.post(screen, form_of(editor, screen) | {"role": "Officer"})
     assert swimming.confirmations.count() == before + 1

@@ -218,7 +218,7 @@ def test_hiding_is_switched_on_only_by_who_read_what_it_hides(editor: Client) ->
     page = BeautifulSoup(first.content, "html.parser").get_text(" ")
     rule.refresh_from_db()
     assert not rule.hides
-    assert "Read below what this would hide" in page
+    assert "Check the listings below" in page
     assert "One" in page
 
     editor.post(address, wanted | {"has_read": "on"})
@@ -237,7 +237,7 @@ def test_an_administrator_sets_the_rules_and_an_officer_does_not(editor: Client)
     rules = BeautifulSoup(administrator.get(reverse("review_rules:index")).content, "html.parser")
     assert [link.get_text(strip=True) for link in rules.select(f'table a[href="{address}"]')][:1] == ["Event"]
     values = form_of(administrator, address) | {"days_to_due": "30", "days_to_overdue": "20"}
-    assert "more days than until it is due" in administrator.post(address, values).content.decode()
+    assert "more than the days until a check is due" in administrator.post(address, values).content.decode()
     administrator.post(address, values | {"days_to_overdue": "60"})
 
     rule = ReviewRule.objects.get(kind=Kind.EVENT)

@@ -76,7 +76,7 @@ def test_one_e_mail_an_organisation_names_all_its_listings_and_holds_one_link(po
     assert "Saturday swimming" in message.body
     assert "Swimming teachers" in message.body
     assert str(message.body).count("/still-right/") == 1
-    assert "no account and no password" in message.body
+    assert "do not need an account or password" in message.body
 
 
 def test_opening_the_link_answers_nothing_however_often_a_mail_scanner_does(client: Client, pool: Organization) -> None:
@@ -227,7 +227,7 @@ def test_nobody_confirms_what_was_changed_since_they_read_it(client: Client, poo
     swimming.save()
 
     said = client.post(address() + "send/", before, **OURS).content.decode()
-    assert "Saturday swimming was changed since you opened this page" in said
+    assert "Saturday swimming changed after you opened this page" in said
     assert "£50" in said
     assert not ReviewLink.objects.exclude(used_at=None).exists()
 

@@ -452,7 +452,7 @@ def test_an_editor_sees_the_tree_with_its_counts_merges_two_terms_and_undoes_it(
     assert address in tree
 
     would = editor.get(address, {"into": autism.pk}).content.decode()
-    assert "1 listing and 0 guides will be about “Autism” instead" in " ".join(would.split())
+    assert "1 listing and 0 guides will move to “Autism”" in " ".join(would.split())
     editor.post(address, {"into": autism.pk})
     assert "Previous codes: <code>adhd</code>" in editor.get(reverse("term:tree")).content.decode()
 

@@ -229,7 +229,7 @@ def test_a_server_that_drips_its_headers_is_not_waited_for(monkeypatch: pytest.M
 
         dripping = threading.Thread(target=drip)
         dripping.start()
-        with pytest.raises(safe_http.NotReachedError, match="took too long"):
+        with pytest.raises(safe_http.NotReachedError, match="timed out"):
             safe_http.ask("GET", f"http://127.0.0.1:{listening.getsockname()[1]}/", headers={}, patience=0.3)
         dripping.join()
 
@@ -245,7 +245,7 @@ def test_who_wants_no_more_is_told_no_more_and_its_owner_reads_of_it(
     with django_capture_on_commit_callbacks(execute=True):
         run("share_changes")
     (sent,) = mail.outbox
-    assert (sent.to, sent.subject) == ([owner.email], "A neighbour is told of no changes any more")
+    assert (sent.to, sent.subject) == ([owner.email], "Webhook switched off: A neighbour")
     assert reverse("webhooks:edit", args=[webhook.pk]) in sent.body
     assert work(administrator) == {"1 webhook switched off after failed deliveries": reverse("webhooks:index")}
     webhook.refresh_from_db()
@@ -286,7 +286,7 @@ def test_an_administrator_adds_a_webhook_tests_it_and_reads_what_became_of_it(ed
     Webhook.objects.update(address=f"{server.address}/")
     said = administrator.post(reverse("webhooks:test", args=[webhook.pk]), follow=True).content.decode()
 
-    assert "The test arrived" in said
+    assert "Test message delivered" in said
     assert json.loads(server.asked[0].body)["type"] == "test"
     assert WebhookMessage.objects.get().state == MessageState.DELIVERED
     assert "HTTP 200" in administrator.get(reverse("webhook_messages:index")).content.decode()

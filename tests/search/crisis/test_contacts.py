@@ -110,7 +110,7 @@ def test_an_editor_adds_a_number_last_and_no_placeholder():
     editor, address = signed_in("Editor"), reverse("crisis_contacts:add")
     known = {"name": "Our own helpline", "text": "Talk to us.", "url": "", "hours": ""}
 
-    assert "It reaches nobody" in editor.post(address, known | {"phone": "01632 960101"}).content.decode()
+    assert "not a real number" in editor.post(address, known | {"phone": "01632 960101"}).content.decode()
     assert editor.post(address, known | {"phone": "024 7683 3333"}).status_code == 302
 
     assert crisis_detection.contacts()[-1].name == "Our own helpline"

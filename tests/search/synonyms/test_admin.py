@@ -59,10 +59,10 @@ def test_what_was_changed_after_the_preview_is_not_published_unseen(client):
 @pytest.mark.parametrize(
     ("term", "same", "told"),
     [
-        ("hydrotherapy", "warm\n???", "holds no word"),
-        ("hydrotherapy", "warm water, warm pool", "on a line of its own"),
-        ("hydrotherapy", "", "at least one other word"),
-        ("SWIMMING", "dip", "There is a group for this word already"),
+        ("hydrotherapy", "warm\n???", "does not contain a word"),
+        ("hydrotherapy", "warm water, warm pool", "on its own line"),
+        ("hydrotherapy", "", "at least one synonym"),
+        ("SWIMMING", "dip", "already has a synonym group"),
     ],
 )
 def test_a_group_that_would_not_do_what_the_editor_means_is_refused(client, term, same, told):
@@ -87,7 +87,7 @@ def test_who_saves_a_group_is_told_that_it_is_only_a_draft(client):
     its = reverse("synonyms:edit", args=[SynonymGroup.objects.get(term="hydrotherapy").pk])
     changed = editor.post(its, {"term": "hydrotherapy", "same": "warm pool"}, follow=True)
 
-    assert all("“hydrotherapy” is saved as a draft" in page.content.decode() for page in (added, changed))
+    assert all("“hydrotherapy” saved as a draft" in page.content.decode() for page in (added, changed))
 
 
 @pytest.mark.usefixtures("published")
