@@ -76,7 +76,7 @@ def test_an_editor_finds_a_listing(editor: Client, sunbeams: Service) -> None:
 def test_an_editor_sees_where_it_comes_from_and_what_could_not_be_mapped(editor: Client, sunbeams: Service) -> None:
     page = editor.get(edit_address(sunbeams)).content.decode()
 
-    assert "Listed by feed" in page
+    assert "Imported from feed" in page
     assert "Older people" in page
     assert "The lottery" in page
 
@@ -168,7 +168,7 @@ def offered(client: Client) -> list[str]:
 
 
 def test_everybody_is_offered_only_what_they_may_do_to_ticked_listings(editor: Client, sunbeams: Service) -> None:
-    assert offered(editor) == ["Change the status", "Flag for checking"]
+    assert offered(editor) == ["Change status", "Flag for checking"]
     assert offered(signed_in("Moderator")) == ["Suspend now"]
     assert offered(signed_in("Auditor")) == []
 
@@ -302,7 +302,7 @@ def test_the_first_page_says_what_waits_and_each_line_leads_to_just_that(editor:
     a_guide(review_by=dates.today() - timedelta(days=1))
     a_guide(review_by=dates.today())
 
-    of_the_site = ("coverage", "for people in danger", "school term", "with nobody assigned")
+    of_the_site = ("coverage", "crisis contact", "school term", "with nobody assigned")
     lines = {line: address for line, address in work(editor).items() if not any(said in line for said in of_the_site)}
 
     assert list(lines) == [
@@ -540,7 +540,7 @@ def test_a_saved_view_stands_above_its_list_for_one_editor_or_for_all(editor: Cl
     form = saving("service:index", status="active", ordering="-checked_on", kind="", p=3, child="Sam")
     assert "Enter a name for the view" in editor.post(form, {"name": " "}).content.decode()
     about_one = editor.post(saving("service:index", q="sam@example.org"), {"name": "Sam"})
-    assert "Leave out an e-mail address" in about_one.content.decode()
+    assert "Remove an email address" in about_one.content.decode()
 
     editor.post(form, {"name": "Overdue clubs"})
     found = {"Overdue clubs": "/admin/service/?ordering=-checked_on&status=active"}

@@ -201,7 +201,7 @@ def test_what_to_write_next_begins_with_what_the_law_requires_and_is_missing() -
 def test_an_editor_sees_what_to_write_and_changes_what_a_row_needs(editor: Client) -> None:
     row = CoverageRow.objects.get(code="LO44")
     said = editor.get("/admin/coverage_rows/write-next/").content.decode()
-    assert "What to write next" in said
+    assert "Gaps to fill" in said
     assert "Things to do" in said
     form = {name: getattr(row, name) for name in ("plain_words", "covers", "code", "group", "position", "duty")}
 
@@ -258,7 +258,7 @@ def test_the_first_page_of_the_admin_counts_what_is_missing(editor: Client) -> N
 
     said = " ".join(editor.get("/admin/").content.decode().split())
 
-    assert f"{missing} rows of the coverage checklist missing" in said
+    assert f"{missing} requirements marked missing on the coverage checklist" in said
 
 
 def test_an_auditor_looks_and_changes_nothing(editor: Client) -> None:

@@ -354,7 +354,7 @@ def test_a_comment_about_a_listing_that_went_away_keeps_its_name_and_loses_its_l
 @pytest.mark.parametrize(
     ("words", "sign"),
     [
-        ("Ask ann@example.org", "an e-mail address"),
+        ("Ask ann@example.org", "an email address"),
         ("Ring 024 7683 0000", "a phone number"),
         ("Ring +44 7700 900123", "a phone number"),
         ("We live at cv6 1aa", "a full postcode"),
@@ -364,9 +364,10 @@ def test_a_comment_about_a_listing_that_went_away_keeps_its_name_and_loses_its_l
 def test_what_points_to_one_person_is_not_published(editor: User, words: str, sign: str) -> None:
     held = a_comment()
 
-    with pytest.raises(ActionError, match=sign):
+    with raises_code(ActionError, "personal_data") as raised:
         answered(held, editor, public_words=words)
 
+    assert sign in str(raised.value)
     held.refresh_from_db()
     assert held.state == CommentState.WAITING
 
@@ -719,7 +720,7 @@ def test_an_editor_answers_from_the_work_list(client: Client, editor: User) -> N
     assert WORDS in form
     answer = {"public_words": "Nobody was there.", "response": "Sorry.", "action": "We will ask."}
     refused = screens.post(f"/admin/comment/{held.pk}/answer/", answer | {"response": "Ask ann@example.org"})
-    assert "Take an e-mail address out of the answer." in refused.content.decode()
+    assert "Remove an email address from the response." in refused.content.decode()
     done = screens.post(f"/admin/comment/{held.pk}/answer/", answer, follow=True)
 
     assert "The comment and response have been published." in done.content.decode()
@@ -773,7 +774,7 @@ def test_what_is_past_its_day_is_on_the_first_page_of_the_admin(editor: User) ->
 
     said = re.sub(r"\s+", " ", signed_in(editor).get("/admin/").content.decode())
 
-    assert "1 comment to answer" in said
+    assert "1 comment awaiting a response" in said
     assert "1 comment overdue for a response" in said
 
 

@@ -301,7 +301,7 @@ def test_a_rejected_import_shows_no_empty_list(editor, source):
 
     page = editor.get(reverse("imports:plan", args=[ImportPlan.objects.get().pk])).text
 
-    assert "It could not be read" in page
+    assert "The source could not be read" in page
     assert "Nothing." not in page
 
 

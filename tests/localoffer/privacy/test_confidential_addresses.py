@@ -546,4 +546,4 @@ def test_an_editor_is_told_on_saving_and_in_the_work_list(editor: Client, counci
     answer = editor.post(address, form_of(editor, address), follow=True).content.decode()
 
     assert "This is hidden from the public, but you should remove it" in answer
-    assert work(editor)[next(line for line in work(editor) if "secret address" in line)].endswith("to_do=secrets")
+    assert work(editor)[next(line for line in work(editor) if "confidential address" in line)].endswith("to_do=secrets")

@@ -1561,7 +1561,7 @@ def test_a_moderator_decides_field_by_field_on_one_screen(
 ) -> None:
     patch = proposed(swimming, provider, description="Swimming daily for all.", fees="Two pounds!!", alert="Oops")
     listed = rows_of(desk, f"{reverse('changes:index')}?to_do=waiting")
-    assert "3 to decide" in text(listed)
+    assert "3 to review" in text(listed)
     where = reverse("changes:detail", args=[patch.pk])
     screen = rows_of(desk, where)
     assert "daily" in "".join(each.text for each in screen.select("ins"))

@@ -443,7 +443,7 @@ def test_the_draft_of_a_corrected_version_follows_that_of_the_first() -> None:
 def test_an_editor_writes_the_review_and_freezes_the_report(editor: Client) -> None:
     a_document()
     a_comment(date(2026, 3, 1))
-    assert work(editor)["1 annual report to freeze: 2025/26"] == "/admin/annual_reports/"
+    assert work(editor)["1 annual report to publish: 2025/26"] == "/admin/annual_reports/"
     assert "Complete the Local Offer review first" in text(page(editor, SCREEN))
     form = form_of(editor, "/admin/offer_reviews/new/?begins=2025")
     assert form["begins"] == ["2025"]
@@ -465,7 +465,7 @@ def test_an_editor_writes_the_review_and_freezes_the_report(editor: Client) -> N
     shown = page(editor, SCREEN)
     assert shown.select_one(f"a[href='{ADDRESS}']")
     assert not shown.select("form[action$='freeze/']")
-    assert "Frozen on 24 November 2026" in text(page(editor, "/admin/annual_reports/"))
+    assert "Published on 24 November 2026" in text(page(editor, "/admin/annual_reports/"))
     assert editor.get(f"{SCREEN}file/csv/").status_code == 200
 
 

@@ -122,7 +122,7 @@ def test_it_counts_on_the_checklist_while_its_review_is_not_overdue(offer: None,
     assert standing() == Standing.COVERED
     settings.TODAY = date(2027, 10, 2)
     assert standing() == Standing.MISSING
-    assert "It is overdue for review." in short_breaks().to_do(today=settings.TODAY)
+    assert "The statement is overdue for review." in short_breaks().to_do(today=settings.TODAY)
 
 
 def test_before_the_boards_it_stays_as_it_was(offer: None) -> None:

@@ -50,7 +50,7 @@ Content-Type: text/rfc822-headers
 
 To: hello@one.example
 Message-ID: {message_id}
-Subject: Are your details still right?
+Subject: Are your details still correct?
 
 --b--
 """
@@ -151,9 +151,9 @@ def test_two_reminders_then_the_call_list() -> None:
     run_days(date(2027, 1, 8))  # the third fourteen days end in the Christmas holidays
 
     assert [message.subject.split("?")[0] for message in mail.outbox] == [
-        "Are your details still right",
-        "Reminder: are your details still right",
-        "Reminder: are your details still right",
+        "Are your details still correct",
+        "Reminder: are your details still correct",
+        "Reminder: are your details still correct",
     ]
     assert "we will call you" in mail.outbox[2].body
     (request,) = ReviewRequest.objects.to_call()

@@ -51,7 +51,7 @@ def test_what_was_changed_after_the_preview_is_not_published_unseen(client):
 
     refused = editor.post(reverse(PUBLISHING), previewed, follow=True)
 
-    assert b"Somebody changed the draft" in refused.content
+    assert b"Someone else changed the draft" in refused.content
     assert SynonymVersion.objects.count() == 1
 
 
