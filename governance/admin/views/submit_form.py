@@ -20,7 +20,8 @@ class SubmitForm(RouteForm):
 
     def __init__(self, data: QueryDict | None = None, *, edition: Edition, routes: QuerySet[Route]) -> None:
         default = selectors.default_route(edition)
-        default = default if default in routes else routes.first()
+        if default not in routes:
+            default = routes.exclude(pk__in=selectors.workshop_routes()).first() or routes.first()
         super().__init__(data, edition=edition, routes=routes, initial={"route": default})
         self.edition = edition
         chosen = [each for each in routes if data and str(each.pk) == data.get("route")]

@@ -150,7 +150,7 @@ def test_a_file_that_is_not_what_it_says_is_refused_and_the_rest_is_kept(clerk, 
     response = do(clerk, coming.agenda.get(), "paper", title="Costs", file=SimpleUploadedFile("report.docx", b"no"))
 
     assert response.status_code == 422
-    assert "is not what its name says" in officers.text(response)
+    assert "do not match its file type" in officers.text(response)
     assert 'value="Costs"' in officers.text(response)
     assert not Paper.objects.filter(title="Costs").exists()
 
