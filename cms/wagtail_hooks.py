@@ -4,7 +4,7 @@ from typing import Any
 
 from django.http import HttpRequest
 from django.templatetags.static import static
-from django.urls import reverse
+from django.urls import URLResolver, include, path, reverse
 from django.utils.html import format_html
 from django.utils.safestring import SafeString
 from wagtail import hooks
@@ -12,15 +12,23 @@ from wagtail import hooks
 from cms.accounts import audit
 from cms.accounts.bulk_actions import BULK_ACTIONS
 from cms.admin import dashboard, menu, workflow_reports
+from cms.onboarding import checklist
 
 hooks.register("construct_main_menu", menu.arrange_main_menu)
 hooks.register("construct_settings_menu", menu.arrange_settings_menu)
+
 hooks.register("construct_reports_menu", workflow_reports.hide_from_the_menu)
 hooks.register("construct_homepage_panels", dashboard.add_crisis_contacts_warning)
+hooks.register("construct_homepage_panels", checklist.add_checklist_panel)
 hooks.register("register_log_actions", audit.register_log_actions)
 for action in BULK_ACTIONS:
     # The last action registered under a name wins, so these replace Wagtail's.
     hooks.register("register_bulk_action", action, order=1)
+
+
+@hooks.register("register_admin_urls")
+def onboarding_urls() -> list[URLResolver]:
+    return [path("set-up/", include("cms.onboarding.urls"))]
 
 
 @hooks.register("insert_global_admin_css")

@@ -18,6 +18,7 @@ ACTIONS = {
     "account.roles": "Change roles",
     "account.active": "Activate or deactivate account",
     "account.second_factor": "Change two-factor authentication",
+    "account.set_up": "Set up boards",
     "account.delete": "Delete account",
 }
 

@@ -1,0 +1,108 @@
+"""The set-up checklist on a superuser's dashboard."""
+
+from dataclasses import dataclass
+from typing import Any
+
+from django.http import HttpRequest
+from django.urls import reverse
+from django.utils import timezone
+from wagtail.admin.ui.components import Component
+
+from cms.models import SiteSettings
+from cms.onboarding.permissions import is_new_site
+from governance.models import Body, Membership, Route, RouteStage
+from governance.rules import quorum, terms_of_reference
+from localoffer.models import SchoolTerm
+from search.models import CouncilArea, CrisisContact
+
+
+@dataclass(frozen=True, slots=True)
+class Step:
+    code: str
+    label: str
+    hint: str
+    url: str
+    is_done: bool
+
+
+class ChecklistPanel(Component):
+    name = "set-up-checklist"
+    order = 10
+    template_name = "wagtailadmin/onboarding/checklist.html"
+
+    def __init__(self, steps: list[Step]) -> None:
+        self.steps = steps
+
+    def get_context_data(self, parent_context: dict[str, Any] | None) -> dict[str, Any]:
+        return {"steps": self.steps, "done": sum(step.is_done for step in self.steps)}
+
+
+def add_checklist_panel(request: Any, panels: list[Component]) -> None:
+    if request.user.is_superuser:
+        steps = get_steps(request)
+        if not all(step.is_done for step in steps):
+            panels.append(ChecklistPanel(steps))
+
+
+def get_steps(request: HttpRequest) -> list[Step]:
+    site = SiteSettings.for_request(request)
+    has_names = bool(site.area_name) and site.council_name != SiteSettings().council_name
+    is_in_use = not is_new_site()
+    return [
+        Step(
+            "area",
+            "Load your area’s postcodes",
+            "This site has no area yet, so families cannot search by postcode or place.",
+            reverse("onboarding:area"),
+            CouncilArea.objects.exists(),
+        ),
+        Step(
+            "settings",
+            "Add your council’s details",
+            "Enter the council name, the area name and a phone number or email address. You can add a logo and colour.",
+            reverse("wagtailsettings:edit", args=["cms", "sitesettings"]),
+            has_names and bool(site.contact_phone or site.contact_email),
+        ),
+        Step(
+            "boards",
+            "Set up boards and approval route",
+            "One form creates the usual boards and invites the lead officer, clerk and chairs.",
+            reverse("onboarding:boards"),
+            is_in_use or Route.objects.exists(),
+        ),
+        Step(
+            "members",
+            "Add board members",
+            "Each board needs enough voting members for a quorum.",
+            reverse("onboarding:paste-people"),
+            is_in_use or _boards_can_be_quorate(),
+        ),
+        Step(
+            "crisis_contacts",
+            "Check the crisis contacts",
+            "Confirm that each helpline number is correct.",
+            reverse("crisis_contacts:confirm"),
+            CrisisContact.objects.exists() and not CrisisContact.objects.filter(confirmed_on=None).exists(),
+        ),
+        Step(
+            "school_terms",
+            "Check the school term dates",
+            "The dates are estimates until you confirm them.",
+            reverse("schoolterm:index"),
+            not SchoolTerm.objects.to_confirm().exists(),
+        ),
+    ]
+
+
+def _boards_can_be_quorate() -> bool:
+    stages = RouteStage.objects.standing().exclude(purpose=RouteStage.Purpose.WORKSHOP)
+    boards = Body.objects.filter(pk__in=stages.values("body"))
+    return bool(boards) and all(_can_be_quorate(board) for board in boards)
+
+
+def _can_be_quorate(board: Body) -> bool:
+    today = timezone.localdate()
+    if not Membership.objects.on(today).filter(body=board, voting=True, substitute=False).exists():
+        return False
+    terms = terms_of_reference.in_force(board, today)
+    return not (terms and terms.quorum_rule and quorum.out_of_reach(terms.quorum_rule, body=board, on=today))

@@ -1,0 +1,125 @@
+"""One person's details, typed into a form or pasted as rows from a spreadsheet."""
+
+import io
+from collections.abc import Iterable
+from typing import Any
+
+from django import forms
+from django.utils.text import capfirst
+
+from cms.onboarding.people import ROLES, NewPerson
+from governance.models import Seat
+from signpost.inputs.exceptions import UnreadableInputError
+from signpost.tables.headings import normalise_heading
+from signpost.tables.reader import Row, open_table
+
+SEATS = [(seat.value, capfirst(seat.label)) for seat in Seat]
+POSTS = [(post.value, post.label) for post in ROLES]
+COLUMNS = ("name", "organisation", "job_title", "seat", "voting", "post", "email")
+ALIASES = {"email_address": "email", "full_name": "name", "organization": "organisation"}
+VOTING = {"": True, "yes": True, "y": True, "no": False, "n": False}
+MAX_PEOPLE = 200
+
+
+class PersonForm(forms.Form):
+    name = forms.CharField(max_length=150)
+    organisation = forms.CharField(max_length=200, required=False)
+    job_title = forms.CharField(max_length=200, required=False, help_text="For members only.")
+    seat = forms.ChoiceField(choices=[("", "Not a member"), *SEATS], required=False)
+    voting = forms.BooleanField(label="Voting member", initial=True, required=False)
+    post = forms.ChoiceField(
+        choices=[("", "No post"), *POSTS], required=False, help_text="A chair usually has a seat as well."
+    )
+    email = forms.EmailField(
+        label="Email address",
+        max_length=254,
+        required=False,
+        help_text="Only if they need to sign in. We will link their account, or invite them if they have none.",
+    )
+
+    def clean(self) -> dict[str, Any]:
+        data = self.cleaned_data
+        if data.get("seat") == "" and data.get("post") == "":
+            self.add_error("seat", forms.ValidationError("Choose a seat, a post or both.", code="no_seat_or_post"))
+        return data
+
+    def get_person(self, source: str = "") -> NewPerson:
+        return NewPerson(**{column: self.cleaned_data[column] for column in COLUMNS}, source=source)
+
+
+class PeopleField(forms.CharField):
+    """Rows pasted from a spreadsheet, cleaned to a list of `NewPerson`. Each error names its line."""
+
+    widget = forms.Textarea(attrs={"rows": 6, "spellcheck": "false"})
+
+    def __init__(self, *, source: str = "Line", **kwargs: Any) -> None:
+        self.source = source
+        help_text = (
+            "Paste rows from a spreadsheet, including the headings. Use Name, and Seat or Post. You can add "
+            f"Organisation, Job title, Voting (yes or no) and Email. Seats: {_list_labels(SEATS)}. "
+            f"Posts: {_list_labels(POSTS)}."
+        )
+        super().__init__(max_length=100_000, strip=False, help_text=help_text, **kwargs)
+
+    def clean(self, value: Any) -> list[NewPerson]:
+        text = super().clean(value if value and value.strip() else "")
+        people, errors = [], []
+        for row in _read_rows(text) if text else []:
+            source = f"{self.source} {row.line}"
+            form = PersonForm(_get_form_data(row))
+            if messages := _describe_errors(form, row):
+                errors += [forms.ValidationError(f"{source}: {message}", code="invalid_line") for message in messages]
+            else:
+                people.append(form.get_person(source))
+        if errors:
+            raise forms.ValidationError(errors)
+        return people
+
+
+def _read_rows(text: str) -> list[Row]:
+    try:
+        with open_table(io.BytesIO(text.encode()), expected=COLUMNS) as table:
+            columns = [ALIASES.get(column, column) for column in table.columns]
+            if "name" not in columns or table.skipped_lines:
+                raise forms.ValidationError("Start with a row of headings that includes Name.", code="no_headings")
+            for heading, column in zip(table.headings, columns, strict=True):
+                if column not in COLUMNS or columns.count(column) > 1:
+                    message = f"The heading “{heading}” is repeated or not recognised. Rename or remove that column."
+                    raise forms.ValidationError(message, code="unknown_column")
+            positions = {column: position for position, column in enumerate(columns)}
+            rows = [Row(row.line, row.cells, positions) for row in table]
+    except UnreadableInputError as error:
+        raise forms.ValidationError(str(error), code="unreadable") from error
+    if not 0 < len(rows) <= MAX_PEOPLE:
+        raise forms.ValidationError(f"Paste between 1 and {MAX_PEOPLE} people below the headings.", code="row_count")
+    return rows
+
+
+def _get_form_data(row: Row) -> dict[str, Any]:
+    return {column: row.get(column) for column in COLUMNS} | {
+        "seat": _match_choice(row.get("seat"), SEATS),
+        "post": _match_choice(row.get("post"), POSTS),
+        "voting": VOTING.get(row.get("voting").lower()),
+    }
+
+
+def _match_choice(text: str, choices: Iterable[tuple[str, str]]) -> str:
+    """Return the value of the choice that `text` names, ignoring case and punctuation, or else `text`."""
+    key = normalise_heading(text)
+    return next((value for value, label in choices if key in (value, normalise_heading(label))), text)
+
+
+def _describe_errors(form: PersonForm, row: Row) -> list[str]:
+    messages = [] if row.get("voting").lower() in VOTING else ["Voting must be yes or no."]
+    for name, errors in form.errors.items():
+        if form.has_error(name, "invalid_choice"):
+            messages.append(f"“{row.get(name)}” is not a {name}. Use one from the list.")
+        elif form.has_error(name, "required"):
+            messages.append(f"Enter a {name}.")
+        else:
+            messages += [f"{form[name].label}: {error}" for error in errors]
+    return messages
+
+
+def _list_labels(choices: Iterable[tuple[str, str]]) -> str:
+    return ", ".join(label for _, label in choices)

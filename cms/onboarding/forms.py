@@ -1,0 +1,105 @@
+"""Forms for setting up the boards and adding people."""
+
+from dataclasses import replace
+from typing import Any
+
+from django import forms
+from django.utils import timezone
+
+from cms.onboarding.boards import NewBoard
+from cms.onboarding.fields import SEATS, PeopleField, PersonForm
+from cms.onboarding.people import NewPerson
+from governance.admin.forms.fields import DayInput
+from governance.models import Body, Post, Seat
+
+BOARDS = {"partnership": "Partnership Board", "health": "Health and Wellbeing Board"}
+
+
+class BodyForm(forms.Form):
+    required_css_class = "required"
+    field_order = ["body"]
+
+    body = forms.ModelChoiceField(Body.objects.all(), label="Committee or board")
+    valid_from = forms.DateField(label="Start date", widget=DayInput(), initial=timezone.localdate)
+
+
+class AddPersonForm(BodyForm, PersonForm):
+    pass
+
+
+class PastePeopleForm(BodyForm):
+    says = "If any line has a problem, nobody is added."
+
+    people = PeopleField(label="Members and officers")
+
+
+def _name_field() -> forms.CharField:
+    return forms.CharField(label="Name", max_length=150)
+
+
+def _email_field() -> forms.EmailField:
+    return forms.EmailField(label="Email address", max_length=254)
+
+
+def _quorum_field() -> forms.IntegerField:
+    return forms.IntegerField(
+        label="Quorum", min_value=1, max_value=100, initial=3, help_text="How many voting members must be present."
+    )
+
+
+class BoardsForm(forms.Form):
+    valid_from = forms.DateField(
+        label="Start date",
+        widget=DayInput(),
+        initial=timezone.localdate,
+        help_text="Use an earlier date if you will record past meetings.",
+    )
+    lead_name = _name_field()
+    lead_email = _email_field()
+    clerk_name = _name_field()
+    clerk_email = _email_field()
+
+    partnership_name = forms.CharField(label="Board name", max_length=200, initial="SEND Partnership Board")
+    partnership_quorum = _quorum_field()
+    partnership_chair_name = forms.CharField(label="Chair’s name", max_length=150)
+    partnership_chair_email = forms.EmailField(label="Chair’s email address", max_length=254)
+    partnership_chair_seat = forms.ChoiceField(label="Chair’s seat", choices=SEATS, initial=Seat.COUNCIL_OFFICER)
+    partnership_members = PeopleField(label="Other members", required=False, source="Partnership Board, line")
+
+    health_name = forms.CharField(label="Board name", max_length=200, initial="Health and Wellbeing Board")
+    health_quorum = _quorum_field()
+    health_chair_name = forms.CharField(label="Chair’s name", max_length=150)
+    health_chair_email = forms.EmailField(label="Chair’s email address", max_length=254)
+    health_chair_seat = forms.ChoiceField(label="Chair’s seat", choices=SEATS, initial=Seat.COUNCILLOR)
+    health_members = PeopleField(label="Other members", required=False, source="Health and Wellbeing Board, line")
+
+    @property
+    def sections(self) -> list[tuple[str, list[forms.BoundField]]]:
+        legends = {"lead": "Lead officer (writes strategies)", "clerk": "Clerk (records meetings)", **BOARDS}
+        return [(legend, [field for field in self if field.name.startswith(key)]) for key, legend in legends.items()]
+
+    def clean(self) -> dict[str, Any]:
+        data = self.cleaned_data
+        emails = {name: value.lower() for name, value in data.items() if name.endswith("_email")}
+        for name, email in emails.items():
+            if any(emails.get(other) == email for other in ("lead_email", "clerk_email") if other != name):
+                message = "The lead officer, the clerk and the chair must be different people."
+                self.add_error(name, forms.ValidationError(message, code="same_person"))
+        if data.get("valid_from") and data["valid_from"] > timezone.localdate():
+            self.add_error("valid_from", forms.ValidationError("Enter today or an earlier date.", code="future_date"))
+        return data
+
+    def get_board(self, key: str) -> NewBoard:
+        data = self.cleaned_data
+        chair = self._get_officer(f"{key}_chair", Post.CHAIR)
+        people = [
+            self._get_officer("lead", Post.LEAD_OFFICER),
+            self._get_officer("clerk", Post.CLERK),
+            replace(chair, seat=data[f"{key}_chair_seat"], source=f"Chair of the {BOARDS[key]}"),
+            *data[f"{key}_members"],
+        ]
+        return NewBoard(data[f"{key}_name"], data[f"{key}_quorum"], people)
+
+    def _get_officer(self, prefix: str, post: Post) -> NewPerson:
+        data = self.cleaned_data
+        return NewPerson(name=data[f"{prefix}_name"], email=data[f"{prefix}_email"], post=post, source=post.label)

@@ -1,0 +1,124 @@
+"""Add members and officers to a body, with their accounts."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date
+
+from django.contrib.auth.models import Group
+
+from cms.accounts.actions import sync_email_address
+from cms.accounts.audit import describe_roles, log_event, track_changes
+from cms.accounts.permissions import can_change_roles
+from cms.models import User
+from cms.onboarding.permissions import SET_UP, get_actor
+from governance.bodies.actions import appointments, registers
+from governance.exceptions import Refused
+from governance.ledger import chain
+from governance.ledger.actors import Actor
+from governance.models import Body, Person, Post, Seat
+from signpost.errors import ErrorDetail
+
+# The role that opens the screens a post needs. Members with no post are "Board member".
+ROLES = {
+    Post.CHAIR: "Chair",
+    Post.VICE_CHAIR: "Chair",
+    Post.CLERK: "Governance officer",
+    Post.LEAD_OFFICER: "Lead officer",
+    Post.SCRUTINY_OFFICER: "Scrutiny officer",
+    Post.RESPONDER: "Responder",
+}
+
+
+@dataclass(frozen=True, slots=True)
+class NewPerson:
+    """Someone to add, with a seat, a post or both. `source` starts their error messages, for example "Line 3"."""
+
+    name: str
+    organisation: str = ""
+    job_title: str = ""
+    seat: str = ""
+    voting: bool = True
+    post: str = ""
+    email: str = ""
+    source: str = ""
+
+
+def add_people(*, body: Body, people: Sequence[NewPerson], valid_from: date, user: User) -> list[User]:
+    """Add everyone or nobody, and return the new accounts to invite. Raises Refused with every person's errors."""
+    new_accounts: list[User] = []
+    errors: list[str] = []
+    with chain.writing():
+        by = get_actor(user, body)
+        for details in people:
+            try:
+                with chain.writing():
+                    new_accounts += _add_person(body, details, valid_from, user=user, by=by)
+            except Refused as refused:
+                prefix = f"{details.source}: " if details.source else ""
+                pairs = zip(refused.reasons, refused.codes, strict=True)
+                errors += [ErrorDetail(prefix + reason, code=code) for reason, code in pairs]
+        if errors:
+            raise Refused(errors)
+        if by == SET_UP:  # the audit trail only names people who hold a post, so the site history names the account
+            log_event(user, "account.set_up", f"Added members or officers to {body}", by=user)
+    return new_accounts
+
+
+def _add_person(body: Body, details: NewPerson, valid_from: date, *, user: User, by: Actor) -> list[User]:
+    account, is_new = _get_or_create_account(details, user=user) if details.email else (None, False)
+    person = _get_or_create_person(details, account, by=by)
+    if details.seat:
+        appointments.seat_member(
+            person=person,
+            body=body,
+            seat=Seat(details.seat),
+            post_title=details.job_title,
+            voting=details.voting,
+            valid_from=valid_from,
+            by=by,
+        )
+    if details.post:
+        appointments.appoint(person=person, body=body, post=Post(details.post), valid_from=valid_from, by=by)
+    return [account] if account and is_new else []
+
+
+def _get_or_create_account(details: NewPerson, *, user: User) -> tuple[User, bool]:
+    role = Group.objects.get(name=ROLES[Post(details.post)] if details.post else "Board member")
+    if account := User.objects.filter(email__iexact=details.email).first():
+        if not account.is_superuser and can_change_roles(user, account):
+            with track_changes(account, by=user):
+                account.groups.add(role)
+        return account, False
+    if not user.has_perm("cms.add_user"):
+        message = (
+            f"{details.email} has no account, and only an administrator can create one. "
+            "Ask them to invite this person, or leave the email address blank."
+        )
+        raise Refused([ErrorDetail(message, code="cannot_invite")])
+    first_name, _, last_name = details.name.rpartition(" ")
+    account = User.objects.create_user(details.email, first_name=first_name, last_name=last_name)
+    account.groups.add(role)
+    sync_email_address(account)
+    log_event(account, "account.invite", f"Invited {account.email} with roles: {describe_roles(account)}", by=user)
+    return account, True
+
+
+def _get_or_create_person(details: NewPerson, account: User | None, *, by: Actor) -> Person:
+    """Match on the account, then on name and organisation, so that someone on two boards is one person."""
+    if account and (linked := Person.objects.filter(user=account).first()):
+        if linked.name.casefold() != details.name.casefold():
+            message = f"{account.email} belongs to {linked.name}. Check the name and the email address."
+            raise Refused([ErrorDetail(message, code="other_name")])
+        return linked
+    namesakes = Person.objects.filter(name__iexact=details.name)
+    if details.organisation:
+        namesakes = namesakes.filter(organisation__iexact=details.organisation)
+    matches = list(namesakes.filter(user=None) if account else namesakes)
+    if len(matches) > 1:
+        message = f"More than one person is called {details.name}. Enter their organisation or email address."
+        raise Refused([ErrorDetail(message, code="ambiguous_name")])
+    if matches and not account:
+        return matches[0]
+    person = matches[0] if matches else Person(name=details.name, organisation=details.organisation)
+    person.user = account
+    return registers.enter(row=person, by=by)

@@ -1,0 +1,43 @@
+"""Decide who can set up boards and add people to them.
+
+Clerks maintain a body's members and officers. A new site has no clerk, so a superuser can do it too until the
+first decision is confirmed.
+"""
+
+from cms.models import User
+from governance.bodies.actions import appointments
+from governance.exceptions import Refused
+from governance.ledger.actors import Actor, System
+from governance.models import Body, Decision, Person, Route
+from signpost.errors import ErrorDetail
+
+SET_UP = System("set-up")
+
+
+def is_new_site() -> bool:
+    return not Decision.objects.filter(confirmation__isnull=False).exists()
+
+
+def validate_board_set_up(user: User) -> list[str]:
+    if not user.is_superuser:
+        return [ErrorDetail("Only a superuser can set up the boards.", code="not_superuser")]
+    if Route.objects.exists() or not is_new_site():
+        message = "The boards have already been set up. A clerk can edit them and their approval routes."
+        return [ErrorDetail(message, code="already_set_up")]
+    return []
+
+
+def validate_adding_people(user: User, body: Body | None = None) -> list[str]:
+    if user.is_superuser and is_new_site():
+        return []
+    person = Person.objects.filter(user=user).first()
+    if person is None:
+        return [ErrorDetail("Only a clerk can add members and officers.", code="not_clerk")]
+    return appointments.refusals_to_keep(by=person, body=body)
+
+
+def get_actor(user: User, body: Body) -> Actor:
+    """Return who the audit trail names for changes to the body's people. Raises Refused if `user` cannot make them."""
+    if errors := validate_adding_people(user, body):
+        raise Refused(errors)
+    return SET_UP if user.is_superuser and is_new_site() else Person.objects.get(user=user)

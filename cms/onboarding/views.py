@@ -1,0 +1,109 @@
+"""Views for the steps of the set-up checklist."""
+
+from collections.abc import Callable, Sequence
+from http import HTTPStatus
+from typing import Any
+
+from django.forms import Form
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
+from django.urls import reverse
+from django.views.decorators.http import require_http_methods, require_safe
+from wagtail.admin import messages
+from wagtail.admin.auth import permission_required
+
+from cms.accounts import emails
+from cms.models import User
+from cms.onboarding import permissions
+from cms.onboarding.boards import create_boards
+from cms.onboarding.forms import AddPersonForm, BoardsForm, PastePeopleForm
+from cms.onboarding.people import NewPerson, add_people
+from governance.exceptions import Refused
+from governance.permissions import PERMISSION
+from search.models import CouncilArea
+
+accepts_form = require_http_methods(["GET", "HEAD", "POST"])
+
+
+@permission_required("cms.change_sitesettings")
+@require_safe
+def area(request: HttpRequest) -> HttpResponse:
+    return _render(request, "area", "Load your area’s postcodes", area=CouncilArea.objects.first())
+
+
+@permission_required(PERMISSION)
+@accepts_form
+def boards(request: Any) -> HttpResponse:
+    form = BoardsForm(request.POST or None)
+    errors = permissions.validate_board_set_up(request.user)
+
+    def save() -> list[User]:
+        return create_boards(
+            partnership=form.get_board("partnership"),
+            health=form.get_board("health"),
+            valid_from=form.cleaned_data["valid_from"],
+            user=request.user,
+        )
+
+    if not errors and _submit(request, form, save, "The boards and the approval route have been created."):
+        return redirect("wagtailadmin_home")
+    return _render(request, "boards", "Set up boards and approval route", form=form, refusals=errors)
+
+
+@permission_required(PERMISSION)
+@accepts_form
+def add_person(request: HttpRequest) -> HttpResponse:
+    form = AddPersonForm(request.POST or None, initial={"body": request.GET.get("body")})
+    other = "Paste a list instead", reverse("onboarding:paste-people")
+    return _add_people(request, form, lambda: [form.get_person()], "Add member or officer", other)
+
+
+@permission_required(PERMISSION)
+@accepts_form
+def paste_people(request: HttpRequest) -> HttpResponse:
+    form = PastePeopleForm(request.POST or None, initial={"body": request.GET.get("body")})
+    other = "Add one person instead", reverse("onboarding:add-person")
+    return _add_people(request, form, lambda: form.cleaned_data["people"], "Add members and officers", other)
+
+
+def _add_people(
+    request: Any, form: Form, get_people: Callable[[], Sequence[NewPerson]], title: str, other: tuple[str, str]
+) -> HttpResponse:
+    errors = permissions.validate_adding_people(request.user)
+
+    def save() -> list[User]:
+        data = form.cleaned_data
+        return add_people(body=data["body"], people=get_people(), valid_from=data["valid_from"], user=request.user)
+
+    if not errors and _submit(request, form, save, "Members and officers updated."):
+        return redirect("governance_bodies_modeladmin_inspect", form.cleaned_data["body"].pk)
+    return _render(request, "people", title, form=form, refusals=errors, button=title, other=other)
+
+
+def _submit(request: HttpRequest, form: Form, save: Callable[[], list[User]], success: str) -> bool:
+    """Save a valid form and invite the new accounts. Return False if the form has errors to show."""
+    if not form.is_valid():
+        return False
+    try:
+        accounts = save()
+    except Refused as refused:
+        for reason in refused.reasons:
+            form.add_error(None, reason)
+        return False
+    failed = [account.email for account in accounts if not emails.send_password_link(account)]
+    invited = [account.email for account in accounts if account.email not in failed]
+    messages.success(
+        request, f"{success} We have emailed an invitation to {', '.join(invited)}." if invited else success
+    )
+    if failed:
+        messages.error(
+            request, f"We could not email {', '.join(failed)}. Send them a password link from Settings > Users."
+        )
+    return True
+
+
+def _render(request: HttpRequest, template: str, title: str, **context: Any) -> HttpResponse:
+    crumbs = [{"label": "Home", "url": reverse("wagtailadmin_home")}, {"label": title, "url": ""}]
+    context |= {"header_title": title, "breadcrumbs_items": crumbs, "header_icon": "cog"}
+    status = HTTPStatus.UNPROCESSABLE_ENTITY if request.method == "POST" else HTTPStatus.OK
+    return render(request, f"wagtailadmin/onboarding/{template}.html", context, status=status)

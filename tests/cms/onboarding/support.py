@@ -1,0 +1,25 @@
+"""Form data for setting up a site. The names are model-written."""
+
+from django.utils import timezone
+
+MEMBERS = "Name\tOrganisation\tSeat\nNia Cole\tNHS Bristol\tNHS representative\nPat Shah\t\tparent carer\n"
+
+
+def boards_data(**changes):
+    data = {
+        "valid_from": timezone.localdate().isoformat(),
+        "lead_name": "Lee Dunn",
+        "lead_email": "lead@example.org",
+        "clerk_name": "Cleo Marsh",
+        "clerk_email": "clerk@example.org",
+    }
+    for key, name in (("partnership", "SEND Partnership Board"), ("health", "Health and Wellbeing Board")):
+        data |= {
+            f"{key}_name": name,
+            f"{key}_quorum": 3,
+            f"{key}_chair_name": "Charlie Reed",
+            f"{key}_chair_email": "chair@example.org",
+            f"{key}_chair_seat": "councillor",
+            f"{key}_members": MEMBERS,
+        }
+    return data | changes

@@ -1,0 +1,80 @@
+"""The set-up checklist and the form that creates the usual boards."""
+
+import pytest
+from django.core import mail
+from django.urls import reverse
+from django.utils import timezone
+
+from cms.models import SiteSettings, User
+from cms.onboarding.checklist import get_steps
+from governance.models import Body, Person, Route
+from localoffer.models import SchoolTerm
+from search.bootstrap import set_up_crisis_contacts
+from search.models import CouncilArea, CrisisContact
+from tests.cms.onboarding.support import boards_data
+
+URL = "/admin/set-up/boards/"
+
+
+def steps_to_do(client):
+    return [step.code for step in get_steps(client.get("/admin/").wsgi_request) if not step.is_done]
+
+
+def test_one_form_creates_the_boards_route_people_and_invitations(board):
+    stages = Route.objects.get().stages.order_by("number")
+
+    assert [stage.body.name for stage in stages] == ["Partnership workshop", board.name, "Health and Wellbeing Board"]
+    assert [stage.body.terms.get().legal_kind for stage in stages] == ["workshop", "partnership", "council_committee"]
+    assert sorted(board.appointments.values_list("post", flat=True)) == ["chair", "clerk", "lead_officer"]
+    assert board.memberships.count() == 3
+    assert Person.objects.count() == 5, "someone on both boards is one person"
+    assert sorted(email.to[0] for email in mail.outbox) == [
+        "chair@example.org",
+        "clerk@example.org",
+        "lead@example.org",
+    ]
+
+
+def test_the_clerk_cannot_also_be_the_chair(admin):
+    response = admin.post(URL, boards_data(health_chair_email="Clerk@example.org"))
+
+    assert response.context["form"].has_error("health_chair_email", "same_person")
+    assert not Body.objects.exists()
+
+
+def test_an_error_in_the_second_board_saves_and_sends_nothing(admin):
+    response = admin.post(URL, boards_data(health_members="Name,Seat\nAl Fox,councillor\nAl Fox,councillor"))
+
+    assert "Health and Wellbeing Board, line 3: " in response.text
+    assert (Body.objects.count(), Person.objects.count(), User.objects.count(), mail.outbox) == (0, 0, 1, [])
+
+
+def test_only_a_superuser_can_set_up_boards_and_only_once(admin, clerk):
+    for client, code in ((clerk, "not_superuser"), (admin, "already_set_up")):
+        response = client.post(URL, boards_data(partnership_name="Another board"))
+
+        assert [error.code for error in response.context["refusals"]] == [code]
+    assert not Body.objects.filter(name="Another board").exists()
+
+
+@pytest.mark.usefixtures("no_area")
+def test_the_checklist_follows_the_site_and_disappears_when_done(admin):
+    set_up_crisis_contacts()
+    dashboard = admin.get("/admin/")
+    assert "This site has no area yet" in dashboard.text
+    assert steps_to_do(admin) == ["area", "settings", "boards", "members", "crisis_contacts", "school_terms"]
+    for step in get_steps(dashboard.wsgi_request):
+        assert f'href="{step.url}"' in dashboard.text
+        assert admin.get(step.url, follow=True).status_code == 200
+
+    CouncilArea.objects.create(codes=["E06000023"])
+    SiteSettings.objects.update(area_name="Bristol", council_name="Bristol City Council", contact_phone="01632 960000")
+    CrisisContact.objects.confirm(by=User.objects.get(), on=timezone.localdate())
+    SchoolTerm.objects.confirm()
+    admin.post(URL, boards_data(health_quorum=4))
+    assert steps_to_do(admin) == ["members"]
+
+    body = Body.objects.get(name="Health and Wellbeing Board")
+    member = {"body": body.pk, "name": "Al Fox", "seat": "councillor", "voting": "on", "valid_from": "2020-01-01"}
+    admin.post(reverse("onboarding:add-person"), member)
+    assert "Set up your site" not in admin.get("/admin/").text

@@ -1,0 +1,124 @@
+"""Take an empty site to its first approved strategy through the real views, and count the forms."""
+
+import io
+import re
+from urllib.parse import urljoin
+
+import pytest
+from bs4 import BeautifulSoup
+from django.core import mail
+from django.core.management import call_command
+from django.test import Client
+from django.utils import timezone
+
+from governance.models import Body, Decision, Edition, Override
+from governance.states import EditionState
+from tests.cms.onboarding.support import boards_data
+
+TITLE = "Every child belongs"
+SUMMARY = "Every child is heard, and gets help early."
+
+
+class Browser:
+    """Follows links and submits the forms on the page, with the values they show. Records each form in `forms`."""
+
+    def __init__(self, forms):
+        self.client = Client()
+        self.forms = forms
+
+    def open(self, url):
+        self._show(self.client.get(url, follow=True), url)
+
+    def follow(self, href):
+        self.open(self.page.select_one(f"#main a[href*='{href}']")["href"])
+
+    def submit(self, button_text, values):
+        button = next(each for each in self.page.select("form button") if each.get_text(strip=True) == button_text)
+        form = button.find_parent("form")
+        data = read_form(form) | ({button["name"]: button["value"]} if button.get("name") else {}) | values
+        url = urljoin(self.url, form.get("action", ""))
+        self.forms.append(button_text)
+        response = self.client.post(url, data, follow=True)
+        self._show(response, url)
+        assert response.redirect_chain, self.page.select(".error-message, .messages")
+
+    def accept_invitation(self, text):
+        self.open(re.search(r"/account/password/reset/key/\S+", text).group())
+        button = self.page.select_one("main form button").get_text(strip=True)
+        self.submit(button, {"password1": "a long new password", "password2": "a long new password"})
+        self.forms[-1] = "Choose a password"
+
+    def _show(self, response, url):
+        self.url = response.redirect_chain[-1][0] if response.redirect_chain else url
+        self.page = BeautifulSoup(response.text, "html.parser")
+        assert response.status_code == 200, self.page.select(".governance-errors, .messages, h1")
+
+
+def read_form(form):
+    data = {}
+    for field in form.select("input[name], textarea[name], select[name]"):
+        if field.name == "select":
+            if option := field.select_one("option[selected]") or (not field.has_attr("multiple") and field.option):
+                data[field["name"]] = option["value"]
+        elif field.name == "textarea":
+            data[field["name"]] = field.get_text().strip()
+        elif field.get("type") not in ("checkbox", "radio"):
+            data[field["name"]] = field.get("value", "")
+        elif field.has_attr("checked"):
+            data[field["name"]] = field.get("value", "on")
+    return data
+
+
+def invitation_to(address):
+    return next(email.body for email in mail.outbox if email.to == [address])
+
+
+@pytest.mark.slow
+def test_one_command_ten_forms_and_three_passwords_lead_to_an_approved_strategy(no_area, client):
+    """The administrator is the lead officer, and one person chairs both boards: the fewest people allowed."""
+    forms, output, today = [], io.StringIO(), timezone.localdate().isoformat()
+    lead, clerk, chair = Browser(forms), Browser(forms), Browser(forms)
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr("cms.bootstrap.static_files.collect", lambda: None)
+        call_command("set_up", "--area", "E06000023", "--admin-email", "lead@example.org", stdout=output)
+
+    lead.accept_invitation(output.getvalue())
+    lead.follow("/set-up/boards/")
+    lead.submit("Create boards and route", boards_data())
+    clerk.accept_invitation(invitation_to("clerk@example.org"))
+    chair.accept_invitation(invitation_to("chair@example.org"))
+
+    lead.open("/admin/governance/documents/new/")
+    board = Body.objects.get(name="SEND Partnership Board")
+    lead.submit("Save", {"title": TITLE, "kind": "strategy", "overseen_by": board.pk, "period": "2040 to 2043"})
+    lead.submit("Save and continue to submit", {"summary": SUMMARY, "body-count": 0})
+    lead.submit(
+        "Submit for approval",
+        {
+            "engagement_reason": "Sessions are booked for next month.",
+            "workshop-held_on": today,
+            "workshop-organisations": "Parent carer forum",
+            "workshop-shared_priorities": "Earlier help",
+            "implication-health-text": "It will narrow the gap in waiting times.",
+            "implication-health-signed_off_by_post": "Director of Public Health",
+        },
+    )
+    for _ in range(2):
+        clerk.open("/admin/")
+        clerk.follow("/meetings/new/?submission=")
+        clerk.submit("Schedule meeting", {"day": today, "begins": "00:00", "place": "Committee Room 3"})
+        present = {radio["name"]: "present" for radio in clerk.page.select("[data-attendance] input[value=present]")}
+        outcome = clerk.page.select_one("select[name$=outcome]")["name"]
+        late = {box["name"]: "The papers went out by email." for box in clerk.page.select("[name$=shortfall_reason]")}
+        clerk.submit("Record decision", present | late | {outcome: "approved"})
+        chair.open("/admin/")
+        chair.follow("/confirm/")
+        chair.submit("Confirm decision", {})
+
+    assert Edition.objects.get().state == EditionState.IN_FORCE
+    assert SUMMARY in client.get("/strategies/every-child-belongs/", follow=True).text
+    assert (Decision.objects.settled().count(), Override.objects.count()) == (2, 0)
+    assert (len(forms), forms.count("Choose a password")) == (13, 3), forms
+
+    lead.open("/admin/set-up/people/add/")
+    assert not any(lead.page.select("#main form [name=post]")), "after set-up, only a clerk adds people"
