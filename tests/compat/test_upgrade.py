@@ -16,7 +16,9 @@ from django.core.management import call_command
 from django.db import connection
 from django.test import override_settings
 
+from cms.models import SiteSettings
 from localoffer.models import CoverageRow
+from search.areas import current
 from tests import databases
 from tests.crawler import crawl
 
@@ -101,6 +103,11 @@ def test_every_row_is_unchanged(upgraded):
 
     assert {table: found for table, found in lost.items() if found} == {}
     assert upgraded["governance_pin"][1].total() == 3
+
+
+def test_the_site_keeps_its_area_and_its_banner(upgraded, coventry):
+    assert coventry() == current.area()
+    assert "not Coventry City Council" in SiteSettings.objects.get().demonstration_words
 
 
 def test_eligibility_criteria_become_a_duty(upgraded):

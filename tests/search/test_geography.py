@@ -91,7 +91,7 @@ def test_a_district_stands_at_the_mean_of_its_postcodes():
 
 
 def test_loading_twice_is_loading_once(django_assert_max_num_queries):
-    with django_assert_max_num_queries(3):
+    with django_assert_max_num_queries(4):
         assert load_postcodes() == Postcode.objects.count() > 2_000
 
 

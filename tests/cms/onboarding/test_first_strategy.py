@@ -116,7 +116,7 @@ def test_one_command_ten_forms_and_three_passwords_lead_to_an_approved_strategy(
         chair.submit("Confirm decision", {})
 
     assert Edition.objects.get().state == EditionState.IN_FORCE
-    assert SUMMARY in client.get("/strategies/every-child-belongs/", follow=True).text
+    assert SUMMARY in client.get(chair.page.find("a", string="View the published document")["href"], follow=True).text
     assert (Decision.objects.settled().count(), Override.objects.count()) == (2, 0)
     assert (len(forms), forms.count("Choose a password")) == (13, 3), forms
 
