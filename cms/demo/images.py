@@ -9,6 +9,8 @@ from PIL import Image as PillowImage
 from PIL.ImageDraw import ImageDraw
 from wagtail.images.models import Image
 
+from signpost.blocks.media import IMAGE_RENDITIONS
+
 SIZE = (1600, 900)
 NAVY, TEAL, CORAL, GOLD, PLUM = "#23395b", "#1b8a8f", "#e4674f", "#f6c445", "#7b4b94"
 SKY, WHITE, GRASS, LEAF, WOOD = "#d6ecf7", "#ffffff", "#8cc084", "#4f9164", "#a9744f"
@@ -157,4 +159,5 @@ def illustration(name: str) -> Image:
 def image_block(name: str, caption: str = "") -> dict[str, Any]:
     """Return the raw data of an image block that shows the illustration `name`."""
     image = illustration(name)
+    image.get_renditions(*IMAGE_RENDITIONS)  # so that the first visitor does not wait for them
     return {"type": "image", "value": {"image": image.pk, "alt": image.description, "caption": caption}}

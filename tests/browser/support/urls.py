@@ -11,6 +11,7 @@ PUBLIC = [
     "/contact/",
     "/help-now/",
     "/open-data/",
+    "/start-here/",
     "/account/login/",
     "/account/password/reset/",
     "/account/signup/",
