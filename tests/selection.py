@@ -4,6 +4,7 @@ from django.db import connection
 
 DATABASE_FIXTURES = {"db", "transactional_db", "django_db_setup"}
 RUN_ON_POSTGRESQL = (
+    "tests/cms/test_block_migration.py",
     # Triggers, constraints, locks, transactions and migrations.
     "tests/compat/",
     "tests/stress/",

@@ -6,10 +6,10 @@ import pytest
 from wagtail.models import Site
 
 from cms.models import SiteSettings
+from governance.indicators.actions import save_indicator
 from governance.indicators.blocks import IndicatorChartBlock
-from governance.models import Indicator
 from governance.plan.blocks import PlanPriorityBlock
-from tests.governance.indicators.tables import COVENTRY, load, row
+from tests.governance.indicators.tables import BY, COVENTRY, load, row
 from tests.governance.support import approval_rounds, plans
 
 pytestmark = pytest.mark.django_db
@@ -30,7 +30,8 @@ def test_an_indicator_is_shown_only_while_it_is_public(django_assert_num_queries
         html = block.render_snapshot(stored)
     assert html == block.render(value)
     assert 'src="data:image/png;base64,' in html
-    Indicator.objects.filter(pk=indicator.pk).update(is_public=False)
+    indicator.is_public = False
+    save_indicator(indicator=indicator, by=BY)
     assert block.render(value) == ""
 
 
