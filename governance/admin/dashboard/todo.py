@@ -348,7 +348,7 @@ def _conditions(bodies: list[Body], on: date) -> Iterator[Due]:
             condition = owed.condition
             who = condition.owner_title or str(condition.owner or "no owner")
             verb = "is overdue" if owed.is_overdue else "falls due"
-            sentence = f"A condition for {who} {verb}: {condition.text} ({condition.decision.title})"
+            sentence = f"A condition {verb}, owned by {who}: {condition.text} ({condition.decision.title})"
             yield Due(condition.due_on or on, sentence, "View", condition)
 
 

@@ -184,7 +184,7 @@ def test_terms_that_end_with_none_after_them_are_asked_for_and_nothing_is_decide
     listed, today = item(send), timezone.localdate()
     appointments.end(dated=send.body.terms.get(), on=today - timedelta(days=1), by=making.BY)
 
-    assert [each.action for each in todo.due(send.clerk)] == ["Enter"]
+    assert [each.action for each in todo.due(send.clerk)] == ["Add terms"]
     with raises_code(Refused, "terms_ended"):
         record(send, listed)
 
@@ -235,7 +235,7 @@ def test_an_overdue_action_is_named_with_its_owner(send):
 def test_a_condition_is_asked_for_no_more_once_it_is_recorded_that_it_is_met(send, item):
     owed = condition(due_on=timezone.localdate(), discharging=Condition.Discharging.CHAIR)
     approved = settle(send, record(send, item, Outcome.APPROVED_WITH_CONDITIONS, conditions=[owed])).conditions.get()
-    asked = ("View", f"A condition for {approved.owner_title} falls due")
+    asked = ("View", f"A condition falls due, owned by {approved.owner_title}")
     assert asked in told(send.clerk)
 
     making.record_met(send, approved)
@@ -279,7 +279,7 @@ def test_what_can_be_called_in_is_due_until_it_is_published(db):
     settle(executive, decision)
     edition.refresh_from_db()
     assert [each.subject for each in todo.due(executive.clerk) if each.action == "Publish"] == [decision]
-    assert "is not published yet" in blockers.of(edition)[0]
+    assert "has not been published" in blockers.of(edition)[0]
     assert "not yet in effect" in " ".join(follow_up.sentences(follow_up.of(decision)))
 
     publish.publish_notice(decision=decision, by=executive.clerk)
@@ -322,7 +322,7 @@ def test_the_lead_officer_is_asked_for_what_a_body_wants_set_out(send, submissio
 
     (due,) = [each for each in todo.due(send.lead) if each.action == "Write"]
     assert due.subject == submission.passage.edition
-    assert due.sentence.endswith("means for: Equality")
+    assert due.sentence.endswith("requires for Strategy 2026: Equality")
 
 
 @pytest.mark.slow

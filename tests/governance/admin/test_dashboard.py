@@ -43,7 +43,7 @@ def test_the_lead_officer_has_a_draft_to_finish(cast):
 
 
 def test_what_waits_for_a_meeting_is_due_from_the_clerk(cast, submission):
-    assert told(cast.clerk) == ["Put Strategy 2026 on an agenda of the SEND Board"]
+    assert told(cast.clerk) == ["Add Strategy 2026 to an agenda of the SEND Board"]
     assert told(cast.lead) == told(cast.chair) == []
 
 
@@ -139,4 +139,4 @@ def test_the_desk_is_named_once_on_its_screen(cast):
     shown = officers.signed_in(cast.clerk).get(reverse("governance_admin:desk"))
 
     assert shown.context["breadcrumbs_items"] == [{"label": "Governance", "url": ""}]
-    assert officers.text(shown).partition("<main")[2].count(">Desk<") == 1
+    assert officers.text(shown).partition("<main")[2].count(">Dashboard<") == 1
