@@ -119,7 +119,7 @@ def test_twice_is_refused_and_changes_nothing(elsewhere):
 
 
 def test_a_body_whose_record_is_here_imports_no_meetings(send):
-    with pytest.raises(Refused, match="kept here"):
+    with raises_code(Refused, "record_kept_here"):
         taken_in(send.body)
 
 
