@@ -221,7 +221,7 @@ def test_an_unknown_word_leads_to_saying_what_it_means(editor: Client) -> None:
     import_services([a_service(attributes=[{"taxonomy_term": {"name": "Older people"}}])], source="feed")
 
     page = BeautifulSoup(editor.get(reverse("words:unknown")).content, "html.parser")
-    link = page.find("a", string="Say what “Older people” means")
+    link = page.find("a", string="Map “Older people”")
     form = editor.get(link["href"])
     assert 'value="Older people"' in form.content.decode()
     editor.post(

@@ -1566,7 +1566,7 @@ def test_a_moderator_decides_field_by_field_on_one_screen(
     screen = rows_of(desk, where)
     assert "daily" in "".join(each.text for each in screen.select("ins"))
     assert screen.select("del")
-    assert desk.get(screen.find("a", string="The listing")["href"]).status_code == 200
+    assert desk.get(screen.find("a", string="View listing")["href"]).status_code == 200
     assert "Swimming daily for all." in desk.get(reverse("changes:preview", args=[patch.pk])).content.decode()
     row = {each.key: f"row-{each.pk}" for each in patch.rows.all()}
     amend = f"amend-{patch.rows.get(key='fees').pk}-fees"
