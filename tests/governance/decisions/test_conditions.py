@@ -200,7 +200,7 @@ def test_its_owner_does_not_confirm_what_a_named_officer_said(
         )
 
     assert [mail.to for mail in mailoutbox] == [[finance.user.email]]
-    refused("another person must confirm that it is met", confirm.confirm_decision, decision=met, by=send.chair)
+    refused("owner_conflict", confirm.confirm_decision, decision=met, by=send.chair)
     assert confirm.confirm_decision(decision=met, by=finance)
 
 

@@ -545,7 +545,7 @@ def test_only_the_clerk_records_it_and_not_of_the_future(send, wellbeing):
     tomorrow = timezone.localdate() + timedelta(days=1)
 
     refused("not_clerk", decide_between_meetings, **deciding_for(send, by=wellbeing.clerk))
-    refused("has not come yet", decide_between_meetings, **deciding_for(send, decided_on=tomorrow))
+    refused("date_in_future", decide_between_meetings, **deciding_for(send, decided_on=tomorrow))
     refused("title_required", decide_between_meetings, **deciding_for(send, title=" "))
 
 

@@ -162,7 +162,7 @@ def test_a_meeting_decides_on_its_own_day(send, item, days):
 
 
 def test_the_wording_is_needed(send, item):
-    refused("word for word", record_decision, **recording(send, item, wording=" "))
+    refused("wording_required", record_decision, **recording(send, item, wording=" "))
 
 
 def test_another_edition_is_not_what_the_item_is_about(send, route, item):

@@ -290,9 +290,9 @@ class TestRescission:
         of_send, of_wellbeing = recording(send), recording(wellbeing)
 
         for kind in ({"kind": RESCISSION}, {"kind": CORRECTION}):
-            refused("is not confirmed yet", record_decision, **of_send | kind, concerns=unconfirmed)
-            refused("Only the SEND Board", record_decision, **of_wellbeing | kind, concerns=confirmed)
-            refused("Say which decision", record_decision, **of_send | kind)
+            refused("earlier_decision_unconfirmed", record_decision, **of_send | kind, concerns=unconfirmed)
+            refused("other_body", record_decision, **of_wellbeing | kind, concerns=confirmed)
+            refused("earlier_decision_required", record_decision, **of_send | kind)
             refused("reason_required", record_decision, **of_send | kind | {"reasons": " "}, concerns=confirmed)
 
     @pytest.mark.slow
