@@ -18,6 +18,7 @@ def test_public_pages_allow_nothing_inline_and_nobody_else(client, home, address
     policy = _policy(client.get(address))
 
     assert policy["default-src"] == ["'self'"]
+    assert policy.pop("frame-src") == ["'self'", "https://www.youtube-nocookie.com", "https://player.vimeo.com"]
     assert policy["object-src"] == ["'none'"]
     assert policy["frame-ancestors"] == ["'self'"]
     assert policy["form-action"] == ["'self'"]
