@@ -84,7 +84,7 @@ def test_a_request_waits_until_it_is_sent_and_the_address_is_erased(editor: Clie
     editor.post(add, values)
     request = PaperRequest.objects.get()
     lines = work(editor)
-    waiting = editor.get(lines["1 request to send"]).content.decode()
+    waiting = editor.get(lines["1 print request to send"]).content.decode()
     assert "Clubs for a boy of 9" in waiting
     assert "Not yet sent" in waiting
     edit = reverse("paper:edit", args=[request.pk])
@@ -92,6 +92,6 @@ def test_a_request_waits_until_it_is_sent_and_the_address_is_erased(editor: Clie
 
     editor.post(edit, form_of(editor, edit) | {"sent_on": TODAY.isoformat()})
 
-    assert "1 request to send" not in work(editor)
+    assert "1 print request to send" not in work(editor)
     assert forget_addresses(today=TODAY + timedelta(days=27)) == 0
     assert forget_addresses(today=TODAY + timedelta(days=28)) == 1
