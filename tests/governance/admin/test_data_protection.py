@@ -114,7 +114,7 @@ def test_where_others_have_the_name_the_officer_says_which_texts_mean_this_perso
     browser(protection).post(act("person", gone.pk, "erase"), typed)
 
     shown = officers.text(browser(monitoring).get(act("erasure", ErasureRequest.objects.get().pk, "agree")))
-    assert "Others have the same name" in shown
+    assert "Someone else has the same name" in shown
     assert f"(minutes:{means_gone.pk})" in shown
     assert f"(minutes:{means_chair.pk})" not in shown
 
@@ -136,7 +136,7 @@ def test_who_asked_is_told_that_another_officer_agrees(protection, decision):
 
     shown = officers.text(browser(protection).get(act("erasure", request.pk, "agree")))
 
-    assert "another officer must agree" in shown
+    assert "another officer must approve" in shown
 
 
 def test_a_hold_is_said_before_anyone_tries(protection, decision):
@@ -163,7 +163,7 @@ def test_a_batch_is_looked_through_put_forward_and_agreed(protection, monitoring
     first = browser(protection)
     shown = officers.text(first.get(reverse("governance_admin:disposal")))
     assert "Nia Nurse" in shown
-    assert "kept 72 months" in shown
+    assert "retained for 72 months" in shown
     assert "its fingerprint in the chain" in shown
 
     first.post(
