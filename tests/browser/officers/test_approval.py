@@ -215,7 +215,7 @@ def test_what_is_typed_outlives_the_session(live_demonstration, officer, tonight
     clerk.context.clear_cookies(name="sessionid")
 
     press(form.get_by_role("button", name="Record decision"))
-    clerk.get_by_role("heading", name="Nothing that you typed is lost").wait_for()
+    clerk.get_by_role("heading", name="Your session has expired").wait_for()
     expect(clerk.get_by_text("Resolved: that the budget be noted.")).to_be_visible()
     checks.accessible_once_still(clerk)
     clerk.context.add_cookies([each for each in session if each["name"] == "sessionid"])

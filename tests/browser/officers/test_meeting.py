@@ -115,7 +115,7 @@ def begun(clerk: Person) -> AgendaItem:
 def answer_scrutiny(clerk: Page) -> None:
     """It is overdue, so it stands on the desk."""
     clerk.goto("/admin/governance/")
-    open_by_tab(clerk.get_by_role("link", name="Answer: Overdue: answer"))
+    open_by_tab(clerk.get_by_role("link", name="Respond: Overdue: respond"))
     type_by_tab(clerk.get_by_role("textbox", name="Response").first, "They are published from May.")
     fill_day(clerk.get_by_label("Date of response"))
     done(clerk, "Record response", "Response recorded")
