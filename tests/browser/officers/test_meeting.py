@@ -179,7 +179,7 @@ def ask_to_erase(protection: Page, programmed: WorkItem) -> None:
     open_by_tab(protection.get_by_role("link", name="Request erasure"))
     protection.get_by_role("link", name=programmed.title).wait_for()
     checks.in_the_window(protection, ".governance-form")
-    type_by_tab(protection.get_by_label("Part"), "Note")
+    type_by_tab(protection.get_by_label("Field"), "Note")
     type_by_tab(protection.get_by_label("Reason"), "A parent asked for it.")
     done(protection, "Request erasure", "Erasure requested")
 

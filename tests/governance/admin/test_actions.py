@@ -192,7 +192,7 @@ def test_a_minor_change_is_resubmitted_and_agreed(send, wellbeing, edition, subm
     done(clerk, "passage", passage, "minor")
 
     passage.refresh_from_db()
-    assert "Since the Health and Wellbeing Board decided on it last: 1 paragraph changed." in before_the_clerk
+    assert "Changes since the last decision of the Health and Wellbeing Board: 1 paragraph changed." in before_the_clerk
     assert "<del>heard.</del> <ins>heard, always.</ins>" in before_the_clerk
     assert passage.change_agreed_by == wellbeing.clerk
 
@@ -312,7 +312,7 @@ def test_two_duties_are_asked_for_and_agreed_by_two_officers_each_signed_in(send
     own = clerk.post(address("item", agenda_item, "agree-override"), {"proposal": proposal.pk})
     assert "You requested this override" in officers.text(own)
     second = signed_in(other, "Governance officer")
-    assert "The reason: One officer." in officers.text(second.get(address("item", agenda_item, "agree-override")))
+    assert "Reason: One officer." in officers.text(second.get(address("item", agenda_item, "agree-override")))
     done(second, "item", agenda_item, "agree-override", proposal=proposal.pk)
 
     override = Override.objects.get()
@@ -404,7 +404,9 @@ def test_what_a_member_of_the_executive_decided_alone_is_recorded_whole_put_righ
 
     browser = signed_in(councillor, "Chair")
     there = reverse("governance_decisions_modeladmin_inspect", args=[decision.pk])
-    assert there in officers.text(browser.get(reverse("governance_admin:desk")))
+    assert reverse("governance_admin:decision-confirm", args=[decision.pk]) in officers.text(
+        browser.get(reverse("governance_admin:desk"))
+    )
     assert address("decision", decision, "confirm") in officers.text(browser.get(there))
     done(browser, "decision", decision, "confirm")
     assert Decision.objects.get(pk=decision.pk).confirmation.confirmed_by == councillor
@@ -447,7 +449,7 @@ def test_a_stage_is_taken_off_its_route_on_the_screen(send, wellbeing, route, cl
     stage.refresh_from_db()
     assert stage.taken_off_on == timezone.localdate()
     shown = officers.text(clerk.get(reverse("governance_routes_modeladmin_inspect", args=[route.pk])))
-    assert "Taken off" in shown
+    assert "Removed stages" in shown
     assert address("route-stage", stage, "take-off") not in shown
 
 

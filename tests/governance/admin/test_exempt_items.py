@@ -47,7 +47,7 @@ from tests.governance.support import approval_rounds, officers, url_walk
 pytestmark = pytest.mark.django_db
 
 SECRET = "Larkspur"
-MORE = "There is more, which only the members and officers of the Health Board may read."
+MORE = "Only members and officers of the Health Board can read the full text."
 
 
 @pytest.fixture(scope="module")
