@@ -7,7 +7,7 @@ from typing import Any
 from django import forms
 from django.utils.text import capfirst
 
-from cms.onboarding.people import ROLES, NewPerson
+from cms.onboarding.actions.people import ROLES, NewPerson
 from governance.models import Seat
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.tables.headings import normalise_heading

@@ -6,9 +6,9 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
-from cms.onboarding.boards import NewBoard
+from cms.onboarding.actions.boards import NewBoard
+from cms.onboarding.actions.people import NewPerson
 from cms.onboarding.fields import SEATS, PeopleField, PersonForm
-from cms.onboarding.people import NewPerson
 from governance.admin.forms.fields import DayInput
 from governance.models import Body, Post, Seat
 

@@ -15,9 +15,9 @@ from wagtail.admin.auth import permission_required
 from cms.accounts import emails
 from cms.models import User
 from cms.onboarding import permissions
-from cms.onboarding.boards import create_boards
+from cms.onboarding.actions.boards import create_boards
+from cms.onboarding.actions.people import NewPerson, add_people
 from cms.onboarding.forms import AddPersonForm, BoardsForm, PastePeopleForm
-from cms.onboarding.people import NewPerson, add_people
 from governance.exceptions import Refused
 from governance.permissions import PERMISSION
 from search.models import CouncilArea

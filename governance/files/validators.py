@@ -74,7 +74,7 @@ def refusals(*, decision: Decision, sheet: KeptFile) -> list[str]:
     """Why the file cannot be the sheet that was signed for the decision."""
     if not storage.is_intact(sheet.sha256):
         return [ErrorDetail("The signed sheet is missing or has been changed. Upload it again.", code="sheet_missing")]
-    found = []
+    found: list[str] = []
     data = storage.path(sheet.sha256).read_bytes()
     if not data.startswith(BEGINS):
         found.append(

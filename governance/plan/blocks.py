@@ -25,7 +25,7 @@ class PlanPriorityBlock(LiveBlock):
 
     def snapshot_value(self, value: Any) -> dict[str, Any]:
         with as_the_public():
-            priority = _public_priorities().filter(pk=value["priority"] or None).first()
+            priority = _public_priorities().filter(pk=value["priority"] or 0).first()
             if priority is None:
                 return {}
             progress = selectors.priority_progress(priority)

@@ -94,7 +94,7 @@ def circles(asked: Iterable[RouteStage]) -> list[str]:
     first to endorse and at the end to decide. Asked the same twice, it could only repeat itself; what it approved
     and another body changed comes back to it without a stage (`amending`)."""
     asked = sorted(asked, key=lambda stage: stage.number)
-    found = [
+    found: list[str] = [
         ErrorDetail(f"The {after.body} appears twice in a row. Remove one of its stages.", code="stage_repeated")
         for before, after in pairwise(asked)
         if before.body_id == after.body_id

@@ -169,7 +169,8 @@ def refusals_to_keep_private(body: Body, privacy: Privacy, *, public_title: str,
     """Why what the body decides on, or what is decided for it, cannot be kept private so."""
     if privacy.access not in CLOSED:
         return []
-    by_law, found = terms_of_reference.powers(body, on).public_access, []
+    by_law = terms_of_reference.powers(body, on).public_access
+    found: list[str] = []
     if by_law and privacy.access == Access.NOT_FOR_PUBLICATION:
         found.append(
             ErrorDetail(

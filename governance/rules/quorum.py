@@ -35,7 +35,7 @@ class Quorum:
 def faults(rule: dict[str, Any]) -> list[str]:
     """What is wrong with the form of a rule such as
     `{"at_least": 7, "among_them": [{"seat": "nhs", "at_least": 1}]}`."""
-    found = (
+    found: list[str] = (
         []
         if _is_count(rule.get("at_least"))
         else [ErrorDetail("Enter the minimum number of members for a quorum.", code="quorum_minimum_required")]

@@ -27,7 +27,7 @@ FURTHEST = timedelta(days=10 * 365)
 
 def refusals_of_words(resolution: Resolution) -> list[str]:
     """What the record needs in words. A referral says why and what must change; a withdrawal, who asked and why."""
-    found = (
+    found: list[str] = (
         []
         if resolution.wording.strip()
         else [ErrorDetail("Enter the exact wording of the resolution.", code="wording_required")]
@@ -45,7 +45,8 @@ def refusals_of_words(resolution: Resolution) -> list[str]:
 
 def refusals_of_days(resolution: Resolution, *, met_on: date | None = None) -> list[str]:
     """A body decides on the day it meets, nobody decides in the future, and nothing has effect before it is decided."""
-    day, found = resolution.decided_on, []
+    day = resolution.decided_on
+    found: list[str] = []
     if met_on is not None and day != met_on:
         found.append(
             ErrorDetail(
@@ -82,7 +83,8 @@ def refusals_of_power(resolution: Resolution) -> list[str]:
                 )
             ]
         return []
-    outcome, found = Outcome(resolution.outcome), []
+    outcome = Outcome(resolution.outcome)
+    found: list[str] = []
     if outcome not in DELEGATING:
         found.append(
             ErrorDetail(
@@ -124,7 +126,8 @@ def refusals_of_conditions(resolution: Resolution) -> list[str]:
                 code="conditions_not_allowed",
             )
         ]
-    found, decided_on = [], resolution.decided_on
+    decided_on = resolution.decided_on
+    found: list[str] = []
     if resolution.kind == Decision.Kind.CORRECTION and resolution.concerns:
         # Each has the day that it had, which may be past by now.
         decided_on = resolution.concerns.original.decided_on or decided_on
@@ -190,7 +193,8 @@ def refusals_of_formalities(body: Body, resolution: Resolution) -> list[str]:
 
 def _refusals_of_key_decision(body: Body, resolution: Resolution) -> list[str]:
     """What is missing of its notice. To put it off needs none: that may be why it is put off."""
-    formalities, found = resolution.formalities, []
+    formalities = resolution.formalities
+    found: list[str] = []
     planned = formalities.planned
     if planned and planned.body_id != body.pk:
         found.append(
@@ -261,7 +265,7 @@ def refusals_of_kind(resolution: Resolution, *, body: Body) -> list[str]:
     verb = "rescinds" if kind == Decision.Kind.RESCISSION else "corrects"
     if concerns is None:
         return [ErrorDetail(f"Choose the decision that this one {verb}.", code="earlier_decision_required")]
-    found = []
+    found: list[str] = []
     if concerns.body_id != body.pk:
         found.append(ErrorDetail(f"Only the {concerns.body} {verb} its own decisions.", code="other_body"))
     found += _before(concerns, resolution)

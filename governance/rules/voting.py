@@ -78,7 +78,7 @@ def answers_in_words(body: Body, votes: Votes, on: date) -> str:
 
 def refusals_of_form(votes: Votes, *, outcome: Outcome | None = None, terms_in_force: Terms | None = None) -> list[str]:
     """The same, without asking who was there."""
-    reasons = []
+    reasons: list[str] = []
     decides = terms_in_force.deciding if terms_in_force else Terms.Deciding.NOT_RECORDED
     if votes.by_consensus and was_voted_on(votes):
         reasons.append(ErrorDetail("Record either a consensus or a vote, not both.", code="consensus_and_votes"))

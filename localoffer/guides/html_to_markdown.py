@@ -50,7 +50,7 @@ def _block(tag: Tag) -> str:
         return "***"
     if tag.name in ("ul", "ol"):
         items = []
-        for number, item in enumerate(tag.find_all("li", recursive=False), int(str(tag.get("start", 1)))):
+        for number, item in enumerate(tag.find_all("li", recursive=False), int(str(tag.get("start", "1")))):
             marker = f"{number}. " if tag.name == "ol" else "- "
             items.append(marker + _blocks(item.children, "\n").replace("\n", "\n" + " " * len(marker)))
         return "\n".join(items)

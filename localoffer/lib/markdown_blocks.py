@@ -138,7 +138,7 @@ def _text_block(element: Tag) -> RawBlock:
 
 
 def _table(table: Tag) -> dict[str, Any]:
-    rows = [row.find_all(["th", "td"]) for row in table.find_all("tr")]
+    rows = [list(row.find_all(["th", "td"])) for row in table.find_all("tr")]
     width = max(map(len, rows), default=0)
     rows = [[*row, *(_tag("td") for _ in range(width - len(row)))] for row in rows]
     headings, *body = rows or [[]]

@@ -169,7 +169,7 @@ def _day(name: str, text: str) -> str:
 def _postcode(name: str, text: str) -> Postcode:
     found = Postcode.objects.filter(code="".join(text.upper().split())[:10]).first()
     if found is None:
-        raise BadParameter(name, "Enter a full postcode in this area. We could not find this one.")
+        raise BadParameter(name, "Write a full postcode in this area. We could not find this one.")
     return found
 
 

@@ -96,9 +96,7 @@ class ShortBreaks:
         elif held.is_overdue(today):
             yield "The statement is overdue for review."
         yield from (
-            f"Choose the type of short break on this listing: {each.name}."
-            for each in self.breaks
-            if not each.kinds
+            f"Choose the type of short break on this listing: {each.name}." for each in self.breaks if not each.kinds
         )
 
 

@@ -41,7 +41,7 @@ def read_place_names(path: Path) -> list[PlaceName]:
         raise ValidationError(f"Cannot read {path}: {error.strerror}.", code="unreadable") from error
     except UnreadableInputError as error:
         raise ValidationError(f"{path.name}: {error}", code="unreadable") from error
-    if errors := [error for place in places if (error := _find_error(place))]:
+    if errors := [problem for place in places if (problem := _find_error(place))]:
         raise ValidationError(errors)
     return places
 

@@ -170,7 +170,12 @@ def submit(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
             messages.success(request, f"Submitted to the {submission.body}. This version is now locked.")
             return redirect("governance_admin:edition", found.pk)
     crumb = str(found), reverse("governance_admin:edition", args=[found.pk])
-    context = {"form": typed, "refused": refusals, "edition": found, "warnings": _parallel_warnings(found)}
+    context: dict[str, Any] = {
+        "form": typed,
+        "refused": refusals,
+        "edition": found,
+        "warnings": _parallel_warnings(found),
+    }
     return show(request, "documents/submit", "Submit for approval", _crumb(), crumb, **context)
 
 

@@ -19,6 +19,7 @@ from governance.ledger.canonical_json import canonical, digest
 from governance.ledger.serializers import differences, subject_of, values
 from governance.models import Decision, Edition, Erasure, LedgerEntry, Person, Pin, PinAuthor, PinnedFile
 from governance.models.redaction import reader
+from signpost.errors import ErrorDetail
 
 
 def pin_edition(
@@ -66,15 +67,18 @@ def pin_edition(
 def refusals(*, edition: Edition, revision: Revision | None = None) -> list[str]:
     """Why the text of an edition cannot be pinned."""
     if edition.page_id is None:
-        return [f"{edition} has no page, so there is no text to put before a body."]
+        return [ErrorDetail(f"{edition} has no draft page to submit. Create the draft first.", code="no_page")]
     source = revision or _latest(edition)
     if source is None:
-        return [f"The page of {edition} has no saved draft yet."]
+        return [ErrorDetail(f"Save a draft of {edition} first.", code="no_draft")]
     if str(source.object_id) != str(edition.page_id):
-        return [f"That draft is not one of {edition}."]
+        return [ErrorDetail(f"That draft does not belong to {edition}.", code="wrong_draft")]
     strangers = get_user_model().objects.filter(pk__in=_writers(edition), person__isnull=True)
     reasons = [
-        f"{user} wrote some of the text and is not in the list of people. Add them, so that it is known who wrote it."
+        ErrorDetail(
+            f"{user} edited this draft but is not listed in People. Add them, so that they are recorded as an author.",
+            code="author_unknown",
+        )
         for user in strangers
     ]
     return reasons + _unfinished(source.as_object())
@@ -83,11 +87,15 @@ def refusals(*, edition: Edition, revision: Revision | None = None) -> list[str]
 def _unfinished(page: Page) -> list[str]:
     """Why the text of a draft cannot be put before a body."""
     if not isinstance(page, GovernedPage):
-        return [f"“{page.title}” is not a page whose text boards decide."]
+        return [ErrorDetail(f"“{page.title}” is not a type of page that boards approve.", code="not_governed")]
     try:
         page.attachments()
     except FileNotFoundError:
-        return ["A file that the text refers to is missing. Upload it again, or take it out of the text."]
+        return [
+            ErrorDetail(
+                "A file used in the draft is missing. Upload it again or remove it from the draft.", code="file_missing"
+            )
+        ]
     return page.faults()
 
 
@@ -125,9 +133,15 @@ def is_whole(pin: Pin) -> bool:
 def faults(pin: Pin) -> list[str]:
     """What no longer holds of a pin: its hash, or the bytes of its files. What was erased by the rules is no fault: the
     body had its text, and what it said of that must still be recorded and confirmed."""
-    found = [] if is_whole(pin) or is_as_erased(pin) else [f"The pinned text of {pin.title} is not what it was."]
+    found: list[str] = (
+        []
+        if is_whole(pin) or is_as_erased(pin)
+        else [ErrorDetail(f"The submitted version of {pin.title} no longer matches its hash.", code="snapshot_changed")]
+    )
     found.extend(
-        f"The file {file.name} of {pin.title} is missing from the store or was changed."
+        ErrorDetail(
+            f"The file {file.name} in {pin.title} is missing or has been changed.", code="snapshot_file_changed"
+        )
         for file in pin.files.exclude(sha256__in=Erasure.objects.values("sha256"))
         if not storage.is_intact(file.sha256)
     )

@@ -65,7 +65,7 @@ def import_edition(
 
 def refusals(*, document: Document, slug: str, state: EditionState, source: str) -> list[str]:
     """Why the edition cannot be imported."""
-    reasons = [] if source.strip() else [ErrorDetail("Enter the source document.", code="source_required")]
+    reasons: list[str] = [] if source.strip() else [ErrorDetail("Enter the source document.", code="source_required")]
     if document.editions.filter(slug=slug).exists():
         reasons.append(ErrorDetail(f"{document} already has an edition with the slug “{slug}”.", code="slug_taken"))
     if state not in KNOWN_FROM_ELSEWHERE:
@@ -218,7 +218,7 @@ def refusals_of_decision(
     minute_number: str = "",
 ) -> list[str]:
     """Why the decision cannot be imported: its body's clerk does it, or a command."""
-    reasons = [] if source.strip() else [ErrorDetail("Enter the source document.", code="source_required")]
+    reasons: list[str] = [] if source.strip() else [ErrorDetail("Enter the source document.", code="source_required")]
     reasons += refusals_of_source(source)
     said = {"title": title, "source": source, "date_stated": date_stated, "minute_number": minute_number}
     reasons += [sentence for name, text in said.items() if (sentence := _too_long(name, text))]

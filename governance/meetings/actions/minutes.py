@@ -282,7 +282,8 @@ def _written_before_it_was_private(minutes: Minutes) -> list[str]:
 
 def _gives_away(meeting: Meeting, text: str) -> list[str]:
     """What a text that everyone reads says of items that were taken in private: their titles, and what was resolved."""
-    bare, found = _bare(text), []
+    bare = _bare(text)
+    found: list[str] = []
     for item in meeting.agenda.filter(access__in=CLOSED).order_by("number"):
         # What the public title says as well gives nothing away.
         private = [] if _bare(item.title) in _bare(item.public_title) else [f"{item.number}{item.title}"]

@@ -260,7 +260,7 @@ def _too_few(call_in: CallIn) -> list[str]:
     deciding = Membership.objects.on(received_on).filter(body=call_in.decision.body_id)
     signed = councillors(received_on).exclude(person__in=deciding.values("person"))
     those = set(signed.filter(person__in=call_in.signatories).values_list("person", flat=True))
-    found = []
+    found: list[str] = []
     if strangers := Person.objects.filter(pk__in=set(call_in.signatories) - those):
         names = ", ".join(str(person) for person in strangers)
         found.append(

@@ -164,7 +164,7 @@ def test_a_batch_is_looked_through_put_forward_and_agreed(protection, monitoring
     shown = officers.text(first.get(reverse("governance_admin:disposal")))
     assert "Nia Nurse" in shown
     assert "retained for 72 months" in shown
-    assert "its fingerprint in the chain" in shown
+    assert "type and hash" in shown
 
     first.post(
         reverse("governance_admin:disposal-put-forward"),

@@ -217,7 +217,7 @@ def test_every_act_that_is_not_possible_stands_there_with_its_reason(lead, editi
 
     assert "Not available now" in shown
     assert "<dt>Bring into force</dt><dd>Strategy 2026 has not been adopted." in shown
-    assert "<dt>Resubmit with minor changes</dt><dd>It was not referred back" in shown
+    assert "<dt>Resubmit with minor changes</dt><dd>This draft has not been referred back" in shown
 
 
 @pytest.mark.slow

@@ -21,6 +21,7 @@ from governance.reports import briefing_note
 from governance.rules import approval_routes
 from governance.rules.types import Privacy
 from governance.states import EditionState, Outcome
+from signpost.errors import error_codes
 from tests.errors import raises_code
 from tests.factories import governance as making
 from tests.governance.support import approval_rounds, officers
@@ -129,7 +130,7 @@ def test_a_workshop_must_come_first_and_be_followed_by_a_board(cast, default):
         registers.enter(row=RouteStage(route=cast.route, number=3, **stage), by=cast.clerk)
 
     alone = registers.enter_route(name="Workshop only", stages=[stage], by=making.BY)
-    assert approval_routes.faults(alone) == ["The route “Workshop only” needs a board after its workshop."]
+    assert error_codes(approval_routes.faults(alone)) == ["route_needs_board"]
 
 
 def test_the_default_route_is_created_once(cast):

@@ -553,7 +553,7 @@ class TestDisposal:
 
     def test_what_is_not_due_is_refused(self, protection, decision):
         dispose.enter_rules(by=BY)
-        with raises_code(Refused, "retention_not_ended"):
+        with raises_code(Refused, "no_retention_rule"):
             dispose.put_forward(rows=[decision], reason="Tidy up.", by=protection)
 
     def test_a_hold_takes_it_off_the_batch(self, protection, seat):
@@ -561,7 +561,7 @@ class TestDisposal:
 
         line = next(line for line in retention.due() if line.row == seat)
 
-        assert line.kept_because[0].startswith("It is kept until")
+        assert error_codes(line.kept_because) == ["legal_hold"]
         with pytest.raises(Refused, match="A claim"):
             dispose.put_forward(rows=[seat], reason="Over.", by=protection)
 

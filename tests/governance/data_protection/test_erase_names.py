@@ -173,7 +173,7 @@ def test_a_text_that_was_changed_past_an_erasure_is_decided_on_by_nobody(monitor
         cursor.execute("UPDATE governance_pin SET html = replace(html, 'Every', 'No')")
     pin.refresh_from_db()
 
-    assert snapshots.faults(pin) == [f"The pinned text of {pin.title} is not what it was."]
+    assert snapshots.faults(pin) == [f"The submitted version of {pin.title} no longer matches its hash."]
 
 
 def test_who_erases_a_name_is_told_which_seats_the_public_reads_it_with(protection, send):

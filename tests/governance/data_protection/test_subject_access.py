@@ -66,7 +66,7 @@ def test_the_texts_and_files_of_a_body_are_looked_through_with_it(send, wellbein
     screen = reverse("governance_admin:disclosure")
     officer = officers.signed_in(protection, role="Data protection officer")
 
-    assert "pin" in {each.kind for each in subject_access.about("Sam Jones", body=send.body)}
+    assert "submitted version" in {each.kind for each in subject_access.about("Sam Jones", body=send.body)}
     assert subject_access.about("Sam Jones", body=wellbeing.body) == []
     assert "about-sam.txt" in officers.text(officer.get(screen, {"name": "Nobody", "body": send.body.pk}))
     assert "about-sam.txt" not in officers.text(officer.get(screen, {"name": "Nobody", "body": wellbeing.body.pk}))

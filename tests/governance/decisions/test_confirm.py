@@ -466,12 +466,10 @@ class TestWhoeverConfirmsReadsAllThatItMakesFinal:
 
         assert self.says_all(officers.words(client.post(*last_mail())))
 
-    def test_signed_in_at_its_item_and_on_a_page_of_its_own(self, send, recorded):
+    def test_signed_in_on_the_confirmation_page(self, send, recorded):
         decision, chair = recorded(send), officers.signed_in(send.chair, role="Chair")
-        at_its_item = reverse("governance_admin:meeting", args=[decision.agenda_item.meeting_id])
         of_its_own = reverse("governance_admin:act", args=["decision", decision.pk, "confirm"])
 
-        assert self.says_all(officers.words(chair.get(at_its_item, {"item": decision.agenda_item_id})))
         assert self.says_all(officers.words(chair.get(of_its_own)))
 
 

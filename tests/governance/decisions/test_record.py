@@ -253,7 +253,7 @@ def test_a_replaced_attachment_in_the_store_stops_the_decision(send, item, submi
     storage.path(sha256).chmod(0o644)
     storage.path(sha256).write_bytes(b"another plan")
 
-    refused("missing from the store or was changed", record_decision, **recording(send, item))
+    refused("snapshot_file_changed", record_decision, **recording(send, item))
 
     storage.store(b"the plan")
     assert record(send, item).pin == submission.pin
@@ -400,7 +400,7 @@ def test_a_file_that_was_changed_since_it_was_recorded_stops_the_confirmation(se
     decision = record(send, item)
     storage.path(sha256).unlink()
 
-    refused("missing from the store or was changed", confirm.confirm_decision, decision=decision, by=send.chair)
+    refused("snapshot_file_changed", confirm.confirm_decision, decision=decision, by=send.chair)
 
     storage.store(b"the plan of the day")
     assert confirm.confirm_decision(decision=decision, by=send.chair)

@@ -126,7 +126,7 @@ def test_who_wrote_the_text_does_not_confirm_it(send, wellbeing, route):
         send, decided(send, submission=submit(text, route, send), basis=Basis.WRITTEN_PROCEDURE, decided_by=None)
     )
 
-    assert "wrote" in " ".join(confirm.refusals_to_confirm(decision=mistake, by=send.chair))
+    assert "author_conflict" in error_codes(confirm.refusals_to_confirm(decision=mistake, by=send.chair))
 
 
 def test_what_a_meeting_decided_or_its_chair_confirmed_is_not_struck_out(send):
@@ -480,7 +480,7 @@ def test_it_is_struck_out_on_its_page(send):
     assert Decision.objects.get(replaces=decision).reasons == WHY
     after = officers.text(clerk.get(there))
     assert address not in after
-    assert ">entered by mistake</a>; that entry counts." in after
+    assert ">entered in error</a>. The later entry replaces it." in after
 
 
 @pytest.mark.slow

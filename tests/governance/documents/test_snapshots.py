@@ -16,6 +16,7 @@ from governance.exceptions import Refused
 from governance.files import storage
 from governance.ledger.canonical_json import canonical, digest
 from governance.models import Pin
+from tests.errors import raises_code
 from tests.factories.governance import BY, decide, person, submit, write
 
 
@@ -103,7 +104,7 @@ def test_a_text_whose_file_is_missing_is_not_pinned(edition, send, plan):
     attach(edition, plan, send.lead)
     plan.file.storage.delete(plan.file.name)
 
-    with pytest.raises(Refused, match="A file that the text refers to is missing"):
+    with raises_code(Refused, "file_missing"):
         snapshots.pin_edition(edition=edition, by=send.lead)
 
     assert not Pin.objects.exists()
@@ -148,7 +149,7 @@ def test_the_draft_of_another_page_is_refused(edition, send):
     Page.get_first_root_node().add_child(instance=other)
 
     assert snapshots.refusals(edition=edition, revision=other.save_revision()) == [
-        f"That draft is not one of {edition}."
+        f"That draft does not belong to {edition}."
     ]
 
 
@@ -219,7 +220,7 @@ def test_a_page_that_no_board_decides_on_is_refused_in_words(edition, send):
     page.save_revision(user=send.lead.user)
     edition.page_id = page.pk
 
-    assert snapshots.refusals(edition=edition) == ["“News” is not a page whose text boards decide."]
+    assert snapshots.refusals(edition=edition) == ["“News” is not a type of page that boards approve."]
 
 
 def test_a_text_is_named_by_the_hour_of_the_people():

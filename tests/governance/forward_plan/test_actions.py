@@ -78,7 +78,7 @@ def test_a_key_decision_is_put_off_for_want_of_notice(executive):
     put_off = record(executive, item(executive), Outcome.DEFERRED, formalities=formal, **WHY)
 
     assert put_off.is_key
-    assert "Notice was given" in why_not(executive, formal)[0]
+    assert "notice_too_short" in error_codes(why_not(executive, formal))
 
 
 def test_a_day_less_is_too_short(executive):
@@ -257,9 +257,9 @@ def test_notice_that_comes_too_late_is_refused_with_the_day_from_which_it_would_
         giving = {"planned": entry, "by": executive.clerk}
         why = {"urgency_reason": "The grant ends.", "urgency_agreed_by": "The chair of scrutiny"}
 
-        refused("from 16 January 2027", forward_plan_actions.give_notice, **giving)
+        refused("to 16 January 2027", forward_plan_actions.give_notice, **giving)
         refused(
-            "from 30 December 2026",
+            "to 16 January 2027" if entry.in_private else "to 30 December 2026",
             forward_plan_actions.give_notice,
             urgency=URGENCY.GENERAL_EXCEPTION,
             **giving,
@@ -284,11 +284,9 @@ def test_it_moves_to_later_days_and_can_be_withdrawn(executive):
     )
     assert moved.noticed_at == entry.noticed_at
 
-    refused("Say why", forward_plan_actions.withdraw_plan, planned=entry, reason=" ", by=executive.clerk)
+    refused("reason_required", forward_plan_actions.withdraw_plan, planned=entry, reason=" ", by=executive.clerk)
     forward_plan_actions.withdraw_plan(planned=entry, reason="Not needed.", by=executive.clerk)
-    refused(
-        "withdrawn already", forward_plan_actions.move_decision, planned=entry, decide_from=sooner, by=executive.clerk
-    )
+    refused("entry_closed", forward_plan_actions.move_decision, planned=entry, decide_from=sooner, by=executive.clerk)
 
 
 def test_what_has_taken_an_entry_keeps_it(executive):
@@ -401,7 +399,9 @@ def test_the_clerk_is_reminded_of_the_second_notice_of_a_private_meeting(executi
     entry = private_entry(executive, timezone.localdate() + timedelta(days=60))
     entry = forward_plan_actions.give_notice(planned=entry, by=executive.clerk)
 
-    dashboard = officers.text(officers.signed_in(executive.clerk).get(reverse("governance_admin:desk")))
+    dashboard = officers.text(
+        officers.signed_in(executive.clerk, role="Governance officer").get(reverse("governance_admin:desk"))
+    )
 
     assert "Publish the second notice of the private meeting" in dashboard
     entry.decide_from = date(2027, 3, 17)

@@ -109,8 +109,8 @@ def test_a_decision_dated_before_its_meeting_is_refused_by_its_row(send, table):
     done = import_decisions(table=rows(table(text)), by=BY, say=said.append)
 
     assert (done.added, done.refused) == (1, 2)
-    assert said[0].startswith("refused line 2: It is dated 17 June 2019, before its meeting on 18 June 2019.")
-    assert said[1].startswith("refused line 3: It is dated 18 June 2019, before its meeting on")
+    assert said[0].startswith("refused line 2: The decision is dated 17 June 2019, before its meeting on 18 June 2019.")
+    assert said[1].startswith("refused line 3: The decision is dated 18 June 2019, before its meeting on")
 
 
 def test_what_the_record_holds_is_never_rewritten(send, table):

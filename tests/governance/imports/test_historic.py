@@ -131,7 +131,7 @@ def test_recorded_at_is_the_clock_whatever_the_day_was(old, send):
     ("changed", "because"),
     [
         ({"source": " "}, "source_required"),
-        ({"decided_on": date(2999, 1, 1)}, "has not come yet"),
+        ({"decided_on": date(2999, 1, 1)}, "cannot be in the future"),
     ],
 )
 def test_a_decision_is_refused(old, send, changed, because):

@@ -91,8 +91,8 @@ def test_what_is_not_clear_is_left_to_the_clerk_and_named(elsewhere):
 
     taken_in(elsewhere, say=said.append)
 
-    assert any(line.startswith("Item 2, Budget: what was decided is not clear") for line in said)
-    assert any(line.startswith("Councillor B Nobody: holds no seat") for line in said)
+    assert any(line.startswith("Item 2, Budget: the outcome is not clear") for line in said)
+    assert any(line.startswith("Councillor B Nobody: not a member on that date") for line in said)
 
 
 def test_who_came_is_matched_to_the_seats_of_that_day(elsewhere):
@@ -112,7 +112,7 @@ def test_a_dry_run_says_the_same_and_leaves_nothing(elsewhere):
 def test_twice_is_refused_and_changes_nothing(elsewhere):
     taken_in(elsewhere)
 
-    with pytest.raises(Refused, match="Meeting 345 is in the record already"):
+    with raises_code(Refused, "already_imported"):
         taken_in(elsewhere)
 
     assert Meeting.objects.count() == 1
@@ -124,7 +124,7 @@ def test_a_body_whose_record_is_here_imports_no_meetings(send):
 
 
 def test_another_committees_meeting_is_refused(elsewhere):
-    with pytest.raises(Refused, match="a meeting of committee 99"):
+    with raises_code(Refused, "wrong_committee"):
         taken_in(elsewhere, GET_MEETING.replace(b"<committeeid>12<", b"<committeeid>99<"))
 
 
@@ -217,7 +217,7 @@ def test_a_number_that_no_meeting_has_is_refused_in_words():
 
 @pytest.mark.parametrize("part", [b"<agendaitem/>", b'<attendee name="Ann Lee"/>'])
 def test_a_meeting_with_more_in_it_than_a_meeting_has_is_refused_in_words(elsewhere, part):
-    with pytest.raises(Refused, match=r"has 501 .* and a meeting has 500 at most"):
+    with raises_code(Refused, "too_large"):
         taken_in(
             elsewhere,
             b"<meeting><meetingid>1</meetingid><meetingdate>18/06/2024</meetingdate>" + 501 * part + b"</meeting>",

@@ -148,7 +148,7 @@ class TestOneDecision:
         assert f"decision {decision.pk} says what was entered" in verdict
 
     def test_it_proves_itself_by_the_line_in_the_minutes_whatever_came_later(self, client, decision, tmp_path, capsys):
-        line = as_text(minutes(decision.agenda_item.meeting)).partition("Checkpoint of the ledger: ")[2]
+        line = as_text(minutes(decision.agenda_item.meeting)).partition("Audit trail checkpoint: ")[2]
         another_entry()
         checkpoints.issue()
         record = tmp_path / "record.json"

@@ -190,7 +190,7 @@ def test_only_what_is_not_private_is_public(send, meeting, listed):
 def test_a_private_item_is_published_with_its_lawful_public_part_only(send, meeting):
     agenda.list_item(meeting=meeting, title="A placement", access=Access.NOT_FOR_PUBLICATION, by=send.clerk)
 
-    with pytest.raises(Refused, match="Item 1 is private: give it a title that anyone may read"):
+    with raises_code(Refused, "public_title_required"):
         publish(meeting, send.clerk)
 
 

@@ -738,5 +738,5 @@ def test_an_item_about_no_edition_is_opened_with_the_papers_closed_on_its_ground
         paper.refresh_from_db()
     assert [each.access for each in papers] == [Access.OPEN, Access.CONFIDENTIAL]
     assert private_session.refusals_to_open_item(agenda_item=opened, by=committee.clerk) == [
-        "The item is open: everyone reads it as it is."
+        "This item is already public."
     ]

@@ -580,7 +580,7 @@ def test_nothing_more_is_done_to_an_item_that_was_taken_off(send):
         work_programme.refusals_to_refer,
     ):
         assert "item_removed" in error_codes(refusals(agenda_item=off, by=send.clerk)), refusals
-    assert "It was taken off" in action_items.refusals(by=send.clerk, body=send.body, agenda_item=off)[0]
+    assert "item_removed" in error_codes(action_items.refusals(by=send.clerk, body=send.body, agenda_item=off))
     papers.publish_papers(meeting=meeting, by=send.clerk)
     meeting.refresh_from_db()
     assert [each.title for each in meeting_presenters.read(meeting).items] == ["The plan"]

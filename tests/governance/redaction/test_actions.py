@@ -266,7 +266,7 @@ def test_a_withheld_name_is_read_with_a_capital_where_a_line_begins(officer, sen
 
 def test_what_is_withheld_is_given_back_with_a_reason(client, officer, decision):
     withheld = redaction_actions.withhold(subject=decision, ground=PERSONAL, by=officer)
-    with pytest.raises(Refused, match="Say why"):
+    with raises_code(Refused, "reason_required"):
         redaction_actions.lift(withholding=withheld, why=" ", by=officer)
 
     redaction_actions.lift(withholding=withheld, why="They agreed.", by=officer)
@@ -277,8 +277,8 @@ def test_what_is_withheld_is_given_back_with_a_reason(client, officer, decision)
 @pytest.mark.parametrize(
     ("changed", "because"),
     [
-        ({"part": "outcome"}, "no part “outcome”"),
-        ({"ground": "because"}, "on which ground"),
+        ({"part": "outcome"}, "no field “outcome”"),
+        ({"ground": "because"}, "Enter the ground"),
     ],
 )
 def test_a_withholding_is_refused_with_what_to_do(officer, decision, changed, because):
@@ -289,7 +289,7 @@ def test_a_withholding_is_refused_with_what_to_do(officer, decision, changed, be
 
 
 def test_only_the_monitoring_officer_withholds(send, decision):
-    with pytest.raises(Refused, match="Only the monitoring officer"):
+    with raises_code(Refused, "not_monitoring_officer"):
         redaction_actions.withhold(subject=decision, ground=PERSONAL, by=send.clerk)
 
 
@@ -301,9 +301,9 @@ def test_twice_is_refused(officer, decision):
 
 
 def test_a_reference_that_is_not_there_is_refused(db):
-    with pytest.raises(Refused, match="There is no “decision:99”"):
+    with pytest.raises(Refused, match="There is no record “decision:99”"):
         references.row_of("decision:99")
-    with pytest.raises(Refused, match="There is no “person:1”"):
+    with pytest.raises(Refused, match="There is no record “person:1”"):
         references.row_of("person:1")
 
 

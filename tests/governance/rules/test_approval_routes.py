@@ -139,7 +139,7 @@ def test_a_route_that_comes_back_to_where_it_was_is_refused(send, wellbeing, rou
 
     with raises_code(Refused, "route_loops"):
         put_on(route, send, 4)
-    with pytest.raises(Refused, match="The Schools Forum would be asked twice running"):
+    with raises_code(Refused, "stage_repeated"):
         put_on(route, third, 4, RouteStage.Purpose.NOTE)
     assert approval_routes.faults(route) == []
 

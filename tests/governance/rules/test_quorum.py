@@ -124,8 +124,8 @@ def test_a_member_online_and_the_substitute_in_the_room_are_one_either_way(in_th
 @pytest.mark.parametrize(
     ("setting", "said"),
     [
-        (Terms.Quorum.NONE, "Its terms set no quorum."),
-        (Terms.Quorum.NOT_RECORDED, "What its quorum is, is not recorded."),
+        (Terms.Quorum.NONE, "The terms of reference set no quorum."),
+        (Terms.Quorum.NOT_RECORDED, "The quorum is not recorded."),
     ],
 )
 def test_no_rule_and_no_record_of_one_are_said_and_neither_met_nor_missed(setting, said):

@@ -134,7 +134,7 @@ def test_another_officer_agrees_who_is_not_the_one_either(send, wellbeing, writt
 def test_what_is_only_asked_for_changes_nothing(send, written_by_the_clerk):
     proposed(send, written_by_the_clerk)
 
-    assert "You wrote some of this text" in " ".join(why_not_recorded(agenda_item=written_by_the_clerk, by=send.clerk))
+    assert "author_conflict" in error_codes(why_not_recorded(agenda_item=written_by_the_clerk, by=send.clerk))
 
 
 def test_it_must_be_agreed_within_a_week(send, written_by_the_clerk):

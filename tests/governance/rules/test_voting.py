@@ -99,7 +99,7 @@ def test_who_left_for_an_interest_neither_votes_nor_moves(send, agenda_item):
 
     reasons = " ".join(voting.refusals(item=agenda_item, votes=moved))
     assert "4 votes are recorded, but only 3 members were present and entitled to vote" in reasons
-    assert "The mover must be a member who was there" in reasons
+    assert "The mover must be a member who was present" in reasons
     assert "The seconder" not in reasons
 
 
@@ -109,7 +109,7 @@ def test_nobody_seconds_what_they_moved(send, agenda_item):
     assert "seconder must be different" in " ".join(
         voting.refusals(item=agenda_item, votes=Votes(mover=mover, seconder=mover))
     )
-    assert "no mover" in " ".join(voting.refusals(item=agenda_item, votes=Votes(seconder=mover)))
+    assert "mover_required" in error_codes(voting.refusals(item=agenda_item, votes=Votes(seconder=mover)))
 
 
 @pytest.mark.django_db

@@ -141,7 +141,7 @@ class TestBeforeAnyCallIn:
 
         assert (edition.state, edition.effective_on) == (EditionState.ADOPTED, None)
         assert approval_status.public_pin(edition, may(31).date()) is None
-        assert "not published yet" in " ".join(adopt.refusals_to_bring_into_force(edition=edition))
+        assert "has not been published" in " ".join(adopt.refusals_to_bring_into_force(edition=edition))
 
     def test_it_is_in_force_the_day_after_the_time_ends(self, published):
         edition = edition_of(published)
@@ -227,7 +227,7 @@ class TestARequest:
 
         assert edition_of(published).effective_on == may(9).date()
         refused(
-            "came too late: the time for it ended on 8 May 2026 at 16:00",
+            "call-in period ended on 8 May 2026 at 16:00",
             call_in_actions.accept_call_in,
             call_in=late,
             by=executive.clerk,
@@ -262,7 +262,7 @@ class TestARequest:
                 by=executive.clerk,
             )
 
-        refused("Leave out: Cabinet Chair", call_in_actions.accept_call_in, call_in=call_in, by=executive.clerk)
+        refused("Remove: Cabinet Chair", call_in_actions.accept_call_in, call_in=call_in, by=executive.clerk)
 
     def test_who_sits_on_the_executive_signs_none_of_its_decisions_from_another_seat(self, executive, published):
         (ada,) = councillors("Ada")
@@ -278,7 +278,7 @@ class TestARequest:
                 by=executive.clerk,
             )
 
-        refused("Leave out: Ada", call_in_actions.accept_call_in, call_in=call_in, by=executive.clerk)
+        refused("Remove: Ada", call_in_actions.accept_call_in, call_in=call_in, by=executive.clerk)
 
     def test_it_is_answered_once_it_is_found_valid(self, executive, published):
         call_in = called_in(executive, published, may(6, 10))

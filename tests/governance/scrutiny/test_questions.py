@@ -94,7 +94,7 @@ def test_an_unanswered_question_needs_a_deadline_after_the_meeting(committee, it
 
 def test_only_a_scrutiny_boards_officers_record_questions(beginning, committee, item):
     cabinet = beginning["cabinet"]
-    with raises_code(Refused, "not_partnership_officer"):
+    with raises_code(Refused, "not_board_officer"):
         ask(item, cabinet.clerk)
     with raises_code(Refused, "not_scrutiny"):
         ask(making.item(cabinet), cabinet.clerk)

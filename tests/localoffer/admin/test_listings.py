@@ -8,6 +8,7 @@ import pytest
 from bs4 import BeautifulSoup
 from django.test import Client
 from django.urls import reverse
+from wagtail.test.utils.form_data import nested_form_data, streamfield
 
 from cms.models import User
 from localoffer.imports.actions.run import import_services
@@ -347,6 +348,7 @@ def test_an_editor_says_what_a_guide_is_about(editor: Client) -> None:
     address = reverse("wagtailadmin_pages:edit", args=[guide.pk])
     need, topic = Term.objects.get(code="adhd"), Term.objects.get(code="health-and-therapies")
     values = form_of(editor, address) | {"needs": [need.pk], "topics": [topic.pk], "action-publish": "action-publish"}
+    values |= nested_form_data({"body": streamfield([("heading", "Getting help")])})
 
     response = editor.post(address, values)
 

@@ -200,7 +200,7 @@ def test_merges_are_undone_from_the_last_one_back(adhd: Term, autism: Term, keep
         undo(merged=first, by=keeper)
     with raises_code(ActionError, "already_merged"):
         merge(term=adhd, into=dyslexia, by=keeper)
-    with pytest.raises(ActionError, match="Choose a category of"):
+    with pytest.raises(ActionError, match="Choose a category from"):
         merge(term=dyslexia, into=Term.objects.of("topic").tops()[0], by=keeper)
 
 

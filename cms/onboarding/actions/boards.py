@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import date
 
 from cms.models import User
-from cms.onboarding.people import NewPerson, add_people
+from cms.onboarding.actions.people import NewPerson, add_people
 from cms.onboarding.permissions import SET_UP, validate_board_set_up
 from governance.approvals.actions.default_route import create_default_route
 from governance.bodies.actions import appointments, registers

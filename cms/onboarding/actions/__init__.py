@@ -1,0 +1,1 @@
+"""Actions that create a new site's boards and people."""
