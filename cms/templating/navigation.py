@@ -7,8 +7,9 @@ from django.db import DatabaseError
 from django.http import HttpRequest
 from wagtail.models import Page, Site
 
-from cms.models import FooterSettings
+from cms.models import FooterSettings, StandardPage
 from cms.models.footer import default_links
+from governance.documents.pages import GovernedPage
 from signpost.reserved_urls import is_reserved
 
 
@@ -32,25 +33,39 @@ HAVE_YOUR_SAY = Link("Have your say", "/have-your-say/")
 
 
 def header_links(request: HttpRequest | None) -> list[Link]:
-    """Return the main sections, then the home page's other public children that have "Show in menus" ticked.
+    """Return the main sections, then the other public pages that have "Show in menus" ticked.
 
     Falls back to the main sections without a request or a database, because error pages use the header too.
     """
     try:
         site = Site.find_for_request(request)
-        pages = _menu_pages(site.root_page) if site else None
+        pages = _menu_pages(site.root_page, request) if site else None
     except (DatabaseError, DisallowedHost):
         pages = None
     if pages is None:
         return [LOCAL_OFFER, PLAN, STRATEGIES, HAVE_YOUR_SAY]
-    strategies = STRATEGIES if STRATEGIES.href in pages else None
+    strategies = STRATEGIES if pages.pop(STRATEGIES.href, None) else None
     sections = [pages.pop(LOCAL_OFFER.href, None), PLAN, strategies, HAVE_YOUR_SAY]
-    return [*filter(None, sections), *(link for link in pages.values() if not is_reserved(link.href))]
+    return [*filter(None, sections), *pages.values()]
 
 
-def _menu_pages(home: Page) -> dict[str, Link]:
-    children = Page.objects.child_of(home).live().in_menu().filter(view_restrictions=None).order_by("path")
-    return {f"/{slug}/": Link(title, f"/{slug}/") for slug, title in children.values_list("slug", "title")}
+def _menu_pages(home: Page, request: HttpRequest | None) -> dict[str, Link]:
+    ticked = Page.objects.descendant_of(home).live().in_menu().filter(view_restrictions=None).order_by("path")
+    links, nested = [], []
+    for pk, depth, slug, title in ticked.values_list("pk", "depth", "slug", "title"):
+        href = f"/{slug}/"
+        if depth > home.depth + 1:
+            nested.append(pk)
+        elif href in (LOCAL_OFFER.href, STRATEGIES.href) or not is_reserved(href):
+            links.append(Link(title, href))
+    if nested:
+        # A standard page lists its own children, under "In this section".
+        pages = ticked.filter(pk__in=nested).public().not_type(GovernedPage).specific(defer=True)
+        sections = set(StandardPage.objects.filter(numchild__gt=0).values_list("path", flat=True))
+        links += [
+            Link(page.title, page.get_url(request)) for page in pages if page.path[: -Page.steplen] not in sections
+        ]
+    return {link.href: link for link in links}
 
 
 def footer_links(request: HttpRequest | None) -> list[Link]:

@@ -56,7 +56,9 @@ def _changes(listed: list[LedgerEntry]) -> dict[int, tuple[Changed, ...]]:
 
 def _sentence(entry: LedgerEntry, row: Model | None, people: dict[str, str], payload: dict[str, Any]) -> str:
     text = EVENT_TEXT.get(entry.action, f"recorded “{entry.action}” for {{what}}")
-    return f"{people[entry.actor]} {text.format_map(_placeholders(row, payload))}."
+    sentence = f"{text.format_map(_placeholders(row, payload))}."
+    # A submission follows automatically from starting an approval round or confirming a decision.
+    return sentence if entry.action == "submission.proposed" else f"{people[entry.actor]} {sentence}"
 
 
 def _placeholders(row: Model | None, payload: dict[str, Any]) -> dict[str, Any]:

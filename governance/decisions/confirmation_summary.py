@@ -7,6 +7,7 @@ from governance.lib.dates import when
 from governance.models import Basis, Condition, Decision
 from governance.models.decisions import OUTSIDE_A_MEETING
 from governance.rules import attendance, exempt_information, voting
+from governance.states import Outcome
 from signpost.dates import format_date
 
 NOT_WRITTEN = "Not recorded"
@@ -19,7 +20,7 @@ def made_final(decision: Decision) -> list[tuple[str, str]]:
     always = [
         ("Date", format_date(decision.decided_on) if decision.decided_on else NOT_WRITTEN),
         ("Outcome", decision.get_outcome_display()),
-        (f"{decision.heading_of_words}, word for word", decision.wording),
+        ("Motion" if decision.outcome == Outcome.REJECTED else "Resolution", decision.wording),
         ("Reasons", decision.reasons or NOT_WRITTEN),
         ("Attendance", " ".join(decision.quorum.get("sentences", [])) or NOT_WRITTEN),
         ("Vote", voting.in_words(decision) or NOT_WRITTEN),

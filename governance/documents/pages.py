@@ -117,6 +117,8 @@ class GovernedPage(Page):
     may_use_reserved_urls = True
 
     content_panels = [EditionPanel(), *Page.content_panels]
+    # No "Show in menus": the public reads the approved version, not this page.
+    promote_panels = ["slug", "seo_title", "search_description"]
     # No schedule and no privacy: when and by whom it is read is for the record to say.
     settings_panels: list[Any] = []
 

@@ -75,7 +75,9 @@ def _place(stream: StreamValue, index: int) -> str:
     ]
     label = str(stream[index].block.label).lower()
     kind = f"{label} {alike.index(index) + 1}" if len(alike) > 1 else label
-    return f"Under “{_heading(stream[begins])}”, {kind}" if headings else f"Before the first heading, {kind}"
+    if headings:
+        return f"Under “{_heading(stream[begins])}”, {kind}"
+    return f"Before the first heading, {kind}" if ends < len(stream) else kind.capitalize()
 
 
 def _heading(child: StreamValue.StreamChild) -> str:
@@ -90,7 +92,7 @@ def _within(block: Block, error: Any) -> Iterator[tuple[tuple[str, ...], str]]:
     inner = _inner(block, error)
     if not inner:
         for each in error.error_list:
-            yield (), "nothing is filled in." if each.code == "required" else " ".join(each.messages)
+            yield (), "this cannot be left blank." if each.code == "required" else " ".join(each.messages)
     for name, part, part_error in inner:
         for parts, message in _within(part, part_error):
             yield (name, *parts), message

@@ -106,7 +106,7 @@ def _item(item: AgendaItem) -> Iterator[Part]:
 
 
 def _decision(decision: Decision, *, is_private: bool) -> Iterator[Part]:
-    label = f"{decision.get_kind_display()}: {decision.get_outcome_display().lower()}"
+    label = f"{decision.get_kind_display()} ({decision.get_outcome_display().lower()})"
     if decision.minute_number:
         label = f"Minute {decision.minute_number}. {label}"
     if decision.is_for_information:
@@ -120,7 +120,7 @@ def _decision(decision: Decision, *, is_private: bool) -> Iterator[Part]:
     yield from paragraphs(decision.reasons, label="Reasons")
     for who, sentences in quorum.told(decision):
         if sentences:
-            yield Paragraph(sentences, who)
+            yield Paragraph(sentences, "Decided by" if who == quorum.WHO_DECIDED else who)
     if votes := voting.in_words(decision):
         yield Paragraph(votes, "Voting")
     for condition in decision.conditions.all():

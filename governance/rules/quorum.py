@@ -233,17 +233,20 @@ def _was(count: int) -> str:
     return "was" if count == 1 else "were"
 
 
+WHO_DECIDED = "Who decided"
+
+
 def told(decision: Decision) -> list[tuple[str, str]]:
     """Who decided, as it was recorded and as the public may read it: each a heading and the sentences, empty where nobody
     recorded it; by themselves, or as a body and with how many. Of a correction, who corrected the minutes and beside it who decided first. Who left for an interest is said
     with the interests of the item, which stand beside it."""
     own = " ".join(each for each in _recorded(decision) if not each.endswith(_LEFT))
     if decision.kind != Decision.Kind.CORRECTION:
-        return [("Who decided", own)]
+        return [(WHO_DECIDED, own)]
     first = Decision.objects.for_the_public().get(pk=decision.original.pk)
     if first.quorum == decision.quorum:
         # The same figures both times, or recorded when a correction had those of the first alone.
-        return [("Who decided", own)]
+        return [(WHO_DECIDED, own)]
     return [("Quorum for the correction", own), ("Quorum for the original decision", " ".join(_recorded(first)))]
 
 

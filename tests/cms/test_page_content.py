@@ -11,6 +11,7 @@ from wagtail.models import PageViewRestriction
 from cms.demo.images import image_block
 from cms.models import FooterSettings, StandardPage
 from cms.models.footer import validate_link
+from localoffer.models import GuideIndexPage, GuidePage
 from tests.errors import raises_code
 
 SECTIONS = ["Local Offer", "Our plan", "Strategies and decisions", "Have your say"]
@@ -67,6 +68,15 @@ def test_the_menu_follows_show_in_menus(client, home):
     home.get_children().filter(slug="strategies").update(show_in_menus=False)
 
     assert menu(client) == ["Local Offer", "Our plan", "Have your say", "News", "My list"]
+
+
+def test_a_guide_can_be_shown_in_the_menu(client, home):
+    guides = GuideIndexPage.objects.get()
+    guides.add_child(
+        instance=GuidePage(title="Ticked", slug="ticked", summary="A guide.", body="Text.", show_in_menus=True)
+    )
+
+    assert menu(client) == [*SECTIONS, "Ticked", "My list"]
 
 
 def test_a_nested_page_is_listed_on_its_parent(client, home):

@@ -24,6 +24,7 @@ from governance.coproduction import selectors as coproduction_selectors
 from governance.decisions.actions import amend
 from governance.documents import draft_diff, implications, text_diff
 from governance.documents.actions import editions as edition_actions
+from governance.documents.actions import snapshots
 from governance.documents.text_diff import Difference
 from governance.exceptions import Refused
 from governance.meetings.actions import agenda
@@ -99,6 +100,8 @@ def edition(request: HttpRequest, pk: int) -> HttpResponse:
     found, by = _edition(pk), acting(request)
     others = _acts(found, by)
     workshop = approval_selectors.workshop_for(found)
+    next_steps = possibilities(found, by)
+    is_blocked = found.state == EditionState.DRAFTING and any(each.refusals for each in next_steps)
     return show(
         request,
         "documents/edition",
@@ -108,7 +111,8 @@ def edition(request: HttpRequest, pk: int) -> HttpResponse:
         may_edit_page=found.page and found.page.specific.permissions_for_user(request.user).can_edit(),
         route=public_selectors.route_of(found),
         warnings=_parallel_warnings(found),
-        possibilities=possibilities(found, by),
+        draft_errors=snapshots.refusals(edition=found) if is_blocked else [],
+        possibilities=next_steps,
         actions=[each for each in others if not each.refusals and not each.is_rare],
         rare_actions=[each for each in others if not each.refusals and each.is_rare],
         impossible=[each for each in others if each.refusals],

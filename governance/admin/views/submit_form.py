@@ -39,7 +39,11 @@ class SubmitForm(RouteForm):
         prefix = f"implication-{'health' if kind.name == implications.HEALTH_INEQUALITIES else kind.pk}"
         names = ("text", "none_needed_because", "signed_off_by_post")
         is_started = any(self.data.get(f"{prefix}-{name}", "").strip() for name in names)
-        return ImplicationTextForm(self.data if is_started else None, prefix=prefix)
+        form = ImplicationTextForm(self.data if is_started else None, prefix=prefix)
+        if not is_started:
+            # The sign-off is only required once a statement has been entered.
+            form.fields["signed_off_by_post"].required = form.fields["signed_off_on"].required = False
+        return form
 
     def _build_workshop_form(self, route: Route | None) -> CompleteWorkshopForm | None:
         workshop = selectors.workshop_for(self.edition) or Workshop(edition=self.edition)

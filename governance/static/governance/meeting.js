@@ -36,7 +36,7 @@ function toggle(event) {
 const typed = new Set();
 
 function notSaved(event) {
-  if (typed.size === 0) saved.textContent = `Not saved yet. ${saved.textContent}`;
+  if (typed.size === 0) saved.textContent = "You have unsaved changes.";
   typed.add(event.currentTarget);
 }
 

@@ -89,7 +89,7 @@ def submit(lead: Page) -> None:
     type_into(lead.get_by_label("Reason for submitting before every group"), "Sessions are booked for next month.")
     press(lead.get_by_role("button", name="Submit for approval").first)
     lead.get_by_text("This version is now locked.").wait_for()
-    lead.get_by_text("Waits for a meeting").wait_for()
+    lead.get_by_text("Awaiting a meeting").wait_for()
 
 
 def put_on_an_agenda(clerk: Page) -> None:
@@ -122,7 +122,7 @@ def record(clerk: Page) -> None:
     type_into(item.get_by_role("textbox", name="Resolution"), "Resolved: that the strategy be approved.")
     type_into(item.get_by_label("Reason for late or missing papers"), "The papers went out by email.")
     set_a_condition(item)
-    assert clerk.locator("[data-saved]").inner_text().startswith("Not saved yet.")
+    assert clerk.locator("[data-saved]").inner_text().startswith("You have unsaved changes.")
     press(item.get_by_role("button", name="Record decision"))
     clerk.get_by_text("The chair can confirm it now.").wait_for()
     clerk.get_by_text("must be confirmed by someone other than the person who recorded it").wait_for()

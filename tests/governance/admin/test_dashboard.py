@@ -94,7 +94,7 @@ def test_the_desk_says_where_every_edition_stands(cast, submission):
     shown = officers.text(officers.of_role("Auditor").get(reverse("governance_admin:desk")))
 
     assert 'aria-current="step"' in shown
-    assert "Waits for a meeting" in shown
+    assert "Awaiting a meeting" in shown
     assert "read-only access and no tasks" in shown
 
 

@@ -394,8 +394,8 @@ def test_the_page_says_when_it_was_saved_last_and_shows_the_minutes_as_they_grow
     shown = officers.text(clerk.get(page(item.meeting)))
 
     assert "Saved at" in before
-    assert "Resolution: approved:</strong> Resolved: that it be approved." not in before
-    assert "Resolution: approved:</strong> Resolved: that it be approved." in shown
+    assert "Resolution (approved):</strong> Resolved: that it be approved." not in before
+    assert "Resolution (approved):</strong> Resolved: that it be approved." in shown
     assert f"Saved at {timezone.localtime():%H:}" in shown
     assert "recorded a decision" in shown
 
@@ -419,7 +419,7 @@ def test_actions_referrals_and_work_come_from_an_item(cast, clerk, item):
 def test_the_minutes_are_written_on_from_what_is_recorded(clerk, item):
     record(clerk, item)
     form = officers.text(clerk.get(reverse("governance_admin:act", args=["meeting", item.meeting_id, "minutes"])))
-    assert "Resolution: approved: Resolved: that it be approved." in form
+    assert "Resolution (approved): Resolved: that it be approved." in form
     assert "Only officers can see the draft minutes" in form
 
     do(clerk, item.meeting, "minutes", text="The Board met and approved it.")

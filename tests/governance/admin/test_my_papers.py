@@ -44,7 +44,7 @@ def test_who_has_no_seat_finds_what_they_were_asked_to_do_and_no_word_of_papers(
     first_page = officers.text(owner.get(reverse("wagtailadmin_home")))
     owner.post(ADDRESS, {"action": action.pk, "progress": "Two have answered."})
 
-    assert "Nothing waits for you." in nothing
+    assert "You have no outstanding actions." in nothing
     assert "Ask the schools" in shown
     assert ADDRESS in first_page
     assert "Ask the schools" in first_page
@@ -83,7 +83,7 @@ def test_a_responder_gives_the_answer_of_the_body_they_answer_for_and_of_no_othe
 
     asked.refresh_from_db()
     assert (asked.answer, asked.answered_on) == ("From May.", today)
-    assert "Nothing waits for you." in officers.text(responder.get(ADDRESS))
+    assert "You have no outstanding actions." in officers.text(responder.get(ADDRESS))
 
 
 def test_what_is_asked_in_private_is_read_by_who_is_to_do_it_or_answers_for_the_body(db):
@@ -128,7 +128,7 @@ def test_an_answer_that_was_given_meanwhile_is_not_written_over_unread(db):
 
     asked.refresh_from_db()
     assert (asked.answer, sent.status_code) == ("From May.", 422)
-    assert "What stands now: From May." in officers.text(sent)
+    assert "Currently saved: From May." in officers.text(sent)
     assert "From June.</textarea>" in officers.text(sent)
 
 

@@ -240,7 +240,7 @@ def test_what_was_rejected_is_headed_as_what_was_proposed(client, send):
     assert "What was decided" not in page
     assert "Agreed by the partnership" not in page
     minutes = begun(decision.agenda_item.meeting)
-    assert "rejected. What was proposed" in minutes
+    assert "(rejected). What was proposed" in minutes
 
 
 def test_a_replaced_attachment_in_the_store_stops_the_decision(send, item, submission):

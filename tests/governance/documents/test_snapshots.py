@@ -179,22 +179,23 @@ HEADING = ("heading", "What we will do")
     ("title", "blocks", "reason"),
     [
         ("", [HEADING], "Title: "),
-        ("Strategy", [HEADING, ("heading", "")], "Under “What we will do”, heading: nothing is filled in."),
-        ("Strategy", [("paragraph", "")], "Before the first heading, text: nothing is filled in."),
+        ("Strategy", [HEADING, ("heading", "")], "Under “What we will do”, heading: this cannot be left blank."),
+        ("Strategy", [("paragraph", "")], "Text: this cannot be left blank."),
+        ("Strategy", [("paragraph", ""), HEADING], "Before the first heading, text: this cannot be left blank."),
         (
             "Strategy",
             [("paragraph", "<p>Before.</p>"), HEADING, ("paragraph", "<p>Here.</p>"), ("paragraph", "")],
-            "Under “What we will do”, text 2: nothing is filled in.",
+            "Under “What we will do”, text 2: this cannot be left blank.",
         ),
         (
             "Strategy",
             [HEADING, ("priorities", [{"title": "", "text": "Soon."}])],
-            "Under “What we will do”, priorities, number 1, title: nothing is filled in.",
+            "Under “What we will do”, priorities, number 1, title: this cannot be left blank.",
         ),
         (
             "Strategy",
             [HEADING, ("attachment", None)],
-            "Under “What we will do”, document: nothing is filled in.",
+            "Under “What we will do”, document: this cannot be left blank.",
         ),
         ("Strategy", [], "There is no text yet."),
         ("Strategy", [("paragraph", "<p> </p>")], "There is no text yet."),

@@ -219,14 +219,14 @@ def test_what_others_say_in_the_same_common_words_stays_to_the_letter(
     decision = between_meetings(send, submission=submission, **common)
     listed = making.item(send)
     other = making.settle(send, making.record(send, listed, **common))
-    text = "The minutes of 3 May were approved.\nBudget monitoring. Resolution: approved: Approved."
+    text = "The minutes of 3 May were approved.\nBudget monitoring. Resolution (approved): Approved."
     making.minutes(send, listed.meeting, text)
 
     hidden(send, decision, monitoring, protection)
 
     minutes = text_at(client, f"/meetings/{listed.meeting_id}/minutes/")
     assert "The minutes of 3 May were approved." in minutes
-    assert "Resolution: approved: Approved." in minutes
+    assert "Resolution (approved): Approved." in minutes
     page = text_at(client, other.get_absolute_url())
     assert "Approved." in page
     assert "None were considered." in page

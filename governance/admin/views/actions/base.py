@@ -21,6 +21,8 @@ class GovernanceAction(AdminAction):
     asks: Callable[..., list[str]]
     _: KW_ONLY
     form: type[ActForm] = ActForm
+    # The text of the submit button, if it differs from the label.
+    button: str = ""
     # From what was typed to what the function takes.
     reads: Callable[[dict[str, Any], Person], dict[str, Any]] = lambda typed, by: typed
     # What whoever did it should know besides, from what was typed; begins with a space.

@@ -158,6 +158,7 @@ MEETING = {
         "meeting",
         minutes_actions.refusals,
         form=forms.MinutesForm,
+        button="Save minutes",
     ),
     "record": GovernanceAction(
         "Save official record",

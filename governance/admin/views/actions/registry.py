@@ -146,7 +146,7 @@ def act(request: HttpRequest, by: Person | None, kind: str, pk: int, name: str) 
     status = HTTPStatus.UNPROCESSABLE_ENTITY if sent else HTTPStatus.OK
     refusals = [] if sent else why_not(chosen.asks, by=by, **{chosen.subject: about})
     way_back = (str(about), there(about))
-    context = {"form": typed, "refusals": refusals, "button": chosen.label, "about": way_back}
+    context = {"form": typed, "refusals": refusals, "button": chosen.button or chosen.label, "about": way_back}
     return show(request, "form", chosen.label, way_back, status=status, **context)
 
 

@@ -21,6 +21,7 @@ from governance.admin.views.actions import registry as action_registry
 from governance.admin.views.agenda_item_panel import ItemActs, ItemLine, ItemPanel
 from governance.admin.views.meetings import next_step
 from governance.audit import timeline
+from governance.exports import minutes as minutes_export
 from governance.exports import registry as export_registry
 from governance.exports.outline import Outline, Part
 from governance.meetings import papers, work_programme
@@ -37,6 +38,7 @@ from governance.models import (
     MeetingAction,
     Minutes,
     Person,
+    Post,
     Submission,
 )
 from governance.redaction import permissions as redaction_permissions
@@ -115,6 +117,7 @@ def page(request: HttpRequest, pk: int, typed: Typed = NOTHING) -> HttpResponse:
         official_record=action_registry.possible("meeting", meeting, by, names=("record",), in_place=True),
         to_take=to_take,
         attendance=rows,
+        chairs=permissions.holders(post=Post.CHAIR, body=meeting.body, on=timezone.localdate(meeting.starts_at)),
         has_attendance_details=any(row.has_details for row in rows),
         attendance_errors=any(row.errors for row in typed.attendance or ()),
         recorded=recorded,
@@ -132,7 +135,7 @@ def page(request: HttpRequest, pk: int, typed: Typed = NOTHING) -> HttpResponse:
         minutes_lack=minutes_actions.missing(minutes) if minutes else "",
         opens_signed=minutes is not None and redaction_permissions.opens_files_of(minutes, request.user),
         minutes_acts=minutes_acts,
-        draft=parts(export_registry.KINDS["minutes"].outline(meeting)) if meeting.state in HAS_MET else None,
+        draft=parts(minutes_export.minutes(meeting, with_checkpoint=False)) if meeting.state in HAS_MET else None,
         printed=printed(meeting),
         now_day=f"{timezone.localdate():%Y-%m-%d}",
         saved=timeline.last_of_meeting(meeting),
