@@ -6,7 +6,7 @@ Validation functions return a list of `ErrorDetail` messages, which screens show
 from signpost.errors import error_codes
 
 
-class Refused(Exception):
+class ActionError(Exception):
     """An action failed validation and changed nothing. `reasons` holds the messages and `codes` their codes."""
 
     def __init__(self, reasons: list[str]) -> None:
@@ -15,7 +15,7 @@ class Refused(Exception):
         self.codes = error_codes(reasons)
 
 
-def refuse_for(reasons: list[str]) -> None:
+def raise_if_errors(reasons: list[str]) -> None:
     """Raise `Refused` if there are any errors."""
     if reasons:
-        raise Refused(reasons)
+        raise ActionError(reasons)

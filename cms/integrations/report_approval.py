@@ -15,7 +15,7 @@ from wagtail.models import Page
 from cms.models import EditionPage, StrategiesPage
 from governance.documents import approval_status
 from governance.documents.actions import editions
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.exports import letterhead, outline
 from governance.exports.registry import FORMS
 from governance.ledger.actors import System
@@ -67,7 +67,7 @@ class GoverningPapers:
                 period=period,
                 predecessor=document.editions.filter(page=follows).first() if follows else None,
             )
-        except Refused as refused:
+        except ActionError as refused:
             raise NotPlacedError(str(refused)) from refused
         return page
 

@@ -6,7 +6,7 @@ first decision is confirmed.
 
 from cms.models import User
 from governance.bodies.actions import appointments
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.ledger.actors import Actor, System
 from governance.models import Body, Decision, Person, Route
 from signpost.errors import ErrorDetail
@@ -39,5 +39,5 @@ def validate_adding_people(user: User, body: Body | None = None) -> list[str]:
 def get_actor(user: User, body: Body) -> Actor:
     """Return who the audit trail names for changes to the body's people. Raises Refused if `user` cannot make them."""
     if errors := validate_adding_people(user, body):
-        raise Refused(errors)
+        raise ActionError(errors)
     return SET_UP if user.is_superuser and is_new_site() else Person.objects.get(user=user)

@@ -18,7 +18,7 @@ from cms.onboarding import permissions
 from cms.onboarding.actions.boards import create_boards
 from cms.onboarding.actions.people import NewPerson, add_people
 from cms.onboarding.forms import AddPersonForm, BoardsForm, PastePeopleForm
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.permissions import PERMISSION
 from search.models import CouncilArea
 
@@ -86,7 +86,7 @@ def _submit(request: HttpRequest, form: Form, save: Callable[[], list[User]], su
         return False
     try:
         accounts = save()
-    except Refused as refused:
+    except ActionError as refused:
         for reason in refused.reasons:
             form.add_error(None, reason)
         return False

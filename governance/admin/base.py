@@ -14,7 +14,7 @@ from django.views.decorators.http import require_http_methods, require_POST
 from wagtail.admin import messages
 from wagtail.admin.auth import permission_required
 
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.models import Person
 from governance.permissions import PERMISSION
 
@@ -99,7 +99,7 @@ def change(request: HttpRequest, success: str, writes: Callable[[], Any]) -> Any
     """Makes a change and says so; when it is refused, says why and returns None."""
     try:
         made = writes()
-    except Refused as refused:
+    except ActionError as refused:
         messages.error(request, " ".join(refused.reasons))
         return None
     messages.success(request, success)

@@ -10,7 +10,7 @@ from django.shortcuts import redirect
 from wagtail.admin import messages
 
 from governance.admin.base import Crumb, show
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 
 
 def post_data(request: HttpRequest) -> QueryDict | None:
@@ -42,7 +42,7 @@ def process_form(
         if not errors and form.is_valid():
             try:
                 result = run(**form.cleaned_data)
-            except Refused as refused:
+            except ActionError as refused:
                 errors = refused.reasons
             else:
                 messages.success(request, success)

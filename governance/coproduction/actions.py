@@ -7,7 +7,7 @@ from django.utils import timezone
 
 from governance import permissions
 from governance.coproduction import selectors
-from governance.exceptions import refuse_for
+from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.ledger.actors import Actor
 from governance.models import (
@@ -38,7 +38,7 @@ def save_group(
 ) -> StakeholderGroup:
     """Add a group, or edit `group`."""
     with chain.writing():
-        refuse_for(permissions.validate_partnership_officer(by) + validate_group_name(name=name, group=group))
+        raise_if_errors(permissions.validate_partnership_officer(by) + validate_group_name(name=name, group=group))
         row = StakeholderGroup.objects.get(pk=group.pk) if group else StakeholderGroup()
         row.name, row.is_active = name.strip(), is_active
         return chain.keep(row, action="stakeholdergroup.updated" if group else "stakeholdergroup.created", by=by)
@@ -79,7 +79,7 @@ def save_engagement(
             errors.append("Select a method.")
         if number_reached < 1:
             errors.append("The number reached must be 1 or more.")
-        refuse_for(errors)
+        raise_if_errors(errors)
         row = edition.engagements.get(pk=engagement.pk) if engagement else Engagement(edition=edition)
         row.group, row.method, row.held_on = group, method, held_on
         row.number_reached, row.summary = number_reached, summary.strip()
@@ -93,7 +93,7 @@ def validate_engagement_date(*, held_on: date) -> list[str]:
 def remove_engagement(*, engagement: Engagement, reason: str, by: Person) -> Engagement:
     with chain.writing():
         row = Engagement.objects.get(pk=engagement.pk)
-        refuse_for(validate_lead_officer(edition=row.edition, by=by))
+        raise_if_errors(validate_lead_officer(edition=row.edition, by=by))
         row.is_removed = True
         return chain.keep(row, action="engagement.removed", by=by, why=reason)
 
@@ -114,7 +114,7 @@ def save_theme(
             errors.append("Enter the theme and what people said.")
         if any(engagement.edition_id != edition.pk for engagement in engagements):
             errors.append("Select only engagements that were logged for this draft.")
-        refuse_for(errors)
+        raise_if_errors(errors)
         row = edition.feedback_themes.get(pk=theme.pk) if theme else FeedbackTheme(edition=edition)
         row.title, row.you_said = title.strip(), you_said.strip()
         chain.keep(row, action="feedbacktheme.updated" if theme else "feedbacktheme.created", by=by)
@@ -146,7 +146,7 @@ def respond_to_theme(
         errors = validate_lead_officer(edition=row.edition, by=by)
         if response_type not in FeedbackTheme.ResponseType.values or not response.strip():
             errors.append("Select a type of response and enter the response.")
-        refuse_for(errors + validate_response_link(response_type=response_type, section=section, action=action))
+        raise_if_errors(errors + validate_response_link(response_type=response_type, section=section, action=action))
         row.response_type, row.response, row.responded_on = response_type, response.strip(), timezone.localdate()
         row.section, row.action = section.strip(), action
         return chain.keep(row, action="feedbacktheme.responded", by=by)
@@ -162,7 +162,7 @@ def validate_response_link(*, response_type: str, section: str, action: PlanActi
 def remove_theme(*, theme: FeedbackTheme, reason: str, by: Person) -> FeedbackTheme:
     with chain.writing():
         row = FeedbackTheme.objects.get(pk=theme.pk)
-        refuse_for(validate_lead_officer(edition=row.edition, by=by))
+        raise_if_errors(validate_lead_officer(edition=row.edition, by=by))
         row.is_removed = True
         return chain.keep(row, action="feedbacktheme.removed", by=by, why=reason)
 
@@ -170,7 +170,7 @@ def remove_theme(*, theme: FeedbackTheme, reason: str, by: Person) -> FeedbackTh
 def explain_gap(*, edition: Edition, reason: str, by: Person) -> EngagementGap | None:
     """Record why a draft is going to a board with groups not yet engaged. Returns None if there are none."""
     with chain.writing():
-        refuse_for(validate_lead_officer(edition=edition, by=by) + validate_gap_reason(edition=edition, reason=reason))
+        raise_if_errors(validate_lead_officer(edition=edition, by=by) + validate_gap_reason(edition=edition, reason=reason))
         names = [group.name for group in selectors.groups_not_engaged(edition)]
         if not names:
             return None

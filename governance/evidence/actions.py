@@ -6,7 +6,7 @@ from django.db.models import Model
 from django.utils import timezone
 
 from governance import permissions
-from governance.exceptions import refuse_for
+from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.ledger.actors import Actor
 from governance.models import (
@@ -70,7 +70,7 @@ def save_finding(
             errors.append("Enter the finding.")
         elif others.filter(title=title).exists():
             errors.append("This edition already has that finding.")
-        refuse_for(errors)
+        raise_if_errors(errors)
         row = edition.findings.get(pk=finding.pk) if finding else Finding(edition=edition, is_invented=is_invented)
         row.title, row.detail = title, detail
         _save(row, by)
@@ -102,7 +102,7 @@ def save_judgement(
         row = edition.judgements.filter(criterion=criterion, is_removed=False).first()
         if row is None and criterion.is_removed:
             errors.append("This criterion has been removed from the list.")
-        refuse_for(errors)
+        raise_if_errors(errors)
         row = row or Judgement(edition=edition, criterion=criterion, is_invented=is_invented)
         row.rating, row.reasons = rating, reasons
         _save(row, by)
@@ -126,7 +126,7 @@ def save_criterion(
         errors += validate_criterion_number(number=number, criterion=criterion)
         if not title.strip():
             errors.append("Enter the criterion.")
-        refuse_for(errors)
+        raise_if_errors(errors)
         row = InspectionCriterion.objects.get(pk=criterion.pk) if criterion else InspectionCriterion()
         row.number, row.title = number, title
         _save(row, by)
@@ -158,7 +158,7 @@ def save_national_document(
             errors.append("This document is already in the list.")
         if superseded_by and (superseded_by == document or superseded_by.published_year < published_year):
             errors.append("A document can only be superseded by a later one.")
-        refuse_for(errors)
+        raise_if_errors(errors)
         row = NationalDocument.objects.get(pk=document.pk) if document else NationalDocument()
         row.title, row.publisher, row.published_year = title, publisher, published_year
         row.source_url, row.superseded_by = source_url, superseded_by
@@ -178,7 +178,7 @@ def remove(*, item: Evidence | InspectionCriterion, by: Actor) -> None:
     """Remove an item from view, and from any priority that cites it. A removed criterion's judgements remain."""
     with chain.writing():
         row = type(item).objects.get(pk=item.pk)
-        refuse_for(validate_removal(item=row, by=by))
+        raise_if_errors(validate_removal(item=row, by=by))
         _remove(row, by)
         if not isinstance(row, InspectionCriterion):
             for citation in row.citations.filter(is_removed=False):
@@ -190,7 +190,7 @@ def set_citations(*, priority: Priority, evidence: Collection[Evidence], by: Act
     with chain.writing():
         errors = permissions.validate_partnership_officer(by)
         errors += [f"“{item}” has been removed, so it cannot be cited." for item in evidence if item.is_removed]
-        refuse_for(errors)
+        raise_if_errors(errors)
         existing = {citation.cited: citation for citation in priority.citations.filter(is_removed=False)}
         for item in dict.fromkeys(evidence):
             if existing.pop(item, None) is None:

@@ -9,7 +9,7 @@ from pathlib import PurePath
 import docx
 from django.utils import timezone
 
-from governance.exceptions import refuse_for
+from governance.exceptions import raise_if_errors
 from governance.files import storage, validators
 from governance.ledger import chain
 from governance.ledger.actors import Actor, person_of
@@ -35,7 +35,7 @@ def keep_file(*, name: str, data: bytes, by: Actor) -> KeptFile:
     """Keeps a file as it was handed in."""
     with chain.writing():
         name = PurePath(name.replace("\\", "/")).name
-        refuse_for(refusals(name=name, data=data))
+        raise_if_errors(refusals(name=name, data=data))
         kept = KeptFile(
             name=name,
             media_type=mimetypes.guess_type(name)[0] or "application/octet-stream",

@@ -6,7 +6,7 @@ from datetime import date
 from django.utils import timezone
 
 from governance import permissions
-from governance.exceptions import refuse_for
+from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.ledger.actors import Actor
 from governance.models import Body, Decision, Document, Person, PlannedDecision, Post
@@ -45,7 +45,7 @@ def plan_decision(
             consulted=consulted,
             contact=contact,
         )
-        refuse_for(refusals(body=body, by=by, planned=planned) + double_submit.refusals(planned))
+        raise_if_errors(refusals(body=body, by=by, planned=planned) + double_submit.refusals(planned))
         return chain.keep(planned, action="plan.entered", by=by)
 
 
@@ -86,7 +86,7 @@ def give_notice(
     who was told of it or agreed."""
     with chain.writing():
         planned = PlannedDecision.objects.select_for_update().get(pk=planned.pk)
-        refuse_for(
+        raise_if_errors(
             refusals_of_notice(
                 planned=planned,
                 by=by,
@@ -191,7 +191,7 @@ def move_decision(
     """The decision is to be taken on other days. The notice given stands: it says from which day at the earliest."""
     with chain.writing():
         planned = PlannedDecision.objects.select_for_update().get(pk=planned.pk)
-        refuse_for(refusals_to_move(planned=planned, by=by, decide_from=decide_from, decide_to=decide_to))
+        raise_if_errors(refusals_to_move(planned=planned, by=by, decide_from=decide_from, decide_to=decide_to))
         planned.decide_from, planned.decide_to = decide_from, decide_to
         return chain.keep(planned, action="plan.moved", by=by)
 
@@ -221,7 +221,7 @@ def withdraw_plan(*, planned: PlannedDecision, reason: str, by: Person) -> Plann
     """The decision is not to be taken. The entry stays in the record."""
     with chain.writing():
         planned = PlannedDecision.objects.select_for_update().get(pk=planned.pk)
-        refuse_for(refusals_to_withdraw(planned=planned, by=by, reason=reason))
+        raise_if_errors(refusals_to_withdraw(planned=planned, by=by, reason=reason))
         planned.state = PlannedDecision.State.WITHDRAWN
         return chain.keep(planned, action="plan.withdrawn", by=by, why=reason)
 

@@ -10,7 +10,7 @@ from typing import Any
 from django.core.exceptions import ValidationError
 from django.template.defaultfilters import pluralize
 
-from governance.exceptions import refuse_for
+from governance.exceptions import raise_if_errors
 from governance.indicators.areas import Area
 from governance.indicators.dfe import MAX_ERRORS, Extract
 from governance.indicators.periods import Period
@@ -75,7 +75,7 @@ def validate_comparison(indicator: Indicator) -> list[str]:
 def save_indicator(*, indicator: Indicator, by: Actor) -> Indicator:
     """Create or update an indicator."""
     with chain.writing():
-        refuse_for(validate_indicator(indicator=indicator, by=by))
+        raise_if_errors(validate_indicator(indicator=indicator, by=by))
         return chain.keep(indicator, action="indicator.updated" if indicator.pk else "indicator.created", by=by)
 
 
@@ -101,7 +101,7 @@ def validate_new_period(*, indicator: Indicator, area: Area, period: Period) -> 
 
 def add_reading(*, indicator: Indicator, area: Area, period: Period, value: Decimal, by: Actor) -> Reading:
     with chain.writing():
-        refuse_for(
+        raise_if_errors(
             validate_partnership_officer(by)
             + validate_new_period(indicator=indicator, area=area, period=period)
             + validate_value(value, indicator.unit)
@@ -125,7 +125,7 @@ def correct_reading(*, reading: Reading, value: Decimal, by: Actor) -> Reading:
     with chain.writing():
         reading.refresh_from_db()
         indicator = _reload(reading.indicator)
-        refuse_for(validate_partnership_officer(by) + validate_value(value, indicator.unit))
+        raise_if_errors(validate_partnership_officer(by) + validate_value(value, indicator.unit))
         if value != reading.value:
             before = _describe(reading.value, reading.symbol, indicator)
             reading.previous_value, reading.value, reading.symbol = reading.value, value, ""
@@ -138,7 +138,7 @@ def correct_reading(*, reading: Reading, value: Decimal, by: Actor) -> Reading:
 
 def delete_reading(*, reading: Reading, by: Actor) -> None:
     with chain.writing():
-        refuse_for(validate_partnership_officer(by))
+        raise_if_errors(validate_partnership_officer(by))
         why = f"{reading}: {_describe(reading.value, reading.symbol, reading.indicator)}"
         reading.delete()
         chain.keep(_reload(reading.indicator), action="indicator.reading_deleted", by=by, why=why)
@@ -167,7 +167,7 @@ def import_readings(
     result = ImportResult(skipped=extract.skipped)
     with chain.writing():
         indicator = _reload(indicator) if indicator.pk else indicator
-        refuse_for(validate_import(indicator=indicator, extract=extract, release=release, by=by))
+        raise_if_errors(validate_import(indicator=indicator, extract=extract, release=release, by=by))
         if indicator.pk is None and not dry_run:
             chain.keep(indicator, action="indicator.created", by=by)
         readings = _merge(indicator, extract, release, latest, result)

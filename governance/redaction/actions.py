@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from django.db import models
 from django.utils import timezone
 
-from governance.exceptions import refuse_for
+from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.ledger.serializers import subject_of
 from governance.models import AgendaItem, Appointment, Decision, Erasure, Membership, Paper, Person, Post, Withholding
@@ -22,7 +22,7 @@ def withhold(
 ) -> Withholding:
     """From now on the public reads a notice in the place of `part` of the row, or of all its words."""
     with chain.writing():
-        refuse_for(refusals(subject=subject, ground=ground, part=part, by=by))
+        raise_if_errors(refusals(subject=subject, ground=ground, part=part, by=by))
         withholding = Withholding(
             subject=subject_of(subject),
             part=part,
@@ -112,7 +112,7 @@ def lift(*, withholding: Withholding, why: str, by: Person) -> Withholding:
     member is shown."""
     with chain.writing():
         withholding = Withholding.objects.select_for_update().get(pk=withholding.pk)
-        refuse_for(refusals_to_lift(withholding=withholding, why=why, by=by))
+        raise_if_errors(refusals_to_lift(withholding=withholding, why=why, by=by))
         for each in all_of(withholding):
             each.lifted_at = timezone.now()
             chain.keep(each, action="withholding.lifted", by=by, why=why)

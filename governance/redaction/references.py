@@ -4,7 +4,7 @@ a reference such as `decision:7` means."""
 from django.apps import apps
 from django.db import models
 
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.models.redaction.columns import NAMES, WORDS
 from signpost.errors import ErrorDetail
 
@@ -24,7 +24,7 @@ def row_of(subject: str) -> models.Model:
         model = apps.get_model("governance", name)
         if row := model._default_manager.filter(pk=int(number)).first():
             return row
-    raise Refused(
+    raise ActionError(
         [
             ErrorDetail(
                 f"There is no record “{subject}”. Copy the reference from its page or from the audit trail.",

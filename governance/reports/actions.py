@@ -1,7 +1,7 @@
 """Save and remove reports, and attach a report to an agenda item."""
 
 from governance import permissions
-from governance.exceptions import refuse_for
+from governance.exceptions import raise_if_errors
 from governance.files import actions as file_actions
 from governance.ledger import chain
 from governance.ledger.actors import Actor
@@ -23,7 +23,7 @@ REQUIRED: dict[str, dict[str, str]] = {
 def save_report(*, report: BoardReport, by: Actor) -> BoardReport:
     """Save a new or edited report."""
     with chain.writing():
-        refuse_for(validate_report(report=report, by=by))
+        raise_if_errors(validate_report(report=report, by=by))
         return chain.keep(report, action="report.changed" if report.pk else "report.created", by=by)
 
 
@@ -35,7 +35,7 @@ def validate_report(*, report: BoardReport, by: Actor) -> list[str]:
 def remove_report(*, report: BoardReport, by: Actor) -> BoardReport:
     """Take a report off the list. Copies that were attached to agenda items stay."""
     with chain.writing():
-        refuse_for(permissions.validate_partnership_officer(by))
+        raise_if_errors(permissions.validate_partnership_officer(by))
         report = BoardReport.objects.get(pk=report.pk)
         report.is_removed = True
         return chain.keep(report, action="report.removed", by=by)
@@ -44,6 +44,6 @@ def remove_report(*, report: BoardReport, by: Actor) -> BoardReport:
 def attach_report(*, agenda_item: AgendaItem, title: str, name: str, data: bytes, by: Person) -> Paper:
     """Store a rendered report and make it a paper for the item. Later changes to the data do not alter the paper."""
     with chain.writing():
-        refuse_for(paper_actions.refusals(agenda_item=agenda_item, by=by, title=title))
+        raise_if_errors(paper_actions.refusals(agenda_item=agenda_item, by=by, title=title))
         file = file_actions.keep_file(name=name, data=data, by=by)
         return paper_actions.attach_paper(agenda_item=agenda_item, title=title, file=file, by=by)

@@ -13,7 +13,7 @@ from django.core.mail.backends.locmem import EmailBackend
 from cms.models import User
 from governance.audit import integrity
 from governance.bodies.actions import registers
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.imports import moderngov
 from governance.imports.actions import decisions_csv, meetings
 from governance.models import AgendaItem, Body, Decision, Meeting
@@ -141,13 +141,13 @@ def test_importing_decisions(counts_in_pauses, body):
 
 def test_importing_a_long_meeting(counts_in_pauses, body):
     assert counts_in_pauses(lambda: import_long_meeting(body), AgendaItem) == [0, 2, 4, 5]
-    with pytest.raises(Refused, match="already"):
+    with pytest.raises(ActionError, match="already"):
         import_long_meeting(body)
 
 
 def test_a_long_meeting_that_is_only_tried_or_is_rejected_leaves_nothing(body):
     assert import_long_meeting(body, dry_run=True).decisions == 5
-    with pytest.raises(Refused, match="minute number"):
+    with pytest.raises(ActionError, match="minute number"):
         import_long_meeting(body, last_minute_number="5" * 300)
 
     assert not Meeting.objects.exists()

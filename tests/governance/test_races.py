@@ -7,7 +7,7 @@ from django.db import connections
 
 from governance.audit import integrity
 from governance.decisions.actions import confirm
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.ledger import chain
 from governance.models import Decision, LedgerEntry
 from governance.states import Outcome
@@ -46,7 +46,7 @@ def test_w08_two_recorders_at_once(committed):
     )
 
     assert sorted(type(result).__name__ for result in results) == ["Decision", "Refused"]
-    (refused,) = (result for result in results if isinstance(result, Refused))
+    (refused,) = (result for result in results if isinstance(result, ActionError))
     assert refused.codes[0] == "already_recorded"
     assert Decision.objects.count() == 1
     assert integrity.verify().is_whole

@@ -16,7 +16,7 @@ from governance.decisions.actions import amend, conditions, confirm, publish
 from governance.documents import approval_status, review_dates, text_diff
 from governance.documents import selectors as document_selectors
 from governance.documents.actions import snapshots
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.files import storage
 from governance.imports.actions import historic
 from governance.meetings.actions import action_items, agenda, attendance, papers, private_session, schedule
@@ -386,7 +386,7 @@ def test_scenario_18_scrutiny_unanswered_for_two_months_is_on_both_desks_and_the
     recommendations.answer(action=asked, answer="From May.", answered_on=today, by=executive.clerk)
     assert [each for each in todo.due(executive.clerk) if each.subject == asked] == []
     closing = {"state": MeetingAction.State.DONE, "at_meeting": item(scrutiny).meeting}
-    with raises_code(Refused, "not_clerk"):
+    with raises_code(ActionError, "not_clerk"):
         action_items.close_action(action=asked, by=executive.clerk, **closing)
     closed = action_items.close_action(action=asked, progress="Noted.", by=scrutiny.clerk, **closing)
     assert (closed.answer, closed.progress) == ("From May.", "Noted.")
@@ -400,7 +400,7 @@ def test_scenario_19_nothing_is_reassigned_in_bulk_without_a_trace(send):
 
     with pytest.raises(UngovernedWrite):
         MeetingAction.objects.filter(body=send.body).update(owner=staying)
-    with raises_code(Refused, "reason_required"):
+    with raises_code(ActionError, "reason_required"):
         action_items.hand_over(body=send.body, owner=leaving, to=staying, reason=" ", by=send.clerk)
     action_items.hand_over(body=send.body, owner=leaving, to=staying, reason="They left.", by=send.clerk)
 

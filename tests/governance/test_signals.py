@@ -3,7 +3,7 @@
 import pytest
 from django.db import connection
 
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.models import Decision, Edition
 from governance.signals import record_changed
 from tests.factories.governance import decide, record
@@ -32,7 +32,7 @@ def test_what_is_refused_is_not_announced(send, item, heard):
     record(send, item)
     heard.clear()
 
-    with pytest.raises(Refused):
+    with pytest.raises(ActionError):
         record(send, item)
 
     assert heard == []

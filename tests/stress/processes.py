@@ -9,7 +9,7 @@ from typing import Any
 
 from django.db import connection, connections
 
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.ledger import chain
 
 FORKING = multiprocessing.get_context("fork")
@@ -44,7 +44,7 @@ def _race(act: Callable[[], Any], barrier: Any, end: Any) -> None:
     barrier.wait(SECONDS_TO_FINISH)
     try:
         end.send(Done(returned=type(act()).__name__))
-    except Refused as refused:
+    except ActionError as refused:
         end.send(Done(refused=tuple(refused.reasons)))
     except Exception as error:  # noqa: BLE001 (the test fails with it)
         end.send(f"{type(error).__name__}: {error}")

@@ -9,7 +9,7 @@ from cms.onboarding.actions.people import NewPerson, add_people
 from cms.onboarding.permissions import SET_UP, validate_board_set_up
 from governance.approvals.actions.default_route import create_default_route
 from governance.bodies.actions import appointments, registers
-from governance.exceptions import refuse_for
+from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.models import Body, LegalKind, Terms
 
@@ -24,7 +24,7 @@ class NewBoard:
 def create_boards(*, partnership: NewBoard, health: NewBoard, valid_from: date, user: User) -> list[User]:
     """Create everything or nothing, and return the new accounts to invite. Raises Refused."""
     with chain.writing():
-        refuse_for(validate_board_set_up(user))
+        raise_if_errors(validate_board_set_up(user))
         partnership_board = _create_body(partnership, LegalKind.PARTNERSHIP, Terms.Deciding.CONSENSUS, valid_from)
         # A Health and Wellbeing Board is a council committee: Health and Social Care Act 2012, section 194.
         health_board = _create_body(health, LegalKind.COUNCIL_COMMITTEE, Terms.Deciding.VOTES, valid_from)

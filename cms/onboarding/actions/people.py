@@ -12,7 +12,7 @@ from cms.accounts.permissions import can_change_roles
 from cms.models import User
 from cms.onboarding.permissions import SET_UP, get_actor
 from governance.bodies.actions import appointments, registers
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.ledger import chain
 from governance.ledger.actors import Actor
 from governance.models import Body, Person, Post, Seat
@@ -53,12 +53,12 @@ def add_people(*, body: Body, people: Sequence[NewPerson], valid_from: date, use
             try:
                 with chain.writing():
                     new_accounts += _add_person(body, details, valid_from, user=user, by=by)
-            except Refused as refused:
+            except ActionError as refused:
                 prefix = f"{details.source}: " if details.source else ""
                 pairs = zip(refused.reasons, refused.codes, strict=True)
                 errors += [ErrorDetail(prefix + reason, code=code) for reason, code in pairs]
         if errors:
-            raise Refused(errors)
+            raise ActionError(errors)
         if by == SET_UP:  # the audit trail only names people who hold a post, so the site history names the account
             log_event(user, "account.set_up", f"Added members or officers to {body}", by=user)
     return new_accounts
@@ -94,7 +94,7 @@ def _get_or_create_account(details: NewPerson, *, user: User) -> tuple[User, boo
             f"{details.email} has no account, and only an administrator can create one. "
             "Ask them to invite this person, or leave the email address blank."
         )
-        raise Refused([ErrorDetail(message, code="cannot_invite")])
+        raise ActionError([ErrorDetail(message, code="cannot_invite")])
     first_name, _, last_name = details.name.rpartition(" ")
     account = User.objects.create_user(details.email, first_name=first_name, last_name=last_name)
     account.groups.add(role)
@@ -108,7 +108,7 @@ def _get_or_create_person(details: NewPerson, account: User | None, *, by: Actor
     if account and (linked := Person.objects.filter(user=account).first()):
         if linked.name.casefold() != details.name.casefold():
             message = f"{account.email} belongs to {linked.name}. Check the name and the email address."
-            raise Refused([ErrorDetail(message, code="other_name")])
+            raise ActionError([ErrorDetail(message, code="other_name")])
         return linked
     namesakes = Person.objects.filter(name__iexact=details.name)
     if details.organisation:
@@ -116,7 +116,7 @@ def _get_or_create_person(details: NewPerson, account: User | None, *, by: Actor
     matches = list(namesakes.filter(user=None) if account else namesakes)
     if len(matches) > 1:
         message = f"More than one person is called {details.name}. Enter their organisation or email address."
-        raise Refused([ErrorDetail(message, code="ambiguous_name")])
+        raise ActionError([ErrorDetail(message, code="ambiguous_name")])
     if matches and not account:
         return matches[0]
     person = matches[0] if matches else Person(name=details.name, organisation=details.organisation)

@@ -11,7 +11,7 @@ from wagtail.admin.menu import MenuItem
 
 from governance.consultations.actions import comments
 from governance.consultations.screening import get_screening
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.models import ConsultationComment
 
 TITLE = "Held consultation comments"
@@ -43,7 +43,7 @@ def index(request: HttpRequest) -> HttpResponse:
 def release(request: HttpRequest, pk: int) -> HttpResponse:
     try:
         comments.release_comment(comment=get_object_or_404(ConsultationComment, pk=pk), by=request.user)
-    except Refused as refused:
+    except ActionError as refused:
         messages.error(request, str(refused))
     else:
         messages.success(request, f"Comment {pk} has been released for moderation.")

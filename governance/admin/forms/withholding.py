@@ -6,7 +6,7 @@ from django import forms
 
 from governance.admin.forms.base import ActForm, WhyForm
 from governance.admin.forms.fields import lines, offer_choices
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.models import Withholding
 from governance.redaction import actions as redaction_actions
 from governance.redaction.references import choices, row_of
@@ -24,7 +24,7 @@ class ReferenceForm(forms.Form):
         typed = self.cleaned_data["reference"].strip().lower()
         try:
             row_of(typed)
-        except Refused as refused:
+        except ActionError as refused:
             raise forms.ValidationError(refused.reasons) from refused
         return typed
 

@@ -19,7 +19,7 @@ from governance.admin.base import form, show
 from governance.admin.form_pages import post_data
 from governance.admin.indicators.forms import ImportForm, UploadForm
 from governance.admin.indicators.views import check_permission, get_crumbs, get_status
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.indicators import actions, areas, dfe
 from governance.indicators.values import format_value
 from governance.models import Indicator, Person
@@ -77,8 +77,8 @@ def preview(request: HttpRequest, by: Person | None, pk: int, token: UUID) -> Ht
                 dry_run=not is_confirmed,
                 by=by,
             )
-        except (UnreadableInputError, Refused) as error:
-            for line in error.reasons if isinstance(error, Refused) else str(error).splitlines():
+        except (UnreadableInputError, ActionError) as error:
+            for line in error.reasons if isinstance(error, ActionError) else str(error).splitlines():
                 import_form.add_error(None, line)
         else:
             if is_confirmed:

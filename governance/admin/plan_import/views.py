@@ -12,7 +12,7 @@ from wagtail.admin import messages
 
 from governance.admin.base import form, screen, show, why_not
 from governance.admin.plan_import.forms import ConfirmForm, UploadForm
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.models import Person, PlanYear
 from governance.plan import importer
 from governance.plan.actions import imports
@@ -69,7 +69,7 @@ def _import(request: HttpRequest, year: PlanYear, by: Person) -> list[str]:
         return [str(error) for error in confirmation.errors["file"]]
     try:
         result = imports.import_actions(year=year, file=confirmation.cleaned_data["file"], by=by)
-    except Refused as refused:
+    except ActionError as refused:
         return refused.reasons
     except UnreadableInputError as error:
         return [str(error)]

@@ -16,7 +16,7 @@ from governance import permissions
 from governance.admin import base
 from governance.admin.reports.forms import AsAtForm, AttachForm, ReportForm
 from governance.admin.views.meetings.context import parts
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.exports import letterhead
 from governance.exports.outline import Outline
 from governance.exports.registry import FORMS
@@ -114,7 +114,7 @@ def _attach(request: HttpRequest, form: AttachForm, outline: Outline, by: Person
             data=formats.render(outline, letterhead.of(request), extension),
             by=by,
         )
-    except (Refused, formats.FormatError) as error:
+    except (ActionError, formats.FormatError) as error:
         form.add_error("agenda_item", str(error))
         return False
     messages.success(request, f"Attached as paper {paper.number}. It will be public when you publish the papers.")

@@ -17,7 +17,7 @@ from governance.decisions import follow_up
 from governance.decisions.actions import confirm
 from governance.decisions.actions import record as record_actions
 from governance.documents import text_diff
-from governance.exceptions import Refused, refuse_for
+from governance.exceptions import ActionError, raise_if_errors
 from governance.meetings.actions import attendance, schedule
 from governance.models import (
     AgendaItem,
@@ -169,7 +169,7 @@ def _replaceable(item: AgendaItem, by: Person | None) -> Decision | None:
 def save_presence(typed: ItemForms, by: Person) -> None:
     """When the item was taken and who declared an interest, as far as it was changed. Raises Refused."""
     if not typed.presence_is_valid():
-        raise Refused(["Correct the errors marked below."])
+        raise ActionError(["Correct the errors marked below."])
     with transaction.atomic():
         if typed.taken.has_changed() and typed.taken.cleaned_data["taken_at"]:
             attendance.take_item(agenda_item=typed.item, by=by, **typed.taken.cleaned_data)
@@ -196,9 +196,9 @@ def record(typed: ItemForms, by: Person, *, replaces: str) -> Decision:
     """
     item = typed.item
     earlier = Decision.objects.filter(agenda_item=item, pk=int(replaces)).first() if replaces.isdecimal() else None
-    refuse_for(validate_recording(agenda_item=item, by=by, replaces=earlier))
+    raise_if_errors(validate_recording(agenda_item=item, by=by, replaces=earlier))
     if not typed.decision_is_valid():
-        raise Refused(["The decision is incomplete. Correct the errors marked below."])
+        raise ActionError(["The decision is incomplete. Correct the errors marked below."])
     with transaction.atomic():
         if item.meeting.state in TO_COME:
             schedule.hold_meeting(meeting=item.meeting, by=by)

@@ -26,7 +26,7 @@ from governance.documents import draft_diff, implications, text_diff
 from governance.documents.actions import editions as edition_actions
 from governance.documents.actions import snapshots
 from governance.documents.text_diff import Difference
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.meetings.actions import agenda
 from governance.models import OPEN_STATES, Condition, Decision, Document, Edition, Person, Route, Submission
 from governance.public import selectors as public_selectors
@@ -168,7 +168,7 @@ def submit(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
     elif by and typed.is_valid():
         try:
             submission = typed.save(by=by)
-        except Refused as refused:
+        except ActionError as refused:
             refusals = refused.reasons
         else:
             messages.success(request, f"Submitted to the {submission.body}. This version is now locked.")

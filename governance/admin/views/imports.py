@@ -16,7 +16,7 @@ from governance.admin.base import READS_ONLY, form, show
 from governance.admin.forms.imports import ImportForm, ImportMeetingForm
 from governance.admin.views.meetings.context import crumb
 from governance.admin.views.meetings.views import clerked
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.imports import moderngov
 from governance.imports.actions import decisions_csv, meetings
 from governance.models import Body, Person
@@ -109,6 +109,6 @@ def _done(typed: ImportForm, takes: Takes) -> Taken | None:
     """What was done; None, with the reason beside the file, when nothing was."""
     try:
         return takes(**typed.cleaned_data)
-    except (Refused, UnreadableInputError) as error:
+    except (ActionError, UnreadableInputError) as error:
         typed.add_error(None, str(error))
         return None

@@ -6,7 +6,7 @@ from datetime import date, datetime
 from django.utils import timezone
 
 from governance.documents import approval_status, review_dates, workflow
-from governance.exceptions import refuse_for
+from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.ledger.actors import Actor
 from governance.ledger.serializers import subject_of
@@ -21,7 +21,7 @@ def adopt_edition(*, passage: Passage, by: Actor) -> Edition:
     """Ends a passage with the adoption of its edition. Comes into force at once if its day has come."""
     with chain.writing():
         edition = Edition.objects.select_for_update().get(pk=passage.edition_id)
-        refuse_for(refusals(passage=passage))
+        raise_if_errors(refusals(passage=passage))
         edition.state = EditionState.ADOPTED
         edition.effective_on = effective_date(passage)
         chain.keep(edition, action="edition.adopted", by=by)
@@ -127,7 +127,7 @@ def bring_into_force(*, edition: Edition, by: Actor) -> Edition:
     the newer stays in force."""
     with chain.writing():
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
-        refuse_for(refusals_to_bring_into_force(edition=edition))
+        raise_if_errors(refusals_to_bring_into_force(edition=edition))
         before = (
             Edition.objects.select_for_update()
             .filter(document_id=edition.document_id, state=EditionState.IN_FORCE)

@@ -6,7 +6,7 @@ from django.utils.text import slugify
 from governance.approvals import selectors
 from governance.bodies.actions import appointments, registers
 from governance.documents.implications import HEALTH_INEQUALITIES
-from governance.exceptions import refuse_for
+from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.ledger.actors import Actor
 from governance.models import Body, ImplicationType, LegalKind, Route, RouteStage
@@ -27,7 +27,7 @@ def create_default_route(
         errors = validate_default_route(by=by)
         if partnership_board == health_board:
             errors.append(ErrorDetail("Choose two different boards.", code="same_board"))
-        refuse_for(errors or [error for body in boards for error in appointments.refusals_to_keep(by=by, body=body)])
+        raise_if_errors(errors or [error for body in boards for error in appointments.refusals_to_keep(by=by, body=body)])
         workshop = {
             "body": workshop_body or _get_or_create_workshop_body(by=by),
             "purpose": RouteStage.Purpose.WORKSHOP,

@@ -11,7 +11,7 @@ from governance import permissions
 from governance.coproduction import actions as coproduction_actions
 from governance.documents import workflow
 from governance.documents.actions import snapshots
-from governance.exceptions import refuse_for
+from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.ledger.actors import Actor, person_of
 from governance.models import CLOSED, Decision, Edition, Passage, Person, Pin, Post, Route, Submission, Workshop
@@ -40,7 +40,7 @@ def submit_edition(
     `engagement_reason` explains any stakeholder groups that a strategy has not engaged. None skips that check."""
     with chain.writing():
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
-        refuse_for(refusals(edition=edition, route=route, by=by, privacy=privacy, public_title=public_title))
+        raise_if_errors(refusals(edition=edition, route=route, by=by, privacy=privacy, public_title=public_title))
         if engagement_reason is not None:
             coproduction_actions.explain_gap(edition=edition, reason=engagement_reason, by=by)
         pin = snapshots.pin_edition(edition=edition, by=by)
@@ -157,7 +157,7 @@ def withdraw_edition(*, edition: Edition, reason: str, by: Person) -> Edition:
     """Takes an edition off its route for good, or gives up its draft."""
     with chain.writing():
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
-        refuse_for(refusals_to_withdraw(edition=edition, reason=reason, by=by))
+        raise_if_errors(refusals_to_withdraw(edition=edition, reason=reason, by=by))
         return _leave_the_route(edition, EditionState.WITHDRAWN, "edition.withdrawn", reason=reason, by=by)
 
 
@@ -166,7 +166,7 @@ def take_back_edition(*, edition: Edition, reason: str, by: Person) -> Edition:
     every body is asked about the new text."""
     with chain.writing():
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
-        refuse_for(refusals_to_take_back(edition=edition, reason=reason, by=by))
+        raise_if_errors(refusals_to_take_back(edition=edition, reason=reason, by=by))
         return _leave_the_route(edition, EditionState.DRAFTING, "edition.taken_back", reason=reason, by=by)
 
 

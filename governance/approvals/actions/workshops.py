@@ -10,7 +10,7 @@ from django.utils import timezone
 
 from governance import permissions
 from governance.approvals import selectors
-from governance.exceptions import Refused, refuse_for
+from governance.exceptions import ActionError, raise_if_errors
 from governance.ledger import chain
 from governance.models import Edition, Person, Post, Route, Workshop
 from governance.rules import approval_routes
@@ -33,7 +33,7 @@ def plan_workshop(
     with chain.writing():
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
         errors = find_field_errors(held_on=held_on, draft_due_on=draft_due_on)
-        refuse_for([*validate_planning(edition=edition, by=by), *errors.values()])
+        raise_if_errors([*validate_planning(edition=edition, by=by), *errors.values()])
         workshop = _get_or_build(edition, route)
         workshop.held_on, workshop.venue, workshop.draft_due_on = held_on, venue, draft_due_on
         return chain.keep(workshop, action="workshop.updated" if workshop.pk else "workshop.planned", by=by)
@@ -57,7 +57,7 @@ def complete_workshop(
         errors = find_field_errors(
             held_on=held_on, draft_due_on=draft_due_on, organisations=organisations, shared_priorities=shared_priorities
         )
-        refuse_for([*validate_completion(edition=edition, by=by), *errors.values()])
+        raise_if_errors([*validate_completion(edition=edition, by=by), *errors.values()])
         workshop = _get_or_build(edition, route)
         action = "workshop.updated" if workshop.is_completed else "workshop.completed"
         workshop.state = Workshop.State.COMPLETED
@@ -76,7 +76,7 @@ def cancel_workshop(*, workshop: Workshop, reason: str, by: Person) -> Workshop:
             if reason.strip()
             else [ErrorDetail("Enter a reason for cancelling the workshop.", code="reason_required")]
         )
-        refuse_for(validate_cancellation(workshop=workshop, by=by) + errors)
+        raise_if_errors(validate_cancellation(workshop=workshop, by=by) + errors)
         workshop.state = Workshop.State.CANCELLED
         return chain.keep(workshop, action="workshop.cancelled", by=by, why=reason)
 
@@ -161,7 +161,7 @@ def _get_or_build(edition: Edition, route: Route | None) -> Workshop:
     route = route or selectors.default_route(edition)
     stage = approval_routes.workshop_stage(route) if route else None
     if stage is None:
-        raise Refused([NO_WORKSHOP_ROUTE])
+        raise ActionError([NO_WORKSHOP_ROUTE])
     workshop = workshop or Workshop(edition=edition)
     workshop.route, workshop.body = stage.route, stage.body
     return workshop

@@ -9,7 +9,7 @@ from django.db.models import Q, QuerySet
 from django.utils import timezone
 
 from governance import permissions
-from governance.exceptions import refuse_for
+from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.ledger.actors import Actor, reference
 from governance.ledger.serializers import subject_of
@@ -96,7 +96,7 @@ def agree_terms(
             call_in_until=call_in_until,
             call_in_members=call_in_members,
         )
-        refuse_for(_faults(agreed) + refusals_to_keep(by=by, body=body) + refusals_of_terms(agreed))
+        raise_if_errors(_faults(agreed) + refusals_to_keep(by=by, body=body) + refusals_of_terms(agreed))
         return chain.keep(agreed, action="terms.agreed", by=by)
 
 
@@ -105,13 +105,13 @@ def amend_terms(*, mistaken: Terms, agreed: Mapping[str, Any], by: Person) -> Te
     by the name of its field."""
     with chain.writing():
         row = Terms.objects.select_for_update().get(pk=mistaken.pk)
-        refuse_for(refusals_to_amend_terms(mistaken=row, by=by))
+        raise_if_errors(refusals_to_amend_terms(mistaken=row, by=by))
         in_time = _called_in_in_time(row.body)
         for name, value in agreed.items():
             setattr(row, name, value)
-        refuse_for(_faults(row) + refusals_of_terms(row))
+        raise_if_errors(_faults(row) + refusals_of_terms(row))
         chain.keep(row, action="terms.amended", by=by)
-        refuse_for(_would_be_too_late(in_time - _called_in_in_time(row.body)))
+        raise_if_errors(_would_be_too_late(in_time - _called_in_in_time(row.body)))
         return row
 
 
@@ -226,8 +226,8 @@ def appoint(
     """Gives a person a post at a body, and with it the authority of that post; for the whole council without one."""
     with chain.writing():
         appointment = Appointment(person=person, body=body, post=post, valid_from=valid_from, valid_to=valid_to)
-        refuse_for(_faults(appointment) + _not_theirs_to_keep(appointment, by) + refusals(person=person, by=by))
-        refuse_for(_held_already(appointment))
+        raise_if_errors(_faults(appointment) + _not_theirs_to_keep(appointment, by) + refusals(person=person, by=by))
+        raise_if_errors(_held_already(appointment))
         return chain.keep(appointment, action="appointment.made", by=by)
 
 
@@ -285,8 +285,8 @@ def seat_member(
             valid_from=valid_from,
             valid_to=valid_to,
         )
-        refuse_for(_faults(membership) + refusals_to_keep(by=by, body=body))
-        refuse_for(refusals_of_seat(membership) + _seats_themselves(membership, by))
+        raise_if_errors(_faults(membership) + refusals_to_keep(by=by, body=body))
+        raise_if_errors(refusals_of_seat(membership) + _seats_themselves(membership, by))
         return chain.keep(membership, action="membership.began", by=by)
 
 
@@ -323,7 +323,7 @@ def amend_member(
     """Puts right how the public reads who holds a seat, at every meeting."""
     with chain.writing():
         membership = Membership.objects.select_for_update().get(pk=membership.pk)
-        refuse_for(refusals_to_amend_member(membership=membership, public_form=public_form, by=by))
+        raise_if_errors(refusals_to_amend_member(membership=membership, public_form=public_form, by=by))
         membership.public_form, membership.post_title = public_form, post_title
         chain.keep(membership, action="membership.amended", by=by)
         for pk in membership.body.decisions.order_by("pk").values_list("pk", flat=True):
@@ -358,7 +358,7 @@ def amend_vote(*, membership: Membership, voting: bool, substitute: bool, by: Pe
     """Puts right whether who holds a seat votes, or only in a member's place, for all its days."""
     with chain.writing():
         membership = Membership.objects.select_for_update().get(pk=membership.pk)
-        refuse_for(refusals_to_amend_vote(membership=membership, by=by))
+        raise_if_errors(refusals_to_amend_vote(membership=membership, by=by))
         membership.voting, membership.substitute = voting, substitute
         chain.keep(membership, action="membership.vote_amended", by=by)
         if not substitute:
@@ -405,12 +405,12 @@ def give_to_another(*, held: Appointment | Membership, person: Person, by: Perso
     """A post or a seat was entered for the wrong person: it is that of `person` from its first day, and at once."""
     with chain.writing():
         row = type(held).objects.select_for_update().get(pk=held.pk)
-        refuse_for(refusals_to_give(held=row, by=by))
+        raise_if_errors(refusals_to_give(held=row, by=by))
         row.person = person
         if isinstance(row, Appointment):
-            refuse_for(refusals(person=person, by=by) + _held_already(row))
+            raise_if_errors(refusals(person=person, by=by) + _held_already(row))
         else:
-            refuse_for(refusals_of_seat(row) + _seats_themselves(row, by))
+            raise_if_errors(refusals_of_seat(row) + _seats_themselves(row, by))
         return chain.keep(row, action=f"{row._meta.model_name}.given_to_another", by=by)
 
 
@@ -435,7 +435,7 @@ def end(*, dated: Terms | Appointment | Membership, on: date, by: Actor) -> None
     """The last day of terms, a post or a seat."""
     with chain.writing():
         row = type(dated).objects.select_for_update().get(pk=dated.pk)
-        refuse_for(_not_theirs_to_keep(row, by) + refusals_to_end(row, on=on))
+        raise_if_errors(_not_theirs_to_keep(row, by) + refusals_to_end(row, on=on))
         row.valid_to = on
         chain.keep(row, action=f"{row._meta.model_name}.ended", by=by)
     dated.valid_to = on

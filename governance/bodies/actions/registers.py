@@ -10,7 +10,7 @@ from django.utils import timezone
 from django.utils.text import slugify
 
 from governance.bodies.actions import appointments
-from governance.exceptions import refuse_for
+from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.ledger.actors import Actor, System
 from governance.models import Body, Person, Route, RouteStage
@@ -28,7 +28,7 @@ def enter(*, row: Row, by: Actor, why: str = "", is_respelt: bool = False) -> Ro
     with chain.writing():
         if isinstance(row, Body) and not is_respelt:
             _keep_former_name(row)
-        refuse_for(_faults(row) + refusals(row=row, by=by))
+        raise_if_errors(_faults(row) + refusals(row=row, by=by))
         if isinstance(row, Person):
             row.salt = new_salt()
         verb = "entered" if row._state.adding else "changed"
@@ -57,7 +57,7 @@ def take_off(*, stage: RouteStage, reason: str, by: Person) -> RouteStage:
     set out, and the stage stays in the record."""
     with chain.writing():
         stage = RouteStage.objects.select_for_update().get(pk=stage.pk)
-        refuse_for(refusals_to_take_off(stage=stage, reason=reason, by=by))
+        raise_if_errors(refusals_to_take_off(stage=stage, reason=reason, by=by))
         stage.taken_off_on = timezone.localdate()
         return chain.keep(stage, action="routestage.taken_off", by=by, why=reason)
 

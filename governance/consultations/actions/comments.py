@@ -11,7 +11,7 @@ from wagtail.log_actions import log
 from governance import permissions
 from governance.consultations.screening import get_screening
 from governance.consultations.sections import section_headings
-from governance.exceptions import refuse_for
+from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.ledger.actors import Actor, System
 from governance.models import Consultation, ConsultationComment, FeedbackTheme, Person
@@ -23,9 +23,9 @@ RELEASE_LOG_ACTION = "governance.consultation_comment.release"
 
 def submit_comment(*, consultation: Consultation, section: int, text: str, token: str) -> ConsultationComment:
     """Save a comment for moderation, or hold it and raise an alert if it suggests danger. Idempotent for a `token`."""
-    refuse_for(validate_open(consultation=consultation))
+    raise_if_errors(validate_open(consultation=consultation))
     if section not in section_headings(consultation.pin):
-        refuse_for(["Select the part of the draft that your comment is about."])
+        raise_if_errors(["Select the part of the draft that your comment is about."])
     screening = get_screening()
     is_concern = screening.suggests_danger(text)  # before the transaction, so classifiers do not hold the write lock
     values = {"section": section, "text": text, "status": Status.HELD if is_concern else Status.PENDING}
@@ -49,7 +49,7 @@ def approve_comment(*, comment: ConsultationComment, public_text: str, by: Perso
     """Approve an anonymised version of the comment, to be published with the results."""
     with chain.writing():
         comment = _lock(comment)
-        refuse_for([*validate_moderate(comment=comment, by=by), *validate_public_text(public_text=public_text)])
+        raise_if_errors([*validate_moderate(comment=comment, by=by), *validate_public_text(public_text=public_text)])
         comment.status, comment.public_text, comment.rejection_reason = Status.APPROVED, public_text, ""
         _save(comment, "approved", by)
 
@@ -59,7 +59,7 @@ def reject_comment(*, comment: ConsultationComment, reason: str, by: Person) -> 
     with chain.writing():
         comment = _lock(comment)
         is_known = reason in ConsultationComment.RejectionReason.values
-        refuse_for([*validate_moderate(comment=comment, by=by), *([] if is_known else ["Select a reason."])])
+        raise_if_errors([*validate_moderate(comment=comment, by=by), *([] if is_known else ["Select a reason."])])
         comment.status, comment.public_text, comment.rejection_reason = Status.REJECTED, "", reason
         _save(comment, "rejected", by)
 
@@ -68,9 +68,9 @@ def tag_comment(*, comment: ConsultationComment, themes: Collection[FeedbackThem
     """Replace the comment's themes."""
     with chain.writing():
         comment = _lock(comment)
-        refuse_for(validate_moderate(comment=comment, by=by))
+        raise_if_errors(validate_moderate(comment=comment, by=by))
         if any(theme.edition_id != comment.consultation.edition_id or theme.is_removed for theme in themes):
-            refuse_for(["Select themes that belong to this draft."])
+            raise_if_errors(["Select themes that belong to this draft."])
         if set(themes) != set(comment.themes.all()):
             comment.themes.set(themes)
             _save(comment, "tagged", by)
@@ -80,7 +80,7 @@ def refer_comment(*, comment: ConsultationComment, by: Person) -> None:
     """Pass the comment to the safeguarding team. Officers and the public can no longer read it."""
     with chain.writing():
         comment = _lock(comment)
-        refuse_for(validate_moderate(comment=comment, by=by))
+        raise_if_errors(validate_moderate(comment=comment, by=by))
         comment.status, comment.public_text, comment.rejection_reason = Status.HELD, "", ""
         _save(comment, "referred", by)
         get_screening().raise_alert(text=comment.text, source=str(comment))
@@ -93,9 +93,9 @@ def release_comment(*, comment: ConsultationComment, by: Any) -> None:
     with chain.writing():
         comment, screening = _lock(comment), get_screening()
         if not screening.is_safeguarding_reader(by):
-            refuse_for(["Only a moderator can release a comment."])
+            raise_if_errors(["Only a moderator can release a comment."])
         if comment.status != Status.HELD:
-            refuse_for(["This comment has already been released or withdrawn."])
+            raise_if_errors(["This comment has already been released or withdrawn."])
         comment.status = Status.PENDING
         _save(comment, "released", Person.objects.filter(user=by).first() or System("safeguarding"))
         log(instance=comment, action=RELEASE_LOG_ACTION, user=by)

@@ -6,7 +6,7 @@ from django.utils import timezone
 
 from governance import permissions
 from governance.documents.actions import snapshots
-from governance.exceptions import refuse_for
+from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.models import Consultation, Edition, Person, Post
 from governance.models.submissions import CLOSED
@@ -23,7 +23,7 @@ def create_consultation(
     with chain.writing():
         edition = Edition.objects.get(pk=edition.pk)
         dates = validate_dates(edition=edition, opens_on=opens_on, closes_on=closes_on)
-        refuse_for([*validate_create(edition=edition, by=by), *dates.values()])
+        raise_if_errors([*validate_create(edition=edition, by=by), *dates.values()])
         consultation = Consultation(
             edition=edition,
             pin=snapshots.pin_edition(edition=edition, by=by),
@@ -42,7 +42,7 @@ def update_consultation(
     with chain.writing():
         current = Consultation.objects.get(pk=consultation.pk)
         dates = validate_dates(edition=current.edition, opens_on=opens_on, closes_on=closes_on, consultation=current)
-        refuse_for([*validate_update(consultation=current, by=by), *dates.values()])
+        raise_if_errors([*validate_update(consultation=current, by=by), *dates.values()])
         current.title, current.introduction = title, introduction
         current.opens_on, current.closes_on = opens_on, closes_on
         return chain.keep(current, action="consultation.updated", by=by)
@@ -52,7 +52,7 @@ def cancel_consultation(*, consultation: Consultation, reason: str, by: Person) 
     """Remove the consultation and its snapshot from the public site. Officers can still read the comments."""
     with chain.writing():
         current = Consultation.objects.get(pk=consultation.pk)
-        refuse_for(validate_update(consultation=current, by=by))
+        raise_if_errors(validate_update(consultation=current, by=by))
         current.cancelled_on = timezone.localdate()
         return chain.keep(current, action="consultation.cancelled", by=by, why=reason)
 
@@ -62,7 +62,7 @@ def publish_results(*, consultation: Consultation, results: str, by: Person) -> 
     with chain.writing():
         current = Consultation.objects.get(pk=consultation.pk)
         missing = [] if results.strip() else ["Enter a summary of the results."]
-        refuse_for([*validate_publish_results(consultation=current, by=by), *missing])
+        raise_if_errors([*validate_publish_results(consultation=current, by=by), *missing])
         current.results = results
         current.results_published_on = current.results_published_on or timezone.localdate()
         return chain.keep(current, action="consultation.results_published", by=by)

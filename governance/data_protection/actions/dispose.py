@@ -10,7 +10,7 @@ from django.utils import timezone
 
 from governance.data_protection.actions import erase
 from governance.data_protection.retention import CLASSES, TO_BE_CONFIRMED
-from governance.exceptions import Refused, refuse_for
+from governance.exceptions import ActionError, raise_if_errors
 from governance.ledger import chain
 from governance.ledger.actors import Actor
 from governance.ledger.serializers import subject_of
@@ -36,7 +36,7 @@ def change_rule(
     """A class of record is kept another time than before; `months` of None: for good."""
     with chain.writing():
         rule = RetentionRule.objects.select_for_update().get(pk=retention_rule.pk)
-        refuse_for(
+        raise_if_errors(
             refusals_to_change_rule(retention_rule=rule, months=months, authority=authority, reason=reason, by=by)
         )
         rule.months, rule.authority = months, authority
@@ -78,7 +78,7 @@ def refusals_to_change_rule(
 def put_forward(*, rows: Sequence[Model], reason: str, by: Person) -> list[ErasureRequest]:
     """Asks for the disposal of each of the rows; of all or none. Raises Refused with what stands in the way of any."""
     with chain.writing():
-        refuse_for(refusals(rows=rows, reason=reason, by=by))
+        raise_if_errors(refusals(rows=rows, reason=reason, by=by))
         basis = ErasureRequest.Basis.RETENTION
         return [erase.ask_erasure(subject=row, basis=basis, reason=reason, by=by) for row in rows]
 
@@ -101,9 +101,9 @@ def dispose(*, requests: Sequence[ErasureRequest], by: Person) -> list[Erasure]:
     for request in requests:
         try:
             receipts += erase.agree_erasure(request=request, by=by)
-        except Refused as why:
+        except ActionError as why:
             refused += [f"{request.subject}: {reason}" for reason in why.reasons]
-    refuse_for(refused)
+    raise_if_errors(refused)
     return receipts
 
 
@@ -111,7 +111,7 @@ def hold(*, subject: Model, reason: str, by: Person, until: date | None = None) 
     """Keeps a row longer than its time: it is neither disposed of nor erased before somebody lifts the hold. On the day
     `until`, the officers are asked whether it is still needed."""
     with chain.writing():
-        refuse_for(refusals_to_hold(subject=subject, reason=reason, until=until, by=by))
+        raise_if_errors(refusals_to_hold(subject=subject, reason=reason, until=until, by=by))
         placed = LegalHold(
             subject=subject_of(subject), reason=reason, until=until, placed_by=by, placed_at=timezone.now()
         )
@@ -138,7 +138,7 @@ def keep_hold(*, placed: LegalHold, why: str, by: Person, until: date | None = N
     """It is still needed, and looked at again on another day, or on none."""
     with chain.writing():
         placed = LegalHold.objects.select_for_update().get(pk=placed.pk)
-        refuse_for(refusals_to_lift(placed=placed, why=why, by=by) + _refusals_of_day(until))
+        raise_if_errors(refusals_to_lift(placed=placed, why=why, by=by) + _refusals_of_day(until))
         placed.until = until
         return chain.keep(placed, action="hold.kept", by=by, why=why)
 
@@ -155,7 +155,7 @@ def lift_hold(*, placed: LegalHold, why: str, by: Person) -> LegalHold:
     """It is no longer kept longer than its time."""
     with chain.writing():
         placed = LegalHold.objects.select_for_update().get(pk=placed.pk)
-        refuse_for(refusals_to_lift(placed=placed, why=why, by=by))
+        raise_if_errors(refusals_to_lift(placed=placed, why=why, by=by))
         placed.lifted_at = timezone.now()
         return chain.keep(placed, action="hold.lifted", by=by, why=why)
 

@@ -19,7 +19,7 @@ from wagtail.models import ModelLogEntry, Page, PageLogEntry, Revision
 from governance.data_protection import erasure_scope, retention
 from governance.data_protection.erasure_scope import OVER, Words
 from governance.documents import attachments
-from governance.exceptions import refuse_for
+from governance.exceptions import raise_if_errors
 from governance.files import storage
 from governance.ledger import chain, erasure_triggers
 from governance.ledger import registry as ledger_registry
@@ -62,7 +62,7 @@ def ask_erasure(
     """Asks that the words of a row, or of one part of it, be erased; of a name that others have too, `also_in` says from
     which other rows it goes. Nothing goes before a second officer agrees."""
     with chain.writing():
-        refuse_for(refusals(subject=subject, basis=basis, reason=reason, part=part, by=by))
+        raise_if_errors(refusals(subject=subject, basis=basis, reason=reason, part=part, by=by))
         request = ErasureRequest(
             subject=subject_of(subject),
             part=part,
@@ -73,7 +73,7 @@ def ask_erasure(
             asked_at=timezone.now(),
         )
         request.offered = [each.subject for each in _may_mean_others(request, subject)]
-        refuse_for(_kept_among(loses_words_too(request)))
+        raise_if_errors(_kept_among(loses_words_too(request)))
         return chain.keep(request, action="erasure.asked", by=by)
 
 
@@ -122,7 +122,7 @@ def agree_erasure(*, request: ErasureRequest, by: Person) -> list[Erasure]:
     """The second officer agrees: the words go now, from everywhere. Returns the receipts."""
     with chain.writing():
         request = ErasureRequest.objects.select_for_update().get(pk=request.pk)
-        refuse_for(refusals_to_agree(request=request, by=by))
+        raise_if_errors(refusals_to_agree(request=request, by=by))
         row = erasure_scope.row_of(request.subject)
         assert row is not None  # or it was refused
         request.state, request.answered_by, request.answered_at = ErasureRequest.State.DONE, by, timezone.now()
@@ -164,7 +164,7 @@ def refuse_erasure(*, request: ErasureRequest, why: str, by: Person) -> ErasureR
     """The second officer, or who asked, says that it stays."""
     with chain.writing():
         request = ErasureRequest.objects.select_for_update().get(pk=request.pk)
-        refuse_for(refusals_to_refuse(request=request, why=why, by=by))
+        raise_if_errors(refusals_to_refuse(request=request, why=why, by=by))
         request.state, request.answered_by, request.answered_at = ErasureRequest.State.REFUSED, by, timezone.now()
         request.answer = why
         return chain.keep(request, action="erasure.refused", by=by, why=why)
@@ -269,7 +269,7 @@ def _erase(request: ErasureRequest, row: Model, by: Person) -> list[Erasure]:
     own = erasure_scope.own(row, request.part)
     files = _files(request, row)
     repeated = _repeated(request, row, own)
-    refuse_for(_kept_among(_losing_too(row, repeated, files)))
+    raise_if_errors(_kept_among(_losing_too(row, repeated, files)))
     others = erasure_scope.namesakes(own)
     pages = _pages(row, is_over=_is_disposal(request))
     # Found while the drafts still name them, and the bytes are still there to compare.

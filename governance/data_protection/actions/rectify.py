@@ -7,7 +7,7 @@ from datetime import date
 from django.utils import timezone
 
 from governance.data_protection.actions import erase
-from governance.exceptions import refuse_for
+from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.models import Decision, Meeting, Person, Rectification
 from governance.rules import double_submit
@@ -18,12 +18,12 @@ from signpost.errors import ErrorDetail
 def add_note(*, about: Decision | Meeting, note: str, asked_on: date, by: Person) -> Rectification:
     """Puts a note beside a decision, or beside what is recorded of a meeting."""
     with chain.writing():
-        refuse_for(refusals(about=about, note=note, asked_on=asked_on, by=by))
+        raise_if_errors(refusals(about=about, note=note, asked_on=asked_on, by=by))
         beside: dict[str, Decision | Meeting] = {str(about._meta.model_name): about}
         rectification = Rectification(
             body=about.body, note=note, asked_on=asked_on, noted_at=timezone.now(), noted_by=by, **beside
         )
-        refuse_for(double_submit.refusals(rectification))
+        raise_if_errors(double_submit.refusals(rectification))
         chain.keep(rectification, action="rectification.noted", by=by)
         if isinstance(about, Decision):
             record_changed.send(sender=Decision, pk=about.pk)

@@ -13,7 +13,7 @@ from governance.decisions.actions import base as decision_base
 from governance.decisions.actions import delegated
 from governance.documents import amendments, workflow
 from governance.documents.actions import snapshots
-from governance.exceptions import refuse_for
+from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.models import (
     OPEN_STATES,
@@ -41,7 +41,7 @@ def amend_in_meeting(*, agenda_item: AgendaItem, by: Person) -> Pin:
     on (as `amended` of its resolution). The lead officer writes the words down and pins them."""
     with chain.writing():
         item = AgendaItem.objects.select_for_update().get(pk=agenda_item.pk)
-        refuse_for(refusals_to_amend_in_meeting(agenda_item=item, by=by))
+        raise_if_errors(refusals_to_amend_in_meeting(agenda_item=item, by=by))
         submission = item.submission
         if submission is None or submission.pin is None:
             raise LookupError(f"{item} has no text")
@@ -79,7 +79,7 @@ def amend_under(*, decision: Decision, by: Person) -> Pin:
     """Pins the latest draft as a text changed by leave of a decision: to meet one of its conditions, or to correct a
     slip. It stands for the old one when that is decided."""
     with chain.writing():
-        refuse_for(refusals_to_amend_under(decision=decision, by=by))
+        raise_if_errors(refusals_to_amend_under(decision=decision, by=by))
         if decision.pin is None:
             raise LookupError(f"{decision} has no text")
         newest = amendments.newest_of(decision)
@@ -150,7 +150,7 @@ def correct_text(
     that the approving `decision` gave, or a clause of the constitution. Once that is confirmed, the amended text is
     the one that stands."""
     with chain.writing():
-        refuse_for(refusals_to_correct(decision=decision, by=by, amended=amended, decided_by=decided_by))
+        raise_if_errors(refusals_to_correct(decision=decision, by=by, amended=amended, decided_by=decided_by))
         return delegated.decide_outside_a_meeting(
             body=decision.body,
             mandate=Mandate(
@@ -177,7 +177,7 @@ def correct_text(
 def record_correction_anew(*, replaces: Decision, by: Person, **said: Any) -> Decision:
     """Until it is confirmed, who recorded that a slip was corrected puts that right (`said`: as above), or records with
     `Outcome.REJECTED` that the text stays as it was; both entries stay."""
-    refuse_for(refusals_to_record_correction_anew(replaces=replaces, by=by))
+    raise_if_errors(refusals_to_record_correction_anew(replaces=replaces, by=by))
     return correct_text(decision=_corrected_by(replaces), replaces=replaces, by=by, **said)
 
 
@@ -223,7 +223,7 @@ def resubmit_as_minor(*, edition: Edition, reason: str, by: Person) -> Submissio
     referred back, once the clerk of that body agrees; the bodies before keep their decisions."""
     with chain.writing():
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
-        refuse_for(refusals_to_resubmit(edition=edition, by=by, reason=reason))
+        raise_if_errors(refusals_to_resubmit(edition=edition, by=by, reason=reason))
         referral = referral_of(edition)
         if referral is None or referral.submission is None:
             raise LookupError(f"{edition} was not referred back")
@@ -278,7 +278,7 @@ def agree_minor(*, passage: Passage, by: Person) -> Passage:
     """The clerk of the body that referred it back agrees that what changed is minor."""
     with chain.writing():
         passage = Passage.objects.select_for_update().get(pk=passage.pk)
-        refuse_for(refusals_to_judge(passage=passage, by=by))
+        raise_if_errors(refusals_to_judge(passage=passage, by=by))
         passage.change_agreed_by = by
         chain.keep(passage, action="passage.agreed_minor", by=by)
         workflow.follow(passage.edition)
@@ -289,7 +289,7 @@ def find_material(*, passage: Passage, reason: str, by: Person) -> Submission:
     """The clerk does not agree: the change is material, and the same text starts at the first body."""
     with chain.writing():
         passage = Passage.objects.select_for_update().get(pk=passage.pk)
-        refuse_for(refusals_to_judge(passage=passage, by=by, reason=reason))
+        raise_if_errors(refusals_to_judge(passage=passage, by=by, reason=reason))
         pin = passage.submissions.get().pin
         if pin is None:
             raise LookupError(f"{passage} has no text")

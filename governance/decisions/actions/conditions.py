@@ -9,7 +9,7 @@ from django.utils import timezone
 from governance import permissions
 from governance.decisions.actions import amend, delegated, record
 from governance.decisions.actions import base as decision_base
-from governance.exceptions import refuse_for
+from governance.exceptions import raise_if_errors
 from governance.files import actions as file_actions
 from governance.ledger import chain
 from governance.lib.dates import when
@@ -42,7 +42,7 @@ def discharge_condition(
     that had to change (`decisions.actions.amend.amend_under`)."""
     with chain.writing():
         condition = Condition.objects.select_for_update().get(pk=condition.pk)
-        refuse_for(
+        raise_if_errors(
             refusals(
                 condition=condition,
                 by=by,
@@ -85,7 +85,7 @@ def discharge_condition(
 def record_anew(*, condition: Condition, by: Person, evidence_file: KeptFile | None = None, **said: Any) -> Decision:
     """Until it is confirmed, who recorded that a condition is met, or not, puts that right (`said`: as above); both
     entries stay. The file that showed it stays too, unless there is another."""
-    refuse_for(refusals_to_record_anew(condition=condition, by=by))
+    raise_if_errors(refusals_to_record_anew(condition=condition, by=by))
     return discharge_condition(
         condition=condition,
         by=by,

@@ -19,7 +19,7 @@ from governance.approvals.actions import advance
 from governance.decisions.actions import base as decision_base
 from governance.decisions.actions import delegated
 from governance.documents.actions import snapshots
-from governance.exceptions import refuse_for
+from governance.exceptions import raise_if_errors
 from governance.files import validators
 from governance.ledger import chain
 from governance.lib.dates import when
@@ -63,7 +63,7 @@ def confirm_decision(*, decision: Decision, by: Person) -> Confirmation:
     """The chair, signed in, or who decided between meetings, says that this is what was resolved."""
     with chain.writing():
         decision = Decision.objects.select_for_update().get(pk=decision.pk)
-        refuse_for(refusals_to_confirm(decision=decision, by=by))
+        raise_if_errors(refusals_to_confirm(decision=decision, by=by))
         return _confirm(decision, Terms.Confirming.CHAIR, by=by)
 
 
@@ -81,7 +81,7 @@ def confirm_against_sheet(*, decision: Decision, sheet: KeptFile, by: Person) ->
     """A second officer has compared the record with the signed sheet, which is kept with it."""
     with chain.writing():
         decision = Decision.objects.select_for_update().get(pk=decision.pk)
-        refuse_for(refusals_to_confirm_against_sheet(decision=decision, by=by, sheet=sheet))
+        raise_if_errors(refusals_to_confirm_against_sheet(decision=decision, by=by, sheet=sheet))
         return _confirm(decision, Terms.Confirming.SHEET, by=by, sheet=sheet)
 
 
@@ -108,7 +108,7 @@ def send_link(*, decision: Decision, person: Person, by: Person) -> Confirmation
     stands in the mail and nowhere else: what an address holds, logs and mail scanners read."""
     with chain.writing():
         decision = Decision.objects.select_for_update().get(pk=decision.pk)
-        refuse_for(refusals_to_send_link(decision=decision, by=by, person=person))
+        raise_if_errors(refusals_to_send_link(decision=decision, by=by, person=person))
         code, now = _new_code(), timezone.now()
         for earlier in _unused(decision):
             earlier.expires_at = now
@@ -157,7 +157,7 @@ def confirm_by_link(*, link: ConfirmationLink, by: Person) -> Confirmation:
     with chain.writing():
         link = ConfirmationLink.objects.select_for_update().get(pk=link.pk)
         decision = Decision.objects.select_for_update().get(pk=link.decision_id)
-        refuse_for(refusals_to_confirm_by_link(link=link, by=by))
+        raise_if_errors(refusals_to_confirm_by_link(link=link, by=by))
         link.used_at = timezone.now()
         chain.keep(link, action="link.used", by=by)
         return _confirm(decision, Terms.Confirming.LINK, by=by)

@@ -9,7 +9,7 @@ from django.utils import timezone
 from governance import permissions
 from governance.decisions import shortfalls
 from governance.decisions.actions import base as decision_base
-from governance.exceptions import refuse_for
+from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.lib.dates import when
 from governance.meetings.actions import private_session, work_programme
@@ -88,7 +88,7 @@ def decide_outside_a_meeting(
     with chain.writing():
         if submission:
             submission = Submission.objects.select_for_update().get(pk=submission.pk)
-        refuse_for(
+        raise_if_errors(
             refusals(
                 body=body,
                 mandate=mandate,
@@ -145,7 +145,7 @@ def record_anew(
     privacy: Privacy = OPEN,
 ) -> Decision:
     """Until it is confirmed, who recorded such a decision puts it right; both entries stay."""
-    refuse_for(refusals_to_record_anew(replaces=replaces, by=by))
+    raise_if_errors(refusals_to_record_anew(replaces=replaces, by=by))
     return decide_outside_a_meeting(
         body=replaces.body,
         mandate=mandate,
@@ -164,7 +164,7 @@ def strike_out(*, replaces: Decision, reason: str, by: Person) -> Decision:
     first confirms this."""
     with chain.writing():
         replaces = Decision.objects.select_for_update().get(pk=replaces.pk)
-        refuse_for(refusals_to_strike_out(replaces=replaces, by=by, reason=reason))
+        raise_if_errors(refusals_to_strike_out(replaces=replaces, by=by, reason=reason))
         is_private = replaces.access in CLOSED
         decision = Decision(
             body=replaces.body,

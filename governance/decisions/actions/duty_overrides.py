@@ -7,7 +7,7 @@ from django.db.models import Exists, OuterRef, QuerySet
 from django.utils import timezone
 
 from governance import permissions
-from governance.exceptions import refuse_for
+from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.models import AgendaItem, Decision, Override, OverrideProposal, Person, Post
 from governance.rules import agenda
@@ -24,7 +24,7 @@ def propose_override(
 ) -> OverrideProposal:
     """The first of two officers asks that `person` may do a duty on an item in spite of another they had."""
     with chain.writing():
-        refuse_for(refusals_to_propose(agenda_item=agenda_item, person=person, duty=duty, reason=reason, by=by))
+        raise_if_errors(refusals_to_propose(agenda_item=agenda_item, person=person, duty=duty, reason=reason, by=by))
         now = timezone.now()
         proposal = OverrideProposal(
             agenda_item=agenda_item,
@@ -75,7 +75,7 @@ def agree_override(*, agenda_item: AgendaItem, proposal: OverrideProposal, by: P
     """The second officer agrees to what the first asked for; from now on `person` may do both."""
     with chain.writing():
         AgendaItem.objects.select_for_update().get(pk=agenda_item.pk)
-        refuse_for(refusals_to_agree(agenda_item=agenda_item, proposal=proposal, by=by))
+        raise_if_errors(refusals_to_agree(agenda_item=agenda_item, proposal=proposal, by=by))
         override = Override(
             agenda_item=agenda_item,
             person=proposal.person,

@@ -4,7 +4,7 @@ from django.utils import timezone
 
 from governance import permissions
 from governance.approvals.actions import adopt
-from governance.exceptions import refuse_for
+from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.models import Decision, DecisionNotice, Person, Post
 from governance.rules import exempt_information
@@ -17,7 +17,7 @@ def publish_notice(*, decision: Decision, by: Person) -> DecisionNotice:
     calling it in runs all the same."""
     with chain.writing():
         decision = Decision.objects.select_for_update().get(pk=decision.pk)
-        refuse_for(refusals(decision=decision, by=by))
+        raise_if_errors(refusals(decision=decision, by=by))
         notice = DecisionNotice(decision=decision, published_at=timezone.now(), published_by=by)
         chain.keep(notice, action="decision.published", by=by)
         if decision.submission:

@@ -10,7 +10,7 @@ from governance.decisions import shortfalls
 from governance.decisions.actions import base as decision_base
 from governance.documents import approval_status
 from governance.documents.actions import snapshots
-from governance.exceptions import refuse_for
+from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.lib.dates import when
 from governance.models import (
@@ -61,7 +61,7 @@ def record_decision(
     is confirmed, its recorder may record it again with `replaces`; both stay."""
     with chain.writing():
         item = AgendaItem.objects.select_for_update().get(pk=agenda_item.pk)
-        refuse_for(refusals(agenda_item=item, by=by, resolution=resolution, submission=submission, replaces=replaces))
+        raise_if_errors(refusals(agenda_item=item, by=by, resolution=resolution, submission=submission, replaces=replaces))
         corrected = resolution.concerns if resolution.kind == Decision.Kind.CORRECTION else None
         submission = corrected.submission if corrected else item.submission
         text = decision_base.text_of(item.submission, resolution)

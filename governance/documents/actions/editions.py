@@ -11,7 +11,7 @@ from wagtail.models import Page
 from governance import permissions
 from governance.documents import approval_status
 from governance.documents.pages import GovernedPage
-from governance.exceptions import refuse_for
+from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.ledger.actors import Actor
 from governance.models import CLOSED, Appointment, Body, Document, Edition, Person, Pin, Post, Submission
@@ -35,7 +35,7 @@ def create_document(
 ) -> Document:
     """A document that will be written anew every few years; its editions hold the text."""
     with chain.writing():
-        refuse_for(refusals_of_document(slug=slug, overseen_by=overseen_by, by=by))
+        raise_if_errors(refusals_of_document(slug=slug, overseen_by=overseen_by, by=by))
         document = Document(
             title=title, slug=slug, kind=kind, overseen_by=overseen_by, summary=summary, review_months=review_months
         )
@@ -70,7 +70,7 @@ def amend_document(
     """Puts right what is said of a document, or gives it to the body that oversees it from now on. Its address stays."""
     with chain.writing():
         document = Document.objects.select_for_update().get(pk=document.pk)
-        refuse_for(refusals_to_amend_document(document=document, by=by, overseen_by=overseen_by))
+        raise_if_errors(refusals_to_amend_document(document=document, by=by, overseen_by=overseen_by))
         document.title, document.summary = title, summary
         document.overseen_by, document.review_months = overseen_by, review_months
         chain.keep(document, action="document.amended", by=by)
@@ -111,7 +111,7 @@ def create_edition(
 ) -> Edition:
     """An edition to be drafted, on its page if that exists yet."""
     with chain.writing():
-        refuse_for(refusals(document=document, slug=slug, page=page, predecessor=predecessor))
+        raise_if_errors(refusals(document=document, slug=slug, page=page, predecessor=predecessor))
         edition = Edition(
             document=document,
             slug=slug,
@@ -163,7 +163,7 @@ def begin_edition(
     The page is empty, unless `copy_current` is set and `current_text` finds a text to start from.
     """
     with chain.writing():
-        refuse_for(refusals_to_begin(by=by, document=document, period=period))
+        raise_if_errors(refusals_to_begin(by=by, document=document, period=period))
         slug = _free_address(document, period)
         predecessor = document.editions.filter(state__in=approval_status.BEGUN).order_by("pk").last()
         source = current_text(document) if copy_current else None
@@ -233,7 +233,7 @@ def amend_edition(*, edition: Edition, title: str, period: str, by: Person, peri
     """Puts right what an edition is called and for which time it was written. Its address stays, and so does its text."""
     with chain.writing():
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
-        refuse_for(refusals_to_amend_edition(edition=edition, title=title, by=by))
+        raise_if_errors(refusals_to_amend_edition(edition=edition, title=title, by=by))
         edition.title, edition.period, edition.period_ends = title, period, period_ends
         chain.keep(edition, action="edition.amended", by=by)
         record_changed.send(sender=Edition, pk=edition.pk)
@@ -301,7 +301,7 @@ def place_on_page(*, edition: Edition, page: Page, by: Actor) -> Edition:
     """Says on which page an edition is drafted."""
     with chain.writing():
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
-        refuse_for(refusals_to_place(edition=edition, page=page))
+        raise_if_errors(refusals_to_place(edition=edition, page=page))
         edition.page_id = page.pk
         chain.keep(edition, action="edition.placed", by=by)
         record_changed.send(sender=Edition, pk=edition.pk)

@@ -8,7 +8,7 @@ from django.utils.text import slugify
 
 from governance import permissions
 from governance.documents import implications
-from governance.exceptions import refuse_for
+from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.models import Body, Document, Edition, Implication, ImplicationType, Person, Post
 from governance.states import EditionState
@@ -34,7 +34,7 @@ def set_out(
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
         words = [each.strip() for each in (text, none_needed_because, signed_off_by_post)]
         reasons = refusals_of_words(edition, kind, *words, signed_off_on=signed_off_on)
-        refuse_for([*refusals(edition=edition, by=by), *reasons])
+        raise_if_errors([*refusals(edition=edition, by=by), *reasons])
         saved = []
         for each in implications.kinds_answered_by(kind):
             said = edition.implications.filter(kind=each).first() or Implication(edition=edition, kind=each)
@@ -106,7 +106,7 @@ def ask_for(
 ) -> ImplicationType:
     """From now on the papers of the body set it out: of one kind of document, or of all."""
     with chain.writing():
-        refuse_for(refusals_to_ask(body=body, name=name, document_kind=document_kind, by=by))
+        raise_if_errors(refusals_to_ask(body=body, name=name, document_kind=document_kind, by=by))
         kind = ImplicationType(
             body=body,
             name=name.strip(),

@@ -6,7 +6,7 @@ from django.utils import timezone
 
 from governance import permissions
 from governance.documents import review_dates
-from governance.exceptions import refuse_for
+from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.ledger.actors import Actor
 from governance.models import Edition, Person, Post
@@ -19,7 +19,7 @@ def set_review(*, edition: Edition, review_by: date, by: Person) -> Edition:
     """By when the edition must be looked at again."""
     with chain.writing():
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
-        refuse_for(refusals(edition=edition, by=by, review_by=review_by))
+        raise_if_errors(refusals(edition=edition, by=by, review_by=review_by))
         edition.review_by = review_by
         chain.keep(edition, action="edition.review_set", by=by)
         record_changed.send(sender=Edition, pk=edition.pk)
@@ -30,7 +30,7 @@ def begin_review(*, edition: Edition, by: Person) -> Edition:
     """The lead officer begins to look at the edition again. It stays in force meanwhile."""
     with chain.writing():
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
-        refuse_for(refusals_to_begin(edition=edition, by=by))
+        raise_if_errors(refusals_to_begin(edition=edition, by=by))
         return _begin(edition, by=by)
 
 
@@ -38,7 +38,7 @@ def end_review(*, edition: Edition, review_by: date, reason: str, by: Person) ->
     """It was looked at again and stays as it is, until the next review."""
     with chain.writing():
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
-        refuse_for(refusals_to_end(edition=edition, by=by, review_by=review_by, reason=reason))
+        raise_if_errors(refusals_to_end(edition=edition, by=by, review_by=review_by, reason=reason))
         edition.under_review_since, edition.review_by = None, review_by
         chain.keep(edition, action="edition.reviewed", by=by, why=reason)
         record_changed.send(sender=Edition, pk=edition.pk)

@@ -11,7 +11,7 @@ from wagtail.models import Page, Revision
 
 from governance.documents.pages import GovernedPage
 from governance.documents.serializers import Attachment
-from governance.exceptions import refuse_for
+from governance.exceptions import raise_if_errors
 from governance.files import storage
 from governance.ledger import chain
 from governance.ledger.actors import Actor, person_of
@@ -36,7 +36,7 @@ def pin_edition(
     The revision kept beside the pin is a fresh one that belongs to nobody: Wagtail's autosave writes
     into its author's latest revision."""
     with chain.writing():
-        refuse_for(refusals(edition=edition, revision=revision))
+        raise_if_errors(refusals(edition=edition, revision=revision))
         source = _source(edition, revision)
         page = source.as_object()
         content, html = canonical(page.pinned_content()).decode(), str(page.readable_html())

@@ -17,7 +17,7 @@ from django.utils import timezone
 from django.utils.formats import date_format
 
 from governance.bodies.actions import registers
-from governance.exceptions import Refused, refuse_for
+from governance.exceptions import ActionError, raise_if_errors
 from governance.imports.actions.historic import record_imported_decision
 from governance.ledger import chain as ledger_chain
 from governance.ledger.actors import Actor
@@ -196,7 +196,7 @@ def _tried(
         if row.key in earlier and _is_repeated(row, *earlier[row.key]):
             return row, "unchanged", ""
         became = "added" if _take_in(row, by=by) else "unchanged"
-    except Refused as refused:
+    except ActionError as refused:
         return row, "refused", str(refused)
     earlier[row.key] = number, row
     return row, became, ""
@@ -204,7 +204,7 @@ def _tried(
 
 def _is_repeated(row: Row, number: int, before: Row) -> bool:
     """Whether a row says the same as one before it. Raises Refused when it says otherwise of the same decision."""
-    refuse_for(
+    raise_if_errors(
         [f"Line {number} says otherwise of the same decision. Keep the one that is right."]
         if (row.outcome, row.wording) != (before.outcome, before.wording)
         else []
@@ -249,7 +249,7 @@ def understood(values: dict[str, str]) -> Row:
                 "Use the title or the address of each, or leave both empty and give a title."
             )
     if body is None or outcome is None or reasons:
-        raise Refused(reasons)
+        raise ActionError(reasons)
     return Row(
         body=body,
         edition=edition,
@@ -270,7 +270,7 @@ def _take_in(row: Row, *, by: Actor) -> bool:
     for decision in held.filter(decided_on=row.decided_on, minute_number=row.minute_number):
         if (decision.outcome, decision.wording) == (row.outcome, row.wording):
             return False
-        refuse_for(
+        raise_if_errors(
             [
                 f"It is in the record otherwise already ({decision.get_outcome_display().lower()}, "
                 f"decision {decision.pk}). Put it right there."

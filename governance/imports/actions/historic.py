@@ -6,7 +6,7 @@ from datetime import date
 from django.utils import timezone
 
 from governance import permissions
-from governance.exceptions import refuse_for
+from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.ledger.actors import Actor, person_of
 from governance.ledger.serializers import subject_of
@@ -43,7 +43,7 @@ def import_edition(
 ) -> Edition:
     """An edition known from a source, without its text; `excerpt` is what the source says of it."""
     with chain.writing():
-        refuse_for(refusals(document=document, slug=slug, state=state, source=source))
+        raise_if_errors(refusals(document=document, slug=slug, state=state, source=source))
         edition = Edition(
             document=document,
             slug=slug,
@@ -103,7 +103,7 @@ def record_imported_decision(
         if edition:
             edition = Edition.objects.select_for_update().get(pk=edition.pk)
         title = title or (edition.title if edition else "")
-        refuse_for(
+        raise_if_errors(
             refusals_of_decision(
                 body=body,
                 edition=edition,
@@ -157,7 +157,7 @@ def put_right(
     ledger, and the last is shown. What the source itself has wrong is no matter of this record."""
     with chain.writing():
         decision = Decision.objects.select_for_update().get(pk=decision.pk)
-        refuse_for(refusals_to_put_right(decision=decision, by=by))
+        raise_if_errors(refusals_to_put_right(decision=decision, by=by))
         right = record_imported_decision(
             body=decision.body,
             agenda_item=decision.agenda_item,

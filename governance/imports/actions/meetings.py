@@ -9,7 +9,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from governance import permissions
-from governance.exceptions import refuse_for
+from governance.exceptions import raise_if_errors
 from governance.imports import moderngov
 from governance.imports.actions.historic import record_imported_decision
 from governance.ledger import chain
@@ -82,7 +82,7 @@ def _import_in_batches(
 
 def _start(published: moderngov.PublishedMeeting, body: Body, source: str, *, action: str, by: Actor) -> Meeting:
     with chain.writing():
-        refuse_for(refusals(published=published, body=body, by=by))
+        raise_if_errors(refusals(published=published, body=body, by=by))
         if unfinished := Meeting.objects.filter(body=body, modern_gov_id=published.id).first():
             return unfinished
         meeting = Meeting(
@@ -216,7 +216,7 @@ def enter_outcome(
     """What was resolved on an item of such a meeting, as the clerk reads it in the signed minutes."""
     with chain.writing():
         item = AgendaItem.objects.select_for_update().get(pk=agenda_item.pk)
-        refuse_for(refusals_to_enter(agenda_item=item, wording=wording, by=by))
+        raise_if_errors(refusals_to_enter(agenda_item=item, wording=wording, by=by))
         return _record(item, outcome=outcome, wording=wording, minute_number=minute_number, by=by)
 
 

@@ -9,7 +9,7 @@ from django.utils import timezone
 
 from governance import permissions
 from governance.bodies.actions import appointments, registers
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.ledger.actors import Command as ByCommand
 from governance.models import COUNCIL_WIDE, Appointment, Post
 
@@ -50,7 +50,7 @@ class Command(BaseCommand):
             return
         try:
             appointments.appoint(person=person, body=at, post=held, by=by, valid_from=today)
-        except Refused as refused:
+        except ActionError as refused:
             raise CommandError(str(refused)) from refused
         self.stdout.write(f"{person} is {held.label.lower()} of {where} from today.")
 

@@ -7,7 +7,7 @@ from typing import Any
 from django.core.management.base import BaseCommand, CommandParser
 from tqdm import tqdm
 
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.indicators import actions, dfe
 from governance.ledger import actors
 from governance.models import Indicator
@@ -52,8 +52,8 @@ class Command(BaseCommand):
                 dry_run=dry_run,
                 by=actors.Command("import_indicator"),
             )
-        except (OSError, UnreadableInputError, Refused) as error:
-            self.stderr.write(f"{file}: " + ("\n".join(error.reasons) if isinstance(error, Refused) else str(error)))
+        except (OSError, UnreadableInputError, ActionError) as error:
+            self.stderr.write(f"{file}: " + ("\n".join(error.reasons) if isinstance(error, ActionError) else str(error)))
             self.stdout.write("Nothing was imported.")
             raise SystemExit(2) from None
         for revision in result.revisions:

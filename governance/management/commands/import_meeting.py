@@ -7,7 +7,7 @@ import requests
 from django.core.management.base import BaseCommand, CommandError, CommandParser
 
 from governance.bodies.actions import registers
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.imports import moderngov
 from governance.imports.actions.meetings import import_meeting
 from governance.ledger.actors import Command as ByCommand
@@ -43,7 +43,7 @@ class Command(BaseCommand):
             raise CommandError(f"{place}: {error}", returncode=2) from error
         except LimitError as error:
             raise CommandError(f"{place} {error}.", returncode=2) from error
-        except Refused as refused:
+        except ActionError as refused:
             raise CommandError(str(refused)) from refused
         self.stdout.write(
             f"{'Would take' if dry_run else 'Took'} in the meeting of {done.meeting.starts_at:%-d %B %Y}: {done}."

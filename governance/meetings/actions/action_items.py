@@ -7,7 +7,7 @@ from django.db.models import QuerySet
 from django.utils import timezone
 
 from governance import permissions
-from governance.exceptions import refuse_for
+from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.models import AgendaItem, Body, Meeting, MeetingAction, Person, Post
 from governance.rules import agenda, double_submit
@@ -30,7 +30,7 @@ def assign_action(
     """Something to be done, asked for at an item (whose body it is then), or by the body besides."""
     with chain.writing():
         whose = agenda_item.meeting.body if agenda_item else body
-        refuse_for(
+        raise_if_errors(
             refusals(by=by, body=whose, agenda_item=agenda_item, text=text, owner=owner, owner_title=owner_title)
         )
         action = MeetingAction(
@@ -41,7 +41,7 @@ def assign_action(
             owner_title=owner_title,
             due_on=due_on,
         )
-        refuse_for(double_submit.refusals(action))
+        raise_if_errors(double_submit.refusals(action))
         return chain.keep(action, action="action.assigned", by=by)
 
 
@@ -71,7 +71,7 @@ def report_progress(*, action: MeetingAction, progress: str, by: Person) -> Meet
     """How far it is, in the words of its owner or of the clerk."""
     with chain.writing():
         action = MeetingAction.objects.select_for_update().get(pk=action.pk)
-        refuse_for(refusals_to_report(action=action, progress=progress, by=by))
+        raise_if_errors(refusals_to_report(action=action, progress=progress, by=by))
         action.progress = progress
         return chain.keep(action, action="action.progress", by=by)
 
@@ -90,7 +90,7 @@ def close_action(
     """A later meeting found it done, or no longer wanted."""
     with chain.writing():
         action = MeetingAction.objects.select_for_update().get(pk=action.pk)
-        refuse_for(refusals_to_close(action=action, state=state, at_meeting=at_meeting, progress=progress, by=by))
+        raise_if_errors(refusals_to_close(action=action, state=state, at_meeting=at_meeting, progress=progress, by=by))
         action.state, action.closed_at_meeting = state, at_meeting
         action.progress = progress or action.progress
         return chain.keep(action, action=f"action.{MeetingAction.State(state).value}", by=by)
@@ -136,7 +136,7 @@ def hand_over(*, body: Body, owner: Person, to: Person, reason: str, by: Person)
     """All that somebody still has to do for a body goes to another, as when they leave: the reason is given once, and
     each action is entered by itself."""
     with chain.writing():
-        refuse_for(refusals_to_hand_over(body=body, owner=owner, to=to, reason=reason, by=by))
+        raise_if_errors(refusals_to_hand_over(body=body, owner=owner, to=to, reason=reason, by=by))
         handed = list(owned(body, owner).select_for_update())
         for action in handed:
             action.owner = to
@@ -173,7 +173,7 @@ def note_reminder(*, action: MeetingAction, by: Person) -> MeetingAction:
     """Its owner was reminded today."""
     with chain.writing():
         action = MeetingAction.objects.select_for_update().get(pk=action.pk)
-        refuse_for(refusals_to_remind(action=action, by=by))
+        raise_if_errors(refusals_to_remind(action=action, by=by))
         action.chased_on = timezone.localdate()
         return chain.keep(action, action="action.chased", by=by)
 

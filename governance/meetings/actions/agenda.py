@@ -5,7 +5,7 @@ from django.utils import timezone
 
 from governance import emails
 from governance.documents import workflow
-from governance.exceptions import refuse_for
+from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.meetings import papers as meeting_papers
 from governance.meetings.actions import papers
@@ -65,8 +65,8 @@ def list_item(
         access = access if access in CLOSED else Access(private.get("access", Access.OPEN))
         title = title or (submission.passage.edition.title if submission else "")
         if submission is None or access != submission.access:
-            refuse_for(exempt_information.refusals_of_access(meeting.body, access, on=day))
-        refuse_for(
+            raise_if_errors(exempt_information.refusals_of_access(meeting.body, access, on=day))
+        raise_if_errors(
             refusals_to_list(
                 meeting=meeting, by=by, title=title, submission=submission, number=number, urgent_reason=urgent_reason
             )
@@ -167,7 +167,7 @@ def amend_item(
     its place, for which the others make room."""
     with chain.writing():
         item = AgendaItem.objects.select_for_update().get(pk=agenda_item.pk)
-        refuse_for(refusals_to_amend(agenda_item=item, by=by, title=title, number=number))
+        raise_if_errors(refusals_to_amend(agenda_item=item, by=by, title=title, number=number))
         if number and number != item.number:
             _move_to(item, number, by=by)
         item.title, item.recommendation = title, recommendation
@@ -232,7 +232,7 @@ def take_off_item(*, agenda_item: AgendaItem, reason: str, by: Person) -> Agenda
     programme stands there again."""
     with chain.writing():
         item = AgendaItem.objects.select_for_update().get(pk=agenda_item.pk)
-        refuse_for(refusals_to_take_off(agenda_item=item, reason=reason, by=by))
+        raise_if_errors(refusals_to_take_off(agenda_item=item, reason=reason, by=by))
         item.state = ItemState.TAKEN_OFF
         chain.keep(item, action="item.taken_off", by=by, why=reason)
         later = item.meeting.agenda.filter(number__gt=item.number).order_by("number")

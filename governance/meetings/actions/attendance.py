@@ -10,7 +10,7 @@ from typing import Any
 from django.utils import timezone
 
 from governance import permissions
-from governance.exceptions import refuse_for
+from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.models import AgendaItem, Attendance, Confirmation, Interest, Meeting, Membership, Minutes, Person, Post
 from governance.rules import agenda, terms_of_reference
@@ -39,7 +39,7 @@ def record_attendance(
     between); for a substitute, in whose place. Said again, it replaces what was said."""
     with chain.writing():
         meeting = Meeting.objects.select_for_update().get(pk=meeting.pk)
-        refuse_for(
+        raise_if_errors(
             refusals(
                 meeting=meeting,
                 membership=membership,
@@ -58,7 +58,7 @@ def record_attendance(
         attendance.came_back = [_kept(each) for each in came_back]
         attendance.in_place_of = in_place_of
         kept = chain.keep(attendance, action="attendance.recorded", by=by)
-        refuse_for(_count_otherwise(meeting, confirmed))
+        raise_if_errors(_count_otherwise(meeting, confirmed))
         return kept
 
 
@@ -102,7 +102,7 @@ def take_item(*, agenda_item: AgendaItem, taken_at: time, by: Person) -> AgendaI
     """When the item was taken; with the times of attendance it says who was there for it."""
     with chain.writing():
         item = AgendaItem.objects.select_for_update().get(pk=agenda_item.pk)
-        refuse_for(refusals_to_take(agenda_item=item, taken_at=taken_at, by=by))
+        raise_if_errors(refusals_to_take(agenda_item=item, taken_at=taken_at, by=by))
         item.taken_at = taken_at
         return chain.keep(item, action="item.taken", by=by)
 
@@ -144,7 +144,7 @@ def declare_interest(
     again, it replaces what was said."""
     with chain.writing():
         agenda_item = AgendaItem.objects.select_for_update().get(pk=agenda_item.pk)
-        refuse_for(
+        raise_if_errors(
             refusals_of_interest(
                 agenda_item=agenda_item,
                 membership=membership,
@@ -203,12 +203,12 @@ def take_back_interest(*, interest: Interest, reason: str, by: Person) -> Intere
     confirmed, only where the same members count for it then."""
     with chain.writing():
         interest = Interest.objects.select_for_update(of=("self",)).get(pk=interest.pk)
-        refuse_for(refusals_to_take_back(interest=interest, reason=reason, by=by))
+        raise_if_errors(refusals_to_take_back(interest=interest, reason=reason, by=by))
         meeting = interest.agenda_item.meeting
         confirmed = _confirmed(meeting)
         interest.taken_back_on = timezone.localdate()
         kept = chain.keep(interest, action="interest.taken_back", by=by, why=reason)
-        refuse_for(_count_otherwise(meeting, confirmed))
+        raise_if_errors(_count_otherwise(meeting, confirmed))
         return kept
 
 

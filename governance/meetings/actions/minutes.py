@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator
 from django.utils import timezone
 
 from governance import permissions
-from governance.exceptions import refuse_for
+from governance.exceptions import raise_if_errors
 from governance.files import actions as file_actions
 from governance.ledger import chain, visibility
 from governance.models import (
@@ -37,7 +37,7 @@ def write_minutes(*, meeting: Meeting, text: str, by: Person) -> Minutes:
     history keeps both."""
     with chain.writing():
         meeting = Meeting.objects.select_for_update().get(pk=meeting.pk)
-        refuse_for(refusals(meeting=meeting, text=text, by=by))
+        raise_if_errors(refusals(meeting=meeting, text=text, by=by))
         minutes = latest(meeting) or Minutes(meeting=meeting, is_unpublished=True)
         minutes.text, minutes.written_at = text, timezone.now()
         return chain.keep(minutes, action="minutes.written", by=by)
@@ -66,7 +66,7 @@ def publish_minutes(*, minutes: Minutes, by: Person) -> Minutes:
     """Everyone reads the draft from now on, as it is and as it is written again."""
     with chain.writing():
         minutes = Minutes.objects.select_for_update().get(pk=minutes.pk)
-        refuse_for(refusals_to_publish(minutes=minutes, by=by))
+        raise_if_errors(refusals_to_publish(minutes=minutes, by=by))
         minutes.is_unpublished = False
         return chain.keep(minutes, action="minutes.published", by=by)
 
@@ -83,7 +83,7 @@ def sign_minutes(*, minutes: Minutes, signed: KeptFile, by: Person) -> Minutes:
     """The signed minutes as a file, beside the text they were made from."""
     with chain.writing():
         minutes = Minutes.objects.select_for_update().get(pk=minutes.pk)
-        refuse_for(refusals_to_sign(minutes=minutes, signed=signed, by=by))
+        raise_if_errors(refusals_to_sign(minutes=minutes, signed=signed, by=by))
         minutes.signed = signed
         return chain.keep(minutes, action="minutes.signed", by=by)
 
@@ -108,7 +108,7 @@ def confirm_minutes(
     """A later meeting confirmed the minutes as a true record, with a `correction` or without one."""
     with chain.writing():
         minutes = Minutes.objects.select_for_update().get(pk=minutes.pk)
-        refuse_for(refusals_to_confirm(minutes=minutes, at_meeting=at_meeting, signed=signed, by=by))
+        raise_if_errors(refusals_to_confirm(minutes=minutes, at_meeting=at_meeting, signed=signed, by=by))
         minutes.state, minutes.is_unpublished = Minutes.State.CONFIRMED, False
         minutes.confirmed_at_meeting, minutes.correction = at_meeting, correction
         minutes.signed = signed or minutes.signed
@@ -144,7 +144,7 @@ def correct_minutes(
     """Another version, as a later meeting corrected it; the version before stays as it was confirmed."""
     with chain.writing():
         minutes = Minutes.objects.select_for_update().get(pk=minutes.pk)
-        refuse_for(
+        raise_if_errors(
             refusals_to_correct(
                 minutes=minutes, text=text, correction=correction, at_meeting=at_meeting, signed=signed, by=by
             )
@@ -200,7 +200,7 @@ def file_official_record(*, meeting: Meeting, by: Person, address: str = "", sig
     """Where the official record of the meeting is, and its signed minutes: for a body that keeps it elsewhere."""
     with chain.writing():
         meeting = Meeting.objects.select_for_update().get(pk=meeting.pk)
-        refuse_for(refusals_to_file_record(meeting=meeting, by=by, address=address, signed=signed))
+        raise_if_errors(refusals_to_file_record(meeting=meeting, by=by, address=address, signed=signed))
         if address != meeting.official_record_url:
             meeting.official_record_url = address
             chain.keep(meeting, action="meeting.filed_elsewhere", by=by)

@@ -6,7 +6,7 @@ from django.utils import timezone
 
 from governance import emails, permissions
 from governance.documents import implications, workflow
-from governance.exceptions import refuse_for
+from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.meetings import papers
 from governance.models import (
@@ -45,7 +45,7 @@ def attach_paper(
     with chain.writing():
         meeting = Meeting.objects.select_for_update().get(pk=agenda_item.meeting_id)
         title = title or (pin.title if pin else file.name if file else "")
-        refuse_for(refusals(agenda_item=agenda_item, by=by, title=title, file=file, pin=pin))
+        raise_if_errors(refusals(agenda_item=agenda_item, by=by, title=title, file=file, pin=pin))
         paper = Paper(
             meeting=meeting,
             number=_next_number(meeting),
@@ -99,7 +99,7 @@ def supply_paper(*, paper: Paper, file: KeptFile, by: Person) -> Paper:
     """The file of a paper that was to follow. It is public from the next publication on."""
     with chain.writing():
         paper = Paper.objects.select_for_update().get(pk=paper.pk)
-        refuse_for(refusals_to_supply(paper=paper, file=file, by=by))
+        raise_if_errors(refusals_to_supply(paper=paper, file=file, by=by))
         paper.file = file
         paper.is_supplementary = paper.meeting.papers_published_at is not None
         return chain.keep(paper, action="paper.supplied", by=by)
@@ -122,7 +122,7 @@ def correct_paper(*, paper: Paper, file: KeptFile, why: str, by: Person) -> Pape
     """Another paper in the place of one that was wrong; the old one is kept and stays readable."""
     with chain.writing():
         paper = Paper.objects.select_for_update().get(pk=paper.pk)
-        refuse_for(refusals_to_correct(paper=paper, file=file, why=why, by=by))
+        raise_if_errors(refusals_to_correct(paper=paper, file=file, why=why, by=by))
         corrected = Paper(
             meeting=paper.meeting,
             number=_next_number(paper.meeting),
@@ -196,7 +196,7 @@ def publish_papers(*, meeting: Meeting, by: Person, short_notice_reason: str = "
     with chain.writing():
         meeting = Meeting.objects.select_for_update().get(pk=meeting.pk)
         reason = short_notice_reason.strip()
-        refuse_for(refusals_to_publish(meeting=meeting, by=by, short_notice_reason=reason))
+        raise_if_errors(refusals_to_publish(meeting=meeting, by=by, short_notice_reason=reason))
         now = timezone.now()
         for paper in papers.standing(meeting).unpublished():
             paper.published_at = now

@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from governance import permissions
 from governance.documents import publishing
-from governance.exceptions import refuse_for
+from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.ledger.actors import Actor
 from governance.ledger.serializers import subject_of
@@ -47,11 +47,11 @@ def close_item(
     `public_title` and the ground, also on the agendas from which it came. Said again, it replaces what was said."""
     with chain.writing():
         item = AgendaItem.objects.select_for_update().get(pk=agenda_item.pk)
-        refuse_for(refusals_of_what_is_public(agenda_item=item))
+        raise_if_errors(refusals_of_what_is_public(agenda_item=item))
         elsewhere = _elsewhere(item)
         item.access, item.exempt_paragraph = access, exempt_paragraph
         item.public_title, item.closed_reason = public_title, closed_reason
-        refuse_for(refusals(agenda_item=item, by=by))
+        raise_if_errors(refusals(agenda_item=item, by=by))
         for each in (item, *elsewhere):
             _close(each, like=item, by=by)
         if item.submission:
@@ -158,7 +158,7 @@ def open_item(*, agenda_item: AgendaItem, reason: str, by: Person) -> AgendaItem
     closed on its ground. One about an edition is opened with its text, before every body."""
     with chain.writing():
         item = AgendaItem.objects.select_for_update().get(pk=agenda_item.pk)
-        refuse_for(refusals_to_open_item(agenda_item=item, reason=reason, by=by))
+        raise_if_errors(refusals_to_open_item(agenda_item=item, reason=reason, by=by))
         if item.submission:
             open_text(edition=item.submission.passage.edition, reason=reason, by=by)
         else:
@@ -184,7 +184,7 @@ def open_text(*, edition: Edition, reason: str, by: Person) -> Edition:
     on it by mistake is about something else, and stays private."""
     with chain.writing():
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
-        refuse_for(refusals_to_open_text(edition=edition, reason=reason, by=by))
+        raise_if_errors(refusals_to_open_text(edition=edition, reason=reason, by=by))
         for submission in _closed(edition):
             for item in submission.agenda_items.filter(access__in=CLOSED).order_by("pk"):
                 _open(item, reason=reason, by=by)
@@ -270,7 +270,7 @@ def open_decision(*, decision: Decision, reason: str, by: Person) -> Decision:
     private is opened with that."""
     with chain.writing():
         decision = Decision.objects.select_for_update(of=("self",)).get(pk=decision.pk)
-        refuse_for(refusals_to_open_decision(decision=decision, reason=reason, by=by))
+        raise_if_errors(refusals_to_open_decision(decision=decision, reason=reason, by=by))
         if decision.submission and decision.submission.access in CLOSED:
             open_text(edition=decision.submission.passage.edition, reason=reason, by=by)
         else:
@@ -353,7 +353,7 @@ def summarise_item(
     with chain.writing():
         item = AgendaItem.objects.select_for_update().get(pk=agenda_item.pk)
         item.public_summary, item.exclusion_resolution = public_summary, exclusion_resolution
-        refuse_for(refusals_to_summarise(agenda_item=item, by=by))
+        raise_if_errors(refusals_to_summarise(agenda_item=item, by=by))
         return chain.keep(item, action="item.summarised", by=by)
 
 

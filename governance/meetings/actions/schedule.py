@@ -7,7 +7,7 @@ from django.db.models import Q, QuerySet
 from django.utils import timezone
 
 from governance import emails
-from governance.exceptions import refuse_for
+from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.lib import dates
 from governance.meetings.actions import papers
@@ -48,7 +48,7 @@ def schedule_meeting(
 ) -> Meeting:
     """A meeting to come. One of an earlier day, entered afterwards, says so (`in_the_past`)."""
     with chain.writing():
-        refuse_for(refusals_to_schedule(body=body, starts_at=starts_at, by=by, in_the_past=in_the_past))
+        raise_if_errors(refusals_to_schedule(body=body, starts_at=starts_at, by=by, in_the_past=in_the_past))
         meeting = Meeting(body=body, starts_at=starts_at, place=place, source=source)
         return chain.keep(meeting, action="meeting.scheduled", by=by)
 
@@ -81,7 +81,7 @@ def amend_meeting(*, meeting: Meeting, starts_at: datetime, place: str, by: Pers
     other place."""
     with chain.writing():
         meeting = Meeting.objects.select_for_update().get(pk=meeting.pk)
-        refuse_for(refusals_to_amend_meeting(meeting=meeting, starts_at=starts_at, by=by))
+        raise_if_errors(refusals_to_amend_meeting(meeting=meeting, starts_at=starts_at, by=by))
         has_moved = place != meeting.place
         meeting.starts_at, meeting.place = starts_at, place
         chain.keep(meeting, action="meeting.amended", by=by)
@@ -134,7 +134,7 @@ def report_meeting(
     """A past meeting known only from a paper that names it. What was on its agenda can be listed; what it
     decided is imported, with its source."""
     with chain.writing():
-        refuse_for(refusals_to_report(body=body, starts_at=starts_at, source=source, by=by))
+        raise_if_errors(refusals_to_report(body=body, starts_at=starts_at, source=source, by=by))
         meeting = Meeting(
             body=body,
             starts_at=starts_at,
@@ -165,7 +165,7 @@ def hold_meeting(*, meeting: Meeting, by: Person) -> Meeting:
     """Says that the meeting took place; decisions can be recorded from then on."""
     with chain.writing():
         meeting = Meeting.objects.select_for_update().get(pk=meeting.pk)
-        refuse_for(refusals_to_hold(meeting=meeting, by=by))
+        raise_if_errors(refusals_to_hold(meeting=meeting, by=by))
         meeting.state = MeetingState.HELD
         return chain.keep(meeting, action="meeting.held", by=by)
 
@@ -186,7 +186,7 @@ def take_back_held(*, meeting: Meeting, reason: str, by: Person) -> Meeting:
     """It was said by mistake that the meeting took place: it stands as it stood before, and can be called off."""
     with chain.writing():
         meeting = Meeting.objects.select_for_update().get(pk=meeting.pk)
-        refuse_for(refusals_to_take_back_held(meeting=meeting, reason=reason, by=by))
+        raise_if_errors(refusals_to_take_back_held(meeting=meeting, reason=reason, by=by))
         meeting.state = MeetingState.PUBLISHED if meeting.papers_published_at else MeetingState.SCHEDULED
         return chain.keep(meeting, action="meeting.not_held", by=by, why=reason)
 
@@ -250,7 +250,7 @@ def postpone_meeting(*, meeting: Meeting, starts_at: datetime, reason: str, by: 
     """The meeting takes place on another day, with the same agenda; returns the meeting of that day."""
     with chain.writing():
         meeting = Meeting.objects.select_for_update().get(pk=meeting.pk)
-        refuse_for(refusals_to_postpone(meeting=meeting, starts_at=starts_at, reason=reason, by=by))
+        raise_if_errors(refusals_to_postpone(meeting=meeting, starts_at=starts_at, reason=reason, by=by))
         meeting = _call_off(meeting, MeetingState.POSTPONED, reason=reason, by=by)
         return _go_on(meeting, starts_at, place, by=by)
 
@@ -268,7 +268,7 @@ def adjourn_meeting(*, meeting: Meeting, starts_at: datetime, reason: str, by: P
     that day. What it decided before stands, and can still be recorded."""
     with chain.writing():
         meeting = Meeting.objects.select_for_update().get(pk=meeting.pk)
-        refuse_for(refusals_to_adjourn(meeting=meeting, starts_at=starts_at, reason=reason, by=by))
+        raise_if_errors(refusals_to_adjourn(meeting=meeting, starts_at=starts_at, reason=reason, by=by))
         meeting.state = MeetingState.ADJOURNED
         chain.keep(meeting, action="meeting.adjourned", by=by, why=reason)
         _set_free(meeting, reason=reason, by=by)
@@ -300,7 +300,7 @@ def relist(*, meeting: Meeting, onto: Meeting, by: Person) -> list[AgendaItem]:
     with chain.writing():
         meeting = Meeting.objects.select_for_update().get(pk=meeting.pk)
         onto = Meeting.objects.select_for_update().get(pk=onto.pk)
-        refuse_for(refusals_to_relist(meeting=meeting, onto=onto, by=by))
+        raise_if_errors(refusals_to_relist(meeting=meeting, onto=onto, by=by))
         moved = [_move(item, onto, by=by) for item in left_undone(meeting, onto)]
         meeting.continued_as = onto
         chain.keep(meeting, action="meeting.continued", by=by)
@@ -345,7 +345,7 @@ def relist_anew(*, meeting: Meeting, starts_at: datetime, by: Person, place: str
     its agenda; returns the new meeting."""
     with chain.writing():
         meeting = Meeting.objects.select_for_update().get(pk=meeting.pk)
-        refuse_for(refusals_to_relist_anew(meeting=meeting, starts_at=starts_at, by=by))
+        raise_if_errors(refusals_to_relist_anew(meeting=meeting, starts_at=starts_at, by=by))
         return _go_on(meeting, starts_at, place, by=by)
 
 
@@ -376,7 +376,7 @@ def left_undone(meeting: Meeting, onto: Meeting | None = None) -> list[AgendaIte
 
 def _call_off(meeting: Meeting, state: MeetingState, *, reason: str, by: Person) -> Meeting:
     meeting = Meeting.objects.select_for_update().get(pk=meeting.pk)
-    refuse_for(refusals_to_call_off(meeting=meeting, state=state, by=by, reason=reason))
+    raise_if_errors(refusals_to_call_off(meeting=meeting, state=state, by=by, reason=reason))
     meeting.state = state
     chain.keep(meeting, action=f"meeting.{state.value}", by=by, why=reason)
     emails.is_called_off(meeting)

@@ -7,7 +7,7 @@ from datetime import date
 from django.utils import timezone
 
 from governance import permissions
-from governance.exceptions import refuse_for
+from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.meetings import work_programme
 from governance.meetings.actions import agenda as agenda_actions
@@ -34,7 +34,7 @@ def plan_item(
     """Something for a coming meeting, or by a day. `arose_from`: the item at which it was asked for; `decision`: what was
     decided between meetings, for the body to note."""
     with chain.writing():
-        refuse_for(refusals(body=body, by=by, title=title, meeting=meeting, wanted_by=wanted_by))
+        raise_if_errors(refusals(body=body, by=by, title=title, meeting=meeting, wanted_by=wanted_by))
         planned = WorkItem(
             body=body,
             title=title,
@@ -45,7 +45,7 @@ def plan_item(
             arose_from=arose_from,
             decision=decision,
         )
-        refuse_for(double_submit.refusals(planned))
+        raise_if_errors(double_submit.refusals(planned))
         return chain.keep(planned, action="work.planned", by=by)
 
 
@@ -68,7 +68,7 @@ def refer_item(
     """What one body asks another to take: it stands in that body's work programme, with where it came from."""
     with chain.writing():
         title = title or agenda_item.title
-        refuse_for(refusals_to_refer(agenda_item=agenda_item, to=to, by=by, wanted_by=wanted_by))
+        raise_if_errors(refusals_to_refer(agenda_item=agenda_item, to=to, by=by, wanted_by=wanted_by))
         referred = WorkItem(body=to, title=title, note=note, wanted_by=wanted_by, arose_from=agenda_item)
         return chain.keep(referred, action="work.referred", by=by)
 
@@ -99,7 +99,7 @@ def list_planned(*, work_item: WorkItem, meeting: Meeting, by: Person, recommend
     asked as it was before, and what was put off comes with its papers."""
     with chain.writing():
         planned = WorkItem.objects.select_for_update().get(pk=work_item.pk)
-        refuse_for(refusals_to_list(work_item=planned, meeting=meeting, by=by))
+        raise_if_errors(refusals_to_list(work_item=planned, meeting=meeting, by=by))
         # It may have come off an agenda.
         came_from = [
             item for item in (planned.agenda_item, planned.arose_from) if item and exempt_information.is_private(item)
@@ -158,7 +158,7 @@ def refusals_to_draft(*, meeting: Meeting, by: Person) -> list[str]:
 def take_again(*, meeting: Meeting, agenda_items: Iterable[AgendaItem], by: Person) -> list[AgendaItem]:
     """Puts on the agenda what the body took at meetings before, as it stood there; all of it, or nothing."""
     with chain.writing():
-        refuse_for(refusals_to_take_again(meeting=meeting, by=by))
+        raise_if_errors(refusals_to_take_again(meeting=meeting, by=by))
         return [_take_again(each, meeting, by) for each in agenda_items]
 
 
@@ -187,7 +187,7 @@ def drop_planned(*, work_item: WorkItem, reason: str, by: Person) -> WorkItem:
     """It is not taken after all."""
     with chain.writing():
         planned = WorkItem.objects.select_for_update().get(pk=work_item.pk)
-        refuse_for(refusals_to_drop(work_item=planned, reason=reason, by=by))
+        raise_if_errors(refusals_to_drop(work_item=planned, reason=reason, by=by))
         planned.state = WorkItem.State.DROPPED
         return chain.keep(planned, action="work.dropped", by=by, why=reason)
 

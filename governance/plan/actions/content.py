@@ -6,7 +6,7 @@ from typing import Any, TypeVar
 
 from django.db.models import Max, QuerySet
 
-from governance.exceptions import refuse_for
+from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.ledger.actors import Actor
 from governance.models import Ambition, Edition, Indicator, Measure, Milestone, Person, PlanAction, PlanYear, Priority
@@ -85,7 +85,7 @@ def remove_item(*, item: Item, by: Actor) -> Item:
     """Remove an item, and the items under it, from the plan. They stay in the audit trail."""
     with chain.writing():
         item = _reload(item)
-        refuse_for(validate_change(item=item, by=by))
+        raise_if_errors(validate_change(item=item, by=by))
         for child in _children(item):
             remove_item(item=child, by=by)
         item.is_removed = True
@@ -132,7 +132,7 @@ def next_number(siblings: QuerySet[Priority] | QuerySet[PlanAction]) -> int:
 
 def _save(item: Item, event: str, by: Actor) -> Item:
     with chain.writing():
-        refuse_for(validate_item(item=item, by=by))
+        raise_if_errors(validate_item(item=item, by=by))
         return chain.keep(item, action=f"{item._meta.model_name}.{event}", by=by)
 
 

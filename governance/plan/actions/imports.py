@@ -2,7 +2,7 @@
 
 from typing import IO
 
-from governance.exceptions import refuse_for
+from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.ledger.actors import Actor
 from governance.models import PlanYear
@@ -14,9 +14,9 @@ from governance.plan.permissions import validate_plan_editor
 def import_actions(*, year: PlanYear, file: IO[bytes], by: Actor) -> importer.Preview:
     """Add and update actions in one transaction. Raises Refused or UnreadableInputError, and then saves nothing."""
     with chain.writing():
-        refuse_for(validate_import(year=year, by=by))
+        raise_if_errors(validate_import(year=year, by=by))
         preview = importer.read_actions(file, year)
-        refuse_for(preview.errors)
+        raise_if_errors(preview.errors)
         for action in preview.actions:
             if action.existing is None:
                 content.add_action(priority=action.priority, by=by, **action.values)

@@ -6,7 +6,7 @@ from datetime import date
 from django.utils import timezone
 
 from governance.documents import approval_status
-from governance.exceptions import refuse_for
+from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.ledger.actors import Actor
 from governance.models import Milestone, Person, PlanAction, ProgressUpdate
@@ -31,7 +31,7 @@ def add_update(
     with chain.writing():
         action = _reload(action)
         update = ProgressUpdate(action=action, dated=dated or timezone.localdate(), status=status, text=text.strip())
-        refuse_for(
+        raise_if_errors(
             validate_update(action=action, by=by)
             or validators.validate_fields(update)
             or validators.validate_update_date(update.dated, action.priority.year)
@@ -49,7 +49,7 @@ def remove_update(*, update: ProgressUpdate, by: Actor) -> ProgressUpdate:
     """Remove an update that was made in error. It stays in the audit trail."""
     with chain.writing():
         update = ProgressUpdate.objects.get(pk=update.pk)
-        refuse_for(validate_update(action=update.action, by=by))
+        raise_if_errors(validate_update(action=update.action, by=by))
         update.is_removed = True
         return chain.keep(update, action="progressupdate.removed", by=by)
 
@@ -67,7 +67,7 @@ def validate_update(*, action: PlanAction, by: Actor) -> list[str]:
 def assign_owner(*, action: PlanAction, owner: Person | None, by: Actor) -> PlanAction:
     """Change who reports on an action. The boards approve the responsible post, not the person."""
     with chain.writing():
-        refuse_for(validate_partnership_officer(by))
+        raise_if_errors(validate_partnership_officer(by))
         action = _reload(action)
         action.owner, action.reminded_on = owner, None
         return chain.keep(action, action="planaction.reassigned", by=by)
@@ -76,7 +76,7 @@ def assign_owner(*, action: PlanAction, owner: Person | None, by: Actor) -> Plan
 def link_listings(*, action: PlanAction, listing_ids: Iterable[str], by: Actor) -> PlanAction:
     """Replace the Local Offer listings that the action is shown to have produced."""
     with chain.writing():
-        refuse_for(validate_partnership_officer(by))
+        raise_if_errors(validate_partnership_officer(by))
         action = _reload(action)
         action.listing_ids = list(dict.fromkeys(listing_ids))
         return chain.keep(action, action="planaction.listings_linked", by=by)

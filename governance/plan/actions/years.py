@@ -3,7 +3,7 @@
 from datetime import date
 
 from governance.documents.actions import editions
-from governance.exceptions import refuse_for
+from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.ledger.actors import Actor
 from governance.models import Document, Edition, Person, PlanYear
@@ -24,10 +24,10 @@ def start_year(*, document: Document, start_year: int, by: Person, copy_previous
     If the year's earlier edition was withdrawn or rejected, its plan moves to the new edition and nothing is copied.
     """
     with chain.writing():
-        refuse_for(validate_start_year(start_year))
+        raise_if_errors(validate_start_year(start_year))
         edition = _draft_edition(document, PlanYear(start_year=start_year), by)
         if abandoned := PlanYear.objects.filter(start_year=start_year).first():
-            refuse_for(validate_year(edition=edition, start_year=start_year, by=by))
+            raise_if_errors(validate_year(edition=edition, start_year=start_year, by=by))
             abandoned.edition = edition
             return chain.keep(abandoned, action="planyear.changed", by=by)
         year = create_year(edition=edition, start_year=start_year, by=by)
@@ -41,7 +41,7 @@ def create_year(*, edition: Edition, start_year: int, by: Actor, summary: str = 
     """Give an existing action plan edition an empty plan."""
     with chain.writing():
         edition = Edition.objects.get(pk=edition.pk)
-        refuse_for(validate_year(edition=edition, start_year=start_year, by=by))
+        raise_if_errors(validate_year(edition=edition, start_year=start_year, by=by))
         year = PlanYear(edition=edition, start_year=start_year, summary=summary)
         return chain.keep(year, action="planyear.created", by=by)
 
@@ -49,7 +49,7 @@ def create_year(*, edition: Edition, start_year: int, by: Actor, summary: str = 
 def edit_year(*, year: PlanYear, summary: str, update_interval_days: int, by: Actor) -> PlanYear:
     with chain.writing():
         year = PlanYear.objects.get(pk=year.pk)
-        refuse_for(validate_plan_editor(edition=year.edition, by=by))
+        raise_if_errors(validate_plan_editor(edition=year.edition, by=by))
         year.summary, year.update_interval_days = summary, update_interval_days
         return chain.keep(year, action="planyear.changed", by=by)
 

@@ -11,7 +11,7 @@ from django.views.decorators.http import require_http_methods
 
 from governance.decisions import confirmation_summary, throttling
 from governance.decisions.actions import confirm as confirm_actions
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.models import ConfirmationLink
 from governance.models.redaction.reader import as_held
 
@@ -44,7 +44,7 @@ def confirm(request: HttpRequest, number: int) -> HttpResponse:
         return _shown(request, link, code, confirm_actions.refusals_to_confirm_by_link(link=link, by=link.person))
     try:
         confirm_actions.confirm_by_link(link=link, by=link.person)
-    except Refused as refused:
+    except ActionError as refused:
         return _shown(request, link, code, refused.reasons, status=HTTPStatus.CONFLICT)
     return _shown(request, link, code, [], is_done=True)
 

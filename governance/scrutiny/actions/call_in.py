@@ -9,7 +9,7 @@ from django.utils import timezone
 
 from governance import permissions
 from governance.approvals.actions import adopt, advance
-from governance.exceptions import refuse_for
+from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.models import CallIn, Decision, LegalKind, Meeting, Membership, Person, Post, Seat
 from governance.rules import effective_dates, terms_of_reference
@@ -29,7 +29,7 @@ def receive_call_in(
     answered, valid or not."""
     with chain.writing():
         decision = Decision.objects.select_for_update().get(pk=decision.pk)
-        refuse_for(refusals(decision=decision, by=by, received_at=received_at))
+        raise_if_errors(refusals(decision=decision, by=by, received_at=received_at))
         call_in = CallIn(
             decision=decision,
             received_at=received_at,
@@ -72,7 +72,7 @@ def accept_call_in(*, call_in: CallIn, by: Person) -> CallIn:
     """The request is valid: the decision is called in."""
     with chain.writing():
         call_in = CallIn.objects.select_for_update().get(pk=call_in.pk)
-        refuse_for(refusals_to_accept(call_in=call_in, by=by))
+        raise_if_errors(refusals_to_accept(call_in=call_in, by=by))
         call_in.state = CallInState.ACCEPTED
         return _enter(call_in, "call_in.accepted", by=by)
 
@@ -119,7 +119,7 @@ def answer_call_in(*, call_in: CallIn, state: CallInState, heard_at: Meeting, an
     (`REFERRED_BACK`), or it goes to full Council (`TO_COUNCIL`), which then answers the same way."""
     with chain.writing():
         call_in = CallIn.objects.select_for_update().get(pk=call_in.pk)
-        refuse_for(refusals_to_answer(call_in=call_in, by=by, state=state, heard_at=heard_at, answer=answer))
+        raise_if_errors(refusals_to_answer(call_in=call_in, by=by, state=state, heard_at=heard_at, answer=answer))
         call_in.state, call_in.heard_at, call_in.answer = state, heard_at, answer
         _enter(call_in, f"call_in.{state.value}", by=by)
         if state == CallInState.REFERRED_BACK:
@@ -202,7 +202,7 @@ def _close(
     """The clerk ends it without a meeting."""
     with chain.writing():
         call_in = CallIn.objects.select_for_update().get(pk=call_in.pk)
-        refuse_for(refusals(call_in=call_in, by=by, reason=reason))
+        raise_if_errors(refusals(call_in=call_in, by=by, reason=reason))
         call_in.state, call_in.answer = state, reason
         return _enter(call_in, action, by=by)
 

@@ -5,7 +5,7 @@ from datetime import date
 from django.utils import timezone
 
 from governance import permissions
-from governance.exceptions import refuse_for
+from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.models import AgendaItem, Body, LegalKind, MeetingAction, Person, PlanAction, Post, ScrutinyDetail
 from governance.rules import agenda, double_submit, terms_of_reference
@@ -28,14 +28,14 @@ def record_question(
         errors += validate_deadline(agenda_item=agenda_item, due_on=due_on, response=response)
         if not (text.strip() and put_to.strip()):
             errors.append(ErrorDetail("Enter the question and who it was put to.", code="question_required"))
-        refuse_for(errors)
+        raise_if_errors(errors)
         question = MeetingAction(
             body=meeting.body, agenda_item=agenda_item, text=text, owner_title=put_to, due_on=due_on
         )
         if response.strip():
             question.answer, question.answered_on = response, timezone.localdate(meeting.starts_at)
             question.state, question.closed_at_meeting = MeetingAction.State.DONE, meeting
-        refuse_for(double_submit.refusals(question))
+        raise_if_errors(double_submit.refusals(question))
         chain.keep(question, action="action.asked", by=by)
         chain.keep(ScrutinyDetail(meeting_action=question, is_question=True), action="scrutinydetail.created", by=by)
         return question
@@ -75,7 +75,7 @@ def record_response(*, question: MeetingAction, answer: str, answered_on: date, 
     """Record or correct the response to a question."""
     with chain.writing():
         question = MeetingAction.objects.get(pk=question.pk)
-        refuse_for(
+        raise_if_errors(
             validate_response(question=question, by=by)
             or validate_response_date(question=question, answered_on=answered_on)
             or ([] if answer.strip() else [ErrorDetail("Enter the response.", code="response_required")])
@@ -103,7 +103,7 @@ def link_plan_action(*, action: MeetingAction, plan_action: PlanAction | None, b
         errors = validate_link(action=action, by=by)
         if plan_action and plan_action.is_removed:
             errors.append(ErrorDetail("That action has been removed from the plan.", code="action_removed"))
-        refuse_for(errors)
+        raise_if_errors(errors)
         detail = ScrutinyDetail.objects.filter(meeting_action=action).first() or ScrutinyDetail(meeting_action=action)
         detail.plan_action = plan_action
         return chain.keep(detail, action="scrutinydetail.linked", by=by)

@@ -8,7 +8,7 @@ from django.db.models import F, Q, QuerySet
 from django.utils import timezone
 
 from governance import permissions
-from governance.exceptions import refuse_for
+from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.meetings.actions import action_items
 from governance.models import AgendaItem, Body, LegalKind, MeetingAction, Person, Post
@@ -23,7 +23,7 @@ ANSWERING = frozenset({LegalKind.EXECUTIVE, LegalKind.INDIVIDUAL_MEMBER})
 def recommend(*, agenda_item: AgendaItem, to: Body, text: str, received_on: date, by: Person) -> MeetingAction:
     """At an item scrutiny recommends something to `to`, which has two months from `received_on` to answer."""
     with chain.writing():
-        refuse_for(refusals(agenda_item=agenda_item, to=to, text=text, received_on=received_on, by=by))
+        raise_if_errors(refusals(agenda_item=agenda_item, to=to, text=text, received_on=received_on, by=by))
         recommendation = MeetingAction(
             body=agenda_item.meeting.body,
             agenda_item=agenda_item,
@@ -33,7 +33,7 @@ def recommend(*, agenda_item: AgendaItem, to: Body, text: str, received_on: date
             received_on=received_on,
             due_on=notice_periods.response_due(received_on),
         )
-        refuse_for(double_submit.refusals(recommendation))
+        raise_if_errors(double_submit.refusals(recommendation))
         return chain.keep(recommendation, action="action.recommended", by=by)
 
 
@@ -82,7 +82,7 @@ def answer(*, action: MeetingAction, answer: str, answered_on: date, by: Person)
     that asked."""
     with chain.writing():
         action = MeetingAction.objects.select_for_update().get(pk=action.pk)
-        refuse_for(refusals_to_answer(action=action, answer=answer, answered_on=answered_on, by=by))
+        raise_if_errors(refusals_to_answer(action=action, answer=answer, answered_on=answered_on, by=by))
         action.answer, action.answered_on = answer, answered_on
         return chain.keep(action, action="action.answered", by=by)
 

@@ -11,7 +11,7 @@ from governance.bodies.actions import appointments, registers
 from governance.data_protection.actions import erase
 from governance.decisions import follow_up
 from governance.decisions.actions import confirm, duty_overrides, publish
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.files import actions as file_actions
 from governance.forward_plan import actions as forward_plan_actions
 from governance.meetings.actions import action_items, agenda, papers, schedule
@@ -185,7 +185,7 @@ def test_terms_that_end_with_none_after_them_are_asked_for_and_nothing_is_decide
     appointments.end(dated=send.body.terms.get(), on=today - timedelta(days=1), by=making.BY)
 
     assert [each.action for each in todo.due(send.clerk)] == ["Add terms"]
-    with raises_code(Refused, "terms_ended"):
+    with raises_code(ActionError, "terms_ended"):
         record(send, listed)
 
     appointments.agree_terms(body=send.body, legal_kind=LegalKind.PARTNERSHIP, valid_from=today, by=making.BY)

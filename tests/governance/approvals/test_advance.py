@@ -9,7 +9,7 @@ from governance.approvals.actions import adopt
 from governance.approvals.actions import submit as submit_actions
 from governance.bodies.actions import registers
 from governance.documents.actions import snapshots
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.meetings.actions import schedule
 from governance.models import Condition, Decision, Edition, Route, Submission
 from governance.states import EditionState, Outcome, SubmissionState
@@ -149,7 +149,7 @@ def test_adoption_needs_every_body_on_the_same_text(send, wellbeing, edition, su
     assert error_codes(errors) == ["stage_not_approved", "stage_not_approved", "different_versions_approved"]
     assert "SEND Board" in errors[0]
     assert "Health and Wellbeing Board" in errors[1]
-    with pytest.raises(Refused):
+    with pytest.raises(ActionError):
         adopt.adopt_edition(passage=passage, by=send.chair)
     decide(send, edition)
     assert len(adopt.refusals(passage=passage)) == 1
@@ -170,12 +170,12 @@ class TestSubmitting:
     def test_only_the_lead_officer_of_the_overseeing_body_submits(self, send, route):
         edition = draft(send, slug="2030")
 
-        with raises_code(Refused, "not_lead_officer"):
+        with raises_code(ActionError, "not_lead_officer"):
             submit_actions.submit_edition(edition=edition, route=route, by=send.clerk)
         assert submit_actions.refusals(edition=edition, route=route, by=send.lead) == []
 
     def test_an_edition_is_on_one_route_at_a_time(self, send, route, edition, submission):
-        with raises_code(Refused, "edition_not_draft"):
+        with raises_code(ActionError, "edition_not_draft"):
             submit(edition, route, send)
 
     @pytest.mark.slow
@@ -190,11 +190,11 @@ class TestSubmitting:
 
         assert (waits.state, rejected.state) == (EditionState.ADOPTED, EditionState.REJECTED)
         for edition in (waits, rejected):
-            with raises_code(Refused, "edition_not_draft"):
+            with raises_code(ActionError, "edition_not_draft"):
                 submit(edition, route, send)
 
     def test_a_route_names_bodies(self, send):
-        with raises_code(Refused, "route_empty"):
+        with raises_code(ActionError, "route_empty"):
             submit(draft(send, slug="2030"), registers.enter(row=Route(name="Nowhere"), by=BY), send)
 
     def test_an_edition_without_a_page_has_no_text(self, send, route, edition):
@@ -203,7 +203,7 @@ class TestSubmitting:
         assert error_codes(snapshots.refusals(edition=bare)) == ["no_page"]
 
     def test_it_can_be_withdrawn_until_it_is_on_an_agenda(self, send, edition, submission):
-        with raises_code(Refused, "reason_required"):
+        with raises_code(ActionError, "reason_required"):
             submit_actions.withdraw_edition(edition=edition, reason="", by=send.lead)
 
         withdrawn = submit_actions.withdraw_edition(edition=edition, reason="The law changed.", by=send.lead)
@@ -214,7 +214,7 @@ class TestSubmitting:
     def test_on_an_agenda_only_the_body_lets_it_go(self, send, edition, submission):
         item(send, submission, held=False)
 
-        with raises_code(Refused, "on_draft_agenda"):
+        with raises_code(ActionError, "on_draft_agenda"):
             submit_actions.withdraw_edition(edition=edition, reason="The law changed.", by=send.lead)
 
     @pytest.mark.slow
@@ -226,10 +226,10 @@ class TestSubmitting:
         decide(send, edition, outcome)
         agenda_item = item(send, waiting(edition))
 
-        with raises_code(Refused, "on_draft_agenda"):
+        with raises_code(ActionError, "on_draft_agenda"):
             leave(edition=edition, reason="The law changed.", by=send.lead)
         record(send, agenda_item)
-        with raises_code(Refused, "under_consideration"):
+        with raises_code(ActionError, "under_consideration"):
             leave(edition=edition, reason="The law changed.", by=send.lead)
 
     def test_between_two_bodies_it_can_be_withdrawn(self, send, edition, submission):

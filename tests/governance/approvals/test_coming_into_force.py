@@ -8,7 +8,7 @@ from django.utils import timezone
 from governance.approvals.actions import adopt
 from governance.decisions.actions import publish
 from governance.documents import selectors as document_selectors
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.imports.actions import historic
 from governance.ledger.actors import Command
 from governance.models import Decision, Route
@@ -40,7 +40,7 @@ def test_it_waits_for_the_day_that_the_route_says(send, wellbeing):
 
     assert edition.state == EditionState.ADOPTED
     assert edition.effective_on == timezone.localdate() + timedelta(days=14)
-    with raises_code(Refused, "effective_date_in_future"):
+    with raises_code(ActionError, "effective_date_in_future"):
         adopt.bring_into_force(edition=edition, by=Command("tests"))
 
 
@@ -108,7 +108,7 @@ def test_nobody_brings_back_what_was_replaced(send):
     after.refresh_from_db()
     assert after.state == EditionState.LAPSED
 
-    with raises_code(Refused, "edition_not_adopted"):
+    with raises_code(ActionError, "edition_not_adopted"):
         adopt.bring_into_force(edition=before, by=BY)
 
 

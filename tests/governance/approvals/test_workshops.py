@@ -12,7 +12,7 @@ from governance.audit import timeline
 from governance.bodies.actions import registers
 from governance.documents import implications
 from governance.documents.actions.implications import set_out
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.exports.outline import Paragraph
 from governance.ledger import visibility
 from governance.models import Access, BoardReport, Document, RouteStage, Workshop
@@ -66,7 +66,7 @@ def test_a_strategy_starts_at_the_workshop_and_cannot_skip_it(cast, draft, defau
     assert states(draft) == ["here", "ahead", "ahead", "ahead"]
     workshops.plan_workshop(edition=draft, held_on=HELD_ON, by=cast.lead)
 
-    with raises_code(Refused, "workshop_not_completed"):
+    with raises_code(ActionError, "workshop_not_completed"):
         submit.submit_edition(edition=draft, route=default, by=cast.lead)
 
 
@@ -101,15 +101,15 @@ def test_other_routes_and_other_kinds_of_document_need_no_workshop(cast, draft):
     ],
 )
 def test_bad_details_are_refused(cast, draft, changes, error):
-    with raises_code(Refused, error):
+    with raises_code(ActionError, error):
         complete(draft, cast, **changes)
     assert not Workshop.objects.exists()
 
 
 def test_only_the_lead_officer_records_it_and_only_on_a_workshop_route(cast, draft):
-    with raises_code(Refused, "not_lead_officer"):
+    with raises_code(ActionError, "not_lead_officer"):
         workshops.complete_workshop(edition=draft, by=cast.chair, **DETAILS)
-    with raises_code(Refused, "no_workshop_route"):
+    with raises_code(ActionError, "no_workshop_route"):
         complete(draft, cast, route=cast.route)
 
 
@@ -119,14 +119,14 @@ def test_it_can_be_cancelled_until_the_draft_is_submitted_and_corrected_afterwar
 
     second = complete(draft, cast)
     submit.submit_edition(edition=draft, route=default, by=cast.lead)
-    with raises_code(Refused, "workshop_draft_submitted"):
+    with raises_code(ActionError, "workshop_draft_submitted"):
         workshops.cancel_workshop(workshop=second, reason="Too late.", by=cast.lead)
     assert complete(draft, cast, venue="Town hall") == second
 
 
 def test_a_workshop_must_come_first_and_be_followed_by_a_board(cast, default):
     stage = {"body": approval_routes.workshop_stage(default).body, "purpose": "workshop", "accepts": [Outcome.NOTED]}
-    with raises_code(Refused, "workshop_not_first"):
+    with raises_code(ActionError, "workshop_not_first"):
         registers.enter(row=RouteStage(route=cast.route, number=3, **stage), by=cast.clerk)
 
     alone = registers.enter_route(name="Workshop only", stages=[stage], by=making.BY)
@@ -134,7 +134,7 @@ def test_a_workshop_must_come_first_and_be_followed_by_a_board(cast, default):
 
 
 def test_the_default_route_is_created_once(cast):
-    with raises_code(Refused, "route_exists"):
+    with raises_code(ActionError, "route_exists"):
         default_route.create_default_route(partnership_board=cast.board, health_board=cast.wellbeing, by=cast.clerk)
 
 

@@ -10,7 +10,7 @@ from django.utils import timezone
 from governance import permissions
 from governance.admin.dashboard import todo
 from governance.bodies.actions import appointments, registers
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.models import LegalKind, Post, Seat, Terms
 from governance.rules import terms_of_reference as terms_of_bodies
 from tests.errors import raises_code
@@ -41,7 +41,7 @@ def test_a_post_is_held_from_its_first_day_to_its_last(send, days, holds):
 
 
 def test_nobody_appoints_themselves(send):
-    with raises_code(Refused, "self_appointment"):
+    with raises_code(ActionError, "self_appointment"):
         appointments.appoint(person=send.clerk, body=send.body, post=Post.CHAIR, valid_from=LONG_AGO, by=send.clerk)
 
 
@@ -51,9 +51,9 @@ def test_the_clerk_of_another_body_gives_themselves_no_seat_on_one_that_has_no_c
     seat = {"body": body, "seat": Seat.SCHOOL, "valid_from": LONG_AGO, "by": send.clerk}
     another = appointments.seat_member(person=person("A head teacher"), **seat)
 
-    with raises_code(Refused, "self_membership"):
+    with raises_code(ActionError, "self_membership"):
         appointments.seat_member(person=send.clerk, **seat)
-    with raises_code(Refused, "self_membership"):
+    with raises_code(ActionError, "self_membership"):
         appointments.give_to_another(held=another, person=send.clerk, by=send.clerk)
 
 
@@ -78,7 +78,7 @@ def test_a_body_whose_only_clerk_left_is_given_another_by_the_clerk_of_any_body(
 
 
 def test_an_end_before_the_beginning_is_refused(send):
-    with pytest.raises(Refused, match="on or after the start date"):
+    with pytest.raises(ActionError, match="on or after the start date"):
         appointments.appoint(
             person=person("Deputy"),
             body=send.body,
@@ -92,7 +92,7 @@ def test_an_end_before_the_beginning_is_refused(send):
 def test_terms_follow_one_another(send):
     again = {"body": send.body, "legal_kind": LegalKind.PARTNERSHIP, "by": BY}
     today = timezone.localdate()
-    with raises_code(Refused, "terms_overlap"):
+    with raises_code(ActionError, "terms_overlap"):
         appointments.agree_terms(**again, valid_from=today)
 
     appointments.end(dated=send.body.terms.get(), on=today - timedelta(days=1), by=BY)
@@ -101,7 +101,7 @@ def test_terms_follow_one_another(send):
 
 
 def test_a_quorum_rule_can_be_computed(send):
-    with raises_code(Refused, "quorum_minimum_required"):
+    with raises_code(ActionError, "quorum_minimum_required"):
         appointments.agree_terms(
             body=send.body,
             legal_kind=LegalKind.PARTNERSHIP,
@@ -118,7 +118,7 @@ def test_what_has_ended_stays_ended(send):
     yesterday = timezone.localdate() - timedelta(days=1)
     appointments.end(dated=post, on=yesterday, by=BY)
 
-    with raises_code(Refused, "already_ended"):
+    with raises_code(ActionError, "already_ended"):
         appointments.end(dated=post, on=timezone.localdate(), by=BY)
 
 
@@ -130,9 +130,9 @@ def test_what_was_decided_under_terms_or_by_who_came_in_a_seat_lets_neither_end_
     settle(send, record(send, agenda_item))
     the_day_before = today - timedelta(days=2)
 
-    with raises_code(Refused, "end_before_decision"):
+    with raises_code(ActionError, "end_before_decision"):
         appointments.end(dated=send.body.terms.get(), on=the_day_before, by=BY)
-    with raises_code(Refused, "end_before_attendance"):
+    with raises_code(ActionError, "end_before_attendance"):
         appointments.end(dated=seat, on=the_day_before, by=BY)
 
     for dated in (send.body.terms.get(), seat):
@@ -164,7 +164,7 @@ def test_a_quorum_that_nobody_can_meet_is_refused(rule, said):
     told = {"quorum_setting": Terms.Quorum.RULE, "quorum_rule": rule}
 
     if said:
-        with pytest.raises(Refused, match=re.escape(said)):
+        with pytest.raises(ActionError, match=re.escape(said)):
             in_force_from_now(body, **told)
     else:
         assert in_force_from_now(body, **told).quorum_rule == rule
@@ -177,7 +177,7 @@ def test_a_quorum_is_compared_with_the_seats_of_today_though_its_terms_are_older
     since = timezone.localdate() - timedelta(days=700)
     appointments.end(dated=send.body.terms.get(), on=since - timedelta(days=1), by=BY)
 
-    with pytest.raises(Refused, match="so 70 can never be present"):
+    with pytest.raises(ActionError, match="so 70 can never be present"):
         appointments.agree_terms(
             body=send.body,
             legal_kind=LegalKind.PARTNERSHIP,
@@ -200,7 +200,7 @@ def test_a_quorum_is_compared_with_the_seats_of_today_though_its_terms_are_older
 )
 def test_terms_give_a_body_nothing_that_its_kind_does_not_have(send, terms, said):
     if said:
-        with raises_code(Refused, said):
+        with raises_code(ActionError, said):
             in_force_from_now(send.body, **terms)
     else:
         assert in_force_from_now(send.body, **terms)
@@ -209,7 +209,7 @@ def test_terms_give_a_body_nothing_that_its_kind_does_not_have(send, terms, said
 def test_nobody_holds_the_same_seat_twice_at_a_time(send):
     seat = {"person": person("A member"), "body": send.body, "by": BY}
     first = appointments.seat_member(**seat, seat=Seat.NHS, valid_from=LONG_AGO)
-    with raises_code(Refused, "membership_overlap"):
+    with raises_code(ActionError, "membership_overlap"):
         appointments.seat_member(**seat, seat=Seat.NHS, valid_from=timezone.localdate())
 
     appointments.seat_member(**seat, seat=Seat.PARENT_CARER, valid_from=timezone.localdate())
@@ -222,7 +222,7 @@ def test_nobody_holds_the_same_post_twice_at_a_time(send):
     told = {"person": person("Deputy"), "body": send.body, "post": Post.VICE_CHAIR, "by": BY}
     first = appointments.appoint(valid_from=LONG_AGO, **told)
 
-    with raises_code(Refused, "appointment_overlap"):
+    with raises_code(ActionError, "appointment_overlap"):
         appointments.appoint(valid_from=timezone.localdate(), **told)
 
     appointments.end(dated=first, on=timezone.localdate(), by=BY)
@@ -259,7 +259,7 @@ def test_the_command_appoints_a_monitoring_officer_for_the_whole_council(db, cap
 
 def test_no_clerk_ends_a_post_of_the_whole_council_and_the_command_does(send, monitoring):
     held = monitoring.appointments.get()
-    with raises_code(Refused, "council_wide_post"):
+    with raises_code(ActionError, "council_wide_post"):
         appointments.end(dated=held, on=timezone.localdate(), by=send.clerk)
 
     call_command("appoint", monitoring.user.email, post=Post.MONITORING_OFFICER, end=True)

@@ -11,7 +11,7 @@ from django.utils import timezone
 
 from governance.audit import integrity, timeline
 from governance.bodies.actions import registers
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.exports import minutes
 from governance.meetings.actions import schedule
 from governance.models import Body, Decision, LedgerEntry, Meeting, Person, Post, RouteStage
@@ -91,7 +91,7 @@ def test_the_clerk_of_another_body_changes_neither_a_body_nor_its_route(send, we
     stage.accepts = ["noted"]
 
     for row in (send.body, along, stage, RouteStage(route=along, number=2, body=wellbeing.body, accepts=["noted"])):
-        with raises_code(Refused, "not_clerk"):
+        with raises_code(ActionError, "not_clerk"):
             registers.enter(row=row, by=wellbeing.clerk)
 
     assert Body.objects.get(pk=send.body.pk).official_record == Body.OfficialRecord.HERE
@@ -101,7 +101,7 @@ def test_the_clerk_of_another_body_changes_neither_a_body_nor_its_route(send, we
 def test_nobody_takes_the_place_of_who_holds_a_post(send):
     send.chair.user = account("another")
 
-    with raises_code(Refused, "account_already_linked"):
+    with raises_code(ActionError, "account_already_linked"):
         registers.enter(row=send.chair, by=send.clerk)
 
 
@@ -110,7 +110,7 @@ def test_no_clerk_gives_an_account_the_posts_of_the_whole_council(send, monitori
     monitoring.refresh_from_db()
     monitoring.user = account("friend")
 
-    with raises_code(Refused, "account_for_council_wide_post"):
+    with raises_code(ActionError, "account_for_council_wide_post"):
         registers.enter(row=monitoring, by=send.clerk)
 
 

@@ -9,7 +9,7 @@ from django.utils import timezone
 from governance import bootstrap
 from governance.audit import timeline
 from governance.coproduction import actions, selectors
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.models import StakeholderGroup
 from tests.governance.support import approval_rounds, officers
 
@@ -61,7 +61,7 @@ def test_only_the_lead_officer_changes_the_record(cast, engage, theme):
         lambda: actions.remove_theme(theme=theme, reason="No.", by=cast.clerk),
         lambda: actions.remove_engagement(engagement=theme.sources.get().engagement, reason="No.", by=cast.clerk),
     ):
-        with pytest.raises(Refused):
+        with pytest.raises(ActionError):
             change()
 
 
@@ -96,7 +96,7 @@ def test_editing_a_theme_replaces_its_sources_and_is_audited(cast, edition, enga
 def test_a_theme_cannot_cite_another_drafts_engagement(cast, engage):
     other = approval_rounds.draft(cast, slug="2030")
 
-    with pytest.raises(Refused):
+    with pytest.raises(ActionError):
         actions.save_theme(edition=other, title="A", you_said="B", engagements=[engage()], by=cast.lead)
 
 

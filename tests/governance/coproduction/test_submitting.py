@@ -12,7 +12,7 @@ from governance.admin.views import agenda_item_panel
 from governance.approvals.actions import submit
 from governance.coproduction import actions, selectors
 from governance.documents.actions import editions
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.meetings.actions import agenda, papers, schedule
 from governance.models import Route
 from governance.states import EditionState
@@ -46,7 +46,7 @@ def test_only_strategies_must_engage_every_group(cast):
 
 
 def test_the_action_refuses_a_blank_reason_but_callers_that_pass_none_still_work(cast, edition):
-    with pytest.raises(Refused):
+    with pytest.raises(ActionError):
         submit.submit_edition(edition=edition, route=cast.route, by=cast.lead, engagement_reason=" ")
 
     assert selectors.get_gap(approval_rounds.submit(cast, edition)) is None

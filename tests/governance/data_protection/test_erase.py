@@ -14,7 +14,7 @@ from governance.bodies.actions import appointments, registers
 from governance.data_protection import retention
 from governance.data_protection.actions import dispose, erase
 from governance.decisions.actions import confirm
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.files import actions as file_actions
 from governance.files import storage
 from governance.ledger import chain, erasure_triggers
@@ -89,7 +89,7 @@ def test_nothing_goes_before_a_second_officer_agrees(monitoring, protection, dec
     request = erase.ask_erasure(subject=decision, by=protection, **ASKED)
 
     assert SECRET in Decision.objects.get().wording
-    with raises_code(Refused, "own_request"):
+    with raises_code(ActionError, "own_request"):
         erase.agree_erasure(request=request, by=protection)
 
 
@@ -114,7 +114,7 @@ def test_what_was_recorded_anew_without_the_words_is_erased_too(monitoring, prot
     item = making.item(send)
     first = making.record(send, item, wording=f"That {OTHER} be placed.")
     withheld(first, monitoring)
-    with raises_code(Refused, "decision_unconfirmed"):
+    with raises_code(ActionError, "decision_unconfirmed"):
         erase.ask_erasure(subject=first, by=protection, **ASKED)
     making.settle(send, making.record(send, item, wording="That a child be placed.", replaces=first))
 
@@ -278,7 +278,7 @@ def test_a_withdrawn_text_goes_with_its_pins_drafts_and_revisions(monitoring, pr
 
 class TestRefusals:
     def test_what_the_public_still_reads(self, protection, decision):
-        with raises_code(Refused, "still_public"):
+        with raises_code(ActionError, "still_public"):
             erase.ask_erasure(subject=decision, by=protection, **ASKED)
 
     def test_minutes_are_withheld_first_only_once_they_are_published(self, protection, send):
@@ -294,7 +294,7 @@ class TestRefusals:
     def test_a_hold(self, monitoring, protection, decision):
         withheld(decision, monitoring)
         placed = dispose.hold(subject=decision.agenda_item.meeting, reason="An inquiry sits.", by=protection)
-        with pytest.raises(Refused, match="An inquiry sits"):
+        with pytest.raises(ActionError, match="An inquiry sits"):
             erase.ask_erasure(subject=decision, by=protection, **ASKED)
 
         dispose.lift_hold(placed=placed, why="It is over.", by=protection)
@@ -309,7 +309,7 @@ class TestRefusals:
         assert todo.due(protection) == []
 
         with making.clock(timezone.now() + timedelta(days=10)):
-            with pytest.raises(Refused, match="An inquiry sits"):
+            with pytest.raises(ActionError, match="An inquiry sits"):
                 erase.ask_erasure(subject=decision, by=protection, **ASKED)
             (due,) = todo.due(protection)
             assert due.subject == placed
@@ -327,7 +327,7 @@ class TestRefusals:
         request = erase.ask_erasure(subject=decision, by=protection, **ASKED)
         dispose.hold(subject=decision, reason="A claim came in.", by=monitoring)
 
-        with pytest.raises(Refused, match="A claim came in"):
+        with pytest.raises(ActionError, match="A claim came in"):
             erase.agree_erasure(request=request, by=monitoring)
 
     def test_a_hold_on_another_row_that_would_lose_the_words(self, monitoring, protection, send):
@@ -336,14 +336,14 @@ class TestRefusals:
             meeting=making.item(send).meeting, text="Nia Nurse spoke.", by=send.clerk
         )
         placed = dispose.hold(subject=minutes, reason="An inquiry sits.", by=protection)
-        with pytest.raises(Refused, match=rf"minutes:{minutes.pk}, .*An inquiry sits"):
+        with pytest.raises(ActionError, match=rf"minutes:{minutes.pk}, .*An inquiry sits"):
             erase.ask_erasure(subject=person, by=protection, **ASKED)
 
         dispose.lift_hold(placed=placed, why="It is over.", by=protection)
         request = erase.ask_erasure(subject=person, by=protection, **ASKED)
         dispose.hold(subject=minutes, reason="A claim came in.", by=protection)
 
-        with pytest.raises(Refused, match="A claim came in"):
+        with pytest.raises(ActionError, match="A claim came in"):
             erase.agree_erasure(request=request, by=monitoring)
 
     def test_a_hold_on_another_paper_that_is_the_same_file(self, monitoring, protection, send):
@@ -354,14 +354,14 @@ class TestRefusals:
         )
         withheld(paper, monitoring)
         placed = dispose.hold(subject=other, reason="An inquiry sits.", by=protection)
-        with pytest.raises(Refused, match=rf"paper:{other.pk}, .*An inquiry sits"):
+        with pytest.raises(ActionError, match=rf"paper:{other.pk}, .*An inquiry sits"):
             erase.ask_erasure(subject=paper, by=protection, **ASKED)
 
         dispose.lift_hold(placed=placed, why="It is over.", by=protection)
         request = erase.ask_erasure(subject=paper, by=protection, **ASKED)
         dispose.hold(subject=other.meeting, reason="A claim came in.", by=protection)
 
-        with pytest.raises(Refused, match="A claim came in"):
+        with pytest.raises(ActionError, match="A claim came in"):
             erase.agree_erasure(request=request, by=monitoring)
         assert storage.path(same.sha256).exists()
 
@@ -373,46 +373,46 @@ class TestRefusals:
         withheld(sheet, monitoring)
         dispose.hold(subject=decision, reason="An inquiry sits.", by=protection)
 
-        with pytest.raises(Refused, match="An inquiry sits"):
+        with pytest.raises(ActionError, match="An inquiry sits"):
             erase.ask_erasure(subject=sheet, by=protection, **ASKED)
 
     def test_a_text_in_force(self, monitoring, protection, send):
         pin = making.adopted(send).pins.get()
         withheld(pin, monitoring)
 
-        with raises_code(Refused, "text_needed"):
+        with raises_code(ActionError, "text_needed"):
             erase.ask_erasure(subject=pin, by=protection, **ASKED)
 
     def test_somebody_who_still_sits(self, protection, send):
         seat = making.member(send.body, Seat.NHS, "Nia Nurse")
 
-        with raises_code(Refused, "holds_seat"):
+        with raises_code(ActionError, "holds_seat"):
             erase.ask_erasure(subject=seat.person, by=protection, **ASKED)
 
     def test_a_reason_that_repeats_the_words(self, monitoring, protection, decision):
         withheld(decision, monitoring)
 
-        with raises_code(Refused, "reason_repeats_text"):
+        with raises_code(ActionError, "reason_repeats_text"):
             erase.ask_erasure(
                 subject=decision, by=protection, basis=Basis.PERSON, reason=f"“That {SECRET} be placed.” is wrong."
             )
 
     def test_the_clerk(self, send, decision):
-        with raises_code(Refused, "not_data_protection_officer"):
+        with raises_code(ActionError, "not_data_protection_officer"):
             erase.ask_erasure(subject=decision, by=send.clerk, **ASKED)
 
     def test_twice(self, monitoring, protection, decision):
         withheld(decision, monitoring)
         erased(decision, monitoring, protection)
 
-        with raises_code(Refused, "already_erased"):
+        with raises_code(ActionError, "already_erased"):
             erase.ask_erasure(subject=decision, by=protection, **ASKED)
 
     def test_it_stays_withheld(self, monitoring, protection, decision):
         standing = withheld(decision, monitoring)
         erased(decision, monitoring, protection)
 
-        with raises_code(Refused, "already_erased"):
+        with raises_code(ActionError, "already_erased"):
             redaction_actions.lift(withholding=standing, why="Better so.", by=monitoring)
 
     def test_a_refusal_gives_its_reason(self, monitoring, protection, decision):
@@ -478,7 +478,7 @@ class TestDisposal:
         )
         rows = [line.row for line in retention.due()]
         assert by_name.person not in rows
-        with raises_code(Refused, "permanent_record"):
+        with raises_code(ActionError, "permanent_record"):
             dispose.put_forward(rows=[by_name.person], reason="Over.", by=protection)
 
         dispose.dispose(requests=dispose.put_forward(rows=rows, reason="Over.", by=protection), by=monitoring)
@@ -553,7 +553,7 @@ class TestDisposal:
 
     def test_what_is_not_due_is_refused(self, protection, decision):
         dispose.enter_rules(by=BY)
-        with raises_code(Refused, "no_retention_rule"):
+        with raises_code(ActionError, "no_retention_rule"):
             dispose.put_forward(rows=[decision], reason="Tidy up.", by=protection)
 
     def test_a_hold_takes_it_off_the_batch(self, protection, seat):
@@ -562,7 +562,7 @@ class TestDisposal:
         line = next(line for line in retention.due() if line.row == seat)
 
         assert error_codes(line.kept_because) == ["legal_hold"]
-        with pytest.raises(Refused, match="A claim"):
+        with pytest.raises(ActionError, match="A claim"):
             dispose.put_forward(rows=[seat], reason="Over.", by=protection)
 
 

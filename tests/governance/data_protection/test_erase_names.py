@@ -16,7 +16,7 @@ from governance.data_protection.actions import erase
 from governance.decisions.actions import base as decision_base
 from governance.decisions.actions import confirm
 from governance.documents.actions import snapshots
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.ledger import chain
 from governance.meetings.actions import agenda, schedule
 from governance.meetings.actions import minutes as minutes_actions
@@ -100,7 +100,7 @@ def test_whom_a_name_means_is_said_of_every_text_before_it_goes(monitoring, prot
     request = erase.ask_erasure(subject=gone, by=protection, **ASKED)
     then()
     minutes = Minutes.objects.get()
-    with pytest.raises(Refused, match=rf"whether it means this person in: .* \(minutes:{minutes.pk}\)"):
+    with pytest.raises(ActionError, match=rf"whether it means this person in: .* \(minutes:{minutes.pk}\)"):
         erase.agree_erasure(request=request, by=monitoring)
 
     erase.refuse_erasure(request=request, why="To be asked anew.", by=monitoring)
@@ -123,7 +123,7 @@ def test_a_name_in_a_text_goes_from_its_page_too_which_can_be_submitted_anew(mon
     assert decision_base.refusals_of_text(submission) == []
     submit.take_back_edition(edition=edition, reason="A name was erased.", by=cast.lead)
     assert lead.get(reverse("wagtailadmin_pages:edit", args=[edition.page_id])).status_code == 200
-    with pytest.raises(Refused, match=r"Words were erased where “\[erased\]” stands"):
+    with pytest.raises(ActionError, match=r"Words were erased where “\[erased\]” stands"):
         approval_rounds.submit(cast, edition)
     page = approval_rounds.page_of(edition)
     page.body = approval_rounds.body_of("A nurse leads. Every child is heard.")
@@ -181,5 +181,5 @@ def test_who_erases_a_name_is_told_which_seats_the_public_reads_it_with(protecti
     over = {"valid_from": LONG_AGO, "valid_to": date(2021, 1, 1), "public_form": Membership.PublicForm.NAME}
     seat = appointments.seat_member(person=person, body=send.body, seat=Seat.NHS, by=BY, **over)
 
-    with pytest.raises(Refused, match=rf"{send.body} \(membership:{seat.pk}\)\. Withhold it first"):
+    with pytest.raises(ActionError, match=rf"{send.body} \(membership:{seat.pk}\)\. Withhold it first"):
         erase.ask_erasure(subject=person, basis="person", reason="They asked.", by=protection)

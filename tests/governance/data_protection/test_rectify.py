@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from governance.audit import integrity
 from governance.data_protection.actions import rectify
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.ledger import chain, visibility
 from governance.models import Access, Decision, Post
 from tests.errors import raises_code
@@ -55,12 +55,12 @@ def test_a_note_stands_beside_what_is_recorded_of_a_meeting(client, protection, 
     ],
 )
 def test_a_note_is_refused_with_what_to_do(protection, decision, told, because):
-    with raises_code(Refused, because):
+    with raises_code(ActionError, because):
         add(decision, protection, **told)
 
 
 def test_only_the_two_officers_of_the_council_add_one(send, decision):
-    with raises_code(Refused, "not_data_protection_officer"):
+    with raises_code(ActionError, "not_data_protection_officer"):
         add(decision, send.clerk)
 
 

@@ -10,7 +10,7 @@ from governance.audit import integrity
 from governance.bodies.actions import appointments, registers
 from governance.data_protection import retention
 from governance.data_protection.actions import dispose
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.exports import minutes as printed
 from governance.exports.outline import Paragraph
 from governance.meetings.actions import minutes as minutes_actions
@@ -49,9 +49,9 @@ def test_what_the_law_keeps_for_good_is_given_no_end_and_only_two_officers_posts
     assert (
         "Only the data protection officer" in dispose.refusals_to_change_rule(retention_rule=minutes, by=send.clerk)[0]
     )
-    with raises_code(Refused, "permanent_record"):
+    with raises_code(ActionError, "permanent_record"):
         dispose.change_rule(retention_rule=minutes, months=72, authority="Schedule 7", reason="Space", by=protection)
-    with raises_code(Refused, "authority_required"):
+    with raises_code(ActionError, "authority_required"):
         dispose.change_rule(retention_rule=minutes, months=None, authority=" ", reason="Space", by=protection)
 
 

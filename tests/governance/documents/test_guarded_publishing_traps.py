@@ -17,7 +17,7 @@ from wagtail.models import Page, Revision, Task, WorkflowTask
 from governance.audit import integrity
 from governance.documents import approval_status
 from governance.documents.pages import GovernedPage
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.models import Decision, LedgerEntry, Submission
 from governance.states import EditionState, Outcome, SubmissionState
 from tests.databases import ROOT
@@ -232,7 +232,7 @@ def test_w08_who_comes_second_is_told_what_was_recorded_and_nothing_changes(db):
     making.record(forum, item, Outcome.APPROVED)
     entries = LedgerEntry.objects.count()
 
-    with raises_code(Refused, "already_recorded"):
+    with raises_code(ActionError, "already_recorded"):
         making.record(forum, item, Outcome.REJECTED)
 
     assert LedgerEntry.objects.count() == entries

@@ -9,7 +9,7 @@ from django.utils import timezone
 from governance.audit import integrity, timeline
 from governance.documents import implications as document_implications
 from governance.documents.actions import implications
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.meetings.actions import agenda, papers, schedule
 from governance.models import Document, Implication, ImplicationType, LedgerEntry
 from tests.errors import raises_code
@@ -55,7 +55,7 @@ def set_out(cast, edition, kind, **said):
 
 
 def test_papers_are_not_published_before_they_say_what_they_mean(cast, edition, equality, meeting):
-    with raises_code(Refused, "implications_missing") as raised:
+    with raises_code(ActionError, "implications_missing") as raised:
         papers.publish_papers(meeting=meeting, by=cast.clerk)
     assert "Equality" in str(raised.value)
 
@@ -90,7 +90,7 @@ def test_why_nothing_needs_to_be_said_is_said(cast, edition, equality):
     ],
 )
 def test_it_is_signed_off_by_a_post_on_a_day(cast, edition, equality, said, because):
-    with raises_code(Refused, because):
+    with raises_code(ActionError, because):
         set_out(cast, edition, equality, **said)
     assert not Implication.objects.exists()
 
@@ -103,9 +103,9 @@ def test_it_is_asked_for_by_body_and_kind_of_document(cast, edition):
 
 
 def test_only_the_clerk_of_a_body_says_what_its_papers_set_out(cast, edition):
-    with raises_code(Refused, "not_clerk"):
+    with raises_code(ActionError, "not_clerk"):
         implications.ask_for(body=cast.board, name="Finance", by=cast.lead)
-    with raises_code(Refused, "implication_type_exists"):
+    with raises_code(ActionError, "implication_type_exists"):
         implications.ask_for(body=cast.board, name="equality", by=cast.clerk)
 
 

@@ -18,7 +18,7 @@ from cms.models import SiteSettings, StrategyPage
 from governance.audit import integrity
 from governance.documents import draft_diff, text_diff
 from governance.documents.actions import snapshots
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.exports import registry as export_registry
 from governance.exports.letterhead import Letterhead
 from governance.exports.outline import Outline, PinnedText
@@ -122,7 +122,7 @@ def test_a_redacted_image_is_left_out_of_printed_papers(draft, image, monitoring
 def test_a_draft_cannot_be_submitted_if_its_image_file_is_missing(draft, image):
     image.file.storage.delete(image.file.name)
 
-    with pytest.raises(Refused, match="missing"):
+    with pytest.raises(ActionError, match="missing"):
         snapshot(draft, image_block(image))
 
 

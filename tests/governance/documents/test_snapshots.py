@@ -12,7 +12,7 @@ from wagtail.models import Page
 from cms.models import StandardPage
 from governance.bodies.actions import registers
 from governance.documents.actions import snapshots
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.files import storage
 from governance.ledger.canonical_json import canonical, digest
 from governance.models import Pin
@@ -104,7 +104,7 @@ def test_a_text_whose_file_is_missing_is_not_pinned(edition, send, plan):
     attach(edition, plan, send.lead)
     plan.file.storage.delete(plan.file.name)
 
-    with raises_code(Refused, "file_missing"):
+    with raises_code(ActionError, "file_missing"):
         snapshots.pin_edition(edition=edition, by=send.lead)
 
     assert not Pin.objects.exists()
@@ -136,7 +136,7 @@ def test_it_must_be_known_who_wrote_the_text(edition, send):
     user, stranger.user = stranger.user, None
     registers.enter(row=stranger, by=BY)
 
-    with pytest.raises(Refused, match=r"stranger@example\.org wrote some of the text"):
+    with pytest.raises(ActionError, match=r"stranger@example\.org wrote some of the text"):
         snapshots.pin_edition(edition=edition, by=send.lead)
 
     stranger.user = user
@@ -210,7 +210,7 @@ def test_an_unfinished_text_is_refused_in_words(edition, send, title, blocks, re
 
     assert len(refusals) == 1
     assert refusals[0].startswith(reason)
-    with pytest.raises(Refused):
+    with pytest.raises(ActionError):
         snapshots.pin_edition(edition=edition, by=send.lead)
     assert not Pin.objects.exists()
 

@@ -5,7 +5,7 @@ from django.urls import reverse
 
 from governance.documents.actions import editions
 from governance.evidence import actions, selectors
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.imports.actions import historic
 from governance.models import Document, Indicator, InspectionCriterion, Judgement, Withholding
 from governance.plan.actions import content, years
@@ -72,9 +72,9 @@ def test_default_criteria_do_not_overwrite_a_sites_list(beginning):
 
 
 def test_only_the_lead_officer_adds_findings_and_only_to_a_jsna(send, jsna, beginning):
-    with pytest.raises(Refused, match="lead officer"):
+    with pytest.raises(ActionError, match="lead officer"):
         actions.save_finding(edition=jsna, title="Demand is rising", by=send.clerk)
-    with pytest.raises(Refused, match="JSNA"):
+    with pytest.raises(ActionError, match="JSNA"):
         actions.save_finding(edition=beginning["sef"], title="Demand is rising", by=send.lead)
 
 

@@ -9,7 +9,7 @@ from django.utils import timezone
 
 from governance.audit import integrity
 from governance.bodies.actions import registers
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.imports.actions import decisions_csv
 from governance.imports.actions.decisions_csv import Imported, import_decisions, read, rows, understood
 from governance.ledger import chain
@@ -142,7 +142,7 @@ def test_an_edition_is_found_by_its_title_or_address(send, edition):
     row = {"body": "send board", "outcome": "Approved", "source": "paper", "document": edition.document.title}
 
     assert understood(row | {"edition": edition.slug}).edition == edition
-    with pytest.raises(Refused, match="edition: there is no “1999”"):
+    with pytest.raises(ActionError, match="edition: there is no “1999”"):
         understood(row | {"edition": "1999"})
 
 

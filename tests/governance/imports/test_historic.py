@@ -6,7 +6,7 @@ import pytest
 from django.utils import timezone
 
 from governance.audit import integrity
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.imports.actions import historic
 from governance.models import Decision
 from governance.public import selectors as public_selectors
@@ -137,14 +137,14 @@ def test_recorded_at_is_the_clock_whatever_the_day_was(old, send):
 def test_a_decision_is_refused(old, send, changed, because):
     usual = {"edition": old, "body": send.body, "outcome": Outcome.APPROVED, "source": PAPER, "by": BY}
 
-    with raises_code(Refused, because):
+    with raises_code(ActionError, because):
         historic.record_imported_decision(**usual | changed)
 
     assert not Decision.objects.exists()
 
 
 def test_an_edition_on_its_route_here_takes_no_imported_decision(submission, edition, send):
-    with raises_code(Refused, "edition_in_approval"):
+    with raises_code(ActionError, "edition_in_approval"):
         historic.record_imported_decision(
             edition=edition, body=send.body, outcome=Outcome.APPROVED, source=PAPER, by=BY
         )
@@ -169,7 +169,7 @@ def test_an_edition_is_refused(old, edition, changed, because):
         "by": BY,
     }
 
-    with raises_code(Refused, because):
+    with raises_code(ActionError, because):
         historic.import_edition(**usual | changed)
 
     assert historic.import_edition(**usual).state == EditionState.SUPERSEDED

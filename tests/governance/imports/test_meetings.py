@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 
 from governance.audit import integrity
 from governance.bodies.actions import registers
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.imports import moderngov
 from governance.imports.actions.meetings import import_meeting
 from governance.models import Attendance, Body, Decision, Meeting, Person, Seat
@@ -112,24 +112,24 @@ def test_a_dry_run_says_the_same_and_leaves_nothing(elsewhere):
 def test_twice_is_refused_and_changes_nothing(elsewhere):
     taken_in(elsewhere)
 
-    with raises_code(Refused, "already_imported"):
+    with raises_code(ActionError, "already_imported"):
         taken_in(elsewhere)
 
     assert Meeting.objects.count() == 1
 
 
 def test_a_body_whose_record_is_here_imports_no_meetings(send):
-    with raises_code(Refused, "record_kept_here"):
+    with raises_code(ActionError, "record_kept_here"):
         taken_in(send.body)
 
 
 def test_another_committees_meeting_is_refused(elsewhere):
-    with raises_code(Refused, "wrong_committee"):
+    with raises_code(ActionError, "wrong_committee"):
         taken_in(elsewhere, GET_MEETING.replace(b"<committeeid>12<", b"<committeeid>99<"))
 
 
 def test_only_the_clerk_or_a_command_imports(elsewhere):
-    with raises_code(Refused, "not_clerk"):
+    with raises_code(ActionError, "not_clerk"):
         import_meeting(
             published=moderngov.read(GET_MEETING),
             body=elsewhere,
@@ -217,7 +217,7 @@ def test_a_number_that_no_meeting_has_is_refused_in_words():
 
 @pytest.mark.parametrize("part", [b"<agendaitem/>", b'<attendee name="Ann Lee"/>'])
 def test_a_meeting_with_more_in_it_than_a_meeting_has_is_refused_in_words(elsewhere, part):
-    with raises_code(Refused, "too_large"):
+    with raises_code(ActionError, "too_large"):
         taken_in(
             elsewhere,
             b"<meeting><meetingid>1</meetingid><meetingdate>18/06/2024</meetingdate>" + 501 * part + b"</meeting>",

@@ -4,7 +4,7 @@ import pytest
 from django.core.management import call_command
 
 from governance.audit import timeline
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.indicators import selectors
 from governance.models import Indicator, LedgerEntry, Reading
 from tests.governance.indicators.tables import PUBLISHED, load, row
@@ -78,7 +78,7 @@ def test_the_later_release_wins_in_either_order_and_shows_what_changed():
 def test_a_bad_row_leaves_existing_readings_alone(rows, message):
     load(row(2023, 50), unit="percent")
 
-    with pytest.raises(Refused, match=message):
+    with pytest.raises(ActionError, match=message):
         load(*rows)
 
     assert list(Reading.objects.values_list("value", flat=True)) == [50]

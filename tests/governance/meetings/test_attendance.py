@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 
 from governance.admin.forms import attendance_forms
 from governance.bodies.actions import appointments
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.meetings.actions import agenda, attendance, schedule
 from governance.meetings.actions import minutes as minutes_actions
 from governance.models import AgendaItem, Attendance, Interest, LedgerEntry, LegalKind, Membership, Post, Seat, Terms
@@ -74,7 +74,7 @@ def stand_in(agenda_item, clerk, membership, place, **told):
 def test_attendance_is_recorded_once_the_meeting_has_begun(send):
     meeting = schedule.schedule_meeting(body=send.body, starts_at=timezone.now() + timedelta(hours=1), by=send.clerk)
 
-    with raises_code(Refused, "meeting_not_started"):
+    with raises_code(ActionError, "meeting_not_started"):
         attendance.record_attendance(
             meeting=meeting, membership=send.members[0], state=Attendance.State.PRESENT, by=send.clerk
         )
@@ -86,7 +86,7 @@ def test_no_attendance_is_recorded_of_a_meeting_at_which_nobody_was(send):
     meeting = item(send, held=False).meeting
     schedule.cancel_meeting(meeting=meeting, reason="Snow.", by=send.clerk)
 
-    with raises_code(Refused, "meeting_called_off"):
+    with raises_code(ActionError, "meeting_called_off"):
         attendance.record_attendance(
             meeting=meeting, membership=send.members[0], state=Attendance.State.PRESENT, by=send.clerk
         )
@@ -131,9 +131,9 @@ def test_only_the_item_for_which_a_member_was_gone_is_inquorate(send):
 def test_an_interest_of_the_wrong_member_is_taken_back_and_counts_for_nothing(send, agenda_item):
     attend(agenda_item, send.clerk, *send.members)
     entered = attendance.declare_interest(agenda_item=agenda_item, membership=send.members[0], by=send.clerk)
-    with raises_code(Refused, "reason_required"):
+    with raises_code(ActionError, "reason_required"):
         attendance.take_back_interest(interest=entered, reason=" ", by=send.clerk)
-    with raises_code(Refused, "not_clerk"):
+    with raises_code(ActionError, "not_clerk"):
         attendance.take_back_interest(interest=entered, reason="Wrong member.", by=send.chair)
 
     attendance.take_back_interest(interest=entered, reason="Entered for the wrong member.", by=send.clerk)
@@ -142,7 +142,7 @@ def test_an_interest_of_the_wrong_member_is_taken_back_and_counts_for_nothing(se
     assert not agenda_item.interests.standing().exists()
     entry = LedgerEntry.objects.latest("seq")
     assert entry.action == "interest.taken_back"
-    with raises_code(Refused, "interest_already_withdrawn"):
+    with raises_code(ActionError, "interest_already_withdrawn"):
         attendance.take_back_interest(interest=entered, reason="Again.", by=send.clerk)
 
     attendance.declare_interest(agenda_item=agenda_item, membership=send.members[0], by=send.clerk)
@@ -157,7 +157,7 @@ def test_an_interest_of_the_wrong_member_is_taken_back_and_counts_for_nothing(se
     ],
 )
 def test_stretches_are_in_order(send, agenda_item, stretches, said):
-    with raises_code(Refused, said):
+    with raises_code(ActionError, said):
         attendance.record_attendance(
             meeting=agenda_item.meeting,
             membership=send.members[0],
@@ -168,7 +168,7 @@ def test_stretches_are_in_order(send, agenda_item, stretches, said):
 
 
 def test_who_comes_back_comes_after_they_left(send, agenda_item):
-    with raises_code(Refused, "returned_before_leaving"):
+    with raises_code(ActionError, "returned_before_leaving"):
         attendance.record_attendance(
             meeting=agenda_item.meeting,
             membership=send.members[0],
@@ -219,7 +219,7 @@ def test_a_substitute_takes_over_from_a_member_who_leaves(send, agenda_item):
 
 
 def test_a_substitute_who_came_says_for_whom(send, agenda_item):
-    with raises_code(Refused, "substituted_member_required"):
+    with raises_code(ActionError, "substituted_member_required"):
         stand_in(agenda_item, send.clerk, substitute(send.body), None)
 
 
@@ -227,14 +227,14 @@ def test_each_member_has_one_substitute_at_most(send, agenda_item):
     nurse = send.members[0]
     stand_in(agenda_item, send.clerk, substitute(send.body), nurse)
 
-    with raises_code(Refused, "already_substituted"):
+    with raises_code(ActionError, "already_substituted"):
         stand_in(agenda_item, send.clerk, substitute(send.body, name="Another"), nurse)
 
 
 def test_a_member_stands_in_for_nobody(send, agenda_item):
     nurse, head, _ = send.members
 
-    with raises_code(Refused, "not_a_substitute"):
+    with raises_code(ActionError, "not_a_substitute"):
         stand_in(agenda_item, send.clerk, head, nurse)
 
 
@@ -243,7 +243,7 @@ def test_where_the_terms_know_no_substitutes_nobody_stands_in():
     forum = board("Forum", rule=RULE, seats=SEATS)
     deputy = substitute(forum.body)
 
-    with raises_code(Refused, "substitutes_not_allowed"):
+    with raises_code(ActionError, "substitutes_not_allowed"):
         stand_in(item(forum), forum.clerk, deputy, forum.members[0])
 
 
@@ -283,7 +283,7 @@ def test_a_dispensation_of_the_monitoring_officer_lets_them_take_part():
     attend(agenda_item, council.clerk, *council.members)
     officer = person("The monitoring officer")
     granted = {"dispensation": "To vote on the strategy, until May 2027.", "dispensation_by": officer}
-    with raises_code(Refused, "grantor_not_monitoring_officer"):
+    with raises_code(ActionError, "grantor_not_monitoring_officer"):
         declare(agenda_item, council.clerk, council.members[0], **granted)
 
     appointments.appoint(person=officer, body=None, post=Post.MONITORING_OFFICER, valid_from=LONG_AGO, by=BY)
@@ -305,14 +305,14 @@ def test_a_dispensation_is_told_whole(told, said):
     if "dispensation_by" in told:
         told = {"dispensation_by": person("The monitoring officer")}
 
-    with raises_code(Refused, said):
+    with raises_code(ActionError, said):
         declare(item(council), council.clerk, council.members[0], **told)
 
 
 def test_an_interest_is_of_a_member_of_the_day(send, agenda_item):
     later = member(send.body, Seat.VOLUNTARY, "Not yet", valid_from=timezone.localdate() + timedelta(days=1))
 
-    with raises_code(Refused, "not_a_member_on_date"):
+    with raises_code(ActionError, "not_a_member_on_date"):
         attendance.declare_interest(agenda_item=agenda_item, membership=later, by=send.clerk)
 
 
@@ -358,7 +358,7 @@ def test_attendance_stands_once_the_minutes_are_confirmed(send, agenda_item):
     next_one = item(send).meeting
     minutes_actions.confirm_minutes(minutes=minutes, at_meeting=next_one, by=send.clerk)
 
-    with raises_code(Refused, "minutes_confirmed"):
+    with raises_code(ActionError, "minutes_confirmed"):
         attend(agenda_item, send.clerk, send.members[0])
 
 
@@ -376,9 +376,9 @@ def test_nobody_declares_an_interest_at_a_meeting_that_was_cancelled(send):
     listed = item(send, held=False)
     schedule.cancel_meeting(meeting=listed.meeting, reason="Snow.", by=send.clerk)
 
-    with raises_code(Refused, "meeting_called_off"):
+    with raises_code(ActionError, "meeting_called_off"):
         attendance.declare_interest(agenda_item=listed, membership=send.members[0], by=send.clerk)
-    with raises_code(Refused, "meeting_called_off"):
+    with raises_code(ActionError, "meeting_called_off"):
         attendance.take_item(agenda_item=listed, taken_at=TAKEN_AT, by=send.clerk)
 
 
@@ -421,7 +421,7 @@ def of_an_evening(send, *, begins=time(19)):
 def test_an_item_is_not_taken_before_its_meeting_began(send, begins, taken_at):
     item = of_an_evening(send, begins=begins)
 
-    with raises_code(Refused, "taken_before_start"):
+    with raises_code(ActionError, "taken_before_start"):
         attendance.take_item(agenda_item=item, taken_at=taken_at, by=send.clerk)
 
     attendance.take_item(agenda_item=item, taken_at=begins, by=send.clerk)
@@ -472,7 +472,7 @@ def test_the_form_reads_times_past_midnight_in_the_same_order(send, arrived, lef
 def test_times_past_midnight_are_in_order(send, told, because):
     item = of_an_evening(send)
 
-    with raises_code(Refused, because):
+    with raises_code(ActionError, because):
         attendance.record_attendance(
             meeting=item.meeting,
             membership=send.members[0],
@@ -514,9 +514,9 @@ def test_nothing_of_a_meeting_is_written_down_before_it_happened(send):
         schedule.hold_meeting(meeting=meeting, by=send.clerk)
         found = AgendaItem.objects.get(pk=listed.pk)
         for told in ({"arrived_at": time(23)}, {"left_at": time(23)}):
-            with raises_code(Refused, "time_in_future"):
+            with raises_code(ActionError, "time_in_future"):
                 attend(found, send.clerk, send.members[0], **told)
-        with raises_code(Refused, "time_in_future"):
+        with raises_code(ActionError, "time_in_future"):
             attendance.take_item(agenda_item=found, taken_at=time(23, 58), by=send.clerk)
         attendance.take_item(agenda_item=found, taken_at=time(16, 29), by=send.clerk)
 

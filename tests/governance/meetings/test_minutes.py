@@ -2,7 +2,7 @@
 
 import pytest
 
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.files import actions as file_actions
 from governance.ledger import visibility
 from governance.meetings.actions import minutes as minutes_actions
@@ -57,7 +57,7 @@ def test_nobody_outside_reads_a_draft_before_it_is_published(client, send, meeti
 
     assert "The strategy was discussed." in client.get(f"{page}minutes/").content.decode()
     assert visibility.Closed().ground_of(written) == "Not published"
-    with raises_code(Refused, "minutes_already_published"):
+    with raises_code(ActionError, "minutes_already_published"):
         minutes_actions.publish_minutes(minutes=draft, by=send.clerk)
 
 
@@ -65,12 +65,12 @@ def test_nobody_outside_reads_a_draft_before_it_is_published(client, send, meeti
 def test_minutes_are_of_a_meeting_that_was_held_and_say_something(send, text, said):
     meeting = item(send, held=said.startswith("say")).meeting
 
-    with raises_code(Refused, said):
+    with raises_code(ActionError, said):
         minutes_actions.write_minutes(meeting=meeting, text=text, by=send.clerk)
 
 
 def test_only_the_clerk_writes_minutes(send, meeting):
-    with raises_code(Refused, "not_clerk"):
+    with raises_code(ActionError, "not_clerk"):
         minutes_actions.write_minutes(meeting=meeting, text="All came.", by=send.chair)
 
 
@@ -86,18 +86,18 @@ def test_a_later_meeting_confirms_them(send, draft, next_one):
         next_one,
         signed,
     )
-    with raises_code(Refused, "minutes_confirmed"):
+    with raises_code(ActionError, "minutes_confirmed"):
         minutes_actions.write_minutes(meeting=draft.meeting, text="Something else.", by=send.clerk)
     assert "minutes_confirmed" in error_codes(schedule.refusals_to_adjourn(meeting=draft.meeting, by=send.clerk))
 
 
 def test_a_meeting_does_not_confirm_its_own_minutes_nor_those_of_others(send, wellbeing, draft):
-    with raises_code(Refused, "not_a_later_meeting"):
+    with raises_code(ActionError, "not_a_later_meeting"):
         minutes_actions.confirm_minutes(minutes=draft, at_meeting=draft.meeting, by=send.clerk)
-    with raises_code(Refused, "meeting_of_other_body"):
+    with raises_code(ActionError, "meeting_of_other_body"):
         minutes_actions.confirm_minutes(minutes=draft, at_meeting=item(wellbeing).meeting, by=send.clerk)
     to_come = item(send, held=False).meeting
-    with raises_code(Refused, "not_a_later_meeting"):
+    with raises_code(ActionError, "not_a_later_meeting"):
         minutes_actions.confirm_minutes(minutes=draft, at_meeting=to_come, by=send.clerk)
 
 
@@ -112,19 +112,19 @@ def test_a_correction_is_another_version_and_the_one_before_stays(send, draft, n
     assert (draft.state, draft.text) == (Minutes.State.CORRECTED, "The strategy was discussed.")
     assert (corrected.version, corrected.state) == (2, Minutes.State.CONFIRMED)
     assert minutes_actions.latest(draft.meeting) == corrected
-    with raises_code(Refused, "minutes_superseded"):
+    with raises_code(ActionError, "minutes_superseded"):
         minutes_actions.correct_minutes(minutes=draft, text="No.", correction="No.", at_meeting=next_one, by=send.clerk)
 
 
 def test_a_correction_changes_something_confirmed_and_says_what(send, draft, next_one):
     told = {"minutes": draft, "at_meeting": next_one, "by": send.clerk}
-    with raises_code(Refused, "minutes_not_confirmed"):
+    with raises_code(ActionError, "minutes_not_confirmed"):
         minutes_actions.correct_minutes(text="Other.", correction="A word.", **told)
     minutes_actions.confirm_minutes(**told)
 
-    with raises_code(Refused, "minutes_unchanged"):
+    with raises_code(ActionError, "minutes_unchanged"):
         minutes_actions.correct_minutes(text=draft.text, correction="A word.", **told)
-    with raises_code(Refused, "correction_required"):
+    with raises_code(ActionError, "correction_required"):
         minutes_actions.correct_minutes(text="Other.", correction=" ", **told)
 
 
@@ -135,7 +135,7 @@ def test_a_wrong_file_that_was_handed_in_as_signed_is_put_right_without_another_
     minutes_actions.confirm_minutes(minutes=draft, at_meeting=next_one, signed=wrong, by=send.clerk)
     told = {"text": draft.text, "correction": "The scan was of another meeting.", "at_meeting": next_one}
 
-    with raises_code(Refused, "minutes_unchanged"):
+    with raises_code(ActionError, "minutes_unchanged"):
         minutes_actions.correct_minutes(minutes=draft, signed=wrong, by=send.clerk, **told)
     corrected = minutes_actions.correct_minutes(minutes=draft, signed=right, by=send.clerk, **told)
 
@@ -146,7 +146,7 @@ def test_what_was_signed_is_handed_in_once(send, draft):
     signed = file_actions.keep_file(name="signed.pdf", data=pdf(), by=send.clerk)
     minutes_actions.sign_minutes(minutes=draft, signed=signed, by=send.clerk)
 
-    with raises_code(Refused, "signed_minutes_exist"):
+    with raises_code(ActionError, "signed_minutes_exist"):
         minutes_actions.sign_minutes(minutes=draft, signed=signed, by=send.clerk)
 
 

@@ -14,7 +14,7 @@ from hypothesis import strategies as st
 
 from governance.admin.dashboard import todo
 from governance.bodies.actions import registers
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.files import actions as file_actions
 from governance.files import storage
 from governance.meetings import papers as meeting_papers
@@ -86,7 +86,7 @@ def test_papers_are_public_from_their_publication_on(send, meeting, submission, 
 
 
 def test_papers_that_come_late_need_the_chairs_reason(send, meeting, listed):
-    with raises_code(Refused, "late_reason_required") as raised:
+    with raises_code(ActionError, "late_reason_required") as raised:
         publish(meeting, send.clerk, at=TOO_LATE, short_notice_reason=" ")
     assert "were due on 3 September 2030, 5 clear days before the meeting" in str(raised.value)
 
@@ -107,7 +107,7 @@ def test_a_paper_to_follow_is_public_once_it_is_here(send, meeting, listed):
 
     supplied = meeting_papers.public(meeting).get()
     assert supplied.is_supplementary
-    with raises_code(Refused, "paper_already_supplied"):
+    with raises_code(ActionError, "paper_already_supplied"):
         papers.supply_paper(paper=supplied, file=report(send.clerk, b"More."), by=send.clerk)
 
 
@@ -123,7 +123,7 @@ def test_what_was_tabled_at_the_meeting_is_public_once_it_is_published(send, mai
     assert published.state == MeetingState.HELD
     assert [each.title for each in meeting_papers.public(meeting)] == ["report.txt"]
     assert not mailoutbox
-    with raises_code(Refused, "papers_already_published"):
+    with raises_code(ActionError, "papers_already_published"):
         papers.publish_papers(meeting=meeting, by=send.clerk)
 
 
@@ -131,7 +131,7 @@ def test_nothing_joins_the_papers_of_a_decision_that_is_confirmed(send):
     decided = item(send)
     settle(send, record(send, decided))
 
-    with raises_code(Refused, "decision_confirmed"):
+    with raises_code(ActionError, "decision_confirmed"):
         papers.attach_paper(agenda_item=decided, file=report(send.clerk), by=send.clerk)
 
 
@@ -147,14 +147,14 @@ def test_a_corrected_paper_is_another_and_the_old_one_is_kept(send, meeting, lis
     assert [paper.number for paper in meeting_papers.standing(meeting)] == [corrected.number]
     assert {paper.number for paper in meeting_papers.public(meeting)} == {wrong.number, corrected.number}
     assert storage.is_intact(wrong.file.sha256)
-    with raises_code(Refused, "paper_superseded"):
+    with raises_code(ActionError, "paper_superseded"):
         papers.correct_paper(paper=wrong, file=report(send.clerk, b"Again."), why="Page 4.", by=send.clerk)
 
 
 def test_a_correction_says_why_and_is_another_file(send, meeting, listed):
     wrong = papers.attach_paper(agenda_item=listed, file=report(send.clerk), by=send.clerk)
 
-    with pytest.raises(Refused) as refusal:
+    with pytest.raises(ActionError) as refusal:
         papers.correct_paper(paper=wrong, file=report(send.clerk), why=" ", by=send.clerk)
 
     assert refusal.value.codes == ["duplicate_file", "reason_required"]
@@ -163,7 +163,7 @@ def test_a_correction_says_why_and_is_another_file(send, meeting, listed):
 def test_the_pinned_text_is_not_corrected_as_a_paper(send, meeting, submission):
     agenda.list_item(meeting=meeting, submission=submission, by=send.clerk)
 
-    with raises_code(Refused, "paper_is_submitted_version"):
+    with raises_code(ActionError, "paper_is_submitted_version"):
         papers.correct_paper(
             paper=Paper.objects.get(), file=report(send.clerk), why="A word is missing.", by=send.clerk
         )
@@ -176,7 +176,7 @@ def test_what_was_changed_on_disk_is_not_published(send, meeting, listed):
     kept.chmod(0o644)
     kept.write_bytes(b"Somebody else wrote this.")
 
-    with raises_code(Refused, "file_damaged"):
+    with raises_code(ActionError, "file_damaged"):
         publish(meeting, send.clerk)
 
 
@@ -190,23 +190,23 @@ def test_only_what_is_not_private_is_public(send, meeting, listed):
 def test_a_private_item_is_published_with_its_lawful_public_part_only(send, meeting):
     agenda.list_item(meeting=meeting, title="A placement", access=Access.NOT_FOR_PUBLICATION, by=send.clerk)
 
-    with raises_code(Refused, "public_title_required"):
+    with raises_code(ActionError, "public_title_required"):
         publish(meeting, send.clerk)
 
 
 def test_an_empty_agenda_and_a_meeting_that_was_called_off_publish_nothing(send, meeting):
-    with raises_code(Refused, "agenda_empty"):
+    with raises_code(ActionError, "agenda_empty"):
         publish(meeting, send.clerk)
     schedule.cancel_meeting(meeting=meeting, reason="Snow.", by=send.clerk)
 
-    with raises_code(Refused, "papers_locked"):
+    with raises_code(ActionError, "papers_locked"):
         publish(meeting, send.clerk)
 
 
 def test_only_the_clerk_circulates(send, meeting, listed):
-    with raises_code(Refused, "not_clerk"):
+    with raises_code(ActionError, "not_clerk"):
         publish(meeting, send.chair)
-    with raises_code(Refused, "not_clerk"):
+    with raises_code(ActionError, "not_clerk"):
         papers.attach_paper(agenda_item=listed, file=report(send.clerk), by=send.lead)
 
 
@@ -216,7 +216,7 @@ def test_after_the_papers_an_item_needs_its_clear_days_or_the_chairs_reason(send
         agenda.list_item(meeting=meeting, title="In time", by=send.clerk)
 
     with clock(TOO_LATE):
-        with raises_code(Refused, "urgent_reason_required"):
+        with raises_code(ActionError, "urgent_reason_required"):
             agenda.list_item(meeting=meeting, title="Too late", by=send.clerk)
         urgent = agenda.list_item(
             meeting=meeting, title="Too late", urgent_reason="A school closes on Friday.", by=send.clerk
@@ -339,7 +339,7 @@ def test_the_route_of_an_edition_may_ask_for_more_notice_than_the_terms(send, me
     agenda.list_item(meeting=meeting, submission=submit(draft(send, slug="2030"), route, send), by=send.clerk)
 
     assert meeting_papers.notice(meeting).days == 10
-    with raises_code(Refused, "late_reason_required") as raised:
+    with raises_code(ActionError, "late_reason_required") as raised:
         publish(meeting, send.clerk)
     assert "10 clear days before the meeting" in str(raised.value)
     assert publish(meeting, send.clerk, short_notice_reason="The figures came late.").short_notice_reason

@@ -13,7 +13,7 @@ from governance.audit import integrity
 from governance.bodies.actions import appointments
 from governance.decisions.actions import confirm, delegated, publish
 from governance.documents.actions import implications
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.exports.minutes import begun
 from governance.files import actions as file_actions
 from governance.ledger import chain, visibility
@@ -179,7 +179,7 @@ def test_what_stands_in_confirmed_minutes_is_not_closed_by_the_clerk(committee):
     minutes = minutes_actions.write_minutes(meeting=taken.meeting, text="The plan was discussed.", by=committee.clerk)
     minutes_actions.confirm_minutes(minutes=minutes, at_meeting=making.item(committee).meeting, by=committee.clerk)
 
-    with raises_code(Refused, "already_public"):
+    with raises_code(ActionError, "already_public"):
         close(committee, taken)
 
 
@@ -298,14 +298,14 @@ def test_the_summary_of_a_private_item_is_public(client, committee, secret):
     ],
 )
 def test_publishing_without_the_lawful_public_part_is_refused(committee, secret, changed, because):
-    with raises_code(Refused, because):
+    with raises_code(ActionError, because):
         close(committee, secret, **changed)
 
 
 def test_a_partnership_has_no_exempt_items_but_its_own_reasons(send):
     item = making.item(send)
 
-    with pytest.raises(Refused, match="not for publication"):
+    with pytest.raises(ActionError, match="not for publication"):
         close(send, item)
     closed = close(send, item, access=Access.NOT_FOR_PUBLICATION, exempt_paragraph=None, closed_reason="One child.")
 
@@ -320,7 +320,7 @@ def test_what_was_decided_in_public_is_not_closed_by_the_clerk(client, committee
     else:
         publish.publish_notice(decision=decision, by=committee.clerk)
 
-    with pytest.raises(Refused, match="the monitoring officer"):
+    with pytest.raises(ActionError, match="the monitoring officer"):
         close(committee, secret)
 
     assert client.get(f"/decisions/{decision.pk}/").status_code == 200
@@ -368,7 +368,7 @@ def test_what_was_put_off_in_public_is_not_closed_once_its_text_was_decided_on_i
     again = close(committee, making.item(committee, making.waiting(edition)))
     making.record(committee, again)
 
-    with pytest.raises(Refused, match="the monitoring officer"):
+    with pytest.raises(ActionError, match="the monitoring officer"):
         close(committee, put_off.agenda_item)
 
 
@@ -422,7 +422,7 @@ def test_what_anyone_may_read_of_a_private_decision_is_at_its_address_in_the_reg
 def test_nothing_is_recorded_of_a_private_item_without_what_anyone_may_read(committee, secret):
     secret = close(committee, secret)
 
-    with raises_code(Refused, "public_wording_required"):
+    with raises_code(ActionError, "public_wording_required"):
         making.record(committee, secret, public_wording=" ")
     decision = making.record(committee, secret)
     waiting = [each.sentence for each in todo.due(committee.clerk)]
@@ -448,7 +448,7 @@ def test_a_draft_that_became_private_is_recorded_again_before_it_is_confirmed(co
     decision = making.record(committee, secret)
     close(committee, secret)
 
-    with raises_code(Refused, "public_wording_required"):
+    with raises_code(ActionError, "public_wording_required"):
         making.settle(committee, decision)
 
 
@@ -531,19 +531,19 @@ def test_the_agenda_of_a_meeting_called_off_closes_no_text_that_was_decided_on_i
     agenda.take_off_item(agenda_item=last.agenda.get(), reason="It is taken earlier.", by=committee.clerk)
     making.decide(committee, edition)
 
-    with pytest.raises(Refused, match="the monitoring officer"):
+    with pytest.raises(ActionError, match="the monitoring officer"):
         close(committee, first.agenda.get())
 
 
 def test_only_the_clerk_closes_an_item(send, committee, secret):
-    with raises_code(Refused, "not_clerk"):
+    with raises_code(ActionError, "not_clerk"):
         private_session.close_item(agenda_item=secret, by=send.clerk, **EXEMPT)
 
 
 def test_a_summary_without_the_resolution_to_exclude_is_refused(committee, secret):
     close(committee, secret)
 
-    with raises_code(Refused, "exclusion_resolution_required"):
+    with raises_code(ActionError, "exclusion_resolution_required"):
         private_session.summarise_item(agenda_item=secret, public_summary="A contract.", by=committee.clerk)
 
 
@@ -569,7 +569,7 @@ def test_what_one_body_took_in_private_stays_private_before_the_next(client, com
     assert listed.access == Access.EXEMPT
     assert f"pin:{decision.pin_id}" in visibility.grounds()
     assert exempt_information.columns(listed) == EXEMPT
-    with raises_code(Refused, "wrong_ground"):
+    with raises_code(ActionError, "wrong_ground"):
         paper_actions.publish_papers(meeting=listed.meeting, short_notice_reason="Urgent.", by=wellbeing.clerk)
 
 
@@ -651,7 +651,7 @@ def test_a_text_submitted_in_private_is_read_by_nobody_outside_from_its_draft_to
 def test_who_submits_in_private_says_on_which_ground(committee, changed, because):
     edition = making.draft(committee, SECRET, titled=SECRET)
 
-    with raises_code(Refused, because):
+    with raises_code(ActionError, because):
         submit_in_private(committee, edition, **changed)
 
     edition.refresh_from_db()
@@ -671,9 +671,9 @@ def test_what_is_decided_between_meetings_on_a_private_text_says_on_which_ground
 def test_the_lead_officer_opens_what_no_body_has_before_it_yet(client, committee, send):
     edition = making.draft(committee, SECRET, titled=SECRET)
     submission = submit_in_private(committee, edition)
-    with raises_code(Refused, "not_clerk_or_monitoring_officer"):
+    with raises_code(ActionError, "not_clerk_or_monitoring_officer"):
         private_session.open_text(edition=edition, reason="The contract is signed.", by=send.lead)
-    with raises_code(Refused, "reason_required"):
+    with raises_code(ActionError, "reason_required"):
         private_session.open_text(edition=edition, reason=" ", by=committee.lead)
     item = making.item(committee, submission, held=False)
     assert private_session.refusals_to_open_text(edition=edition, by=committee.lead)
@@ -692,7 +692,7 @@ def test_what_a_body_put_off_in_private_its_lead_officer_does_not_open(committee
     submit_in_private(committee, edition)
     making.decide(committee, edition, Outcome.DEFERRED)
 
-    with raises_code(Refused, "not_clerk_or_monitoring_officer"):
+    with raises_code(ActionError, "not_clerk_or_monitoring_officer"):
         private_session.open_text(edition=edition, reason="The contract is signed.", by=committee.lead)
     assert private_session.refusals_to_open_text(edition=edition, by=committee.clerk) == []
 

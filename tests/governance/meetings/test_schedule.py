@@ -10,7 +10,7 @@ from governance.approvals.actions import submit
 from governance.decisions.actions import confirm, duty_overrides
 from governance.decisions.actions import record as record_actions
 from governance.documents import approval_status
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.lib import dates
 from governance.meetings import papers as meeting_papers
 from governance.meetings.actions import action_items, attendance, papers, private_session, schedule, work_programme
@@ -50,7 +50,7 @@ def meeting_of(send, **later):
 
 @pytest.mark.parametrize("post", ["lead", "chair"])
 def test_only_the_clerk_convenes(send, post):
-    with raises_code(Refused, "not_clerk"):
+    with raises_code(ActionError, "not_clerk"):
         schedule.schedule_meeting(body=send.body, starts_at=timezone.now(), by=getattr(send, post))
 
     assert not Meeting.objects.exists()
@@ -58,7 +58,7 @@ def test_only_the_clerk_convenes(send, post):
 
 
 def test_a_meeting_is_held_once_it_has_begun(send):
-    with raises_code(Refused, "meeting_not_started"):
+    with raises_code(ActionError, "meeting_not_started"):
         schedule.hold_meeting(meeting=meeting_of(send, hours=1), by=send.clerk)
 
     assert schedule.hold_meeting(meeting=meeting_of(send, hours=-1), by=send.clerk).state == MeetingState.HELD
@@ -67,12 +67,12 @@ def test_a_meeting_is_held_once_it_has_begun(send):
 @pytest.mark.parametrize("act", [schedule.cancel_meeting, schedule.find_inquorate])
 def test_a_meeting_is_called_off_with_a_reason_and_before_it_was_held(send, act):
     meeting = meeting_of(send, hours=-1)
-    with raises_code(Refused, "reason_required"):
+    with raises_code(ActionError, "reason_required"):
         act(meeting=meeting, reason=" ", by=send.clerk)
 
     schedule.hold_meeting(meeting=meeting, by=send.clerk)
 
-    with raises_code(Refused, "invalid_meeting_transition"):
+    with raises_code(ActionError, "invalid_meeting_transition"):
         act(meeting=meeting, reason="Snow.", by=send.clerk)
 
 
@@ -88,18 +88,18 @@ def test_items_are_numbered_in_order_and_take_the_editions_title(send, submissio
 
 
 def test_an_edition_is_on_one_agenda_of_the_body_it_waits_for(send, wellbeing, submission):
-    with raises_code(Refused, "submitted_to_other_body"):
+    with raises_code(ActionError, "submitted_to_other_body"):
         agenda_actions.list_item(meeting=meeting_of(wellbeing, days=1), submission=submission, by=wellbeing.clerk)
 
     agenda_actions.list_item(meeting=meeting_of(send, days=1), submission=submission, by=send.clerk)
 
-    with raises_code(Refused, "submission_not_waiting"):
+    with raises_code(ActionError, "submission_not_waiting"):
         agenda_actions.list_item(meeting=meeting_of(send, days=2), submission=submission, by=send.clerk)
 
 
 def test_what_was_put_off_is_listed_once_that_is_confirmed(send, submission):
     put_off, next_one = record(send, item(send, submission), Outcome.DEFERRED), meeting_of(send, days=1)
-    with raises_code(Refused, "decision_unconfirmed"):
+    with raises_code(ActionError, "decision_unconfirmed"):
         agenda_actions.list_item(meeting=next_one, submission=submission, by=send.clerk)
 
     making.settle(send, put_off)
@@ -111,7 +111,7 @@ def test_nothing_is_added_to_the_agenda_of_a_meeting_that_was_held(send):
     held = item(send).meeting
     held = papers.publish_papers(meeting=held, by=send.clerk)
 
-    with raises_code(Refused, "urgent_reason_required_after_meeting"):
+    with raises_code(ActionError, "urgent_reason_required_after_meeting"):
         agenda_actions.list_item(meeting=held, title="One more thing", by=send.clerk)
 
 
@@ -143,16 +143,16 @@ def test_attendance_is_of_members_of_the_day_and_in_order(send, wellbeing):
     seat = member(send.body, Seat.NHS, "A member")
 
     for other in (stranger, future):
-        with raises_code(Refused, "not_a_member_on_date"):
+        with raises_code(ActionError, "not_a_member_on_date"):
             attend(agenda_item, send.clerk, other)
-    with raises_code(Refused, "left_before_arrival"):
+    with raises_code(ActionError, "left_before_arrival"):
         attend(agenda_item, send.clerk, seat, arrived_at=time(15), left_at=time(14))
     attend(agenda_item, send.clerk, seat, arrived_at=time(14), left_at=time(15))
 
 
 def test_interests_are_of_members_of_the_body(send, wellbeing):
     agenda_item = item(send)
-    with raises_code(Refused, "not_a_member"):
+    with raises_code(ActionError, "not_a_member"):
         attendance.declare_interest(
             agenda_item=agenda_item, membership=member(wellbeing.body, Seat.NHS, "Somebody else"), by=send.clerk
         )
@@ -171,19 +171,19 @@ def test_what_led_to_a_confirmed_decision_stands(send):
 
     confirm.confirm_decision(decision=decision, by=send.chair)
 
-    with raises_code(Refused, "decision_confirmed"):
+    with raises_code(ActionError, "decision_confirmed"):
         attendance.take_item(agenda_item=agenda_item, taken_at=time(15), by=send.clerk)
 
 
 def test_a_meeting_of_an_earlier_day_is_entered_only_by_who_says_so(send):
     long_ago = timezone.now() - timedelta(days=2)
-    with raises_code(Refused, "date_in_past"):
+    with raises_code(ActionError, "date_in_past"):
         schedule.schedule_meeting(body=send.body, starts_at=long_ago, by=send.clerk)
 
     entered = schedule.schedule_meeting(body=send.body, starts_at=long_ago, in_the_past=True, by=send.clerk)
 
     assert schedule.hold_meeting(meeting=entered, by=send.clerk).state == MeetingState.HELD
-    with raises_code(Refused, "held_date_in_future"):
+    with raises_code(ActionError, "held_date_in_future"):
         schedule.schedule_meeting(
             body=send.body, starts_at=timezone.now() + timedelta(days=2), in_the_past=True, by=send.clerk
         )
@@ -192,7 +192,7 @@ def test_a_meeting_of_an_earlier_day_is_entered_only_by_who_says_so(send):
 def test_a_body_meets_once_at_a_time_unless_the_other_was_called_off(send):
     meeting = meeting_of(send, days=1)
     again = {"body": send.body, "starts_at": meeting.starts_at, "by": send.clerk}
-    with raises_code(Refused, "duplicate_meeting"):
+    with raises_code(ActionError, "duplicate_meeting"):
         schedule.schedule_meeting(**again)
 
     schedule.cancel_meeting(meeting=meeting, reason="The wrong room.", by=send.clerk)
@@ -204,7 +204,7 @@ def test_an_agenda_number_is_given_once(send):
     meeting = meeting_of(send, days=1)
     agenda_actions.list_item(meeting=meeting, title="Apologies", number=3, by=send.clerk)
 
-    with raises_code(Refused, "item_number_taken"):
+    with raises_code(ActionError, "item_number_taken"):
         agenda_actions.list_item(meeting=meeting, title="Minutes", number=3, by=send.clerk)
 
     assert agenda_actions.list_item(meeting=meeting, title="Minutes", by=send.clerk).number == 4
@@ -212,9 +212,9 @@ def test_an_agenda_number_is_given_once(send):
 
 def test_a_meeting_known_from_a_paper_is_past_and_decides_nothing(send, submission):
     known = {"body": send.body, "source": "Briefing note of 13 March 2025", "by": send.clerk}
-    with raises_code(Refused, "source_required"):
+    with raises_code(ActionError, "source_required"):
         schedule.report_meeting(**known | {"source": " "}, starts_at=timezone.now() - timedelta(days=99))
-    with raises_code(Refused, "historic_date_in_future"):
+    with raises_code(ActionError, "historic_date_in_future"):
         schedule.report_meeting(**known, starts_at=timezone.now() + timedelta(days=1))
 
     reported = schedule.report_meeting(**known, starts_at=timezone.now() - timedelta(days=99))
@@ -226,11 +226,11 @@ def test_a_meeting_known_from_a_paper_is_past_and_decides_nothing(send, submissi
         by=send.clerk,
     )
 
-    with raises_code(Refused, "historic_meeting"):
+    with raises_code(ActionError, "historic_meeting"):
         agenda_actions.list_item(meeting=reported, submission=submission, by=send.clerk)
-    with pytest.raises(Refused):
+    with pytest.raises(ActionError):
         record(send, spoken_of)
-    with pytest.raises(Refused):
+    with pytest.raises(ActionError):
         schedule.hold_meeting(meeting=reported, by=send.clerk)
     assert public_selectors.route_of(submission.passage.edition)[0].detail == "Known from a paper"
 
@@ -253,18 +253,18 @@ def test_what_a_called_off_meeting_left_undone_goes_onto_another_agenda_in_one_c
     submission.refresh_from_db()
     assert [(each.title, each.number, each.submission) for each in moved] == [("The strategy", 2, submission)]
     assert (meeting.continued_as, submission.state) == (onto, SubmissionState.SCHEDULED)
-    with raises_code(Refused, "items_already_moved"):
+    with raises_code(ActionError, "items_already_moved"):
         schedule.relist(meeting=meeting, onto=onto, by=send.clerk)
 
 
 def test_items_are_relisted_for_the_same_body_before_the_papers_are_out(send, wellbeing, submission):
     meeting = called_off(send, submission)
 
-    with raises_code(Refused, "meeting_of_other_body"):
+    with raises_code(ActionError, "meeting_of_other_body"):
         schedule.relist(meeting=meeting, onto=meeting_of(wellbeing, days=7), by=send.clerk)
-    with raises_code(Refused, "target_meeting_not_scheduled"):
+    with raises_code(ActionError, "target_meeting_not_scheduled"):
         schedule.relist(meeting=meeting, onto=item(send).meeting, by=send.clerk)
-    with raises_code(Refused, "items_not_movable"):
+    with raises_code(ActionError, "items_not_movable"):
         schedule.relist(meeting=meeting_of(send, days=1), onto=meeting_of(send, days=7), by=send.clerk)
 
 
@@ -272,7 +272,7 @@ def test_a_meeting_is_made_for_what_another_left_undone_or_nothing_changes(send,
     meeting, soon = called_off(send, submission), timezone.now() + timedelta(days=40)
     schedule.schedule_meeting(body=send.body, starts_at=soon, by=send.clerk)
     assert schedule.refusals_to_relist_anew(meeting=meeting, starts_at=soon, by=send.lead)
-    with raises_code(Refused, "duplicate_meeting"):
+    with raises_code(ActionError, "duplicate_meeting"):
         schedule.relist_anew(meeting=meeting, starts_at=soon, by=send.clerk)
     assert Meeting.objects.count() == 2
 
@@ -281,7 +281,7 @@ def test_a_meeting_is_made_for_what_another_left_undone_or_nothing_changes(send,
     submission.refresh_from_db()
     assert [each.title for each in anew.agenda.order_by("number")] == ["The strategy", "Apologies"]
     assert (submission.state, anew.place) == (SubmissionState.SCHEDULED, meeting.place)
-    with raises_code(Refused, "items_already_moved"):
+    with raises_code(ActionError, "items_already_moved"):
         schedule.relist_anew(meeting=meeting, starts_at=soon + timedelta(hours=2), by=send.clerk)
 
 
@@ -294,7 +294,7 @@ def test_a_meeting_with_nothing_left_undone_is_not_made_anew(send):
 def test_nothing_is_decided_at_a_meeting_that_was_called_off(send, submission):
     agenda_item = called_off(send, submission).agenda.get(number=1)
 
-    with raises_code(Refused, "meeting_called_off"):
+    with raises_code(ActionError, "meeting_called_off"):
         record(send, agenda_item)
 
 
@@ -307,7 +307,7 @@ def test_a_postponed_meeting_takes_its_agenda_along(send, submission):
     meeting.refresh_from_db()
     assert (meeting.state, meeting.continued_as) == (MeetingState.POSTPONED, put_off)
     assert put_off.agenda.get().submission == submission
-    with raises_code(Refused, "new_date_too_early"):
+    with raises_code(ActionError, "new_date_too_early"):
         schedule.postpone_meeting(meeting=put_off, starts_at=timezone.now(), reason="Again.", by=send.clerk)
 
 
@@ -319,7 +319,7 @@ def test_the_day_of_a_meeting_is_put_right_until_its_papers_are_out_and_its_plac
     agenda_actions.list_item(meeting=meeting, title="The plan", by=send.clerk)
     papers.publish_papers(meeting=meeting, by=send.clerk)
 
-    with raises_code(Refused, "agenda_published"):
+    with raises_code(ActionError, "agenda_published"):
         schedule.amend_meeting(meeting=meeting, starts_at=sooner + timedelta(hours=1), place="Room 2", by=send.clerk)
     schedule.amend_meeting(meeting=meeting, starts_at=sooner, place="Council House", by=send.clerk)
 
@@ -329,7 +329,7 @@ def test_the_day_of_a_meeting_is_put_right_until_its_papers_are_out_and_its_plac
 
 def test_a_time_beside_an_item_keeps_it_on_no_agenda_of_a_meeting_that_did_not_take_place(send, submission):
     to_come = agenda_actions.list_item(meeting=meeting_of(send, days=7), title="The plan", by=send.clerk)
-    with raises_code(Refused, "meeting_not_started"):
+    with raises_code(ActionError, "meeting_not_started"):
         attendance.take_item(agenda_item=to_come, taken_at=time(18, 10), by=send.clerk)
     began = item(send, submission, held=False)
     begins = timezone.localtime(began.meeting.starts_at).time()
@@ -356,7 +356,7 @@ def test_what_an_adjourned_meeting_had_decided_comes_off_the_agenda_on_which_it_
     """It is written up after it broke off."""
     taken, onto = broken_off(send, submission)
     record(send, taken)
-    with raises_code(Refused, "item_decided_before_adjournment"):
+    with raises_code(ActionError, "item_decided_before_adjournment"):
         papers.publish_papers(meeting=onto, by=send.clerk)
 
     agenda_actions.take_off_item(agenda_item=onto.agenda.get(), reason="It was decided.", by=send.clerk)
@@ -391,7 +391,7 @@ def test_what_it_had_put_off_is_recorded_where_it_went_on_also_if_that_was_confi
 def test_an_adjourned_meeting_goes_on_with_what_it_has_not_taken(send, submission):
     meeting = item(send, held=False, days_ago=1).meeting
     agenda_actions.list_item(meeting=meeting, submission=submission, title="The plan", by=send.clerk)
-    with raises_code(Refused, "meeting_not_held"):
+    with raises_code(ActionError, "meeting_not_held"):
         schedule.adjourn_meeting(
             meeting=meeting, starts_at=timezone.now() + timedelta(days=1), reason="It is late.", by=send.clerk
         )
@@ -405,12 +405,12 @@ def test_an_adjourned_meeting_goes_on_with_what_it_has_not_taken(send, submissio
 
     assert [each.title for each in goes_on.agenda.all()] == ["The plan"]
     assert record(send, AgendaItem.objects.get(pk=taken.pk)).body == send.body
-    with raises_code(Refused, "item_time_required"):
+    with raises_code(ActionError, "item_time_required"):
         record(send, AgendaItem.objects.get(pk=not_taken.pk))
 
 
 def test_nobody_knows_before_a_meeting_that_too_few_come(send):
-    with raises_code(Refused, "meeting_not_started"):
+    with raises_code(ActionError, "meeting_not_started"):
         schedule.find_inquorate(meeting=meeting_of(send, days=1), reason="Holidays.", by=send.clerk)
 
 
@@ -418,7 +418,7 @@ def test_nobody_knows_before_a_meeting_that_too_few_come(send):
 def test_a_slip_in_the_year_of_a_meeting_is_refused(send, year):
     day = datetime(year, 6, 15, 14, tzinfo=UTC)
 
-    with raises_code(Refused, "date_out_of_range"):
+    with raises_code(ActionError, "date_out_of_range"):
         schedule.schedule_meeting(body=send.body, starts_at=day, in_the_past=year < 2000, by=send.clerk)
 
 
@@ -427,7 +427,7 @@ def test_an_hour_that_the_clock_leaves_out_is_refused_and_one_that_comes_twice_i
     twice = datetime(2027, 10, 31, 1, 30, tzinfo=LONDON)
 
     with clock(datetime(2026, 12, 1, 9, tzinfo=UTC)):
-        with raises_code(Refused, "time_does_not_exist"):
+        with raises_code(ActionError, "time_does_not_exist"):
             schedule.schedule_meeting(body=send.body, starts_at=skipped, by=send.clerk)
         meeting = schedule.schedule_meeting(body=send.body, starts_at=twice, by=send.clerk)
 
@@ -439,13 +439,13 @@ def test_an_hour_that_the_clock_leaves_out_is_refused_and_one_that_comes_twice_i
 
 def test_a_body_that_has_no_exempt_items_lists_and_holds_none(send):
     meeting = meeting_of(send, days=20)
-    with raises_code(Refused, "wrong_ground"):
+    with raises_code(ActionError, "wrong_ground"):
         agenda_actions.list_item(meeting=meeting, title="A child", access=Access.EXEMPT, by=send.clerk)
     offered = dict(AgendaItemForm(waiting=Submission.objects.none(), meeting=meeting).fields["access"].choices)
     assert list(offered) == [Access.OPEN, Access.NOT_FOR_PUBLICATION]
 
     agenda_actions.list_item(meeting=meeting, title="A child", access=Access.NOT_FOR_PUBLICATION, by=send.clerk)
-    with raises_code(Refused, "public_title_required"):
+    with raises_code(ActionError, "public_title_required"):
         schedule.hold_meeting(meeting=meeting, by=send.clerk)
 
 
@@ -459,12 +459,12 @@ def test_an_item_is_put_right_until_the_agenda_is_out(send):
 
     assert (right.title, right.recommendation) == ("Short breaks", "To agree the budget.")
     assert listed.history.filter(title="Short brakes").exists()
-    with raises_code(Refused, "title_required"):
+    with raises_code(ActionError, "title_required"):
         agenda_actions.amend_item(agenda_item=right, title=" ", by=send.clerk)
-    with raises_code(Refused, "not_clerk"):
+    with raises_code(ActionError, "not_clerk"):
         agenda_actions.amend_item(agenda_item=right, title="Mine", by=send.chair)
     papers.publish_papers(meeting=meeting, by=send.clerk)
-    with raises_code(Refused, "agenda_published"):
+    with raises_code(ActionError, "agenda_published"):
         agenda_actions.amend_item(agenda_item=right, title="Another", by=send.clerk)
 
 
@@ -478,9 +478,9 @@ def test_the_agenda_of_a_meeting_entered_afterwards_is_put_right_until_it_is_dec
 
     assert [each.title for each in slip.meeting.agenda.all()] == ["Short breaks"]
     record(send, right)
-    with raises_code(Refused, "item_decided"):
+    with raises_code(ActionError, "item_decided"):
         agenda_actions.amend_item(agenda_item=right, title="Breaks", by=send.clerk)
-    with raises_code(Refused, "item_decided"):
+    with raises_code(ActionError, "item_decided"):
         agenda_actions.take_off_item(agenda_item=right, reason="A slip.", by=send.clerk)
 
 
@@ -498,7 +498,7 @@ def test_a_meeting_of_which_something_is_recorded_was_held(send):
     agenda_item = item(send)
     record(send, agenda_item)
 
-    with raises_code(Refused, "meeting_has_records"):
+    with raises_code(ActionError, "meeting_has_records"):
         schedule.take_back_held(meeting=agenda_item.meeting, reason="A slip.", by=send.clerk)
 
 
@@ -507,7 +507,7 @@ def test_what_was_decided_on_keeps_the_number_under_which_it_is_known(send):
     mistake, decided, last = (agenda_actions.list_item(meeting=meeting, title=title, by=send.clerk) for title in "abc")
     record(send, decided)
 
-    with raises_code(Refused, "decided_item_renumbered"):
+    with raises_code(ActionError, "decided_item_renumbered"):
         agenda_actions.amend_item(agenda_item=last, title="c", number=1, by=send.clerk)
     agenda_actions.take_off_item(agenda_item=mistake, reason="Another board took it.", by=send.clerk)
 
@@ -518,7 +518,7 @@ def test_what_was_decided_on_keeps_the_number_under_which_it_is_known(send):
 def test_an_item_is_moved_on_the_agenda_and_the_others_make_room(send, place, order):
     meeting = meeting_of(send, days=20)
     moved = [agenda_actions.list_item(meeting=meeting, title=title, by=send.clerk) for title in "abcd"][2]
-    with raises_code(Refused, "item_number_out_of_range"):
+    with raises_code(ActionError, "item_number_out_of_range"):
         agenda_actions.amend_item(agenda_item=moved, title="c", number=5, by=send.clerk)
 
     agenda_actions.amend_item(agenda_item=moved, title="c", number=place, by=send.clerk)
@@ -544,9 +544,9 @@ def test_an_item_put_on_by_mistake_is_taken_off_with_a_reason_and_those_after_it
     titles = ("Apologies", "A mistake", "The plan", "The budget")
     mistake = [agenda_actions.list_item(meeting=meeting, title=each, by=send.clerk) for each in titles][1]
     papers.attach_paper(agenda_item=mistake, title="To follow", by=send.clerk)
-    with raises_code(Refused, "reason_required"):
+    with raises_code(ActionError, "reason_required"):
         agenda_actions.take_off_item(agenda_item=mistake, reason=" ", by=send.clerk)
-    with raises_code(Refused, "not_clerk"):
+    with raises_code(ActionError, "not_clerk"):
         agenda_actions.take_off_item(agenda_item=mistake, reason="Mine.", by=send.chair)
 
     off = agenda_actions.take_off_item(agenda_item=mistake, reason="It is for the school forum.", by=send.clerk)
@@ -590,7 +590,7 @@ def test_an_edition_taken_off_waits_for_another_agenda_or_goes_back_to_its_draft
     meeting = meeting_of(send, days=20)
     listed = agenda_actions.list_item(meeting=meeting, submission=submission, by=send.clerk)
     edition.refresh_from_db()
-    with raises_code(Refused, "on_draft_agenda"):
+    with raises_code(ActionError, "on_draft_agenda"):
         submit.take_back_edition(edition=edition, reason="The wrong text.", by=send.lead)
 
     agenda_actions.take_off_item(agenda_item=listed, reason="It comes in May.", by=send.clerk)
@@ -603,7 +603,7 @@ def test_an_edition_taken_off_waits_for_another_agenda_or_goes_back_to_its_draft
     submission.refresh_from_db()
     assert submission.state == SubmissionState.SCHEDULED  # the papers of another meeting are out, not its own
     agenda_actions.take_off_item(agenda_item=later, reason="The wrong text.", by=send.clerk)
-    with raises_code(Refused, "reason_required"):
+    with raises_code(ActionError, "reason_required"):
         submit.take_back_edition(edition=edition, reason="", by=send.lead)
     back = submit.take_back_edition(edition=edition, reason="The wrong text.", by=send.lead)
     assert back.state == EditionState.DRAFTING
@@ -617,7 +617,7 @@ def test_once_the_agenda_is_out_an_item_is_withdrawn_as_an_outcome(send, submiss
     listed = agenda_actions.list_item(meeting=meeting, submission=submission, by=send.clerk)
     papers.publish_papers(meeting=meeting, by=send.clerk)
 
-    with raises_code(Refused, "agenda_published"):
+    with raises_code(ActionError, "agenda_published"):
         agenda_actions.take_off_item(
             agenda_item=AgendaItem.objects.get(pk=listed.pk), reason="It comes in May.", by=send.clerk
         )

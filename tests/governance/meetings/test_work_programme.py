@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 from django.utils import timezone
 
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.files import actions as file_actions
 from governance.meetings import work_programme
 from governance.meetings.actions import action_items, agenda, papers, schedule
@@ -105,9 +105,9 @@ def test_what_is_planned_is_listed_once(send, next_one):
 
     planned.refresh_from_db()
     assert (planned.state, planned.agenda_item, planned.meeting) == (WorkItem.State.LISTED, listed, next_one)
-    with raises_code(Refused, "work_item_on_agenda"):
+    with raises_code(ActionError, "work_item_on_agenda"):
         work_programme_actions.list_planned(work_item=planned, meeting=next_one, by=send.clerk)
-    with raises_code(Refused, "work_item_on_agenda"):
+    with raises_code(ActionError, "work_item_on_agenda"):
         work_programme_actions.drop_planned(work_item=planned, reason="No time.", by=send.clerk)
 
 
@@ -125,7 +125,7 @@ def test_what_is_planned_goes_with_its_item_to_another_meeting(send, next_one):
 
 def test_what_is_dropped_says_why(send):
     planned = plan(send)
-    with raises_code(Refused, "reason_required"):
+    with raises_code(ActionError, "reason_required"):
         work_programme_actions.drop_planned(work_item=planned, reason=" ", by=send.clerk)
 
     assert (
@@ -144,9 +144,9 @@ def test_an_item_is_referred_to_another_body_once(send, wellbeing):
 
     assert (referred.body, referred.arose_from, referred.title) == (wellbeing.body, agenda_item, "The strategy")
     assert list(work_programme.planned(wellbeing.body)) == [referred]
-    with raises_code(Refused, "already_referred"):
+    with raises_code(ActionError, "already_referred"):
         work_programme_actions.refer_item(agenda_item=agenda_item, to=wellbeing.body, by=send.clerk)
-    with raises_code(Refused, "referred_to_same_body"):
+    with raises_code(ActionError, "referred_to_same_body"):
         work_programme_actions.refer_item(agenda_item=agenda_item, to=send.body, by=send.clerk)
 
 
@@ -158,16 +158,16 @@ def test_an_item_is_referred_to_another_body_once(send, wellbeing):
     ],
 )
 def test_what_is_planned_is_still_to_come(send, told, said):
-    with raises_code(Refused, said):
+    with raises_code(ActionError, said):
         plan(send, **told)
 
 
 def test_it_is_planned_for_a_meeting_to_come_of_the_same_body(send, wellbeing, next_one):
-    with raises_code(Refused, "meeting_not_upcoming"):
+    with raises_code(ActionError, "meeting_not_upcoming"):
         plan(send, meeting=item(send).meeting)
-    with raises_code(Refused, "meeting_of_other_body"):
+    with raises_code(ActionError, "meeting_of_other_body"):
         work_programme_actions.plan_item(body=wellbeing.body, title="Sleep", meeting=next_one, by=wellbeing.clerk)
-    with raises_code(Refused, "not_clerk"):
+    with raises_code(ActionError, "not_clerk"):
         work_programme_actions.plan_item(body=send.body, title="Sleep", by=wellbeing.clerk)
 
 
@@ -175,7 +175,7 @@ def test_an_action_is_closed_at_a_later_meeting_by_the_body(send, wellbeing):
     action = assign(send, agenda_item=item(send, days_ago=14), body=None)
     later = item(send).meeting
 
-    with raises_code(Refused, "meeting_of_other_body"):
+    with raises_code(ActionError, "meeting_of_other_body"):
         action_items.close_action(
             action=action, state=MeetingAction.State.DONE, at_meeting=item(wellbeing).meeting, by=send.clerk
         )
@@ -183,7 +183,7 @@ def test_an_action_is_closed_at_a_later_meeting_by_the_body(send, wellbeing):
 
     assert (closed.body, closed.state, closed.closed_at_meeting) == (send.body, MeetingAction.State.DONE, later)
     assert not work_programme.open_actions(send.body).exists()
-    with raises_code(Refused, "action_closed"):
+    with raises_code(ActionError, "action_closed"):
         action_items.report_progress(action=closed, progress="More.", by=send.clerk)
 
 
@@ -193,17 +193,17 @@ def test_its_owner_says_how_far_an_action_is_and_does_not_close_it(send):
 
     assert action_items.report_progress(action=action, progress="Half done.", by=owner).progress == "Half done."
 
-    with raises_code(Refused, "not_clerk"):
+    with raises_code(ActionError, "not_clerk"):
         action_items.close_action(
             action=action, state=MeetingAction.State.DONE, at_meeting=item(send).meeting, by=owner
         )
-    with raises_code(Refused, "not_clerk"):
+    with raises_code(ActionError, "not_clerk"):
         action_items.report_progress(action=action, progress="All done.", by=person("Somebody else"))
 
 
 def test_an_action_is_dropped_with_a_reason(send):
     told = {"action": assign(send), "state": MeetingAction.State.DROPPED, "at_meeting": item(send).meeting}
-    with raises_code(Refused, "reason_required"):
+    with raises_code(ActionError, "reason_required"):
         action_items.close_action(by=send.clerk, **told)
 
     dropped = action_items.close_action(by=send.clerk, progress="The law changed.", **told)
@@ -213,12 +213,12 @@ def test_an_action_is_dropped_with_a_reason(send):
 
 @pytest.mark.parametrize(("told", "said"), [({"text": " "}, "text_required"), ({"owner_title": " "}, "owner_required")])
 def test_an_action_says_what_and_who(send, told, said):
-    with raises_code(Refused, said):
+    with raises_code(ActionError, said):
         assign(send, **told)
 
 
 def test_nothing_is_asked_for_before_the_meeting(send):
-    with raises_code(Refused, "meeting_not_held"):
+    with raises_code(ActionError, "meeting_not_held"):
         assign(send, agenda_item=item(send, held=False))
 
 
@@ -229,7 +229,7 @@ def test_an_overdue_action_is_chased_once_a_day(send):
 
     action_items.note_reminder(action=action, by=send.clerk)
 
-    with raises_code(Refused, "already_reminded"):
+    with raises_code(ActionError, "already_reminded"):
         action_items.note_reminder(action=action, by=send.clerk)
 
 
@@ -237,7 +237,7 @@ def test_an_overdue_action_is_chased_once_a_day(send):
 def test_what_is_sent_twice_is_entered_once(send, enter, another):
     enter(send)
 
-    with raises_code(Refused, "duplicate"):
+    with raises_code(ActionError, "duplicate"):
         enter(send)
     assert enter(send, **another)
 
@@ -246,5 +246,5 @@ def test_an_action_is_not_closed_before_it_was_asked_for(send):
     action = assign(send, agenda_item=item(send), body=None)
     before = item(send, days_ago=14).meeting
 
-    with raises_code(Refused, "meeting_before_action"):
+    with raises_code(ActionError, "meeting_before_action"):
         action_items.close_action(action=action, state=MeetingAction.State.DONE, at_meeting=before, by=send.clerk)

@@ -12,7 +12,7 @@ from django.utils import timezone
 
 from cms.demo.dates import as_of
 from governance.documents import draft_diff
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.plan import selectors
 from governance.plan.actions import content, progress, reminders, years
 from localoffer.models import Service
@@ -52,11 +52,11 @@ def next_year(cast, plan):
 
 
 def test_approved_content_cannot_be_changed(cast, plan):
-    with pytest.raises(Refused, match="approved"):
+    with pytest.raises(ActionError, match="approved"):
         content.add_priority(year=plan.year, title="Transport", by=cast.lead)
-    with pytest.raises(Refused, match="approved"):
+    with pytest.raises(ActionError, match="approved"):
         content.edit_item(item=plan.milestone, changes={"title": "Other"}, by=approval_rounds.BY)
-    with pytest.raises(Refused, match="approved"):
+    with pytest.raises(ActionError, match="approved"):
         content.remove_item(item=plan.action, by=cast.lead)
 
 
@@ -69,9 +69,9 @@ def test_progress_and_a_new_owner_leave_the_approved_version_unchanged(cast, pla
 
 
 def test_an_update_needs_the_owner_or_an_officer_and_a_past_date(cast, plan, second):
-    with pytest.raises(Refused, match="owner"):
+    with pytest.raises(ActionError, match="owner"):
         report(second, "green", plan.owner)
-    with pytest.raises(Refused, match="today or in the past"):
+    with pytest.raises(ActionError, match="today or in the past"):
         report(second, "green", cast.clerk, dated=timezone.localdate() + timedelta(1))
 
 

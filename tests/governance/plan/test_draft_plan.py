@@ -12,7 +12,7 @@ from governance.approvals.actions import submit
 from governance.bodies.actions import registers
 from governance.documents import draft_diff
 from governance.documents.actions import editions, snapshots
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.indicators import actions as indicator_actions
 from governance.indicators.areas import Area
 from governance.indicators.periods import parse_period
@@ -42,20 +42,20 @@ def rate(db):
 
 
 def test_only_the_lead_officer_can_change_a_draft(cast, plan):
-    with pytest.raises(Refused, match="lead officer"):
+    with pytest.raises(ActionError, match="lead officer"):
         content.add_priority(year=plan.year, title="Transport", by=cast.clerk)
 
 
 def test_invalid_values_are_refused(cast, plan, rate):
-    with pytest.raises(Refused, match="due date must be between"):
+    with pytest.raises(ActionError, match="due date must be between"):
         content.add_milestone(action=plan.action, title="Late", due_on=plan.year.ends_on + timedelta(1), by=cast.lead)
-    with pytest.raises(Refused, match="between 0 and 100"):
+    with pytest.raises(ActionError, match="between 0 and 100"):
         content.add_measure(priority=plan.priority, indicator=rate, baseline=50, target=140, by=cast.lead)
-    with pytest.raises(Refused, match="already has a priority 1"):
+    with pytest.raises(ActionError, match="already has a priority 1"):
         content.add_priority(year=plan.year, number=1, title="Transport", by=cast.lead)
-    with pytest.raises(Refused, match="Title"):
+    with pytest.raises(ActionError, match="Title"):
         content.add_action(priority=plan.priority, title="x" * 256, due_on=plan.year.ends_on, by=cast.lead)
-    with pytest.raises(Refused, match="already a plan"):
+    with pytest.raises(ActionError, match="already a plan"):
         years.start_year(document=plan.year.edition.document, start_year=plan.year.start_year, by=cast.lead)
 
 
@@ -68,7 +68,7 @@ def test_removing_a_priority_removes_its_actions_and_frees_its_number(cast, plan
 
 
 def test_progress_cannot_be_recorded_before_approval(plan):
-    with pytest.raises(Refused, match="once the plan has been approved"):
+    with pytest.raises(ActionError, match="once the plan has been approved"):
         progress.add_update(action=plan.action, status="green", text="Started.", by=plan.owner)
 
 
@@ -85,7 +85,7 @@ def test_submitting_snapshots_the_plan_and_locks_it(cast, plan, rate):
     assert "baseline 35.7%, target 60%" in pin.html
     assert "<script>" not in pin.html
     assert plan.owner.name not in pin.html + pin.content
-    with pytest.raises(Refused, match="submitted"):
+    with pytest.raises(ActionError, match="submitted"):
         content.edit_item(item=plan.action, changes={"title": "Something else"}, by=cast.lead)
 
 

@@ -7,7 +7,7 @@ from django.urls import reverse
 from openpyxl import Workbook
 
 from governance.documents.actions import editions
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.models import Document, LedgerEntry, PlanAction
 from governance.plan.actions import content, imports, years
 from governance.plan.importer import read_actions
@@ -62,7 +62,7 @@ def test_finds_a_priority_by_number_or_title(year, cell):
     ],
 )
 def test_a_bad_row_stops_the_import(send, year, row, error):
-    with pytest.raises(Refused, match=error):
+    with pytest.raises(ActionError, match=error):
         imports.import_actions(year=year, file=csv_file(f"1,Open a hub,01/02/2027\n{row}"), by=send.lead)
     assert not PlanAction.objects.exists()
 
@@ -109,7 +109,7 @@ def test_matches_an_accented_name_however_it_is_encoded(year):
 
 
 def test_only_the_lead_officer_imports(send, year):
-    with pytest.raises(Refused, match="lead officer"):
+    with pytest.raises(ActionError, match="lead officer"):
         imports.import_actions(year=year, file=csv_file("1,Open a hub,01/02/2027"), by=send.clerk)
 
 

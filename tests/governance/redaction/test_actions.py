@@ -7,7 +7,7 @@ from django.utils import timezone
 
 from governance.admin.forms.withholding import LiftForm
 from governance.audit import integrity
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.files import actions as file_actions
 from governance.ledger import chain, visibility
 from governance.meetings.actions import action_items, papers, schedule, work_programme
@@ -266,7 +266,7 @@ def test_a_withheld_name_is_read_with_a_capital_where_a_line_begins(officer, sen
 
 def test_what_is_withheld_is_given_back_with_a_reason(client, officer, decision):
     withheld = redaction_actions.withhold(subject=decision, ground=PERSONAL, by=officer)
-    with raises_code(Refused, "reason_required"):
+    with raises_code(ActionError, "reason_required"):
         redaction_actions.lift(withholding=withheld, why=" ", by=officer)
 
     redaction_actions.lift(withholding=withheld, why="They agreed.", by=officer)
@@ -282,28 +282,28 @@ def test_what_is_withheld_is_given_back_with_a_reason(client, officer, decision)
     ],
 )
 def test_a_withholding_is_refused_with_what_to_do(officer, decision, changed, because):
-    with pytest.raises(Refused, match=because):
+    with pytest.raises(ActionError, match=because):
         redaction_actions.withhold(**{"subject": decision, "ground": PERSONAL, "by": officer} | changed)
 
     assert not Withholding.objects.exists()
 
 
 def test_only_the_monitoring_officer_withholds(send, decision):
-    with raises_code(Refused, "not_monitoring_officer"):
+    with raises_code(ActionError, "not_monitoring_officer"):
         redaction_actions.withhold(subject=decision, ground=PERSONAL, by=send.clerk)
 
 
 def test_twice_is_refused(officer, decision):
     redaction_actions.withhold(subject=decision, ground=PERSONAL, by=officer)
 
-    with raises_code(Refused, "already_withheld"):
+    with raises_code(ActionError, "already_withheld"):
         redaction_actions.withhold(subject=decision, ground=PERSONAL, by=officer)
 
 
 def test_a_reference_that_is_not_there_is_refused(db):
-    with pytest.raises(Refused, match="There is no record “decision:99”"):
+    with pytest.raises(ActionError, match="There is no record “decision:99”"):
         references.row_of("decision:99")
-    with pytest.raises(Refused, match="There is no record “person:1”"):
+    with pytest.raises(ActionError, match="There is no record “person:1”"):
         references.row_of("person:1")
 
 

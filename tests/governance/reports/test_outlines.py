@@ -8,7 +8,7 @@ from docx import Document as WordFile
 from PIL import Image as Picture
 from pypdf import PdfReader
 
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.exports.letterhead import Letterhead
 from governance.exports.outline import Heading, Image, Outline, as_text
 from governance.exports.registry import FORMS
@@ -39,7 +39,7 @@ def test_the_note_numbers_its_sections_and_paragraphs(send):
 
 
 def test_a_note_needs_a_health_inequalities_impact(send):
-    with pytest.raises(Refused, match="health inequalities"):
+    with pytest.raises(ActionError, match="health inequalities"):
         save(send, health_inequalities=" ")
 
 

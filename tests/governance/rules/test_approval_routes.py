@@ -6,7 +6,7 @@ import pytest
 
 from governance.audit import integrity, timeline
 from governance.bodies.actions import registers
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.models import RouteStage
 from governance.rules import approval_routes
 from governance.rules.approval_routes import Stage
@@ -97,7 +97,7 @@ def test_a_stage_taken_off_is_asked_no_more_and_what_is_under_way_keeps_its_rout
     stage = route.stages.get(body=wellbeing.body)
     submission.passage.refresh_from_db()
     before = submission.passage.stages
-    with raises_code(Refused, "reason_required"):
+    with raises_code(ActionError, "reason_required"):
         registers.take_off(stage=stage, reason=" ", by=send.clerk)
 
     registers.take_off(stage=stage, reason="It only hears of it.", by=send.clerk)
@@ -117,9 +117,9 @@ def test_a_stage_taken_off_leaves_its_number_and_is_changed_no_more(send, wellbe
     stage = route.stages.get(body=wellbeing.body)
     off = registers.take_off(stage=stage, reason="Not asked.", by=send.clerk)
 
-    with raises_code(Refused, "stage_already_removed"):
+    with raises_code(ActionError, "stage_already_removed"):
         registers.take_off(stage=off, reason="Again.", by=send.clerk)
-    with raises_code(Refused, "stage_already_removed"):
+    with raises_code(ActionError, "stage_already_removed"):
         registers.enter(row=off, by=send.clerk)
     put_on(route, wellbeing, stage.number)
 
@@ -129,7 +129,7 @@ def test_a_stage_taken_off_leaves_its_number_and_is_changed_no_more(send, wellbe
 def test_only_a_clerk_of_a_body_on_it_takes_a_stage_off(send, wellbeing):
     stage = making.route(send).stages.get()
 
-    with raises_code(Refused, "not_clerk"):
+    with raises_code(ActionError, "not_clerk"):
         registers.take_off(stage=stage, reason="Not asked.", by=wellbeing.clerk)
 
 
@@ -137,9 +137,9 @@ def test_a_route_that_comes_back_to_where_it_was_is_refused(send, wellbeing, rou
     third = making.board("Schools Forum")
     put_on(route, third, 3)
 
-    with raises_code(Refused, "route_loops"):
+    with raises_code(ActionError, "route_loops"):
         put_on(route, send, 4)
-    with raises_code(Refused, "stage_repeated"):
+    with raises_code(ActionError, "stage_repeated"):
         put_on(route, third, 4, RouteStage.Purpose.NOTE)
     assert approval_routes.faults(route) == []
 

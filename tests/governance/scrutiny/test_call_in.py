@@ -20,7 +20,7 @@ from governance.decisions.actions import amend, publish
 from governance.documents import approval_status
 from governance.documents import selectors as document_selectors
 from governance.documents.actions import editions
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.imports.actions import historic
 from governance.ledger import chain
 from governance.ledger.actors import Command
@@ -531,7 +531,7 @@ class TestTheAnswer:
     ):
         """Else the clerk of any committee of the council would end a call-in."""
         council = board("Full Council", kind=LegalKind.COUNCIL_COMMITTEE)
-        with pytest.raises(Refused, match="Name the meeting of scrutiny"):
+        with pytest.raises(ActionError, match="Name the meeting of scrutiny"):
             answer(council, call_in, CallInState.UPHELD, may(12, 14))
         heard_at = AnswerForm(about=call_in).fields["heard_at"]
         assert not heard_at.queryset.exists()

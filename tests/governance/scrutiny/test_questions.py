@@ -5,7 +5,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from governance.documents.actions import editions
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.imports.actions import historic
 from governance.meetings import work_programme
 from governance.meetings.actions import private_session
@@ -88,15 +88,15 @@ def test_a_question_answered_at_the_meeting_leaves_nothing_to_do(committee, item
 
 @pytest.mark.parametrize(("due_on", "message"), [(None, "Enter a deadline"), (date(2020, 1, 1), "on or after")])
 def test_an_unanswered_question_needs_a_deadline_after_the_meeting(committee, item, due_on, message):
-    with pytest.raises(Refused, match=message):
+    with pytest.raises(ActionError, match=message):
         ask(item, committee.clerk, due_on=due_on)
 
 
 def test_only_a_scrutiny_boards_officers_record_questions(beginning, committee, item):
     cabinet = beginning["cabinet"]
-    with raises_code(Refused, "not_board_officer"):
+    with raises_code(ActionError, "not_board_officer"):
         ask(item, cabinet.clerk)
-    with raises_code(Refused, "not_scrutiny"):
+    with raises_code(ActionError, "not_scrutiny"):
         ask(making.item(cabinet), cabinet.clerk)
 
 

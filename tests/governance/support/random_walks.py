@@ -25,7 +25,7 @@ from governance.decisions.actions import conditions
 from governance.decisions.actions import confirm as confirm_actions
 from governance.decisions.actions import publish as publish_actions
 from governance.documents import approval_status
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.meetings.actions import agenda, attendance, papers
 from governance.meetings.actions import schedule as schedule_actions
 from governance.models import (
@@ -464,7 +464,7 @@ class RandomWalk(RuleBasedStateMachine):
         try:
             with self._clock():
                 act()
-        except Refused as refused:
+        except ActionError as refused:
             reasons = refused.reasons
             event(f"{tried} refused")
         else:

@@ -21,7 +21,7 @@ from governance.admin.views.actions import (
     registers,
 )
 from governance.admin.views.actions.base import GovernanceAction
-from governance.exceptions import refuse_for
+from governance.exceptions import raise_if_errors
 from governance.models import (
     AgendaItem,
     Appointment,
@@ -153,7 +153,7 @@ def act(request: HttpRequest, by: Person | None, kind: str, pk: int, name: str) 
 def _do(request: HttpRequest, chosen: GovernanceAction, about: Model, typed: Form, by: Person) -> Any:
     def writes() -> Any:
         # What takes the form away must stop it too when it is sent all the same.
-        refuse_for(chosen.asks(by=by, **{chosen.subject: about}))
+        raise_if_errors(chosen.asks(by=by, **{chosen.subject: about}))
         read = chosen.reads(dict(typed.cleaned_data), by)
         return chosen.run(by=by, **{chosen.subject: about}, **read)
 

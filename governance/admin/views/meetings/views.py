@@ -22,7 +22,7 @@ from governance.audit import timeline
 from governance.decisions import confirmation_summary
 from governance.decisions.actions import confirm as confirm_actions
 from governance.documents import approval_status
-from governance.exceptions import Refused
+from governance.exceptions import ActionError
 from governance.exports import letterhead, signed_minutes_diff
 from governance.exports import registry as export_registry
 from governance.files import actions as file_actions
@@ -143,7 +143,7 @@ def _save_attendance(request: HttpRequest, meeting: Meeting, by: Person) -> list
         return rows
     try:
         _record_attendance(meeting, request.POST, by)
-    except Refused as refused:
+    except ActionError as refused:
         messages.error(request, " ".join(refused.reasons))
         overtaken = _overtaken(attendance_forms(meeting, request.POST))
         return _told_of(overtaken, meeting, request.POST) if overtaken else rows
@@ -178,7 +178,7 @@ def write_up(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
             agenda_item_panel.record(typed, by, replaces=request.POST.get("replaces", ""))
             messages.success(request, f"Decision recorded for item {item.number}. {_who_confirms(item)}")
             return _to_item(item)
-    except Refused as refusal:
+    except ActionError as refusal:
         return page(request, item.meeting_id, Typed(item=typed, refused=refusal.reasons))
     messages.success(request, f"Attendance and interests saved for item {item.number}.")
     more = "add-condition" in request.POST
@@ -296,7 +296,7 @@ def _record_attendance(meeting: Meeting, sent: QueryDict, by: Person) -> list[At
     def said() -> list[dict[str, Any]]:
         rows = attendance_forms(meeting, sent)
         if _overtaken(rows):
-            raise Refused(
+            raise ActionError(
                 ["Someone else recorded attendance while you were editing. Compare their entries with yours below."]
             )
         return [
