@@ -16,6 +16,6 @@ class ActionError(Exception):
 
 
 def raise_if_errors(reasons: list[str]) -> None:
-    """Raise `Refused` if there are any errors."""
+    """Raise `ActionError` if there are any errors."""
     if reasons:
         raise ActionError(reasons)

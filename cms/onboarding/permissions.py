@@ -37,7 +37,7 @@ def validate_adding_people(user: User, body: Body | None = None) -> list[str]:
 
 
 def get_actor(user: User, body: Body) -> Actor:
-    """Return who the audit trail names for changes to the body's people. Raises Refused if `user` cannot make them."""
+    """Return who the audit trail names for changes to the body's people. Raises ActionError if `user` cannot make them."""
     if errors := validate_adding_people(user, body):
         raise ActionError(errors)
     return SET_UP if user.is_superuser and is_new_site() else Person.objects.get(user=user)

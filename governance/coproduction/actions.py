@@ -170,7 +170,9 @@ def remove_theme(*, theme: FeedbackTheme, reason: str, by: Person) -> FeedbackTh
 def explain_gap(*, edition: Edition, reason: str, by: Person) -> EngagementGap | None:
     """Record why a draft is going to a board with groups not yet engaged. Returns None if there are none."""
     with chain.writing():
-        raise_if_errors(validate_lead_officer(edition=edition, by=by) + validate_gap_reason(edition=edition, reason=reason))
+        raise_if_errors(
+            validate_lead_officer(edition=edition, by=by) + validate_gap_reason(edition=edition, reason=reason)
+        )
         names = [group.name for group in selectors.groups_not_engaged(edition)]
         if not names:
             return None

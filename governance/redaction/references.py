@@ -18,7 +18,7 @@ def kinds() -> list[str]:
 
 
 def row_of(subject: str) -> models.Model:
-    """The row that the ledger calls so: `decision:7`. Raises Refused for one that is not there."""
+    """The row that the ledger calls so: `decision:7`. Raises ActionError for one that is not there."""
     name, _, number = subject.partition(":")
     if name in kinds() and number.isdecimal():
         model = apps.get_model("governance", name)

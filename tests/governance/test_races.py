@@ -45,7 +45,7 @@ def test_w08_two_recorders_at_once(committed):
         lambda: record(send, agenda_item, Outcome.REJECTED),
     )
 
-    assert sorted(type(result).__name__ for result in results) == ["Decision", "Refused"]
+    assert sorted(type(result).__name__ for result in results) == ["ActionError", "Decision"]
     (refused,) = (result for result in results if isinstance(result, ActionError))
     assert refused.codes[0] == "already_recorded"
     assert Decision.objects.count() == 1
@@ -59,7 +59,7 @@ def test_two_confirmations_at_once(committed):
 
     results = at_once(*[lambda: confirm.confirm_decision(decision=decision, by=send.chair)] * 2)
 
-    assert sorted(type(result).__name__ for result in results) == ["Confirmation", "Refused"]
+    assert sorted(type(result).__name__ for result in results) == ["ActionError", "Confirmation"]
     assert integrity.verify().is_whole
 
 
@@ -70,7 +70,7 @@ def test_two_submissions_at_once(committed):
 
     results = at_once(*[lambda: submit(edition, along, send)] * 2)
 
-    assert sorted(type(result).__name__ for result in results) == ["Refused", "Submission"]
+    assert sorted(type(result).__name__ for result in results) == ["ActionError", "Submission"]
 
 
 @pytest.mark.slow

@@ -44,7 +44,7 @@ class NewPerson:
 
 
 def add_people(*, body: Body, people: Sequence[NewPerson], valid_from: date, user: User) -> list[User]:
-    """Add everyone or nobody, and return the new accounts to invite. Raises Refused with every person's errors."""
+    """Add everyone or nobody, and return the new accounts to invite. Raises ActionError with every person's errors."""
     new_accounts: list[User] = []
     errors: list[str] = []
     with chain.writing():

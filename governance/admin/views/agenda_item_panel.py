@@ -167,7 +167,7 @@ def _replaceable(item: AgendaItem, by: Person | None) -> Decision | None:
 
 
 def save_presence(typed: ItemForms, by: Person) -> None:
-    """When the item was taken and who declared an interest, as far as it was changed. Raises Refused."""
+    """When the item was taken and who declared an interest, as far as it was changed. Raises ActionError."""
     if not typed.presence_is_valid():
         raise ActionError(["Correct the errors marked below."])
     with transaction.atomic():
@@ -190,7 +190,7 @@ def validate_recording(*, agenda_item: AgendaItem, by: Person, replaces: Decisio
 
 
 def record(typed: ItemForms, by: Person, *, replaces: str) -> Decision:
-    """Record the decision and mark the meeting as held, or raise Refused and do neither.
+    """Record the decision and mark the meeting as held, or raise ActionError and do neither.
 
     `replaces` is the ID of the unconfirmed decision that the clerk is correcting, if any.
     """

@@ -66,7 +66,7 @@ class SubmitForm(RouteForm):
 
     @transaction.atomic
     def save(self, *, by: Person) -> Submission:
-        """Submit the draft with everything on the form, or raise Refused and save nothing."""
+        """Submit the draft with everything on the form, or raise ActionError and save nothing."""
         edition = self.edition
         if self.workshop:
             route = self.cleaned_data["route"]

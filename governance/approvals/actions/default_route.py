@@ -27,7 +27,9 @@ def create_default_route(
         errors = validate_default_route(by=by)
         if partnership_board == health_board:
             errors.append(ErrorDetail("Choose two different boards.", code="same_board"))
-        raise_if_errors(errors or [error for body in boards for error in appointments.refusals_to_keep(by=by, body=body)])
+        raise_if_errors(
+            errors or [error for body in boards for error in appointments.refusals_to_keep(by=by, body=body)]
+        )
         workshop = {
             "body": workshop_body or _get_or_create_workshop_body(by=by),
             "purpose": RouteStage.Purpose.WORKSHOP,

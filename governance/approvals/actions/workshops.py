@@ -154,7 +154,7 @@ def _validate_lead_officer(edition: Edition, by: Person) -> list[str]:
 
 
 def _get_or_build(edition: Edition, route: Route | None) -> Workshop:
-    """Return the draft's workshop, or an unsaved one. Raises Refused if a newly chosen route has no workshop stage."""
+    """Return the draft's workshop, or an unsaved one. Raises ActionError if a newly chosen route has no workshop stage."""
     workshop = selectors.workshop_for(edition)
     if workshop and route in (None, workshop.route):
         return workshop

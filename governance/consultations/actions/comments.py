@@ -1,4 +1,4 @@
-"""Receive, withdraw and moderate comments. Each action raises Refused if it is not valid.
+"""Receive, withdraw and moderate comments. Each action raises ActionError if it is not valid.
 
 The ledger records who moderated which comment against the consultation. It never holds a comment's text."""
 

@@ -1,4 +1,4 @@
-"""Create, edit and cancel a consultation, and publish its results. Each action raises Refused if it is not valid."""
+"""Create, edit and cancel a consultation, and publish its results. Each action raises ActionError if it is not valid."""
 
 from datetime import date
 

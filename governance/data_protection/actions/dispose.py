@@ -76,7 +76,7 @@ def refusals_to_change_rule(
 
 
 def put_forward(*, rows: Sequence[Model], reason: str, by: Person) -> list[ErasureRequest]:
-    """Asks for the disposal of each of the rows; of all or none. Raises Refused with what stands in the way of any."""
+    """Asks for the disposal of each of the rows; of all or none. Raises ActionError with what stands in the way of any."""
     with chain.writing():
         raise_if_errors(refusals(rows=rows, reason=reason, by=by))
         basis = ErasureRequest.Basis.RETENTION
@@ -95,7 +95,7 @@ def refusals(*, rows: Sequence[Model], by: Person, reason: str | None = None) ->
 
 
 def dispose(*, requests: Sequence[ErasureRequest], by: Person) -> list[Erasure]:
-    """The second officer agrees to a batch: each is erased in a transaction of its own. Raises Refused with what was
+    """The second officer agrees to a batch: each is erased in a transaction of its own. Raises ActionError with what was
     not, and why; the others are done."""
     receipts, refused = [], []
     for request in requests:

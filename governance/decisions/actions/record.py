@@ -61,7 +61,9 @@ def record_decision(
     is confirmed, its recorder may record it again with `replaces`; both stay."""
     with chain.writing():
         item = AgendaItem.objects.select_for_update().get(pk=agenda_item.pk)
-        raise_if_errors(refusals(agenda_item=item, by=by, resolution=resolution, submission=submission, replaces=replaces))
+        raise_if_errors(
+            refusals(agenda_item=item, by=by, resolution=resolution, submission=submission, replaces=replaces)
+        )
         corrected = resolution.concerns if resolution.kind == Decision.Kind.CORRECTION else None
         submission = corrected.submission if corrected else item.submission
         text = decision_base.text_of(item.submission, resolution)

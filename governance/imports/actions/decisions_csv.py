@@ -203,7 +203,7 @@ def _tried(
 
 
 def _is_repeated(row: Row, number: int, before: Row) -> bool:
-    """Whether a row says the same as one before it. Raises Refused when it says otherwise of the same decision."""
+    """Whether a row says the same as one before it. Raises ActionError when it says otherwise of the same decision."""
     raise_if_errors(
         [f"Line {number} says otherwise of the same decision. Keep the one that is right."]
         if (row.outcome, row.wording) != (before.outcome, before.wording)
@@ -213,7 +213,7 @@ def _is_repeated(row: Row, number: int, before: Row) -> bool:
 
 
 def understood(values: dict[str, str]) -> Row:
-    """A line of the table as a decision of the record. Raises Refused with what to put right."""
+    """A line of the table as a decision of the record. Raises ActionError with what to put right."""
     reasons: list[str] = []
     if beyond := values.get(BEYOND, ""):
         reasons.append(

@@ -53,7 +53,9 @@ class Command(BaseCommand):
                 by=actors.Command("import_indicator"),
             )
         except (OSError, UnreadableInputError, ActionError) as error:
-            self.stderr.write(f"{file}: " + ("\n".join(error.reasons) if isinstance(error, ActionError) else str(error)))
+            self.stderr.write(
+                f"{file}: " + ("\n".join(error.reasons) if isinstance(error, ActionError) else str(error))
+            )
             self.stdout.write("Nothing was imported.")
             raise SystemExit(2) from None
         for revision in result.revisions:

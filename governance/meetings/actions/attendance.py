@@ -64,7 +64,7 @@ def record_attendance(
 
 def record_all(*, meeting: Meeting, said: Callable[[], Iterable[dict[str, Any]]], by: Person) -> list[Attendance]:
     """Records several members, or none of them. What is `said` of each is asked for while nobody else writes, so that it
-    can be compared with what is recorded. Raises Refused."""
+    can be compared with what is recorded. Raises ActionError."""
     with chain.writing():
         return [record_attendance(meeting=meeting, by=by, **each) for each in said()]
 

@@ -291,7 +291,7 @@ def clerked(by: Person | None) -> QuerySet[Body]:
 
 
 def _record_attendance(meeting: Meeting, sent: QueryDict, by: Person) -> list[Attendance]:
-    """What was sent, compared with what is recorded while nobody else writes. Raises Refused when somebody did before."""
+    """What was sent, compared with what is recorded while nobody else writes. Raises ActionError when somebody did before."""
 
     def said() -> list[dict[str, Any]]:
         rows = attendance_forms(meeting, sent)
