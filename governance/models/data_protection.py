@@ -24,7 +24,7 @@ class ErasureRequest(Ledgered):
     class State(models.TextChoices):
         ASKED = "asked", "Awaiting second officer"
         DONE = "done", "Erased"
-        REFUSED = "refused", "ActionError"
+        REFUSED = "refused", "Refused"
 
     # As the ledger names it: "decision:7", "person:3", "paper:12".
     subject = models.CharField("record", max_length=100, db_index=True)
