@@ -1,4 +1,4 @@
-"""What an empty directory needs: vocabularies, the calendar, and the pages that guides hang from."""
+"""Create the initial data: vocabularies, calendar, rules and index pages."""
 
 import csv
 from collections.abc import Iterator
@@ -30,13 +30,13 @@ VOCABULARIES = {"need": "SEND needs", "topic": "Topics", "access": "Access", "la
 
 @transaction.atomic
 def set_up() -> None:
-    """Bring in what is missing. What an editor changed stays as it is; run it as often as you like."""
+    """Create whatever is missing. Idempotent, and preserves editors' changes."""
     set_up_vocabularies()
     set_up_calendar()
     set_up_coverage()
     set_up_consulted_groups()
-    set_up_rules_of_review()
-    set_up_rules_for_changes()
+    set_up_review_rules()
+    set_up_change_rules()
     set_up_pages()
 
 
@@ -46,7 +46,7 @@ def set_up_vocabularies() -> None:
     vocabularies = {vocabulary.code: vocabulary for vocabulary in Vocabulary.objects.all()}
     terms = {(term.vocabulary.code, term.code): term for term in Term.everything.select_related("vocabulary")}
     retired = set(Term.history.filter(history_type="-").values_list("vocabulary__code", "code"))
-    for position, row in enumerate(_rows("vocabularies.csv")):
+    for position, row in enumerate(_read_csv("vocabularies.csv")):
         key = row["vocabulary"], row["code"]
         if key not in terms and key not in retired:
             terms[key] = Term.objects.create(
@@ -61,46 +61,46 @@ def set_up_vocabularies() -> None:
 
 
 def set_up_calendar() -> None:
-    """Bank holidays and school terms; a council that keeps its own terms is left alone."""
-    for row in _rows("bank_holidays.csv"):
+    """Load bank holidays, and school terms if there are none yet."""
+    for row in _read_csv("bank_holidays.csv"):
         BankHoliday.objects.get_or_create(on=date.fromisoformat(row["on"]), defaults={"name": row["name"]})
     if not SchoolTerm.objects.exists():
-        terms = (SchoolTerm(**row, note=TO_CONFIRM) for row in _rows("school_terms.csv"))
+        terms = (SchoolTerm(**row, note=TO_CONFIRM) for row in _read_csv("school_terms.csv"))
         SchoolTerm.objects.bulk_create(terms)
 
 
 def set_up_coverage() -> None:
-    """The coverage checklist; a council that keeps its own is left alone."""
+    """Load the coverage checklist if it is empty."""
     if not CoverageRow.objects.exists():
-        for position, row in enumerate(_rows("coverage.csv")):
+        for position, row in enumerate(_read_csv("coverage.csv")):
             CoverageRow.objects.create(position=position, **row)
 
 
 def set_up_consulted_groups() -> None:
-    """Who has to be asked in the review of the Offer; a council that keeps its own list is left alone."""
+    """Load the consultees for the Local Offer review if there are none."""
     if not ConsultedGroup.objects.exists():
-        for position, row in enumerate(_rows("consulted.csv")):
+        for position, row in enumerate(_read_csv("consulted.csv")):
             ConsultedGroup.objects.create(position=position, **row)
 
 
-def set_up_rules_of_review() -> None:
-    """How long a word holds for each kind of listing; what an administrator changed stays."""
+def set_up_review_rules() -> None:
+    """Create the default review rule for each listing type that has none."""
     for kind in Kind.values:
         ReviewRule.objects.get_or_create(kind=kind)
 
 
-def set_up_rules_for_changes() -> None:
-    """Which fields take effect at once when a provider changes them; what an editor changed stays."""
+def set_up_change_rules() -> None:
+    """Create the default change rule for each provider-editable field that has none."""
     for field in FIELDS:
         ChangeRule.objects.get_or_create(code=field.code, defaults={"name": field.label, **field.rule})
 
 
 def set_up_pages() -> None:
-    """The Local Offer under the site's home page, once there is one, and the guides' shelf under it."""
+    """Create the Local Offer page and the guide index, once the site has a home page."""
     site = Site.objects.filter(is_default_site=True).select_related("root_page").first()
     if site is None or site.root_page.depth < 2:
         return
-    offer = _child(
+    offer = _get_or_create_child(
         site.root_page,
         LocalOfferPage(
             title="Local Offer",
@@ -110,7 +110,7 @@ def set_up_pages() -> None:
             "with special educational needs or disabilities.",
         ),
     )
-    _child(
+    _get_or_create_child(
         offer,
         GuideIndexPage(
             title="Guides",
@@ -120,16 +120,16 @@ def set_up_pages() -> None:
     )
 
 
-def _child(parent: Page, page: Page) -> Page:
-    """The child of `parent` at that address, made and published if there is none."""
-    found = parent.get_children().filter(slug=page.slug).first()
-    if found is not None:
-        return found
+def _get_or_create_child(parent: Page, page: Page) -> Page:
+    """Return the child of `parent` with this page's slug, publishing `page` if there is none."""
+    existing = parent.get_children().filter(slug=page.slug).first()
+    if existing is not None:
+        return existing
     parent.add_child(instance=page)
     page.save_revision().publish()
     return page
 
 
-def _rows(name: str) -> Iterator[dict[str, str]]:
+def _read_csv(name: str) -> Iterator[dict[str, str]]:
     with (DATA / name).open(encoding="utf-8", newline="") as file:
         yield from csv.DictReader(file)

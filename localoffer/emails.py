@@ -1,5 +1,4 @@
-"""Mail about the directory. Sent once the change is committed; a message says that something waits and where, never
-what a family wrote."""
+"""Notification emails, sent on commit. They link to the item and never include what a family wrote."""
 
 from django.conf import settings
 from django.contrib.auth.base_user import AbstractBaseUser
@@ -8,15 +7,14 @@ from localoffer.permissions import who_may
 from signpost.mail import send_notification
 
 
-def tell(address: str, subject: str, message: str, path: str) -> None:
-    """One message to `address` once the change is committed, with the link to `path` under it; none to nobody."""
+def notify(address: str, subject: str, message: str, path: str) -> None:
+    """Email `message` and a link to `path` on commit. Does nothing if `address` is empty."""
     if address:
         send_notification(address, subject, f"{message}\n\n{settings.WAGTAILADMIN_BASE_URL}{path}\n")
 
 
-def tell_staff(owner: AbstractBaseUser | None, codename: str, subject: str, message: str, path: str) -> None:
-    """The same to `owner`, who does this work; where that is nobody, or they cannot do it any more, to everybody who
-    holds the permission, so that nothing waits unseen."""
-    may = who_may(codename).order_by("pk")
-    for each in may.filter(pk=owner.pk if owner else None) or may:
-        tell(each.email, subject, message, path)
+def notify_staff(owner: AbstractBaseUser | None, codename: str, subject: str, message: str, path: str) -> None:
+    """Email `owner`, or everyone with the permission if there is no owner or the owner has lost it."""
+    users = who_may(codename).order_by("pk")
+    for user in users.filter(pk=owner.pk if owner else None) or users:
+        notify(user.email, subject, message, path)

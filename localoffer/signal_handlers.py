@@ -9,7 +9,7 @@ from django.db.models.functions import Coalesce
 from django.db.models.signals import post_delete, post_save, pre_delete, pre_save
 from wagtail.signals import page_published, page_unpublished, post_page_move
 
-from localoffer.listings.change_log import SERVICE, note
+from localoffer.listings.change_log import SERVICE, record_changes
 from localoffer.models import (
     AccessFact,
     BankHoliday,
@@ -82,7 +82,7 @@ def connect() -> None:
 
 
 def _note(services: Iterable[Any]) -> None:
-    note(key for key in services if key)
+    record_changes(key for key in services if key)
 
 
 def _service(instance: Service, **kwargs: Any) -> None:

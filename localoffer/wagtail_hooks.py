@@ -16,7 +16,7 @@ from localoffer.admin.viewsets import (
     ServiceChooserViewSet,
 )
 from localoffer.admin_base.saved_filters import SavedViewViewSet
-from localoffer.feedback.admin.comments import ACTS
+from localoffer.feedback.admin.comments import ACTIONS
 from localoffer.feedback.admin.safeguarding import AlertListView
 from localoffer.reports.admin.annual_reports import ACTS as REPORT_ACTS
 
@@ -39,7 +39,7 @@ def acts(actions: LogActionRegistry) -> None:
     }
     for code, label in call_outcomes.items():
         actions.register_action(f"localoffer.review.{code}", label, label)
-    for code, act in ACTS.items():
+    for code, act in ACTIONS.items():
         actions.register_action(f"localoffer.comment.{code}", act.label, act.label)
     actions.register_action("localoffer.safeguarding_alert.acknowledge", "Mark alert as read", "Marked as read")
     for code, report_act in REPORT_ACTS.items():

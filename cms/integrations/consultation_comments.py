@@ -51,7 +51,7 @@ class LocalOfferScreening:
             safeguarding.acknowledge_alert(alert=alert, by=user)
 
     def is_safeguarding_reader(self, user: Any) -> bool:
-        return bool(user.has_perm(f"localoffer.{safeguarding.READ}"))
+        return bool(user.has_perm(f"localoffer.{safeguarding.READ_DISCLOSURE}"))
 
 
 def _network(request: HttpRequest) -> str:

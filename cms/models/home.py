@@ -10,7 +10,7 @@ from django.urls import reverse
 from wagtail.admin.panels import FieldPanel
 from wagtail.models import Page
 
-from localoffer.feedback.selectors import last_change
+from localoffer.feedback.selectors import get_latest_change
 from localoffer.listings.sessions import by_day, each_once, week, weekend
 from localoffer.schedules.school_calendar import school_calendar
 from localoffer.search.browse import ages, areas_of_need, first_needs
@@ -111,6 +111,6 @@ class HomePage(Page):
             "areas": areas_of_need(),
             "weekend": this_weekend,
             "public_holidays": [day.on for day in by_day(this_weekend) if day.is_public_holiday],
-            "last_change": last_change(),
+            "last_change": get_latest_change(),
             "crisis_contacts": crisis_detection.contacts(),
         }

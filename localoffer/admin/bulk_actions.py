@@ -1,5 +1,4 @@
-"""What an editor does to several listings at once, from their list. Each act asks why, and the history of every listing
-says so."""
+"""Bulk actions on listings. Each asks for a reason, which is saved in every listing's history."""
 
 from collections.abc import Iterable
 from contextlib import suppress
@@ -24,7 +23,7 @@ from localoffer.reviews.admin.flag import MAY_BE_WRONG, FlagForm
 
 
 class ReasonForm(forms.Form):
-    """`reason` is as long as a line of the history."""
+    """The length of `reason` is limited by the history's change reason column."""
 
     reason = forms.CharField(label="Reason", max_length=100, help_text="Saved in the history of each listing.")
 
@@ -34,8 +33,8 @@ class StatusForm(ReasonForm):
     field_order = ["status", "reason"]
 
 
-class BulkActionOnListings(BulkAction):
-    """One act on those that were ticked; who may not do it reads which are left."""
+class ListingBulkAction(BulkAction):
+    """Base class for actions on the selected listings."""
 
     models: ClassVar = [Service]
     template_name = "localoffer/admin/listings/bulk_action.html"
@@ -43,28 +42,28 @@ class BulkActionOnListings(BulkAction):
 
     @classmethod
     def get_queryset(cls, model: type[Service], object_ids: Iterable[str]) -> list[Service]:
-        """Those that are named. Raises Http404 where none is."""
+        """Return the selected listings, or raise Http404 if there are none."""
         try:
-            found = list(Service.objects.filter(pk__in=[UUID(each) for each in object_ids]))
+            services = list(Service.objects.filter(pk__in=[UUID(pk) for pk in object_ids]))
         except ValueError:
-            found = []
-        if not found:
+            services = []
+        if not services:
             raise Http404
-        return found
+        return services
 
     def get_all_objects_in_listing_query(self, parent_id: str | None) -> list[str]:
-        """None: what stands on other pages of a list was not seen."""
+        """Disable "select all": the user has not seen the listings on other pages."""
         return []
 
     @classmethod
     def is_for(cls, user: AbstractBaseUser | AnonymousUser) -> bool:
-        """Whether `user` may do it: what somebody may do to one listing they may do to all."""
+        """Return whether `user` can run this action. Permissions are per model, not per listing."""
         allowed: bool = policy_registry.get_by_type(Service).user_has_permission(user, cls.permission_required)
         return allowed
 
     @classmethod
     def button(cls) -> ListingButton:
-        """As Wagtail's own, which it shows to everybody."""
+        """Build the button as Wagtail does. Wagtail's own is shown regardless of permissions."""
         return ListingButton(
             cls.display_name,
             reverse("wagtail_bulk_action", args=["localoffer", "service", cls.action_type]),
@@ -98,7 +97,7 @@ class BulkActionOnListings(BulkAction):
         return f"{self.display_name}: {count}."
 
 
-class ChangeStatus(BulkActionOnListings):
+class ChangeStatus(ListingBulkAction):
     display_name = "Change status"
     aria_label = "Change the status of the selected listings"
     action_type = "status"
@@ -106,13 +105,13 @@ class ChangeStatus(BulkActionOnListings):
 
     @staticmethod
     def act(service: Service, *, by: AbstractBaseUser, said: dict[str, str]) -> None:
-        held = Service.objects.select_for_update(of=("self",)).get(pk=service.pk)
-        held.status = said["status"]
-        held._history_user, held._change_reason = by, said["reason"]
-        held.save()
+        locked = Service.objects.select_for_update(of=("self",)).get(pk=service.pk)
+        locked.status = said["status"]
+        locked._history_user, locked._change_reason = by, said["reason"]
+        locked.save()
 
 
-class SayMayBeWrong(BulkActionOnListings):
+class FlagForChecking(ListingBulkAction):
     display_name = MAY_BE_WRONG
     aria_label = "Flag the selected listings for checking"
     action_type = "flag"
@@ -123,8 +122,8 @@ class SayMayBeWrong(BulkActionOnListings):
         flag(service=service, reason=Flag.Reason.DOUBTED, words=said["words"], by=by)
 
 
-class SuspendNow(BulkActionOnListings):
-    """Those that are suspended already, perhaps since the list was read, stay so with the reason they have."""
+class SuspendNow(ListingBulkAction):
+    """Suspend listings. Any that are already suspended keep their existing reason."""
 
     display_name = SUSPEND
     aria_label = "Suspend the selected listings now"
@@ -139,9 +138,8 @@ class SuspendNow(BulkActionOnListings):
             suspend(service=service, reason=said["reason"], by=by)
 
 
-BULK_ACTIONS = (ChangeStatus, SayMayBeWrong, SuspendNow)
+BULK_ACTIONS = (ChangeStatus, FlagForChecking, SuspendNow)
 
 
-def buttons_for(user: AbstractBaseUser | AnonymousUser) -> list[ListingButton]:
-    """Those of the acts that `user` may do."""
-    return [act.button() for act in BULK_ACTIONS if act.is_for(user)]
+def get_bulk_action_buttons(user: AbstractBaseUser | AnonymousUser) -> list[ListingButton]:
+    return [action.button() for action in BULK_ACTIONS if action.is_for(user)]

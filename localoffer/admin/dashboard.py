@@ -1,4 +1,4 @@
-"""What the directory puts on the first page of the admin."""
+"""The Local Offer panel on the admin dashboard."""
 
 from collections.abc import Iterable, Iterator
 from datetime import date
@@ -17,13 +17,13 @@ from search.crisis import checks as crisis_checks
 from search.lib import dates
 from search.models import CrisisContact
 
-# How many, of what, how the line goes on, and where it leads.
+# (count, noun, description, URL)
 Line = tuple[int, str, str, str]
 SETTINGS = "localoffer", "offersettings"
 
 
 class WorkPanel(Component):
-    """“Local Offer tasks”: what waits for somebody today, each a link to the list of just that."""
+    """The "Local Offer tasks" panel. Each line links to a filtered list."""
 
     name = "localoffer-work"
     order = 60
@@ -33,82 +33,82 @@ class WorkPanel(Component):
         self.user = user
 
     def get_context_data(self, parent_context: dict[str, Any] | None) -> dict[str, Any]:
-        return {"lines": list(lines(self.user, today=dates.today()))}
+        return {"lines": list(get_task_lines(self.user, today=dates.today()))}
 
 
-def lines(user: PermissionsMixin, *, today: date) -> Iterator[Line]:
-    """All that waits for `user`: what they may not do is not their work."""
-    may = user.has_perm
+def get_task_lines(user: PermissionsMixin, *, today: date) -> Iterator[Line]:
+    """Yield the outstanding tasks that `user` has permission to do."""
+    has_perm = user.has_perm
     yield from _safeguarding_lines(user)
-    if may("search.change_crisiscontact"):
+    if has_perm("search.change_crisiscontact"):
         yield from _crisis_contacts(today)
-    if may("localoffer.change_comment"):
-        for code, says, count in todo.comments(today=today):
-            yield count, "comment", says, f"{reverse('comment:index')}?to_do={code}"
-    if may("localoffer.change_patch"):
-        for noun, says, address, count in todo.from_providers():
-            name, _, query = address.partition("?")
-            yield count, noun, says, f"{reverse(name)}?{query}"
-    if may("localoffer.change_service"):
-        yield from _of_editors(today)
-    elif may("localoffer.suspend_service"):
+    if has_perm("localoffer.change_comment"):
+        for code, description, count in todo.count_comment_tasks(today=today):
+            yield count, "comment", description, f"{reverse('comment:index')}?to_do={code}"
+    if has_perm("localoffer.change_patch"):
+        for noun, description, target, count in todo.count_provider_tasks():
+            name, _, query = target.partition("?")
+            yield count, noun, description, f"{reverse(name)}?{query}"
+    if has_perm("localoffer.change_service"):
+        yield from _editor_lines(today)
+    elif has_perm("localoffer.suspend_service"):
         yield from _listings([work for work in todo.LISTINGS if work.for_moderators], today)
-    if may("localoffer.change_webhook") and (count := todo.stopped_webhooks()):
+    if has_perm("localoffer.change_webhook") and (count := todo.count_stopped_webhooks()):
         yield count, "webhook", "switched off after failed deliveries", reverse("webhooks:index")
 
 
 def _safeguarding_lines(user: PermissionsMixin) -> Iterator[Line]:
-    may = user.has_perm
-    if may("localoffer.read_disclosure") and (count := Comment.objects.unread_disclosures().count()):
+    has_perm = user.has_perm
+    if has_perm("localoffer.read_disclosure") and (count := Comment.objects.unread_disclosures().count()):
         yield count, "comment", "referred to safeguarding: read now", f"{reverse('comment:index')}?to_do=unread"
-    if may("localoffer.read_disclosure") and (count := SafeguardingAlert.objects.count()):
+    if has_perm("localoffer.read_disclosure") and (count := SafeguardingAlert.objects.count()):
         yield count, "safeguarding alert", "to read now", reverse("safeguarding-alerts")
-    if may("localoffer.read_disclosure") and (count := Comment.objects.unread_flagged().count()):
+    if has_perm("localoffer.read_disclosure") and (count := Comment.objects.unread_flagged().count()):
         flagged_url = f"{reverse('comment:index')}?to_do=flagged"
         yield count, "comment", "flagged as a possible safeguarding concern: read now", flagged_url
 
 
 def _crisis_contacts(today: date) -> Iterator[Line]:
     """Count the crisis contacts whose check is overdue or due within a month."""
-    late = today + crisis_checks.NOTICE
-    if count := sum(1 for _ in crisis_checks.refusals(CrisisContact.objects.all(), on=late)):
+    horizon = today + crisis_checks.NOTICE
+    if count := sum(1 for _ in crisis_checks.refusals(CrisisContact.objects.all(), on=horizon)):
         yield count, "crisis contact", "to check and confirm", reverse("crisis_contacts:confirm")
 
 
-def _of_editors(today: date) -> Iterator[Line]:
-    for duty in todo.without_an_owner():
+def _editor_lines(today: date) -> Iterator[Line]:
+    for duty in todo.find_unassigned_roles():
         yield 1, "role", f"with nobody assigned: {duty}", reverse("wagtailsettings:edit", args=SETTINGS)
-    for says, count in todo.calls():
-        yield count, "organisation", says, reverse("reviews:index")
+    for description, count in todo.count_call_tasks():
+        yield count, "organisation", description, reverse("reviews:index")
     if count := ImportPlan.objects.filter(state__in=UNDECIDED).count():
         yield count, "import", "to review", reverse("imports:index")
     if count := PaperRequest.objects.to_send().count():
         yield count, "print request", "to send", f"{reverse('paper:index')}?sent_on__isnull=true"
-    for count, noun, says, screen in todo.school_terms(today=today):
-        yield count, noun, says, reverse(screen)
-    for what, says, screen in todo.papers(today=today):
-        yield 1, what, says, reverse(screen)
-    for standing, count in checklist().counts.items():
-        if count and standing != Standing.COVERED:
+    for count, noun, description, url_name in todo.count_school_term_tasks(today=today):
+        yield count, noun, description, reverse(url_name)
+    for what, description, url_name in todo.find_overdue_reports(today=today):
+        yield 1, what, description, reverse(url_name)
+    for status, count in checklist().counts.items():
+        if count and status != Standing.COVERED:
             yield (
                 count,
                 "requirement",
-                f"marked {standing} on the coverage checklist",
+                f"marked {status} on the coverage checklist",
                 reverse("coverage_rows:write_next"),
             )
     yield from _listings(todo.LISTINGS, today)
-    for work, count in todo.waiting(todo.GUIDES, today=today):
+    for work, count in todo.count_tasks(todo.GUIDES, today=today):
         yield count, "guide", work.says, f"{reverse('guides:index')}?to_do={work.code}"
 
 
-def _listings(works: Iterable[todo.Work], today: date) -> Iterator[Line]:
-    for work, count in todo.waiting(works, today=today):
+def _listings(task_types: Iterable[todo.TaskType], today: date) -> Iterator[Line]:
+    for work, count in todo.count_tasks(task_types, today=today):
         yield count, "listing", work.says, f"{reverse('service:index')}?to_do={work.code}"
 
 
 def add_work_panel(request: HttpRequest, panels: list[Component]) -> None:
-    """For whoever works on the directory. Who only reads has nothing to do."""
-    works = ("change_service", "change_comment", "change_patch", "change_webhook")
+    """Add the panel for users who can change something in the directory."""
+    codenames = ("change_service", "change_comment", "change_patch", "change_webhook")
     user = request.user
-    if isinstance(user, PermissionsMixin) and any(user.has_perm(f"localoffer.{each}") for each in works):
+    if isinstance(user, PermissionsMixin) and any(user.has_perm(f"localoffer.{codename}") for codename in codenames):
         panels.append(WorkPanel(user))

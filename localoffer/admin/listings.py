@@ -1,4 +1,4 @@
-"""Admin screens for listings: the list, and the create and edit forms."""
+"""Admin views for listings: the index, and the create and edit forms."""
 
 from typing import Any
 
@@ -17,14 +17,14 @@ from wagtail.admin.views import generic
 from wagtail.admin.widgets.button import HeaderButton
 
 from localoffer.admin import todo
-from localoffer.admin.bulk_actions import buttons_for
-from localoffer.admin.privacy_warnings import ProvenancePanel, WarnedOfSecrets
+from localoffer.admin.bulk_actions import get_bulk_action_buttons
+from localoffer.admin.privacy_warnings import PrivacyWarningMixin, ProvenancePanel
 from localoffer.admin.publishing import PublishingMixin
 from localoffer.admin.suspensions import SUSPEND, SUSPENDED, SuspendView
 from localoffer.admin.versions import VERSIONS, VersionsView
 from localoffer.admin_base.forms import ListingForm
 from localoffer.admin_base.tables import DayColumn
-from localoffer.admin_base.views import ListingScreen, ListViewSet, TableForOthers, ToDoFilter
+from localoffer.admin_base.views import ListingFormView, ListViewSet, SpreadsheetSafeExportMixin, ToDoFilter
 from localoffer.models import Service
 from localoffer.providers.preview import preview_page
 from localoffer.reviews.admin.confirm import CONFIRM, ConfirmView
@@ -69,26 +69,26 @@ PARTS = [
 ]
 
 
-class WorkFilter(ToDoFilter):
-    """Narrows a list to one kind of an editor's work."""
+class TaskFilter(ToDoFilter):
+    """Filter a list by task type."""
 
-    def __init__(self, works: tuple[todo.Work, ...]) -> None:
+    def __init__(self, works: tuple[todo.TaskType, ...]) -> None:
         self.works = works
         super().__init__((work.code, work.name) for work in works)
 
     def filter(self, qs: QuerySet, value: str) -> QuerySet:
         if not value:
             return qs
-        found = todo.found(self.works, value, today=dates.today())
-        return qs.filter(pk__in=found.order_by().values("pk"))
+        matching = todo.get_task_queryset(self.works, value, today=dates.today())
+        return qs.filter(pk__in=matching.order_by().values("pk"))
 
 
 def preview_url(service: Service) -> str:
     return reverse("service:preview", args=(quote(service.pk),))
 
 
-class ConfirmedOnSaving:
-    """After a listing is saved, the message about it offers to confirm it, which no saving does by itself."""
+class ConfirmButtonMixin:
+    """Add a Confirm button to the success message. Saving a listing does not confirm it."""
 
     confirm_url_name = ""
     request: HttpRequest
@@ -106,12 +106,12 @@ class ConfirmedOnSaving:
         return buttons
 
 
-class ServiceCreateView(PublishingMixin, WarnedOfSecrets, ConfirmedOnSaving, generic.CreateView):
-    """A new listing."""
+class ServiceCreateView(PublishingMixin, PrivacyWarningMixin, ConfirmButtonMixin, generic.CreateView):
+    """Create a listing."""
 
 
-class ServiceEditView(PublishingMixin, WarnedOfSecrets, ConfirmedOnSaving, generic.EditView):
-    """The form of a listing. The panel at its top says who confirmed it last, with a button to confirm it again."""
+class ServiceEditView(PublishingMixin, PrivacyWarningMixin, ConfirmButtonMixin, generic.EditView):
+    """Edit a listing. The top panel shows its last confirmation."""
 
     @cached_property
     def header_more_buttons(self) -> list[Any]:
@@ -132,7 +132,7 @@ class ServiceEditView(PublishingMixin, WarnedOfSecrets, ConfirmedOnSaving, gener
         ]
 
 
-class ServicePreviewView(ListingScreen):
+class ServicePreviewView(ListingFormView):
     """The saved listing as its public page would look, whether or not it is published."""
 
     http_method_names = ["get", "head"]
@@ -141,9 +141,8 @@ class ServicePreviewView(ListingScreen):
         return preview_page(request, Service.objects.with_parts().get(pk=self.object.pk), base="editor")
 
 
-class ServiceIndexView(TableForOthers, generic.IndexView):
-    """The list of listings; each row's menu leads to confirming, to why it may be wrong, to suspending and to the public page. Those that are
-    ticked can be changed together (`bulk_actions`)."""
+class ServiceIndexView(SpreadsheetSafeExportMixin, generic.IndexView):
+    """The listing index, with a menu for each row and bulk actions."""
 
     template_name = "localoffer/admin/listings/index.html"
     confirm_url_name = ""
@@ -166,7 +165,7 @@ class ServiceIndexView(TableForOthers, generic.IndexView):
 
     @cached_property
     def bulk_buttons(self) -> list[Any]:
-        return buttons_for(self.request.user)
+        return get_bulk_action_buttons(self.request.user)
 
     @cached_property
     def columns(self) -> list[BaseColumn]:
@@ -187,8 +186,8 @@ class ServiceIndexView(TableForOthers, generic.IndexView):
             buttons.append(MenuItem(WHY_WRONG, url=url, icon_name="warning", priority=7))
         if self.permission_policy.user_has_permission_for_instance(self.request.user, "suspend", instance):
             url = f"{reverse('service:suspend', args=(quote(instance.pk),))}?{back}"
-            words = SUSPENDED if instance.suspended_on else SUSPEND
-            buttons.append(MenuItem(words, url=url, icon_name="no-view", priority=30))
+            label = SUSPENDED if instance.suspended_on else SUSPEND
+            buttons.append(MenuItem(label, url=url, icon_name="no-view", priority=30))
         if instance.is_public:
             buttons.append(MenuItem("View live", instance.get_absolute_url(), icon_name="view", priority=25))
         elif self.permission_policy.user_has_permission_for_instance(self.request.user, "change", instance):
@@ -197,7 +196,7 @@ class ServiceIndexView(TableForOthers, generic.IndexView):
 
 
 class ServiceFilterSet(WagtailFilterSet):
-    to_do = WorkFilter(todo.LISTINGS)
+    to_do = TaskFilter(todo.LISTINGS)
 
     class Meta:
         model = Service
@@ -297,7 +296,7 @@ class ServiceViewSet(ListViewSet):
         base_form_class=ListingForm,
     )  # fmt: skip
 
-    def _about_one(self, view: type[ListingScreen]) -> Any:
+    def _construct_listing_view(self, view: type[ListingFormView]) -> Any:
         names = {"index_url_name": self.get_url_name("index"), "edit_url_name": self.get_url_name("edit")}
         return self.construct_view(view, **names)
 
@@ -313,9 +312,9 @@ class ServiceViewSet(ListViewSet):
     def get_urlpatterns(self) -> list[URLPattern]:
         return [
             *super().get_urlpatterns(),
-            path("confirm/<uuid:pk>/", self._about_one(ConfirmView), name="confirm"),
-            path("preview/<uuid:pk>/", self._about_one(ServicePreviewView), name="preview"),
-            path("flag/<uuid:pk>/", self._about_one(FlagView), name="flag"),
-            path("versions/<uuid:pk>/", self._about_one(VersionsView), name="versions"),
-            path("suspend/<uuid:pk>/", self._about_one(SuspendView), name="suspend"),
+            path("confirm/<uuid:pk>/", self._construct_listing_view(ConfirmView), name="confirm"),
+            path("preview/<uuid:pk>/", self._construct_listing_view(ServicePreviewView), name="preview"),
+            path("flag/<uuid:pk>/", self._construct_listing_view(FlagView), name="flag"),
+            path("versions/<uuid:pk>/", self._construct_listing_view(VersionsView), name="versions"),
+            path("suspend/<uuid:pk>/", self._construct_listing_view(SuspendView), name="suspend"),
         ]

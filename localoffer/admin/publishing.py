@@ -93,8 +93,8 @@ def find_warnings(form: ListingForm) -> dict[str, str]:
 def _rows(form: ListingForm, relation: str) -> list[Any]:
     """Return the related objects that saving the form would keep or add."""
     formset = form.formsets[relation]
-    kept = (row for row in formset.forms if row not in formset.deleted_forms)
-    return [row.instance for row in kept if row.instance.pk or row.has_changed()]
+    rows = (row for row in formset.forms if row not in formset.deleted_forms)
+    return [row.instance for row in rows if row.instance.pk or row.has_changed()]
 
 
 def _has_contact(form: ListingForm) -> bool:

@@ -1,4 +1,4 @@
-"""The editors' screens of school terms: to change, and to say that they are the council's own."""
+"""Admin views for editing and confirming school term dates."""
 
 from typing import Any
 
@@ -14,7 +14,7 @@ from localoffer.models import SchoolTerm
 
 
 class ConfirmTermsView(AdminScreen, TemplateView):
-    """The terms that nobody has compared yet, and the button that says that they are right."""
+    """List the unconfirmed terms, and confirm them on POST."""
 
     model = SchoolTerm
     header_icon = "calendar"

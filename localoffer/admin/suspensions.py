@@ -1,4 +1,4 @@
-"""Those who look after safety suspend a listing, read why it was ever suspended, and lift that."""
+"""The admin view for suspending a listing, lifting a suspension and reading past reasons."""
 
 from typing import Any
 
@@ -12,7 +12,7 @@ from wagtail.admin import messages
 from wagtail.admin.utils import get_valid_next_url_from_request
 from wagtail.admin.widgets import AdminAutoHeightTextInput
 
-from localoffer.admin_base.views import ListingScreen
+from localoffer.admin_base.views import ListingFormView
 from localoffer.exceptions import ActionError
 from localoffer.listings.actions.suspend import lift, suspend
 from localoffer.models import Suspension
@@ -32,13 +32,13 @@ class PrivateReasonForm(forms.Form):
 
 
 class SuspendForm(PrivateReasonForm):
-    """`act` is what the person read on the button, whatever happened to the listing meanwhile."""
+    """`act` records which button the user saw, in case the listing has changed since."""
 
     act = forms.ChoiceField(choices=[("suspend", SUSPEND), ("lift", "Lift suspension")], widget=forms.HiddenInput)
 
 
-class SuspendView(ListingScreen):
-    """One listing, suspended or not. Nobody reads it without the right to suspend."""
+class SuspendView(ListingFormView):
+    """Suspend or reinstate one listing. Even viewing needs the suspend permission."""
 
     form_class = SuspendForm
     template_name = "localoffer/admin/listings/suspend.html"
@@ -55,28 +55,30 @@ class SuspendView(ListingScreen):
         return {"act": "lift" if self.object.suspended_on else "suspend"}
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        times = list(self.object.suspensions.all())
-        return super().get_context_data(times=[(each, *_names(each)) for each in times], **kwargs)
+        suspensions = list(self.object.suspensions.all())
+        return super().get_context_data(
+            times=[(suspension, *_get_user_names(suspension)) for suspension in suspensions], **kwargs
+        )
 
     def form_valid(self, form: SuspendForm) -> HttpResponse:
         if not self.request.user.is_authenticated:
             raise PermissionDenied
-        act, says = {
+        action, message = {
             "suspend": (suspend, f"“{self.object}” is suspended. Families are told that it is not available."),
             "lift": (lift, f"“{self.object}” is no longer suspended."),
         }[form.cleaned_data["act"]]
         try:
-            act(service=self.object, reason=form.cleaned_data["reason"], by=self.request.user)
-        except ActionError as refused:
-            form.add_error(None, str(refused))
+            action(service=self.object, reason=form.cleaned_data["reason"], by=self.request.user)
+        except ActionError as error:
+            form.add_error(None, str(error))
             return self.form_invalid(form)
-        messages.success(self.request, says)
+        messages.success(self.request, message)
         return redirect(self.get_success_url())
 
 
-def _names(suspension: Suspension) -> tuple[str, str]:
-    """Who suspended and who lifted it, as far as their accounts are still there."""
+def _get_user_names(suspension: Suspension) -> tuple[str, str]:
+    """Return the names of the users who made and lifted a suspension."""
     keys = suspension.suspended_by, suspension.lifted_by or 0
-    people = get_user_model().objects.in_bulk(keys)
-    by, lifted_by = (str(people.get(key, "a deleted user")) for key in keys)
+    users = get_user_model().objects.in_bulk(keys)
+    by, lifted_by = (str(users.get(key, "a deleted user")) for key in keys)
     return by, lifted_by

@@ -1,4 +1,4 @@
-"""What waits for an editor: each kind of work as the listings, or the guides, that it is about."""
+"""Queries behind the editors' to-do list."""
 
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
@@ -6,8 +6,8 @@ from datetime import date, timedelta
 
 from django.db.models import Count, Max, Min, Q, QuerySet
 
-from localoffer.feedback.actions.respond import DAYS_CONTACT_IS_KEPT
-from localoffer.listings.freshness import rules
+from localoffer.feedback.actions.respond import CONTACT_RETENTION_DAYS
+from localoffer.listings.freshness import load_rules
 from localoffer.listings.link_checker import guides_with_broken_links, listings_with_broken_links
 from localoffer.models import (
     AnnualReport,
@@ -29,12 +29,12 @@ from search.lib.dates import AcademicYear
 from signpost.dates import format_date, format_day_month
 
 Find = Callable[[date], QuerySet]
-NOTICE_OF_TERMS = timedelta(days=120)
+TERM_DATES_NOTICE = timedelta(days=120)
 
 
 @dataclass(frozen=True, slots=True)
-class Work:
-    """One kind of work. `says` goes on after a number: “1 listing …”, “5 listings …”."""
+class TaskType:
+    """A type of task. `says` follows a count, as in "5 listings overdue for a check"."""
 
     code: str
     name: str
@@ -44,40 +44,40 @@ class Work:
 
 
 LISTINGS = (
-    Work(
+    TaskType(
         "unconfirmed",
         "Overdue for a check",
         "overdue for a check",
-        lambda today: Service.objects.published().not_over(today).filter(rules().overdue(today)),
+        lambda today: Service.objects.published().not_over(today).filter(load_rules().overdue(today)),
     ),
-    Work(
+    TaskType(
         "flagged",
         "Flagged for checking",
         "flagged for checking",
         lambda today: Service.objects.shown_or_hidden().flagged(),
         for_moderators=True,
     ),
-    Work(
+    TaskType(
         "links",
         "Broken links",
         "with broken links",
         lambda today: Service.objects.published().filter(listings_with_broken_links()),
         for_moderators=True,
     ),
-    Work(
+    TaskType(
         "secrets",
         "Confidential details in the text",
         "with a confidential address or private number in the text (hidden from the public)",
         lambda today: Service.objects.filter(pk__in=who_repeat()),
         for_moderators=True,
     ),
-    Work(
+    TaskType(
         "danger",
         "May be a crisis service",
         "that may be about danger or abuse: confirm whether this is a crisis service",
         lambda today: Service.objects.published().perhaps_about_danger(),
     ),
-    Work(
+    TaskType(
         "people",
         "Contacts without consent",
         "with a named contact who has not given consent (contact hidden from the public)",
@@ -90,38 +90,38 @@ LISTINGS = (
             .distinct()
         ),
     ),
-    Work(
+    TaskType(
         "hidden",
         "Hidden because overdue",
         "hidden because the details are overdue for a check",
         lambda today: Service.objects.hidden(),
     ),
-    Work(
+    TaskType(
         "suspended",
         "Suspended",
         "suspended and hidden from the public",
         lambda today: Service.objects.suspended(),
         for_moderators=True,
     ),
-    Work(
+    TaskType(
         "never",
         "Never confirmed",
         "never confirmed",
         lambda today: Service.objects.published().not_over(today).never_confirmed(),
     ),
-    Work(
+    TaskType(
         "unmapped",
         "Unmapped categories",
         "with imported categories that are not mapped",
         lambda today: Service.objects.published().with_unmapped_terms(),
     ),
-    Work(
+    TaskType(
         "nowhere",
         "No topic",
         "with no topic (found only by searching)",
         lambda today: Service.objects.published().not_over(today).exclude(terms__term__vocabulary__code="topic"),
     ),
-    Work(
+    TaskType(
         "gone",
         "Removed from the source",
         "removed from the source: check if still running",
@@ -129,13 +129,13 @@ LISTINGS = (
     ),
 )
 GUIDES = (
-    Work(
+    TaskType(
         "links",
         "Broken links",
         "with broken links",
         lambda today: GuidePage.objects.live().filter(pk__in=guides_with_broken_links()),
     ),
-    Work(
+    TaskType(
         "review",
         "Overdue for review",
         "overdue for review",
@@ -144,48 +144,49 @@ GUIDES = (
 )
 
 
-def waiting(works: Iterable[Work], *, today: date) -> Iterator[tuple[Work, int]]:
-    """Each kind of work of which there is some, with how much."""
-    for work in works:
-        if count := work.find(today).count():
-            yield work, count
+def count_tasks(works: Iterable[TaskType], *, today: date) -> Iterator[tuple[TaskType, int]]:
+    """Yield each task type that has outstanding items, with their count."""
+    for task_type in works:
+        if count := task_type.find(today).count():
+            yield task_type, count
 
 
-def found(works: tuple[Work, ...], code: str, *, today: date) -> QuerySet:
-    """What the work of that code is about."""
-    return next(work for work in works if work.code == code).find(today)
+def get_task_queryset(works: tuple[TaskType, ...], code: str, *, today: date) -> QuerySet:
+    """Return the records that need the task with this code."""
+    return next(task_type for task_type in works if task_type.code == code).find(today)
 
 
-def comments(*, today: date) -> Iterator[tuple[str, str, int]]:
-    """The comments that wait for an answer, those past their day, promises that are, and answers to tell by phone: the
-    filter's code, how it goes on, how many."""
-    for code, says, found in (
+def count_comment_tasks(*, today: date) -> Iterator[tuple[str, str, int]]:
+    """Yield (filter code, description, count) for outstanding responses, actions and phone calls."""
+    for code, description, queryset in (
         ("waiting", "awaiting a response", Comment.objects.waiting()),
         ("overdue", "overdue for a response", Comment.objects.overdue(today)),
         ("promised", "with an overdue action: record what changed", Comment.objects.promised(today)),
     ):
-        if count := found.count():
-            yield code, says, count
-    to_ring = Comment.objects.to_ring_about().aggregate(count=Count("pk"), first=Min("answered_on"))
-    if to_ring["count"]:
-        goes = to_ring["first"] + timedelta(days=DAYS_CONTACT_IS_KEPT)
-        says = f"to follow up by phone before {format_day_month(goes)}, when the first phone number is deleted"
-        yield "ring", says, to_ring["count"]
+        if count := queryset.count():
+            yield code, description, count
+    to_call = Comment.objects.to_ring_about().aggregate(count=Count("pk"), first=Min("answered_on"))
+    if to_call["count"]:
+        deleted_on = to_call["first"] + timedelta(days=CONTACT_RETENTION_DAYS)
+        description = (
+            f"to follow up by phone before {format_day_month(deleted_on)}, when the first phone number is deleted"
+        )
+        yield "ring", description, to_call["count"]
 
 
-def calls() -> Iterator[tuple[str, int]]:
-    """Organisations to ring, and those whose address has to be found: how the line goes on, how many."""
-    for says, found in (
+def count_call_tasks() -> Iterator[tuple[str, int]]:
+    """Yield (description, count) for organisations to call and bounced emails."""
+    for description, queryset in (
         ("to call about listings", ReviewRequest.objects.to_call()),
         ("with a bounced email: find the correct address", ReviewRequest.objects.bounced()),
     ):
-        if count := found.count():
-            yield says, count
+        if count := queryset.count():
+            yield description, count
 
 
-def from_providers() -> Iterator[tuple[str, str, str, int]]:
-    """What providers changed and claim: the noun, how the line goes on, the list of it, how many."""
-    for noun, says, address, found in (
+def count_provider_tasks() -> Iterator[tuple[str, str, str, int]]:
+    """Yield (noun, description, URL name and query, count) for change requests and claims."""
+    for noun, description, target, queryset in (
         ("change request", "to review", "changes:index?to_do=waiting", Patch.objects.waiting()),
         (
             "change request",
@@ -195,36 +196,35 @@ def from_providers() -> Iterator[tuple[str, str, str, int]]:
         ),
         ("listing claim", "to review", "claims:index?state=waiting", Claim.objects.waiting()),
     ):
-        if count := found.count():
-            yield noun, says, address, count
+        if count := queryset.count():
+            yield noun, description, target, count
 
 
-def without_an_owner() -> Iterator[str]:
-    """The works for which nobody is named, or somebody who cannot do them any more."""
-    held = OfferSettings.load()
+def find_unassigned_roles() -> Iterator[str]:
+    """Yield the roles with no owner, or whose owner has lost the permission."""
+    offer_settings = OfferSettings.load()
     for name, codename in (("comments_owner", "change_comment"), ("providers_owner", "change_patch")):
-        if not still_may(getattr(held, name), codename):
+        if not still_may(getattr(offer_settings, name), codename):
             yield str(OfferSettings._meta.get_field(name).verbose_name)
 
 
-def stopped_webhooks() -> int:
-    """How many are told of changes no more because they took nothing."""
+def count_stopped_webhooks() -> int:
+    """Count the webhooks switched off after failed deliveries."""
     return Webhook.objects.exclude(stopped_because="").filter(is_on=False).count()
 
 
-def school_terms(*, today: date) -> Iterator[tuple[int, str, str, str]]:
-    """Terms that nobody compared with the council's own, and the next year's, in time before the last one that we know
-    ends: how many, of what, how the line goes on, the name of its screen."""
+def count_school_term_tasks(*, today: date) -> Iterator[tuple[int, str, str, str]]:
+    """Yield (count, noun, description, URL name) for unconfirmed terms, and when the known dates are running out."""
     if count := SchoolTerm.objects.to_confirm().count():
         yield count, "school term", "to confirm (used for club dates)", "schoolterm:confirm"
     last = SchoolTerm.objects.aggregate(last=Max("ends_on"))["last"]
-    if last is None or last <= today + NOTICE_OF_TERMS:
+    if last is None or last <= today + TERM_DATES_NOTICE:
         known = f"the last term ends on {format_date(last)}" if last else "there are no term dates"
         yield 1, "school year", f"to add: {known}", "schoolterm:index"
 
 
-def papers(*, today: date) -> Iterator[tuple[str, str, str]]:
-    """What the council has to say once a year and has not: what it is, how the line goes on, the name of its screen."""
+def find_overdue_reports(*, today: date) -> Iterator[tuple[str, str, str]]:
+    """Yield (noun, description, URL name) for annual publications that are due."""
     last = AcademicYear.of(today).before
     begun = OfferReview.objects.filter(begins=last.begins).exists()
     begun = begun or Comment.objects.received_between(last.first, last.last).exists()

@@ -1,4 +1,4 @@
-"""The versions of a listing on screen: what changed when and by whom, each as its page read then, and putting one back."""
+"""The admin view for listing, previewing and restoring a listing's versions."""
 
 from datetime import datetime
 from typing import Any
@@ -12,7 +12,7 @@ from django.urls import reverse
 from django.utils.dateparse import parse_datetime
 from wagtail.admin import messages
 
-from localoffer.admin_base.views import ListingScreen
+from localoffer.admin_base.views import ListingFormView
 from localoffer.exceptions import ActionError
 from localoffer.listings.actions import restore
 from localoffer.providers.editable_fields import with_parts
@@ -22,16 +22,16 @@ VERSIONS = "Versions"
 
 
 class VersionForm(forms.Form):
-    """Which version to put back."""
+    """Select the version to restore by its timestamp."""
 
     at = forms.CharField(widget=forms.HiddenInput)
 
     def clean_at(self) -> datetime:
-        return moment(self.cleaned_data["at"])
+        return _parse_timestamp(self.cleaned_data["at"])
 
 
-class VersionsView(ListingScreen):
-    """Every version of one listing."""
+class VersionsView(ListingFormView):
+    """List a listing's versions, or preview the one given by `?at=`."""
 
     form_class = VersionForm
     template_name = "localoffer/admin/listings/versions.html"
@@ -42,15 +42,17 @@ class VersionsView(ListingScreen):
         if "at" not in request.GET:
             return super().get(request, *args, **kwargs)
         try:
-            version = restore.version_at(self.object, moment(request.GET["at"]))
-        except ActionError as refused:
-            raise Http404 from refused
+            version = restore.version_at(self.object, _parse_timestamp(request.GET["at"]))
+        except ActionError as error:
+            raise Http404 from error
         return preview_page(request, restore.preview(with_parts(self.object.pk), version), base="version")
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        found = restore.moments(self.object)
-        people = get_user_model().objects.in_bulk([each.by for each in found if each.by])
-        rows = [(each, people.get(each.by) if each.by else "", each.at.isoformat()) for each in found]
+        revisions = restore.list_revisions(self.object)
+        users = get_user_model().objects.in_bulk([revision.by for revision in revisions if revision.by])
+        rows = [
+            (revision, users.get(revision.by) if revision.by else "", revision.at.isoformat()) for revision in revisions
+        ]
         return super().get_context_data(rows=rows, **kwargs)
 
     def form_valid(self, form: VersionForm) -> HttpResponse:
@@ -58,19 +60,19 @@ class VersionsView(ListingScreen):
             raise PermissionDenied
         try:
             restore.restore(service=self.object, at=form.cleaned_data["at"], by=self.request.user)
-        except ActionError as refused:
-            messages.error(self.request, str(refused))
+        except ActionError as error:
+            messages.error(self.request, str(error))
         else:
             messages.success(self.request, f"“{self.object}” has been restored. Check that the details are correct.")
         return redirect(reverse("service:versions", args=(self.object.pk,)))
 
 
-def moment(said: str) -> datetime:
-    """Raises Http404 for what is no moment."""
+def _parse_timestamp(said: str) -> datetime:
+    """Parse a timezone-aware ISO timestamp, or raise Http404."""
     try:
-        found = parse_datetime(said.replace(" ", "+"))
+        parsed = parse_datetime(said.replace(" ", "+"))
     except ValueError:
-        found = None
-    if found is None or found.tzinfo is None:
+        parsed = None
+    if parsed is None or parsed.tzinfo is None:
         raise Http404
-    return found
+    return parsed

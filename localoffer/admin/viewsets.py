@@ -1,4 +1,4 @@
-"""The editors' screens of the directory: find a listing, correct it, confirm it."""
+"""Viewsets and choosers for organisations, venues, guides and other directory data."""
 
 from typing import Any
 from uuid import UUID
@@ -17,11 +17,11 @@ from wagtail.admin.viewsets.pages import PageListingViewSet
 from wagtail.permissions import policy_registry
 
 from localoffer.admin import todo
-from localoffer.admin.listings import PARTS, WorkFilter
-from localoffer.admin.privacy_warnings import WarnedOfSecrets
-from localoffer.admin_base.concurrent_edits import OpenForm
+from localoffer.admin.listings import PARTS, TaskFilter
+from localoffer.admin.privacy_warnings import PrivacyWarningMixin
+from localoffer.admin_base.concurrent_edits import ConcurrentEditForm
 from localoffer.admin_base.tables import DayColumn
-from localoffer.admin_base.usage import DeleteView, UsageView, UsedEditView
+from localoffer.admin_base.usage import DeleteView, UsageEditView, UsageView
 from localoffer.admin_base.views import ListViewSet
 from localoffer.models import BankHoliday, GuidePage, Location, Organization, Service, ServiceAtLocation
 
@@ -37,13 +37,13 @@ class ServiceAtLocationViewSet(ListViewSet):
     search_backend_name = None
     edit_handler = ObjectList(
         [FieldPanel("service"), FieldPanel("location"), FieldPanel("description"), *PARTS],
-        base_form_class=OpenForm,
+        base_form_class=ConcurrentEditForm,
     )
 
 
 class OrganizationViewSet(ListViewSet):
     model = Organization
-    edit_view_class = UsedEditView
+    edit_view_class = UsageEditView
     delete_view_class = DeleteView
     usage_view_class = UsageView
     icon = "group"
@@ -67,16 +67,16 @@ class OrganizationViewSet(ListViewSet):
                 help_text="Ofsted, CQC, charity or company number.",
             ),
         ],
-        base_form_class=OpenForm,
+        base_form_class=ConcurrentEditForm,
     )
 
 
-class LocationCreateView(WarnedOfSecrets, generic.CreateView):
-    """A new place."""
+class LocationCreateView(PrivacyWarningMixin, generic.CreateView):
+    """Create a venue."""
 
 
-class LocationEditView(WarnedOfSecrets, UsedEditView):
-    """The form of a place."""
+class LocationEditView(PrivacyWarningMixin, UsageEditView):
+    """Edit a venue."""
 
 
 class LocationViewSet(ListViewSet):
@@ -113,12 +113,12 @@ class LocationViewSet(ListViewSet):
                 ],
             ),
         ],
-        base_form_class=OpenForm,
+        base_form_class=ConcurrentEditForm,
     )
 
 
 class GuideFilterSet(WagtailFilterSet):
-    to_do = WorkFilter(todo.GUIDES)
+    to_do = TaskFilter(todo.GUIDES)
 
     class Meta:
         model = GuidePage
@@ -126,15 +126,15 @@ class GuideFilterSet(WagtailFilterSet):
 
 
 class GuidesMenuItem(menu.MenuItem):
-    """Wagtail puts a list of pages into everybody's menu; this one only into that of who may open it."""
+    """Show the Guides menu item only to users who can open it. Wagtail shows page listings to everyone."""
 
     def is_shown(self, request: HttpRequest) -> bool:
-        needs = GuideListingViewSet.index_view_class.any_permission_required
-        return policy_registry.get_by_type(GuidePage).user_has_any_permission(request.user, needs)
+        permissions = GuideListingViewSet.index_view_class.any_permission_required
+        return policy_registry.get_by_type(GuidePage).user_has_any_permission(request.user, permissions)
 
 
 class GuideListingViewSet(PageListingViewSet):
-    """Every guide in one list, wherever it stands in the page tree."""
+    """List all guides, wherever they are in the page tree."""
 
     model = GuidePage
     icon = "help"
@@ -162,24 +162,24 @@ class BankHolidayViewSet(ModelViewSet):
 
 class _Chosen(ChosenView):
     def get_object(self, pk: str) -> Any:
-        return super().get_object(_uuid(pk))
+        return super().get_object(_parse_uuid(pk))
 
 
 class _ChosenMultiple(ChosenMultipleView):
     def get_objects(self, pks: list[str]) -> Any:
-        return super().get_objects([_uuid(pk) for pk in pks])
+        return super().get_objects([_parse_uuid(pk) for pk in pks])
 
 
-def _uuid(said: str) -> UUID:
-    """Raises Http404: what has no identifier of the directory is not in it."""
+def _parse_uuid(value: str) -> UUID:
+    """Parse a UUID, or raise Http404."""
     try:
-        return UUID(said)
+        return UUID(value)
     except ValueError as error:
         raise Http404 from error
 
 
 class DirectoryChooserViewSet(ChooserViewSet):
-    """To choose a record of the directory, which is known by a UUID."""
+    """Base chooser for models with a UUID primary key."""
 
     chosen_view_class = _Chosen
     chosen_multiple_view_class = _ChosenMultiple

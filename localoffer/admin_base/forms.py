@@ -1,4 +1,4 @@
-"""Forms of the editors' admin."""
+"""Admin forms for listings, guides, sources and terms."""
 
 from collections.abc import Iterator
 from itertools import groupby
@@ -8,13 +8,13 @@ from django import forms
 from django.forms.models import ModelChoiceIterator
 from wagtail.admin.forms import WagtailAdminModelForm, WagtailAdminPageForm
 
-from localoffer.admin_base.concurrent_edits import OpenForm
+from localoffer.admin_base.concurrent_edits import ConcurrentEditForm
 from localoffer.models.reports import CoverageRow
 from localoffer.models.taxonomy import Term
 
 
 class TermTree(forms.CheckboxSelectMultiple):
-    """A vocabulary as boxes to tick, each term under the one it is a part of."""
+    """Render a vocabulary as nested checkboxes."""
 
     template_name = "localoffer/admin/taxonomy/term_tree.html"
     option_inherits_attrs = False
@@ -22,17 +22,17 @@ class TermTree(forms.CheckboxSelectMultiple):
     def get_context(self, name: str, value: Any, attrs: dict[str, Any] | None) -> dict[str, Any]:
         context = super().get_context(name, value, attrs)
         options = [option for _, group, _ in context["widget"]["optgroups"] for option in group]
-        shown = {option["value"].value: option | {"parts": []} for option in options}
-        wholes: list[dict[str, Any]] = []
-        for option in shown.values():
-            whole = shown.get(option["value"].instance.parent_id)
-            (whole["parts"] if whole else wholes).append(option)
-        context["widget"]["terms"] = wholes
+        nodes = {option["value"].value: option | {"parts": []} for option in options}
+        roots: list[dict[str, Any]] = []
+        for option in nodes.values():
+            parent = nodes.get(option["value"].instance.parent_id)
+            (parent["parts"] if parent else roots).append(option)
+        context["widget"]["terms"] = roots
         return context
 
 
 class TermsField(forms.ModelMultipleChoiceField):
-    """Any terms of one vocabulary, which the form sets: models are not there yet when it is declared."""
+    """Terms from one vocabulary. The form sets the queryset, because models are not loaded at declaration time."""
 
     widget = TermTree
 
@@ -62,8 +62,7 @@ def statutory_choices(current: list[str]) -> list[tuple[str, list[tuple[str, str
 
 
 class TermsForm(WagtailAdminModelForm):
-    """What a listing or a guide is about: its links to terms, chosen by vocabulary. Links to terms of
-    other vocabularies stay."""
+    """Base form for tagging a listing or guide with needs and topics. Links to other vocabularies are preserved."""
 
     needs = TermsField(label="Needs")
     topics = TermsField(label="Topics")
@@ -90,22 +89,22 @@ class TermsForm(WagtailAdminModelForm):
 
     def save(self, commit: bool = True) -> Any:
         if any(name in self.changed_data for name in self.vocabularies.values()):
-            self._link()
+            self._set_term_links()
         return super().save(commit)
 
-    def _link(self) -> None:
-        """The links as they are to be: those that stay are the same rows as before."""
+    def _set_term_links(self) -> None:
+        """Update the term links, reusing the rows of those that are unchanged."""
         chosen = [term for name in self.vocabularies.values() for term in self.cleaned_data[name]]
-        kept = [
+        retained = [
             link for link in self.links if link.term in chosen or link.term.vocabulary.code not in self.vocabularies
         ]
-        linked = {link.term_id for link in kept}
-        link_of = self.instance.terms.model
-        self.instance.terms.set([*kept, *(link_of(term=term) for term in chosen if term.pk not in linked)])
+        linked = {link.term_id for link in retained}
+        link_model = self.instance.terms.model
+        self.instance.terms.set([*retained, *(link_model(term=term) for term in chosen if term.pk not in linked)])
 
 
-class ListingForm(OpenForm, TermsForm):
-    """A listing, with what it is about. Terms that somebody else added or took away meanwhile stay added or away."""
+class ListingForm(ConcurrentEditForm, TermsForm):
+    """The listing form. Terms that someone else added or removed concurrently are merged in."""
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -115,18 +114,18 @@ class ListingForm(OpenForm, TermsForm):
         cleaned = super().clean() or self.cleaned_data
         seen = (cleaned.get("seen") or {}).get("terms", {})
         for name in set(seen) & set(cleaned):
-            was, now, given = set(seen[name]), set(self.initial[name]), {term.pk for term in cleaned[name]}
-            wanted = given - (was - now) | (now - was)
-            cleaned[name] = list(self.fields[name].queryset.filter(pk__in=wanted))
+            original, current, submitted = set(seen[name]), set(self.initial[name]), {term.pk for term in cleaned[name]}
+            merged = submitted - (original - current) | (current - original)
+            cleaned[name] = list(self.fields[name].queryset.filter(pk__in=merged))
         return cleaned
 
 
 class GuideForm(TermsForm, WagtailAdminPageForm):
-    """A guide, with what it is about."""
+    """The guide page form, with needs and topics."""
 
 
 class _ByVocabulary(ModelChoiceIterator):
-    """The terms to choose from, under the names of their vocabularies."""
+    """Group term choices by vocabulary."""
 
     def __iter__(self) -> Iterator[Any]:
         yield "", self.field.empty_label
@@ -134,8 +133,8 @@ class _ByVocabulary(ModelChoiceIterator):
             yield str(vocabulary), [self.choice(term) for term in terms]
 
 
-class WholeField(forms.ModelChoiceField):
-    """The term that another is a part of."""
+class ParentTermField(forms.ModelChoiceField):
+    """A choice of parent term."""
 
     iterator = _ByVocabulary
 
@@ -149,7 +148,7 @@ class WholeField(forms.ModelChoiceField):
 
 
 class SourceForm(WagtailAdminModelForm):
-    """A source. Its listings know it by its name, which stays: what families are told of it can be changed."""
+    """The import source form. The name is read-only once saved, because listings refer to it."""
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -163,15 +162,15 @@ class SourceForm(WagtailAdminModelForm):
 
 
 class TermForm(WagtailAdminModelForm):
-    """A term, which is a part only of another of its own vocabulary."""
+    """The term form. A parent must be in the same vocabulary."""
 
-    parent = WholeField()
+    parent = ParentTermField()
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.fields["parent"].queryset = Term.objects.select_related("vocabulary")
         if self.instance.pk:
-            # Saved addresses, feeds and other people's lists hold it.
+            # Bookmarks, feeds and API clients refer to these values.
             for name in ("code", "vocabulary"):
                 self.fields[name].disabled = True
 

@@ -1,4 +1,4 @@
-"""An editor saves a list as they filtered, searched and sorted it, under a name, and takes such a view away again."""
+"""Saved views: named filter, search and sort settings for an admin list."""
 
 from typing import Any
 
@@ -17,29 +17,30 @@ from localoffer.lib.personal_data import identifying
 from localoffer.models import SavedView
 
 
-def asked_of(listing: IndexView) -> str:
-    """What the address of a list asks of it, always in one order: its filters, its search and how it is sorted. Never
-    its page, nor anything else that an address can hold."""
+def get_filter_query(listing: IndexView) -> str:
+    """Return a canonical query string of the list's filters, search and ordering, without any other parameter."""
     filters = tuple(listing.filters.form.fields) if listing.filters else ()
-    asked = QueryDict(mutable=True)
+    query = QueryDict(mutable=True)
     for key, values in sorted(listing.request.GET.lists()):
-        # A filter over days has two fields, which begin with its name.
+        # A date range filter has two parameters, both prefixed with its name.
         if any(values) and (key in (listing.search_kwarg, "ordering") or key.startswith(filters)):
-            asked.setlist(key, [value for value in values if value])
-    return asked.urlencode()
+            query.setlist(key, [value for value in values if value])
+    return query.urlencode()
 
 
-def list_at(url_name: str, request: HttpRequest) -> IndexView:
-    """The list of that name, asked what `request` asks. Raises Http404 where there is none, and PermissionDenied for
-    who may not see it."""
+def get_index_view(url_name: str, request: HttpRequest) -> IndexView:
+    """Return the named index view, set up with `request`.
+
+    Raises Http404 if there is no such view, and PermissionDenied if the user cannot see it.
+    """
     try:
-        found: Any = resolve(reverse(url_name)).func
+        view: Any = resolve(reverse(url_name)).func
     except NoReverseMatch as error:
         raise Http404 from error
-    view_class: Any = getattr(found, "view_class", View)
+    view_class: Any = getattr(view, "view_class", View)
     if not issubclass(view_class, IndexView):
         raise Http404
-    listing = view_class(**found.view_initkwargs)
+    listing = view_class(**view.view_initkwargs)
     listing.setup(request)
     if not listing.user_has_any_permission(listing.any_permission_required):
         raise PermissionDenied
@@ -61,38 +62,38 @@ class SavedViewForm(forms.Form):
             del self.fields["is_shared"]
 
     def clean(self) -> dict[str, Any]:
-        said = {"is_shared": False} | self.cleaned_data
-        query, name = asked_of(self.listing), said.get("name", "")
+        cleaned = {"is_shared": False} | self.cleaned_data
+        query, name = get_filter_query(self.listing), cleaned.get("name", "")
         if not query:
             raise ValidationError("Filter, search or sort the list before you save a view.")
-        if signs := identifying(f"{name} {self.listing.search_query}"):
-            raise ValidationError(f"A saved view must not identify a person. Remove {' and '.join(signs)}.")
-        return said
+        if identifiers := identifying(f"{name} {self.listing.search_query}"):
+            raise ValidationError(f"A saved view must not identify a person. Remove {' and '.join(identifiers)}.")
+        return cleaned
 
 
-class OnSavedViews(AdminScreen):
-    """The saved views of one list, for whoever may see that list. The address asks what the list's own asked."""
+class BaseSavedViewsView(AdminScreen):
+    """Base view for one list's saved views. It takes the same query string and permissions as the list."""
 
     header_icon = "view"
     page_title = "Saved views"
 
     def setup(self, request: HttpRequest, *args: Any, **kwargs: Any) -> None:
         super().setup(request, *args, **kwargs)
-        self.listing = list_at(kwargs["url_name"], request)
-        # What is everybody's is changed by who works with the list, not by who only reads it.
+        self.listing = get_index_view(kwargs["url_name"], request)
+        # Read-only users cannot change shared views.
         self.may_share = self.listing.user_has_any_permission(["add", "change"])
 
     def removable(self) -> Any:
-        found = SavedView.objects.above(self.listing.index_url_name, user=self.request.user)
-        return found if self.may_share else found.exclude(owner=None)
+        views = SavedView.objects.above(self.listing.index_url_name, user=self.request.user)
+        return views if self.may_share else views.exclude(owner=None)
 
     def get_success_url(self) -> str:
-        """The list as it was."""
-        return f"{self.listing.index_url}?{asked_of(self.listing)}"
+        """Return the list's URL with its filters."""
+        return f"{self.listing.index_url}?{get_filter_query(self.listing)}"
 
 
-class SavedViewsView(OnSavedViews, FormView):
-    """Gives a name to what the list shows, and lists what can be removed."""
+class SavedViewsView(BaseSavedViewsView, FormView):
+    """Save the current filters under a name, and list the views that can be removed."""
 
     template_name = "localoffer/admin/base/saved_views.html"
     form_class = SavedViewForm
@@ -105,7 +106,7 @@ class SavedViewsView(OnSavedViews, FormView):
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         return super().get_context_data(
-            query=asked_of(self.listing),
+            query=get_filter_query(self.listing),
             url_name=self.listing.index_url_name,
             removable=self.removable(),
             back_url=self.get_success_url(),
@@ -114,14 +115,17 @@ class SavedViewsView(OnSavedViews, FormView):
 
     def form_valid(self, form: SavedViewForm) -> HttpResponse:
         SavedView.objects.keep(
-            asked_of(self.listing), url_name=self.listing.index_url_name, user=self.request.user, **form.cleaned_data
+            get_filter_query(self.listing),
+            url_name=self.listing.index_url_name,
+            user=self.request.user,
+            **form.cleaned_data,
         )
         messages.success(self.request, f"View “{form.cleaned_data['name']}” saved. It appears above the list.")
         return redirect(self.get_success_url())
 
 
-class RemoveView(OnSavedViews, View):
-    """Takes one away."""
+class RemoveView(BaseSavedViewsView, View):
+    """Delete a saved view."""
 
     http_method_names = ["post"]
 
@@ -133,7 +137,7 @@ class RemoveView(OnSavedViews, View):
 
 
 class SavedViewViewSet(ViewSet):
-    """The screens of the saved views of every list."""
+    """URLs for the saved views of every list."""
 
     name = "saved_views"
 

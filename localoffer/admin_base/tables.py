@@ -1,4 +1,4 @@
-"""A day in a list of the admin."""
+"""Table columns for admin lists."""
 
 from typing import Any
 
@@ -7,7 +7,7 @@ from wagtail.admin.ui.tables import Column
 
 
 class DayColumn(Column):
-    """A day as a date, or what `otherwise` says. (Wagtail's own says how long ago, and of a day to come: “just now”.)"""
+    """Show an absolute date, or `otherwise`. Wagtail's DateColumn is relative, and shows future dates as "just now"."""
 
     def __init__(self, *args: Any, otherwise: str = "", **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

@@ -1,5 +1,7 @@
-"""Where an organisation, a place or a term is used. Wagtail keeps an index of references that knows nothing of what is
-written in bulk, as imports do: which listings use something, and what is part of a term, is read from the records."""
+"""Usage of organisations, venues and terms.
+
+Wagtail's reference index misses bulk writes such as imports, so the main references are queried directly.
+"""
 
 from collections.abc import Callable, Mapping
 from typing import Any
@@ -19,38 +21,40 @@ from wagtail.models import ReferenceIndex
 from localoffer.models import Location, Organization, Service, Term
 
 
-def _users_of_term(used: Term) -> tuple[QuerySet[Any], ...]:
-    """What is about it, where one gets in by it, and what is part of it; listings say languages by their codes."""
-    about = Service.objects.filter(terms__term=used)
-    if used.vocabulary.code == "language":
-        about = Service.objects.filter(languages__code=used.code).distinct()
-    return about, Location.objects.filter(accessibility__point=used).distinct(), Term.objects.filter(parent=used)
+def _get_term_references(term: Term) -> tuple[QuerySet[Any], ...]:
+    """Return the listings, venues and child terms that use a term. Listings refer to languages by code."""
+    services = Service.objects.filter(terms__term=term)
+    if term.vocabulary.code == "language":
+        services = Service.objects.filter(languages__code=term.code).distinct()
+    return services, Location.objects.filter(accessibility__point=term).distinct(), Term.objects.filter(parent=term)
 
 
-USERS_OF: Mapping[type, Callable[[Any], tuple[QuerySet[Any], ...]]] = {
+REFERENCE_QUERIES: Mapping[type, Callable[[Any], tuple[QuerySet[Any], ...]]] = {
     Organization: lambda used: (Service.objects.filter(organization=used),),
     Location: lambda used: (Service.objects.filter(places__location=used).distinct(),),
-    Term: _users_of_term,
+    Term: _get_term_references,
 }
 
 
-class Uses:
-    """What uses a record: its listings, places and parts first, then the rest as the index has it. Wagtail's screens page through
-    it as through their own `ReferenceGroups`."""
+class Usage:
+    """References to a record: direct query results first, then the rest from Wagtail's index.
+
+    Can be paginated in place of Wagtail's `ReferenceGroups`.
+    """
 
     def __init__(self, used: Any) -> None:
         self.used = used
-        self.read = [found.order_by("name", "pk") for found in USERS_OF[type(used)](used)]
-        known = ContentType.objects.get_for_models(*(found.model for found in self.read)).values()
+        self.read = [queryset.order_by("name", "pk") for queryset in REFERENCE_QUERIES[type(used)](used)]
+        known = ContentType.objects.get_for_models(*(queryset.model for queryset in self.read)).values()
         rest = ReferenceIndex.get_references_to(used).exclude(base_content_type__in=known)
         self.rest = rest.group_by_source_object()
 
     def __bool__(self) -> bool:
-        """Always: also what is used nowhere is asked whether it is protected."""
+        """Always true, so that Wagtail checks `is_protected` even when there are no references."""
         return True
 
     def __len__(self) -> int:
-        return sum(found.count() for found in self.read) + len(self.rest)
+        return sum(queryset.count() for queryset in self.read) + len(self.rest)
 
     def count(self) -> int:
         return len(self)
@@ -58,16 +62,16 @@ class Uses:
     def __getitem__(self, part: slice) -> list[tuple[Any, tuple[()]]]:
         rows: list[Any] = []
         start, stop = part.start, part.stop
-        for found in self.read:
-            rows += found[max(start, 0) : max(stop, 0)]
-            start, stop = start - found.count(), stop - found.count()
+        for queryset in self.read:
+            rows += queryset[max(start, 0) : max(stop, 0)]
+            start, stop = start - queryset.count(), stop - queryset.count()
         rows += (source for source, _ in self.rest[max(start, 0) : max(stop, 0)])
-        return [(each, ()) for each in rows]
+        return [(row, ()) for row in rows]
 
     @property
     def is_protected(self) -> bool:
-        """Whether it cannot be deleted as long as it is used."""
-        if any(found.exists() for found in self.read):
+        """Whether references prevent deletion."""
+        if any(queryset.exists() for queryset in self.read):
             return True
         try:
             Collector(using=DEFAULT_DB_ALIAS).collect([self.used])
@@ -77,10 +81,10 @@ class Uses:
 
 
 class UsageView(generic.UsageView):
-    """What uses it, each with the way to it."""
+    """List the records that use an object."""
 
-    def get_queryset(self) -> Uses:
-        return Uses(self.object)
+    def get_queryset(self) -> Usage:
+        return Usage(self.object)
 
     @cached_property
     def columns(self) -> list[Column]:
@@ -89,22 +93,22 @@ class UsageView(generic.UsageView):
 
 
 class DeleteView(generic.DeleteView):
-    """Deletes nothing that is used."""
+    """Block deletion of a record that is in use."""
 
-    def get_usage(self) -> Uses:
-        return Uses(self.object)
+    def get_usage(self) -> Usage:
+        return Usage(self.object)
 
 
-class UsedStatusPanel(StatusSidePanel):
+class UsageStatusPanel(StatusSidePanel):
     def get_usage_context(self) -> dict[str, Any]:
-        return super().get_usage_context() | {"usage_count": len(Uses(self.object))}
+        return super().get_usage_context() | {"usage_count": len(Usage(self.object))}
 
 
-class UsedEditView(generic.EditView):
-    """A form that says beside it how often the record is used."""
+class UsageEditView(generic.EditView):
+    """An edit view with the usage count in its side panel."""
 
     def get_side_panels(self) -> MediaContainer:
-        status = UsedStatusPanel(
+        status = UsageStatusPanel(
             self.object,
             self.request,
             usage_url=self.get_usage_url(),

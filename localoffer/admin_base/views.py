@@ -1,4 +1,4 @@
-"""What the editors' own screens share, beside what Wagtail's admin gives them."""
+"""Base views and viewsets for the Local Offer admin."""
 
 from codecs import BOM_UTF8
 from collections.abc import Iterable, Iterator
@@ -22,71 +22,71 @@ from localoffer.models import Service
 
 
 class ToDoFilter(ChoiceFilter):
-    """Narrows a list to one kind of work. It asks as Wagtail's own filters do: a drop-down is cut by their panel."""
+    """Filter by task type. Uses radio buttons, because Wagtail's filter panel clips a drop-down."""
 
     def __init__(self, choices: Iterable[tuple[str, str]]) -> None:
         super().__init__(label="To do", choices=list(choices), widget=forms.RadioSelect, empty_label="All")
 
 
 class AdminScreen(PermissionCheckedMixin, WagtailAdminTemplateMixin):
-    """A screen that is none of Wagtail's own views, and the way that leads to it."""
+    """Base class for custom admin views, with permissions and breadcrumbs."""
 
     request: HttpRequest
 
     @property
     def user(self) -> Any:
-        """Who works on it."""
+        """The signed-in user."""
         if not self.request.user.is_authenticated:
             raise PermissionDenied
         return self.request.user
 
     def way_here(self) -> list[tuple[str, str]]:
-        """The screens above this one: the address and name of each."""
+        """Return (URL, label) for each parent view."""
         return []
 
     def get_breadcrumbs_items(self) -> list[dict[str, Any]]:
-        way = [*self.way_here(), ("", self.get_page_title())]
-        return [*self.breadcrumbs_items, *({"url": url, "label": label} for url, label in way)]
+        crumbs = [*self.way_here(), ("", self.get_page_title())]
+        return [*self.breadcrumbs_items, *({"url": url, "label": label} for url, label in crumbs)]
 
 
-class TableForOthers(SpreadsheetExportMixin):
-    """A list that can be had as a table, safe to open in a spreadsheet."""
+class SpreadsheetSafeExportMixin(SpreadsheetExportMixin):
+    """Export a list in a form that is safe to open in a spreadsheet."""
 
     def stream_csv(self, queryset: Iterable[Any]) -> Iterator[bytes]:
-        """Begins with the mark by which spreadsheets know that it is UTF-8."""
+        """Start with a byte order mark, so that spreadsheets detect UTF-8."""
         yield BOM_UTF8
         yield from super().stream_csv(queryset)
 
 
 class ListViewSet(ModelViewSet):
-    """A list with its screens. Above it stand the views that editors saved of it."""
+    """A model viewset that shows saved views above its list."""
 
     index_results_template_name = "localoffer/admin/base/list.html"
 
 
 class WorkListViewSet(ListViewSet):
-    """A list of what comes by itself and is worked on its own screens: nothing is added, edited or deleted by hand."""
+    """A viewset for a work queue. It has custom views, and no add, edit or delete."""
 
     list_per_page = 50
-    # The names of its own screens that lead to one another.
+    # URL names that are passed to each of the viewset's views.
     leads_to: tuple[str, ...] = ("index", "detail", "act")
 
     def screen(self, view: type[Any]) -> Any:
-        """A screen of this list, told the names of those it leads to, each as `<name>_url_name`."""
-        return self.construct_view(view, **{f"{each}_url_name": self.get_url_name(each) for each in self.leads_to})
+        """Construct a view, passing `<name>_url_name` for each name in `leads_to`."""
+        return self.construct_view(view, **{f"{name}_url_name": self.get_url_name(name) for name in self.leads_to})
 
     def get_index_view_kwargs(self, **kwargs: Any) -> dict[str, Any]:
-        by_hand = dict.fromkeys(f"{act}_url_name" for act in ("add", "edit", "delete", "copy", "inspect"))
-        return super().get_index_view_kwargs(**kwargs) | by_hand
+        disabled_urls = dict.fromkeys(f"{action}_url_name" for action in ("add", "edit", "delete", "copy", "inspect"))
+        return super().get_index_view_kwargs(**kwargs) | disabled_urls
 
     def register_admin_url_finder(self) -> None:
-        """Reports lead to a row's own screen where there is one; none of these has Wagtail's form."""
+        """Register the URL finder only if there is an edit view for reports to link to."""
         if any(pattern.name == "edit" for pattern in self.get_urlpatterns()):
             super().register_admin_url_finder()
 
 
-class ListingScreen(AdminScreen, SingleObjectMixin, FormView):
-    """One question about one listing. Leads back to where it was asked from."""
+class ListingFormView(AdminScreen, SingleObjectMixin, FormView):
+    """Base form view for one listing. Redirects to `next` on success."""
 
     model = Service
     permission_required = "change"
@@ -108,9 +108,9 @@ class ListingScreen(AdminScreen, SingleObjectMixin, FormView):
 
     @property
     def edit_url(self) -> str:
-        """Nothing for who may open the screen but not write listings."""
-        may_write = self.permission_policy.user_has_permission(self.request.user, "change")
-        return reverse(self.edit_url_name, args=(quote(self.object.pk),)) if may_write else ""
+        """The listing's edit URL, or "" if the user cannot change listings."""
+        can_change = self.permission_policy.user_has_permission(self.request.user, "change")
+        return reverse(self.edit_url_name, args=(quote(self.object.pk),)) if can_change else ""
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         return super().get_context_data(edit_url=self.edit_url, back_url=self.get_success_url(), **kwargs)

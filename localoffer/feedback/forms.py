@@ -1,4 +1,4 @@
-"""The forms about comments: a family's, and the editors'."""
+"""Public and admin forms for comments."""
 
 from datetime import date
 from typing import Any
@@ -8,29 +8,29 @@ from django.contrib.auth import get_user_model
 from django.core.validators import validate_email
 from wagtail.admin.widgets import AdminAutoHeightTextInput, AdminDateInput
 
-from localoffer.admin_base.concurrent_edits import OpenForm
+from localoffer.admin_base.concurrent_edits import ConcurrentEditForm
 from localoffer.lib import antispam
 from localoffer.lib.antispam import SealedForm
 from localoffer.models import Comment, CommentState, Ground, Theme
 from localoffer.permissions import who_may
 from search.lib import dates
 
-LONGEST = 5_000
-FEWEST_FIGURES = 6  # of a phone number
-NO_CONTACT = "Write a whole e-mail address or phone number, or leave the box empty"
-TELL_NOBODY = "Remove names and anything else that could identify someone."
+MAX_LENGTH = 5_000
+MIN_PHONE_DIGITS = 6
+INVALID_CONTACT = "Write a whole e-mail address or phone number, or leave the box empty"
+ANONYMISE_HELP = "Remove names and anything else that could identify someone."
 
 
 class CommentForm(SealedForm):
-    """What a family sends."""
+    """The public comment form."""
 
     letters = ("words",)
     theme = forms.ChoiceField(choices=Theme.choices, error_messages={"required": "Choose what your comment is about"})
     words = forms.CharField(
-        max_length=LONGEST,
+        max_length=MAX_LENGTH,
         error_messages={
             "required": "Write your comment",
-            "max_length": f"Your comment must be {LONGEST:,} letters or fewer",
+            "max_length": f"Your comment must be {MAX_LENGTH:,} letters or fewer",
         },
     )
     contact = forms.CharField(
@@ -40,26 +40,26 @@ class CommentForm(SealedForm):
     )
 
     def clean_contact(self) -> str:
-        """Who slips here waits for an answer that never comes."""
+        """Reject an incomplete email address or phone number, which would never get a response."""
         contact: str = self.cleaned_data["contact"]
         try:
             if "@" in contact:
                 validate_email(contact)
-            elif contact and sum(map(str.isdigit, contact)) < FEWEST_FIGURES:
+            elif contact and sum(map(str.isdigit, contact)) < MIN_PHONE_DIGITS:
                 raise forms.ValidationError("")
         except forms.ValidationError:
-            raise forms.ValidationError(NO_CONTACT) from None
+            raise forms.ValidationError(INVALID_CONTACT) from None
         return contact
 
     @property
     def comment(self) -> dict[str, str]:
-        """What to take in, once the form is valid."""
+        """Keyword arguments for `submit_comment()`, once the form is valid."""
         sent = {name: self.cleaned_data[name] for name in ("theme", "words", "contact")}
         return sent | {"token": antispam.token(self.cleaned_data["seal"], sent["words"])}
 
 
-class AnswerForm(OpenForm):
-    """The comment as the public reads it, with the answer."""
+class AnswerForm(ConcurrentEditForm):
+    """The public version of a comment, with the response."""
 
     class Meta:
         model = Comment
@@ -71,8 +71,8 @@ class AnswerForm(OpenForm):
             "act_by": AdminDateInput,
         }
         help_texts = {
-            "public_words": TELL_NOBODY,
-            "response": f"Use plain English. {TELL_NOBODY}",
+            "public_words": ANONYMISE_HELP,
+            "response": f"Use plain English. {ANONYMISE_HELP}",
             "action": "If nothing will change, explain why.",
         }
 
@@ -80,9 +80,9 @@ class AnswerForm(OpenForm):
         super().__init__(*args, **kwargs)
         was_private = self.instance.state == CommentState.NOT_PUBLISHED
         if was_private or self.instance.state == CommentState.WAITING:
-            self.initial["response"] = ""  # what there is was written for one person alone
+            self.initial["response"] = ""  # any existing response was private
         if not was_private and self.instance.referred_on is None:
-            # A start for the public's words. What was held back once is written anew, or not at all.
+            # Prefill the public text, unless the comment was ever declined or referred.
             self.initial["public_words"] = self.instance.public_words or self.instance.words
         for name in ("public_words", "response", "action"):
             self.fields[name].required = True
@@ -94,8 +94,8 @@ class AnswerForm(OpenForm):
         return day
 
 
-class DeclineForm(OpenForm):
-    """Why a comment is not published, and what the person who sent it is told."""
+class DeclineForm(ConcurrentEditForm):
+    """The ground for not publishing, and a private response."""
 
     class Meta:
         model = Comment
@@ -112,15 +112,15 @@ class DeclineForm(OpenForm):
             self.fields[name].required = True
 
 
-class ChangeForm(OpenForm):
-    """What changed because of a comment."""
+class ChangeForm(ConcurrentEditForm):
+    """An update on what changed because of a comment."""
 
     class Meta:
         model = Comment
         fields = ["changed", "changed_address"]
         widgets = {"changed": AdminAutoHeightTextInput}
         help_texts = {
-            "changed": f"This will be published. {TELL_NOBODY} Clear the field to remove an earlier update.",
+            "changed": f"This will be published. {ANONYMISE_HELP} Clear the field to remove an earlier update.",
             "changed_address": "A page on this site, such as /local-offer/guides/short-breaks/.",
         }
 
@@ -137,7 +137,7 @@ class ChangeForm(OpenForm):
 
 
 class AssignForm(forms.Form):
-    """Who answers a comment."""
+    """Choose who responds to a comment."""
 
     owner = forms.ModelChoiceField(get_user_model().objects.none(), label="Assign to", empty_label=None)
 
@@ -146,5 +146,5 @@ class AssignForm(forms.Form):
         self.fields["owner"].queryset = who_may("change_comment")  # type: ignore[attr-defined]  # a ModelChoiceField
 
 
-class BareForm(forms.Form):
-    """Only a button."""
+class ConfirmationForm(forms.Form):
+    """A form with no fields."""

@@ -9,12 +9,12 @@ from django.urls import reverse
 from django.utils.text import Truncator
 from wagtail.log_actions import log
 
-from localoffer.emails import tell
+from localoffer.emails import notify
 from localoffer.models import Comment, OfferSettings, SafeguardingAlert
 from localoffer.permissions import who_may
 from search.crisis import detection as crisis_detection
 
-READ = "read_disclosure"
+READ_DISCLOSURE = "read_disclosure"
 # The query parameter that makes a confirmation page show the urgent contacts.
 HELP_NOW = "help-now"
 
@@ -47,7 +47,9 @@ def raise_alert(*, text: str, source: str, contact: str, is_phrase_match: bool) 
     if not SafeguardingAlert.objects.filter(**alert).exists():
         SafeguardingAlert.objects.create(**alert, is_phrase_match=is_phrase_match)
         rules = OfferSettings.load()
-        for address in [rules.safeguarding_email] if is_phrase_match and rules.safeguarding_email else _team():
+        for address in (
+            [rules.safeguarding_email] if is_phrase_match and rules.safeguarding_email else _get_team_emails()
+        ):
             _email_alert(address, f"Read it within {rules.hours_to_acknowledge} hours and mark it as read:")
 
 
@@ -64,18 +66,18 @@ def notify_flagged_comment(comment: Comment, rules: OfferSettings) -> None:
         "An automatic check flagged a comment as a possible safeguarding concern. Read it within "
         f"{rules.hours_to_acknowledge} hours, then mark it as read or refer it to safeguarding:"
     )
-    for address in _team():
-        _tell(address, comment, message)
+    for address in _get_team_emails():
+        _email_comment(address, comment, message)
 
 
-def tell_of_danger(held: Comment, rules: OfferSettings) -> None:
-    """To the safeguarding mailbox; without one, to everybody who may read it."""
-    within = f"Read it within {rules.hours_to_acknowledge} hours and mark it as read:"
-    for address in [rules.safeguarding_email] if rules.safeguarding_email else _team():
-        _tell(address, held, f"A comment may be a safeguarding concern. {within}")
+def notify_safeguarding(comment: Comment, rules: OfferSettings) -> None:
+    """Email the safeguarding mailbox or, if there is none, everyone who can read disclosures."""
+    instruction = f"Read it within {rules.hours_to_acknowledge} hours and mark it as read:"
+    for address in [rules.safeguarding_email] if rules.safeguarding_email else _get_team_emails():
+        _email_comment(address, comment, f"A comment may be a safeguarding concern. {instruction}")
 
 
-def chase(*, now: datetime) -> int:
+def send_safeguarding_reminders(*, now: datetime) -> int:
     """Remind the moderators and the safeguarding mailbox of each referred comment, flagged comment and alert that is
     still unread after the time allowed. Returns how many there are."""
     rules = OfferSettings.load()
@@ -85,10 +87,12 @@ def chase(*, now: datetime) -> int:
         *Comment.objects.unread_flagged().filter(flagged_at__lte=deadline),
     ]
     alert_count = SafeguardingAlert.objects.filter(raised_at__lte=deadline).count()
-    for address in dict.fromkeys([*_team(), rules.safeguarding_email]):
-        for held in comments:
-            _tell(
-                address, held, "A comment may be a safeguarding concern, and nobody has marked it as read. Read it now:"
+    for address in dict.fromkeys([*_get_team_emails(), rules.safeguarding_email]):
+        for comment in comments:
+            _email_comment(
+                address,
+                comment,
+                "A comment may be a safeguarding concern, and nobody has marked it as read. Read it now:",
             )
         if alert_count:
             _email_alert(address, "Nobody has marked it as read. Read it now:")
@@ -97,12 +101,12 @@ def chase(*, now: datetime) -> int:
 
 def _email_alert(address: str, instruction: str) -> None:
     message = f"A message sent through the website may be a safeguarding concern. {instruction}"
-    tell(address, "Urgent: please read a safeguarding alert", message, reverse("safeguarding-alerts"))
+    notify(address, "Urgent: please read a safeguarding alert", message, reverse("safeguarding-alerts"))
 
 
-def _team() -> list[str]:
-    return [each.email for each in who_may(READ).order_by("pk")]
+def _get_team_emails() -> list[str]:
+    return [user.email for user in who_may(READ_DISCLOSURE).order_by("pk")]
 
 
-def _tell(address: str, held: Comment, say: str) -> None:
-    tell(address, "Urgent: please read a comment", say, f"/admin/comment/{held.pk}/")
+def _email_comment(address: str, comment: Comment, message: str) -> None:
+    notify(address, "Urgent: please read a comment", message, f"/admin/comment/{comment.pk}/")

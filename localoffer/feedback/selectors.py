@@ -1,4 +1,4 @@
-"""“You said, we did”: the comments that have an answer, and how many there were, as families read them."""
+"""Published comments and their statistics, for "You said, we did"."""
 
 from dataclasses import dataclass
 from datetime import date
@@ -11,12 +11,12 @@ from localoffer.models import Comment, CommentState, Ground, Theme
 from localoffer.privacy.masking import masked_comment
 from search.lib.dates import AcademicYear
 
-A_PAGE = 20
+PAGE_SIZE = 20
 
 
 @dataclass(frozen=True, slots=True)
 class Counts:
-    """What became of the comments of one school year. Those withdrawn count as received."""
+    """Comment outcomes for one academic year. Withdrawn comments count as received."""
 
     year: str
     received: int
@@ -26,41 +26,41 @@ class Counts:
 
 
 @dataclass(frozen=True, slots=True)
-class SaidAndDone:
-    """One page of them."""
+class CommentsPage:
+    """One page of published comments."""
 
     comments: Page
     counts: Counts
     theme: str
 
     def address_of(self, number: int) -> str:
-        asked = {"theme": self.theme} if self.theme else {}
-        return "?" + urlencode(asked | {"page": number})
+        params = {"theme": self.theme} if self.theme else {}
+        return "?" + urlencode(params | {"page": number})
 
 
-def said_and_done(*, theme: str, page: str, today: date) -> SaidAndDone:
-    """Page `page` of the published comments about `theme`; all themes where it is none that we know."""
-    known = theme if theme in Theme.values else ""
-    found = Comment.objects.published().with_secrets()
-    if known:
-        found = found.filter(theme=known)
-    shown = Paginator(found, A_PAGE).get_page(page)
-    shown.object_list = [masked_comment(each) for each in shown]
-    return SaidAndDone(shown, counts(today=today), known)
+def get_comments_page(*, theme: str, page: str, today: date) -> CommentsPage:
+    """Return a page of published comments. An unknown `theme` is ignored."""
+    valid_theme = theme if theme in Theme.values else ""
+    comments = Comment.objects.published().with_secrets()
+    if valid_theme:
+        comments = comments.filter(theme=valid_theme)
+    page_obj = Paginator(comments, PAGE_SIZE).get_page(page)
+    page_obj.object_list = [masked_comment(comment) for comment in page_obj]
+    return CommentsPage(page_obj, count_comments(today=today), valid_theme)
 
 
-def last_change() -> Comment | None:
-    """The published comment after which something changed last, as the public reads it; None before the first."""
-    found = Comment.objects.published().with_secrets().exclude(changed="").order_by("-changed_on", "-pk").first()
-    return masked_comment(found) if found else None
+def get_latest_change() -> Comment | None:
+    """Return the published comment with the most recent update, masked, or None."""
+    comment = Comment.objects.published().with_secrets().exclude(changed="").order_by("-changed_on", "-pk").first()
+    return masked_comment(comment) if comment else None
 
 
-def counts(*, today: date) -> Counts:
-    """Of the school year that `today` is in."""
+def count_comments(*, today: date) -> Counts:
+    """Count the comments in the current academic year."""
     year = AcademicYear.of(today)
-    found = Comment.objects.received_between(year.first, year.last)
-    by_state = dict(found.order_by().values_list("state").annotate(Count("pk")))
-    by_ground = dict(found.exclude(ground="").order_by().values_list("ground").annotate(Count("pk")))
+    comments = Comment.objects.received_between(year.first, year.last)
+    by_state = dict(comments.order_by().values_list("state").annotate(Count("pk")))
+    by_ground = dict(comments.exclude(ground="").order_by().values_list("ground").annotate(Count("pk")))
     return Counts(
         year=str(year),
         received=sum(by_state.values()),

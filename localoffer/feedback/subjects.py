@@ -1,4 +1,4 @@
-"""What a comment is about: a listing, a guide or the whole Local Offer."""
+"""The subject of a comment: a listing, a guide or the whole Local Offer."""
 
 from dataclasses import dataclass
 
@@ -7,16 +7,18 @@ from django.core import signing
 from localoffer.models import GuidePage, Service
 from localoffer.privacy.masking import said_of
 
-WHOLE = "The whole Local Offer"
+WHOLE_OFFER = "The whole Local Offer"
 SALT = "localoffer.comment-subject"
 
 
 @dataclass(frozen=True, slots=True)
 class Subject:
-    """What is commented on, by its public name: a listing, a guide, or what was one of them (`gone`) when the form was
-    opened. With none of these it is the whole Offer."""
+    """The subject of a comment. With no field set, it is the whole Local Offer.
 
-    service: Service | None = None  # fetched with its secrets
+    `gone` is the name of a listing or guide that was removed after the form was opened.
+    """
+
+    service: Service | None = None  # fetched with `with_secrets()`
     guide: GuidePage | None = None
     gone: str = ""
 
@@ -24,7 +26,7 @@ class Subject:
     def name(self) -> str:
         if self.service is not None:
             return said_of(self.service)(self.service.name)
-        return str(self.guide) if self.guide is not None else self.gone or WHOLE
+        return str(self.guide) if self.guide is not None else self.gone or WHOLE_OFFER
 
     @property
     def address(self) -> str:
@@ -34,8 +36,9 @@ class Subject:
 
     @property
     def fields(self) -> dict[str, str]:
-        """What a form carries so that it is known again, by its name also once it is gone. The name is signed: families
-        read it above the comment."""
+        """Hidden form fields that identify the subject even after removal. The name is signed because it is
+        published.
+        """
         if self == Subject():
             return {}
         named = {"named": signing.dumps(self.name, salt=SALT)}
@@ -44,10 +47,11 @@ class Subject:
         return {"guide": self.guide.slug} | named if self.guide is not None else named
 
 
-def subject(*, service: str = "", guide: str = "", named: str = "") -> Subject:
-    """The public listing or guide at that address; where there is none, what was there by the name that a form of ours
-    carried (`named`), or else the whole Offer."""
-    service, guide = (each.replace("\x00", "") for each in (service, guide))  # PostgreSQL has no such character
+def get_subject(*, service: str = "", guide: str = "", named: str = "") -> Subject:
+    """Return the public listing or guide with this slug, falling back to the signed name, then the whole Local
+    Offer.
+    """
+    service, guide = (slug.replace("\x00", "") for slug in (service, guide))  # PostgreSQL rejects NUL
     if service and (listing := Service.objects.published().with_secrets().filter(slug=service).first()):
         return Subject(service=listing)
     if guide and (page := GuidePage.objects.live().public().filter(slug=guide).first()):

@@ -7,7 +7,7 @@ from itertools import chain
 from localoffer.imports.diff import name_of, part_shown, shown
 from localoffer.imports.types import Listing, PlaceRow, Values
 from localoffer.lib.formatting import ages
-from localoffer.listings.cards import when
+from localoffer.listings.cards import format_times
 from localoffer.models import CostOption, Schedule, Service
 from localoffer.models.locations import wrong_with
 
@@ -50,7 +50,7 @@ def _where(place: PlaceRow) -> str:
 
 def _when(timetable: list[Schedule], today: date) -> str:
     """The days as families will read them, and what is said in words."""
-    return "\n".join(filter(None, (when(timetable, today), *(each.description for each in timetable))))
+    return "\n".join(filter(None, (format_times(timetable, today), *(each.description for each in timetable))))
 
 
 def _contact(row: Values) -> str:

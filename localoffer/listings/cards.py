@@ -1,10 +1,10 @@
-"""The words on a result's card: pure functions, short sentences, reading age 9 to 11."""
+"""Text for search result cards, written for a reading age of 9 to 11."""
 
 from collections.abc import Collection, Iterable, Mapping
 from datetime import date
 
 from localoffer.lib.formatting import ages, clock, pounds, waiting
-from localoffer.listings.facets import costs, prices, schedules
+from localoffer.listings.facets import get_cost_codes, get_current_prices, get_schedules
 from localoffer.models import Carer, Contact, Diagnosis, Location, Phone, Plan, Schedule, Service, ServiceAtLocation
 from localoffer.schedules.descriptions import is_to_come, one_off_day, pattern, season
 from localoffer.schedules.occurrences import last_day
@@ -13,7 +13,7 @@ from search import geography
 from search.areas.current import area
 from signpost.dates import format_weekday_day_month
 
-LONGEST_SUMMARY = 220
+MAX_SUMMARY_LENGTH = 220
 PATTERNS_SHOWN = 2
 CANCELLED_SHOWN = 2
 CARERS = {
@@ -28,57 +28,59 @@ DIAGNOSES = {
     Diagnosis.NEEDED: "You need a diagnosis",
 }
 
-# Of what is given at a place, and we do not know where that is.
-FAR = "Distance not known"
-DOUBT = "Something here may be wrong now. Call first"
+# For an in-person service whose location is unknown.
+DISTANCE_UNKNOWN = "Distance not known"
+FLAGGED_WARNING = "Something here may be wrong now. Call first"
 SCHOOL_DATES = "School dates may differ. Call first"
 
 
-def card(service: Service, *, on: date) -> Mapping[str, str]:
-    """Ready words for the card of a listing (fetched `with_parts`); what is not known is left out."""
-    words = {
-        "cost": cost(service, on),
+def build_card(service: Service, *, on: date) -> Mapping[str, str]:
+    """Return the card text for a listing (fetched `with_parts`), omitting unknown values."""
+    fields = {
+        "cost": format_cost(service, on),
         "ages": ages(service.minimum_age, service.maximum_age, service.maximum_age_with_plan),
-        "when": when(schedules(service), on),
-        "not_on": not_on(service, on),
+        "when": format_times(get_schedules(service), on),
+        "not_on": format_cancellations(service, on),
         "waiting": waiting(service.waiting_open, service.waiting_weeks, service.waiting_as_of),
         "carer": CARERS.get(Carer(service.carer), ""),
         "diagnosis": DIAGNOSES.get(Diagnosis(service.diagnosis), ""),
         "plan": Plan.NEEDED.label if service.plan == Plan.NEEDED else "",
-        "doubt": DOUBT if service.flagged_on else "",
+        "doubt": FLAGGED_WARNING if service.flagged_on else "",
         "confirmed_by": service.get_checked_by_display() if service.checked_on else "",
-        "outside": outside(service),
-        "places": places(service),
+        "outside": format_outside_area(service),
+        "places": format_venue_count(service),
         "organisation": service.organization.name if service.organization else "",
-        "contact": contact(service, service.places.all()),
+        "contact": format_contact(service, service.places.all()),
     }
-    return {name: str(text) for name, text in words.items() if text}
+    return {name: str(text) for name, text in fields.items() if text}
 
 
-def card_at(service: Service, places: list[ServiceAtLocation], *, on: date) -> Mapping[str, str]:
-    """The words that are others where the card names this one of several places; an empty one says nothing."""
+def build_venue_card(service: Service, places: list[ServiceAtLocation], *, on: date) -> Mapping[str, str]:
+    """Return the fields that override the card for one of several venues. An empty value hides the field."""
     return {
-        "when": when(schedules(service, places), on),
-        "not_on": not_on(service, on, places),
-        "contact": contact(service, places),
+        "when": format_times(get_schedules(service, places), on),
+        "not_on": format_cancellations(service, on, places),
+        "contact": format_contact(service, places),
     }
 
 
-def summary(text: str) -> str:
-    """The beginning of a text: whole sentences as far as they fit, else whole words."""
+def summarise(text: str) -> str:
+    """Truncate text at a sentence boundary if possible, otherwise at a word."""
     text = " ".join(text.split())
-    if len(text) <= LONGEST_SUMMARY:
+    if len(text) <= MAX_SUMMARY_LENGTH:
         return text
-    start = text[:LONGEST_SUMMARY]
+    start = text[:MAX_SUMMARY_LENGTH]
     end = max(start.rfind(mark) for mark in (". ", "! ", "? "))
-    return start[: end + 1] if end > LONGEST_SUMMARY // 3 else start.rsplit(" ", 1)[0].rstrip(",;:") + " …"
+    return start[: end + 1] if end > MAX_SUMMARY_LENGTH // 3 else start.rsplit(" ", 1)[0].rstrip(",;:") + " …"
 
 
-def cost(service: Service, on: date) -> str:
-    """`Free`, `£6`, `£2 to £9`, or a short text of the provider's; nothing if not known."""
-    if "free" in costs(service, on):
+def format_cost(service: Service, on: date) -> str:
+    """Return "Free", "£6", "£2 to £9", the provider's own text if short, or ""."""
+    if "free" in get_cost_codes(service, on):
         return "Free"
-    amounts = sorted({each.amount for each in prices(service, on) if each.payer != "carer" and each.amount})
+    amounts = sorted(
+        {price.amount for price in get_current_prices(service, on) if price.payer != "carer" and price.amount}
+    )
     if len(amounts) == 1:
         return pounds(amounts[0])
     if amounts:
@@ -86,34 +88,36 @@ def cost(service: Service, on: date) -> str:
     return service.fees if 0 < len(service.fees) <= 60 else ""
 
 
-def when(timetable: Collection[Schedule], on: date) -> str:
-    """`Every Saturday, 10am to midday, in term time`, for the first few patterns, and then single days: `Saturday 16 January,
-    10am`; `Last day: 28 August 2026` where all are over."""
+def format_times(timetable: Collection[Schedule], on: date) -> str:
+    """Describe the first few schedules, recurring ones first: "Every Saturday, 10am to midday, in term time".
+
+    If all have ended, return "Last day: 28 August 2026".
+    """
     if ended := last_day(timetable, on):
         return f"Last day: {ended:%-d %B %Y}"
-    in_order = sorted(timetable, key=lambda each: one_off_day(each) or date.min)
-    said = [_when(each) for each in in_order if is_to_come(each, on)]
-    shown = list(dict.fromkeys(filter(None, said)))
+    in_order = sorted(timetable, key=lambda schedule: one_off_day(schedule) or date.min)
+    labels = [_format_schedule(schedule) for schedule in in_order if is_to_come(schedule, on)]
+    shown = list(dict.fromkeys(filter(None, labels)))
     return "; ".join(shown[:PATTERNS_SHOWN]) + (" and other times" if len(shown) > PATTERNS_SHOWN else "")
 
 
-def not_on(service: Service, on: date, places: Collection[ServiceAtLocation] | None = None) -> str:
-    """`Saturday 3 January; Saturday 10 January and other days`: the next cancelled days, everywhere or at `places`."""
-    days = [str(each) for each in cancelled(service, on, places=places)]
+def format_cancellations(service: Service, on: date, places: Collection[ServiceAtLocation] | None = None) -> str:
+    """Describe the next cancelled dates, at all venues or at `places`."""
+    days = [str(day) for day in cancelled(service, on, places=places)]
     return "; ".join(days[:CANCELLED_SHOWN]) + (" and other days" if len(days) > CANCELLED_SHOWN else "")
 
 
-def _when(schedule: Schedule) -> str:
+def _format_schedule(schedule: Schedule) -> str:
     once = one_off_day(schedule)
     days = format_weekday_day_month(once) if once else pattern(schedule)
     hours = " to ".join(clock(at) for at in (schedule.opens_at, schedule.closes_at) if at) if schedule.opens_at else ""
     if not days and (not hours or schedule.valid_from or schedule.dtstart):
-        return ""  # days on end stand among the next dates
-    said = ", ".join(filter(None, (days, hours, season(schedule))))
-    return said[:1].upper() + said[1:]
+        return ""  # a run of consecutive days is shown under the next dates
+    text = ", ".join(filter(None, (days, hours, season(schedule))))
+    return text[:1].upper() + text[1:]
 
 
-def outside(service: Service) -> str:
+def format_outside_area(service: Service) -> str:
     """Return "Outside" and the area's name if none of the listing's venues is in the area."""
     locations = [place.location for place in service.places.all()]
     known = [location for location in locations if location.outcode]
@@ -121,30 +125,29 @@ def outside(service: Service) -> str:
     if not own or not known or service.reach != "place" or any(location.outcode in own for location in known):
         return ""
     if not any(geography.has_district(location.outcode) for location in known):
-        return ""  # a slip: nobody knows where it is
+        return ""  # an unknown district is probably a typo
     return f"Outside {area().label}"
 
 
-def places(service: Service) -> str:
-    """`one of 2 places`, beside the name of the one that the card speaks of."""
+def format_venue_count(service: Service) -> str:
+    """Return the text shown beside the venue name when there are several venues."""
     count = len(service.places.all())
     return f"one of {count} places" if count > 1 else ""
 
 
-def contact(service: Service, places: Iterable[ServiceAtLocation]) -> str:
-    """`Call 01632 960101`, `Text 07700 900123`, or `E-mail pool@example.org`; nothing if not known. What holds
-    at one of `places` comes before what holds everywhere, and a number before an address."""
+def format_contact(service: Service, places: Iterable[ServiceAtLocation]) -> str:
+    """Return one contact line, such as "Call 01632 960101", or "". Prefer venue contacts, and phone to email."""
     parts: tuple[ServiceAtLocation | Service, ...] = (*places, service)
     numbers: list[Phone | Contact] = [
-        *(each for part in parts for each in part.phones.all()),
-        *(each for part in parts for each in part.contacts.all()),
+        *(row for part in parts for row in part.phones.all()),
+        *(row for part in parts for row in part.contacts.all()),
     ]
-    ways = [way for way in map(_way, numbers) if way]
-    addresses = [each.email for part in parts for each in part.contacts.all() if each.email] + [service.email]
-    return next(iter(ways + [f"E-mail {address}" for address in addresses if address]), "")
+    options = [option for option in map(_format_phone, numbers) if option]
+    addresses = [row.email for part in parts for row in part.contacts.all() if row.email] + [service.email]
+    return next(iter(options + [f"E-mail {address}" for address in addresses if address]), "")
 
 
-def _way(part: Phone | Contact) -> str:
+def _format_phone(part: Phone | Contact) -> str:
     if isinstance(part, Contact):
         return f"Call {part.phone}" if part.phone else ""
     if part.type == "fax":
@@ -153,6 +156,6 @@ def _way(part: Phone | Contact) -> str:
     return f"{'Text' if part.is_text else 'Call'} {part.number}{extension}"
 
 
-def is_around(location: Location) -> bool:
+def is_in_or_near_area(location: Location) -> bool:
     """Return whether a venue is in the area or next to it. On a site with no area, every venue counts."""
     return not area().codes or area().is_nearby(location.outcode)

@@ -1,4 +1,4 @@
-"""Noting that something of a listing was written: for search, and for who is told of changes."""
+"""Record listing changes for the search index and webhooks."""
 
 from collections.abc import Iterable
 from typing import Any
@@ -10,8 +10,8 @@ from search.indexing import outbox
 SERVICE = "service"
 
 
-def note(ids: Iterable[Any]) -> None:
-    """Says that these listings changed, appeared or went away. Call within the changing transaction."""
+def record_changes(ids: Iterable[Any]) -> None:
+    """Queue listings that were added, changed or removed. Call inside the transaction that changes them."""
     keys = list(dict.fromkeys(ids))
     keep_addresses_secret(keys)
     outbox.note(SERVICE, keys)

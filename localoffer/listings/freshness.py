@@ -18,29 +18,30 @@ class Freshness(StrEnum):
     FRESH = "fresh"
     DUE = "due"
     OVERDUE = "overdue"
-    FLAGGED = "flagged"  # somebody says that it may be wrong
+    FLAGGED = "flagged"  # reported as possibly wrong
 
 
 @dataclass(frozen=True, slots=True)
 class Rule:
-    """For how many days a word holds."""
+    """The number of days before a confirmation is due and overdue."""
 
     days_to_due: int = 183
     days_to_overdue: int = 365
 
     def due_on(self, confirmed_on: date) -> date:
-        """The first day on which it is due."""
+        """Return the first day on which a check is due."""
         return confirmed_on + timedelta(days=self.days_to_due + 1)
 
     def overdue_on(self, confirmed_on: date) -> date:
-        """The first day on which it is overdue."""
+        """Return the first day on which a check is overdue."""
         return confirmed_on + timedelta(days=self.days_to_overdue + 1)
 
 
 def freshness(confirmed_on: date | None, *, today: date, rule: Rule, is_flagged: bool = False) -> Freshness:
-    """Flagged before all else; fresh up to the rule's days until due, due up to its days until overdue.
+    """Return the freshness status. A flag takes priority.
 
-    A day still to come counts as fresh: a clock may be wrong, and nothing is hidden by it."""
+    A future confirmation date counts as fresh, so that a wrong clock hides nothing.
+    """
     if is_flagged:
         return Freshness.FLAGGED
     if confirmed_on is None:
@@ -51,44 +52,43 @@ def freshness(confirmed_on: date | None, *, today: date, rule: Rule, is_flagged:
     return Freshness.DUE if days <= rule.days_to_overdue else Freshness.OVERDUE
 
 
-USUAL = Rule()
+DEFAULT_RULE = Rule()
 
 
 @dataclass(frozen=True, slots=True)
 class Rules:
-    """For how long a word holds, for each kind of listing; a kind without a rule has the usual one."""
+    """Review rules by listing type, falling back to the default rule."""
 
     by_kind: Mapping[str, Rule]
 
     def of(self, kind: str) -> Rule:
-        return self.by_kind.get(kind, USUAL)
+        return self.by_kind.get(kind, DEFAULT_RULE)
 
     def freshness(self, service: Service, *, today: date) -> Freshness:
-        """How far the details of `service` can be relied on."""
         is_flagged = service.flagged_on is not None
         return freshness(service.checked_on, today=today, rule=self.of(service.kind), is_flagged=is_flagged)
 
     def is_overdue(self, service: Service, *, today: date) -> bool:
-        """Whether nobody confirmed it for too long, or ever. That somebody says that it may be wrong changes nothing."""
-        found = freshness(service.checked_on, today=today, rule=self.of(service.kind))
-        return found in (Freshness.OVERDUE, Freshness.NEVER)
+        """Return whether the listing is overdue or has never been confirmed, ignoring flags."""
+        status = freshness(service.checked_on, today=today, rule=self.of(service.kind))
+        return status in (Freshness.OVERDUE, Freshness.NEVER)
 
     def due(self, today: date) -> Q:
-        """Listings confirmed too long ago not to ask again, also those that are overdue."""
+        """Match listings that are due or overdue for a check."""
         return self._older({kind: self.of(kind).days_to_due for kind in Kind.values}, today)
 
     def overdue(self, today: date) -> Q:
         return self._older({kind: self.of(kind).days_to_overdue for kind in Kind.values}, today)
 
     def _older(self, days: Mapping[str, int], today: date) -> Q:
-        found = Q()
-        for kind, most in days.items():
-            found |= Q(kind=kind, checked_on__lt=today - timedelta(days=most))
-        return found
+        condition = Q()
+        for kind, max_days in days.items():
+            condition |= Q(kind=kind, checked_on__lt=today - timedelta(days=max_days))
+        return condition
 
 
 @once_an_answer
-def rules() -> Rules:
-    """As they stand now, in one query."""
-    held = ReviewRule.objects.values_list("kind", "days_to_due", "days_to_overdue")
-    return Rules({kind: Rule(due, overdue) for kind, due, overdue in held})
+def load_rules() -> Rules:
+    """Load the review rules in one query."""
+    rows = ReviewRule.objects.values_list("kind", "days_to_due", "days_to_overdue")
+    return Rules({kind: Rule(due, overdue) for kind, due, overdue in rows})

@@ -1,8 +1,8 @@
-"""Sessions as an iCalendar file (RFC 5545), for the calendar of a phone.
+"""Export sessions as iCalendar (RFC 5545).
 
-Every session is an entry of its own, in UTC: what a schedule means across a clock change, term times, holidays and
-cancellations has been worked out here, and no calendar program has to work it out again from rules it may not know.
-A cancelled session stays and says so: what is only left out, many a phone keeps."""
+Each session is a separate event in UTC, so clients need no recurrence rules for clock changes, terms, holidays or
+cancellations. Cancelled sessions are included and marked, because many phones keep an event that just disappears.
+"""
 
 from collections.abc import Iterable
 from datetime import UTC, datetime, timedelta
@@ -14,24 +14,24 @@ from icalendar import Calendar, Event, vText
 from localoffer.lib.text import legible
 from localoffer.listings.sessions import OnAt
 
-MOST_ENTRIES = 1000
-REFRESHED_EVERY = timedelta(hours=12)
+MAX_EVENTS = 1000
+REFRESH_INTERVAL = timedelta(hours=12)
 CONTENT_TYPE = "text/calendar; charset=utf-8"
 
 
-def calendar_file(name: str, sessions: Iterable[OnAt], *, site: str, now: datetime) -> bytes:
-    """The first MOST_ENTRIES of `sessions` as a calendar called `name`; `site` is our own address."""
-    made = Calendar()
-    made.add("prodid", "-//Signpost//Local Offer//EN")
-    made.add("version", "2.0")
-    made.add("name", _single_line(name))  # RFC 7986, and below it what older programs read
-    made.add("x-wr-calname", _single_line(name))
-    made.add("refresh-interval", REFRESHED_EVERY, parameters={"value": "DURATION"})
-    # Where a session was cancelled and another put in its place at the same time, the later of them is the one that is on.
-    named = {_name(session, site): session for session in islice(sessions, MOST_ENTRIES)}
-    for name_of_session, session in named.items():
-        made.add_component(_entry(name_of_session, session, site=site, now=now))
-    return made.to_ical()
+def build_calendar(name: str, sessions: Iterable[OnAt], *, site: str, now: datetime) -> bytes:
+    """Return a calendar of the first MAX_EVENTS sessions. `site` is the site's base URL."""
+    calendar = Calendar()
+    calendar.add("prodid", "-//Signpost//Local Offer//EN")
+    calendar.add("version", "2.0")
+    calendar.add("name", _single_line(name))  # RFC 7986; older clients read X-WR-CALNAME
+    calendar.add("x-wr-calname", _single_line(name))
+    calendar.add("refresh-interval", REFRESH_INTERVAL, parameters={"value": "DURATION"})
+    # If a cancelled session has a replacement at the same time, the later one in the list wins.
+    by_uid = {_make_uid(session, site): session for session in islice(sessions, MAX_EVENTS)}
+    for uid, session in by_uid.items():
+        calendar.add_component(_build_event(uid, session, site=site, now=now))
+    return calendar.to_ical()
 
 
 def _single_line(text: str) -> vText:
@@ -39,32 +39,32 @@ def _single_line(text: str) -> vText:
     return vText(legible(" ".join(text.split())))
 
 
-def _name(session: OnAt, site: str) -> str:
-    """The same from one fetch to the next, so that a session is changed and not doubled."""
+def _make_uid(session: OnAt, site: str) -> str:
+    """Return a stable UID, so that clients update the event instead of duplicating it."""
     starts = session.starts.astimezone(UTC)
     return str(uuid5(NAMESPACE_URL, f"{site}{session.href}#{starts:%Y%m%dT%H%MZ} {session.place}"))
 
 
-def _entry(name: str, session: OnAt, *, site: str, now: datetime) -> Event:
-    entry = Event()
-    entry.add("uid", name)
-    entry.add("dtstamp", now.astimezone(UTC))
-    # A phone takes a change only from a higher number, and a session may be cancelled, put back and cancelled again.
-    entry.add("sequence", int(now.timestamp()) // 60)
-    entry.add("status", "CANCELLED" if session.is_cancelled else "CONFIRMED")
-    entry.add("dtstart", session.starts.astimezone(UTC))
+def _build_event(uid: str, session: OnAt, *, site: str, now: datetime) -> Event:
+    event = Event()
+    event.add("uid", uid)
+    event.add("dtstamp", now.astimezone(UTC))
+    # Clients only accept an update with a higher sequence, and a session can change any number of times.
+    event.add("sequence", int(now.timestamp()) // 60)
+    event.add("status", "CANCELLED" if session.is_cancelled else "CONFIRMED")
+    event.add("dtstart", session.starts.astimezone(UTC))
     if session.ends:
-        entry.add("dtend", session.ends.astimezone(UTC))
-    # In words too: not every phone heeds the status.
-    entry.add("summary", _single_line(f"Cancelled: {session.title}" if session.is_cancelled else session.title))
+        event.add("dtend", session.ends.astimezone(UTC))
+    # Some clients ignore STATUS, so the title says it too.
+    event.add("summary", _single_line(f"Cancelled: {session.title}" if session.is_cancelled else session.title))
     if session.place:
-        entry.add("location", _single_line(session.place))
-    entry.add("description", legible(_words(session)))
-    entry.add("url", site + session.href)
-    return entry
+        event.add("location", _single_line(session.place))
+    event.add("description", legible(_build_description(session)))
+    event.add("url", site + session.href)
+    return event
 
 
-def _words(session: OnAt) -> str:
+def _build_description(session: OnAt) -> str:
     holiday = (
         "This is a public holiday. Many places are closed: call before you go." if session.is_public_holiday else ""
     )

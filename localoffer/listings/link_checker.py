@@ -1,6 +1,8 @@
-"""Looking whether the addresses that listings and guides lead to still lead anywhere. Polite: as robots.txt says, one
-request at a time and a pause between two to one server, HEAD before GET, what works only once a week, and then only
-whether it changed. What robots.txt keeps us from is not called broken."""
+"""Check external links in listings and guides.
+
+The checker obeys robots.txt, sends one request at a time with a pause per host, and tries HEAD before GET. Working
+links are rechecked weekly with a conditional request. A link blocked by robots.txt is not reported as broken.
+"""
 
 import re
 import time
@@ -18,30 +20,30 @@ from localoffer.lib import safe_http
 from localoffer.listings.questionnaire import REPORT
 from localoffer.models import GuidePage, Service, WebLink
 
-DAYS_GOOD = 7
-A_NIGHT = 3_000
-PAUSE, LONGEST_PAUSE = 1.0, 10.0
+RECHECK_DAYS = 7
+MAX_LINKS_PER_RUN = 3_000
+PAUSE, MAX_PAUSE = 1.0, 10.0
 AGENT = "SignpostLinkChecker"
-# Some servers refuse to say anything of a page without giving it.
-_ASK_AGAIN = frozenset({400, 401, 403, 404, 405, 406, 429, 500, 501, 503})
-# The page is there, but not for a program.
-_THERE = frozenset({304, 401, 403, 429})
-# Where a listing holds the addresses that its page leads to, and which of those there count.
-_HELD: Mapping[str, Q] = {
+# Some servers reject HEAD requests.
+_RETRY_WITH_GET = frozenset({400, 401, 403, 404, 405, 406, 429, 500, 501, 503})
+# The page exists, but is unchanged or closed to bots.
+_EXISTS_STATUSES = frozenset({304, 401, 403, 429})
+# Lookups for the URLs on a listing's page, each with a filter for the rows that count.
+_URL_FIELDS: Mapping[str, Q] = {
     "url": Q(),
     "organization__website": Q(),
     "schedules__schedule_link": Q(),
     "places__schedules__schedule_link": Q(),
     "places__location__accessibility__url": Q(),
-    # Only an answer that is nothing but an address is a link.
+    # An answer is rendered as a link only if it is just a URL.
     "answers__answer": Q(answers__question=REPORT, answers__answer__regex=r"^https?://\S+$"),
 }
-_IN_TEXT = re.compile(r"https?://[^\s<>()\"'\]]+")
+_URL_PATTERN = re.compile(r"https?://[^\s<>()\"'\]]+")
 
 
 @dataclass
-class Checked:
-    """What a night found."""
+class CheckSummary:
+    """Counts from one run."""
 
     good: int = 0
     failing: int = 0
@@ -53,39 +55,38 @@ class Checked:
 
 @dataclass
 class _Host:
-    """One server: what it allows, and when it was asked last."""
+    """A host's robots.txt rules and the time of the last request to it."""
 
     robots: RobotFileParser
     pause: float = PAUSE
     asked_at: float = field(default=float("-inf"))
 
 
-def addresses() -> set[str]:
-    """Every address that what the public reads leads to."""
-    found = _led_to_by(Service.objects.published())
+def collect_urls() -> set[str]:
+    """Return the URLs in published listings and live guides."""
+    urls = _get_listing_urls(Service.objects.published())
     for body in GuidePage.objects.live().values_list("body", flat=True):
-        found |= links_in_blocks(list(body.raw_data))
-    return set(filter(_can_be_asked, found))
+        urls |= links_in_blocks(list(body.raw_data))
+    return set(filter(_is_checkable, urls))
 
 
-def _led_to_by(services: QuerySet[Service]) -> set[str]:
-    """Every address that the pages of these listings lead to."""
-    found: set[str | None] = set()
-    for held, counts in _HELD.items():
-        found.update(services.filter(counts).order_by().values_list(held, flat=True).distinct())
-    return set(filter(None, found))
+def _get_listing_urls(services: QuerySet[Service]) -> set[str]:
+    urls: set[str | None] = set()
+    for lookup, condition in _URL_FIELDS.items():
+        urls.update(services.filter(condition).order_by().values_list(lookup, flat=True).distinct())
+    return set(filter(None, urls))
 
 
-def _can_be_asked(address: str) -> bool:
-    """Whether it is an address of the web, and no “https://[your council]” that somebody has yet to fill in."""
+def _is_checkable(url: str) -> bool:
+    """Return whether this is an HTTP(S) URL, and not a placeholder such as "https://[your council]"."""
     try:
-        return len(address) <= 500 and urlsplit(address).scheme in ("http", "https")
+        return len(url) <= 500 and urlsplit(url).scheme in ("http", "https")
     except ValueError:
         return False
 
 
 def links_in(text: str) -> set[str]:
-    return {found.rstrip(".,;:!?*_") for found in _IN_TEXT.findall(text)}
+    return {url.rstrip(".,;:!?*_") for url in _URL_PATTERN.findall(text)}
 
 
 def links_in_blocks(data: object) -> set[str]:
@@ -96,31 +97,31 @@ def links_in_blocks(data: object) -> set[str]:
     return {link for child in children for link in links_in_blocks(child)}
 
 
-def check(*, today: date, sleep: Callable[[float], None] = time.sleep) -> Checked:
-    """Looks at what is due: each address once a week, and each night while it fails."""
-    wanted = addresses()
-    WebLink.objects.exclude(address__in=wanted).delete()
+def check_links(*, today: date, sleep: Callable[[float], None] = time.sleep) -> CheckSummary:
+    """Check the links that are due: working ones weekly, failing ones daily."""
+    urls = collect_urls()
+    WebLink.objects.exclude(address__in=urls).delete()
     known = set(WebLink.objects.values_list("address", flat=True))
-    WebLink.objects.bulk_create([WebLink(address=each) for each in sorted(wanted - known)], ignore_conflicts=True)
+    WebLink.objects.bulk_create([WebLink(address=url) for url in sorted(urls - known)], ignore_conflicts=True)
     due = (
         Q(checked_on=None)
-        | Q(checked_on__lte=today - timedelta(days=DAYS_GOOD))
+        | Q(checked_on__lte=today - timedelta(days=RECHECK_DAYS))
         | Q(failures__gt=0, checked_on__lt=today)
     )
-    links = WebLink.objects.filter(due).order_by(F("checked_on").asc(nulls_first=True), "pk")[:A_NIGHT]
-    checker, done = _Checker(sleep), Checked()
-    for link in _by_turns(links):
-        _keep(link, checker.look(link), today, done)
-    return done
+    links = WebLink.objects.filter(due).order_by(F("checked_on").asc(nulls_first=True), "pk")[:MAX_LINKS_PER_RUN]
+    checker, summary = _Checker(sleep), CheckSummary()
+    for link in _interleave_by_host(links):
+        _save_result(link, checker.check_link(link), today, summary)
+    return summary
 
 
 def listings_with_broken_links() -> Q:
-    """A condition on a listing: its page leads to an address that leads nowhere."""
+    """Return a filter for listings with a broken link."""
     broken = WebLink.objects.broken().values("address")
-    found = Q()
-    for held, counts in _HELD.items():
-        found |= Q(pk__in=Service.objects.filter(counts, **{f"{held}__in": broken}).order_by().values("pk"))
-    return found
+    matches = Q()
+    for lookup, condition in _URL_FIELDS.items():
+        matches |= Q(pk__in=Service.objects.filter(condition, **{f"{lookup}__in": broken}).order_by().values("pk"))
+    return matches
 
 
 def guides_with_broken_links() -> list[int]:
@@ -129,50 +130,49 @@ def guides_with_broken_links() -> list[int]:
     return [pk for pk, body in bodies if broken & links_in_blocks(list(body.raw_data))]
 
 
-def broken_links_of(service: Service) -> list[WebLink]:
-    """Those of a listing that lead nowhere, for its editor and its provider."""
-    return list(WebLink.objects.broken().filter(address__in=_led_to_by(Service.objects.filter(pk=service.pk))))
+def get_broken_links(service: Service) -> list[WebLink]:
+    return list(WebLink.objects.broken().filter(address__in=_get_listing_urls(Service.objects.filter(pk=service.pk))))
 
 
 @dataclass(frozen=True, slots=True)
-class _Found:
-    """What looking found; `leads` is None where we were asked not to look."""
+class _Result:
+    """The result for one link. `leads` is whether it works, or None if robots.txt blocked the check."""
 
     leads: bool | None
     answered: str
     headers: Mapping[str, str] = field(default_factory=dict)
 
 
-class _KeptAwayError(Exception):
-    """robots.txt asks programs not to look there."""
+class _RobotsDisallowedError(Exception):
+    """robots.txt disallows the URL. Only used to stop following redirects."""
 
 
 class _Checker:
-    """Asks, server by server."""
+    """Send requests, rate-limited per host."""
 
     def __init__(self, sleep: Callable[[float], None]) -> None:
         self.sleep = sleep
         self.hosts: dict[str, _Host] = {}
 
-    def look(self, link: WebLink) -> _Found:
+    def check_link(self, link: WebLink) -> _Result:
         try:
-            end, said = safe_http.follow(link.address, lambda address: self._there(address, link))
-        except _KeptAwayError:
-            return _Found(None, "Not checked: blocked by robots.txt")
+            final_url, response = safe_http.follow(link.address, lambda address: self._fetch(address, link))
+        except _RobotsDisallowedError:
+            return _Result(None, "Not checked: blocked by robots.txt")
         except safe_http.NotReachedError as error:
-            return _Found(False, f"No response: {error}")
-        leads = said.status < 400 or said.status in _THERE
-        return _Found(leads, f"HTTP {said.status}", said.headers if end == link.address else {})
+            return _Result(False, f"No response: {error}")
+        works = response.status < 400 or response.status in _EXISTS_STATUSES
+        return _Result(works, f"HTTP {response.status}", response.headers if final_url == link.address else {})
 
-    def _there(self, address: str, link: WebLink) -> safe_http.Answered:
-        """What one address on the way from `link` answers. Raises _KeptAwayError or NotReachedError."""
-        host = self._host(address)
-        if not host.robots.can_fetch(AGENT, address):
-            raise _KeptAwayError
-        said = self._ask(host, "HEAD", address, link)
-        if said.status in _ASK_AGAIN:
-            said = self._ask(host, "GET", address, link)
-        return said
+    def _fetch(self, url: str, link: WebLink) -> safe_http.Answered:
+        """Request one URL in the redirect chain of `link`. Raises an error if it is disallowed or unreachable."""
+        host = self._host(url)
+        if not host.robots.can_fetch(AGENT, url):
+            raise _RobotsDisallowedError
+        response = self._ask(host, "HEAD", url, link)
+        if response.status in _RETRY_WITH_GET:
+            response = self._ask(host, "GET", url, link)
+        return response
 
     def _ask(self, host: _Host, method: str, address: str, link: WebLink) -> safe_http.Answered:
         wait = host.asked_at + host.pause - time.monotonic()
@@ -195,39 +195,40 @@ class _Checker:
             robots = RobotFileParser()
             robots.parse(self._robots(f"{key}/robots.txt"))
             delay = robots.crawl_delay(AGENT)
-            self.hosts[key] = _Host(robots, min(float(delay or PAUSE), LONGEST_PAUSE), time.monotonic())
+            self.hosts[key] = _Host(robots, min(float(delay or PAUSE), MAX_PAUSE), time.monotonic())
         return self.hosts[key]
 
-    def _robots(self, address: str) -> list[str]:
-        """Its lines; none, so that everything is allowed, where there is no such file, or where it leads on in a circle
-        (RFC 9309, 2.3.1.2 and 2.3.1.3)."""
+    def _robots(self, url: str) -> list[str]:
+        """Return the lines of robots.txt. A missing file or redirect loop allows everything (RFC 9309, 2.3.1.2 and
+        2.3.1.3).
+        """
         try:
-            said = safe_http.get(address, headers={"User-Agent": AGENT})
+            response = safe_http.get(url, headers={"User-Agent": AGENT})
         except safe_http.AstrayError:
             return []
-        if said.status >= 500:
+        if response.status >= 500:
             return ["User-agent: *", "Disallow: /"]
-        return said.body.decode("utf-8", "replace").splitlines() if said.status == 200 else []
+        return response.body.decode("utf-8", "replace").splitlines() if response.status == 200 else []
 
 
-def _by_turns(links: Iterable[WebLink]) -> list[WebLink]:
-    """The servers by turns, so that the pauses of one are the time of another."""
+def _interleave_by_host(links: Iterable[WebLink]) -> list[WebLink]:
+    """Order links round-robin by host, so that other hosts are checked during each pause."""
     by_host: dict[str, list[WebLink]] = {}
     for link in links:
         by_host.setdefault(urlsplit(link.address).netloc, []).append(link)
     longest = max(map(len, by_host.values()), default=0)
-    return [held[turn] for turn in range(longest) for held in by_host.values() if turn < len(held)]
+    return [host_links[turn] for turn in range(longest) for host_links in by_host.values() if turn < len(host_links)]
 
 
-def _keep(link: WebLink, found: _Found, today: date, done: Checked) -> None:
-    link.checked_on, link.answered = today, found.answered[:255]
-    if found.leads is False:
+def _save_result(link: WebLink, result: _Result, today: date, summary: CheckSummary) -> None:
+    link.checked_on, link.answered = today, result.answered[:255]
+    if result.leads is False:
         link.failures += 1
-        done.failing += 1
+        summary.failing += 1
     else:
         link.failures = 0
-        done.good += bool(found.leads)
-        done.left += found.leads is None
-        link.etag = found.headers.get("etag", link.etag)[:255]
-        link.last_modified = found.headers.get("last-modified", link.last_modified)[:100]
+        summary.good += bool(result.leads)
+        summary.left += result.leads is None
+        link.etag = result.headers.get("etag", link.etag)[:255]
+        link.last_modified = result.headers.get("last-modified", link.last_modified)[:100]
     link.save()

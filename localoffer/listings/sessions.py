@@ -9,8 +9,8 @@ from types import MappingProxyType
 from django.db.models import Prefetch, Q
 
 from localoffer.lib.formatting import ages
-from localoffer.listings.cards import DOUBT, SCHOOL_DATES, cost, is_around
-from localoffer.listings.facets import GRANTED, costs
+from localoffer.listings.cards import FLAGGED_WARNING, SCHOOL_DATES, format_cost, is_in_or_near_area
+from localoffer.listings.facets import GRANTED, get_cost_codes
 from localoffer.models import Flag, Kind, Location, Reach, Schedule, Service, Status
 from localoffer.models.services import ServiceQuerySet
 from localoffer.privacy.masking import said_of
@@ -102,7 +102,7 @@ def whats_planned(
     found = {
         session
         for service in _with_schedules(services, first, last)
-        if not wanted or costs(service, first) & set(wanted)
+        if not wanted or get_cost_codes(service, first) & set(wanted)
         for session in _sessions(service, first, last, now, calendar, narrowed)
     }
     return sorted(found, key=lambda each: (each.starts, each.title, each.place, not each.is_cancelled))
@@ -187,7 +187,7 @@ def _sessions(
     is_anywhere = service.reach != Reach.PLACE
     for schedule, locations in _timetable(service):
         known = [location for location in locations if location.outcode]
-        if known and not any(is_around(location) for location in known):
+        if known and not any(is_in_or_near_area(location) for location in known):
             continue
         miles = None if is_anywhere else _nearest(locations, narrowed.near)
         limited = narrowed.near is not None and narrowed.miles is not None and not is_anywhere
@@ -207,7 +207,7 @@ def _dated(
     miles: float | None,
 ) -> Iterator[OnAt]:
     said = said_of(service)
-    doubt = DOUBT if service.flagged_on else ""
+    doubt = FLAGGED_WARNING if service.flagged_on else ""
     title, href = said(service.name), service.get_absolute_url()
     for session in planned(schedule, on=first, calendar=calendar, days=(last - first).days):
         if (session.ends or session.starts) > now:
@@ -218,7 +218,7 @@ def _dated(
                 href,
                 place=said(_name(locations[0])) if len(locations) == 1 else "",
                 ages=ages(service.minimum_age, service.maximum_age, service.maximum_age_with_plan),
-                cost=said(cost(service, session.starts.date())),
+                cost=said(format_cost(service, session.starts.date())),
                 is_full=service.waiting_open is False,
                 miles=miles,
                 is_public_holiday=calendar.is_public_holiday(session.starts.date()),

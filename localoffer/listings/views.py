@@ -5,7 +5,7 @@ from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.http import require_safe
 
-from localoffer.listings.ical import CONTENT_TYPE, calendar_file
+from localoffer.listings.ical import CONTENT_TYPE, build_calendar
 from localoffer.listings.presenters.listing import public_listing, similar
 from localoffer.listings.related import listings_like
 from localoffer.listings.sessions import sessions_of
@@ -50,7 +50,7 @@ def service_calendar(request: HttpRequest, slug: str) -> HttpResponse:
     found = get_object_or_404(Service.objects.with_secrets(), pk=held.service_id)
     sessions = sessions_of(found, now=dates.now(), calendar=school_calendar())
     name = said_of(found)(found.name) if found.is_public else NOT_AVAILABLE
-    file = calendar_file(name, sessions, site=settings.SITE_URL, now=dates.now())
+    file = build_calendar(name, sessions, site=settings.SITE_URL, now=dates.now())
     return HttpResponse(file, content_type=CONTENT_TYPE)
 
 

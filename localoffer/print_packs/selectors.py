@@ -10,7 +10,7 @@ from django.core.paginator import Paginator
 from django.db.models import Q
 from django.urls import reverse
 
-from localoffer.listings.freshness import rules
+from localoffer.listings.freshness import load_rules
 from localoffer.models import PaperRequest, Reach, Service
 from localoffer.privacy.masking import masked
 from localoffer.search.presenters import Step
@@ -68,7 +68,7 @@ def pack(asked: Asked, *, today: date) -> Pack:
         found = found.filter(here | Q(places=None) | ~Q(reach=Reach.PLACE))
     parts = Paginator(found.order_by("name", "pk").distinct().with_parts(), MOST)
     shown = parts.get_page(asked.part)
-    held = rules()
+    held = load_rules()
     steps = (
         Step(
             f"{part.start_index()} to {part.end_index()}",

@@ -11,7 +11,7 @@ from django.http import HttpRequest
 from django.urls import reverse
 from django.utils import timezone
 
-from localoffer.emails import tell
+from localoffer.emails import notify
 from localoffer.lib.tokens import SignedKeys
 from localoffer.models import Provider, SignInLink
 from search.lib import dates
@@ -35,7 +35,7 @@ def send_link(email: str) -> None:
     if provider is None or provider.links.filter(sent_at__gt=now - GOOD_FOR).count() >= MOST_AN_HOUR:
         return
     link = SignInLink.objects.create(provider=provider, sent_at=now, expires_at=now + GOOD_FOR)
-    tell(
+    notify(
         provider.email,
         "Your sign-in link",
         "Use this link to sign in and manage your listings. It works once and expires in 1 hour. If "

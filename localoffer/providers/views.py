@@ -17,7 +17,7 @@ from localoffer.exceptions import ActionError
 from localoffer.feedback.safeguarding import HELP_NOW, screen_submission
 from localoffer.lib import antispam
 from localoffer.lib.csrf import from_our_own_page
-from localoffer.listings.link_checker import broken_links_of
+from localoffer.listings.link_checker import get_broken_links
 from localoffer.listings.presenters.listing import public_listing
 from localoffer.models import Flag, Patch, PatchRow, Provider, RowState, Service
 from localoffer.privacy.masking import said_of
@@ -224,7 +224,7 @@ def listing(request: HttpRequest, provider: Provider, slug: str) -> HttpResponse
         "service": service,
         "rows": rows,
         "draft": changes.draft_of(service=service, provider=provider),
-        "broken_links": broken_links_of(service),
+        "broken_links": get_broken_links(service),
         "done": request.GET.get("done", ""),
         "waits": any(row.state == RowState.WAITING for _, found in rows for row, *_ in found),
     }

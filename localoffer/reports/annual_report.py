@@ -10,7 +10,7 @@ from django.db.models import Count, QuerySet
 
 from localoffer.coverage.selectors import Checklist, Standing, checklist
 from localoffer.lib.outline import Bullets, Heading, Paper, Paragraph, Part, Said, Table
-from localoffer.listings.freshness import rules
+from localoffer.listings.freshness import load_rules
 from localoffer.models import Comment, CommentState, ConsultedGroup, Ground, OfferReview
 from localoffer.privacy.masking import masked_comment
 from localoffer.reviews.selectors import standing
@@ -121,7 +121,7 @@ def _coverage(held: Checklist) -> Iterator[Part]:
 
 
 def _freshness(today: date) -> Iterator[Part]:
-    found = standing(rules(), today=today)
+    found = standing(load_rules(), today=today)
     whole = found.whole
     yield Heading("How true it is")
     yield Paragraph(

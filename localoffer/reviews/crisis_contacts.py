@@ -6,7 +6,7 @@ from datetime import date
 from django.contrib.auth.backends import ModelBackend
 from django.urls import reverse
 
-from localoffer.emails import tell
+from localoffer.emails import notify
 from search.crisis import checks as crisis_checks
 from search.models import CrisisContact
 
@@ -31,4 +31,4 @@ def send_crisis_contact_reminders(*, today: date) -> None:
         ]
     )
     for user in ModelBackend().with_perm("search.change_crisiscontact"):
-        tell(user.email, subject, message, reverse("crisis_contacts:confirm"))
+        notify(user.email, subject, message, reverse("crisis_contacts:confirm"))

@@ -9,8 +9,8 @@ from uuid import UUID
 from wagtail.models import PageQuerySet
 
 from localoffer.lib.formatting import ages
-from localoffer.listings.cards import FAR, card, card_at, summary
-from localoffer.listings.facets import codes, schedules
+from localoffer.listings.cards import DISTANCE_UNKNOWN, build_card, build_venue_card, summarise
+from localoffer.listings.facets import get_facet_codes, get_schedules
 from localoffer.match_keys import signs
 from localoffer.models import (
     Delivery,
@@ -153,15 +153,15 @@ def _uuid(text: str) -> UUID | None:
 def document_of(service: Service, calendar: SchoolCalendar, terms: NamedTerms) -> SearchDocument:
     """`service` (fetched `with_parts`) as search keeps it. Of a masked place it holds the district alone."""
     service, today = masked(service), dates.today()
-    known = codes(service, on=today, calendar=calendar)
+    known = get_facet_codes(service, on=today, calendar=calendar)
     places = tuple(_places(service, today, calendar))
-    sessions = _sessions(service, schedules(service), today, calendar)
+    sessions = _sessions(service, get_schedules(service), today, calendar)
     return SearchDocument(
         id=str(service.id),
         kind=service.kind,
         url=service.get_absolute_url(),
         title=service.name,
-        summary=summary(service.description),
+        summary=summarise(service.description),
         other_names=_joined([service.alternate_name, *service.also_called]),
         terms=_joined(_terms(service)),
         body=_joined(_body(service)),
@@ -176,7 +176,7 @@ def document_of(service: Service, calendar: SchoolCalendar, terms: NamedTerms) -
         ends={start: end for start, end in sessions.items() if end},
         confirmed_on=service.checked_on,
         closed=service.is_closed,
-        card={**card(service, on=today), **({} if places or service.reaches_anywhere else {"far": FAR})},
+        card={**build_card(service, on=today), **({} if places or service.reaches_anywhere else {"far": DISTANCE_UNKNOWN})},
         signs=signs(service),
     )
 
@@ -188,7 +188,7 @@ def _told(service: Service, terms: NamedTerms, *, but: Collection[str]) -> Mappi
     if service.kind != Kind.SERVICE:
         return known
     return known | {
-        "kind": listing_kind.told(_joined((service.name, *service.also_called, summary(service.description))))
+        "kind": listing_kind.told(_joined((service.name, *service.also_called, summarise(service.description))))
     }
 
 
@@ -239,7 +239,7 @@ def _body(service: Service) -> Iterator[str]:
             if fact.answer in ("yes", "partly"):
                 yield from _names(fact.point) if fact.point else ()
                 yield from (fact.description, fact.details)
-    for schedule in schedules(service):
+    for schedule in get_schedules(service):
         yield schedule.description
     for answer in service.answers.all():
         yield answer.answer
@@ -262,8 +262,8 @@ def _places(service: Service, today: date, calendar: SchoolCalendar) -> Iterator
     several = len(service.places.all()) > 1
     for (point, label), places in held.items():
         if several:
-            starts = tuple(_sessions(service, schedules(service, places), today, calendar))
-            yield DocumentPlace(point, label, starts, card_at(service, places, on=today))
+            starts = tuple(_sessions(service, get_schedules(service, places), today, calendar))
+            yield DocumentPlace(point, label, starts, build_venue_card(service, places, on=today))
         else:
             yield DocumentPlace(point, label)
 

@@ -10,7 +10,7 @@ from itertools import takewhile
 from django.utils import timezone
 from django.utils.text import Truncator
 
-from localoffer.listings.freshness import Freshness, Rules, freshness, rules
+from localoffer.listings.freshness import Freshness, Rules, freshness, load_rules
 from localoffer.listings.related import EXPLAINING, KINDS_THAT_EXPLAIN
 from localoffer.schedules.occurrences import SchoolCalendar
 from localoffer.search.browse import Entry, first_guides, first_needs
@@ -146,7 +146,7 @@ def results(asked: Asked, answer: Answer, *, today: date, calendar: SchoolCalend
     """The page for `asked` and its `answer` on the day `today`."""
     question, request, result = Question.of(asked), answer.request, answer.result
     terms = {facet: {term.code: term for term in registry.vocabulary(facet)} for facet in FACET_NAMES}
-    held = rules()
+    held = load_rules()
     cards = [_card(hit, asked, terms, held, today, calendar) for hit in result.hits]
     support = tuple(
         replace(card, why=(), lacks=(), lacks_words=False) for card in cards if card.hit.id in answer.support_ids

@@ -5,10 +5,10 @@ from dataclasses import dataclass
 from datetime import date
 from uuid import UUID
 
-from localoffer.listings.cards import card, summary
-from localoffer.listings.freshness import Freshness, Rules, rules
-from localoffer.listings.presenters.confirmations import Confirmed, confirmed
-from localoffer.listings.presenters.contacts import Way, every_way
+from localoffer.listings.cards import build_card, summarise
+from localoffer.listings.freshness import Freshness, Rules, load_rules
+from localoffer.listings.presenters.confirmations import Confirmed, present_listing_confirmation
+from localoffer.listings.presenters.contacts import ContactMethod, get_contact_methods
 from localoffer.listings.presenters.listing import is_about_danger
 from localoffer.models import Kind, Location, Service, ServiceSlug
 from localoffer.privacy.masking import masked
@@ -32,7 +32,7 @@ class Saved:
     said: Mapping[str, str]
     cancelled: tuple[NotOn, ...]
     places: tuple[str, ...]
-    ways: tuple[Way, ...]
+    ways: tuple[ContactMethod, ...]
     freshness: Freshness
     confirmed: Confirmed | None
 
@@ -53,7 +53,7 @@ class MyListPage:
 def my_list_page(kept: MyList, *, is_copy: bool, today: date) -> MyListPage:
     """The page of the list `kept` on the day `today`. Ids that never were a listing are passed over."""
     found = {each.pk: masked(each) for each in Service.objects.published().with_parts().filter(pk__in=kept.ids)}
-    held = rules()
+    held = load_rules()
     listed = tuple(saved(found[key], held, today) for key in kept.ids if key in found)
     gone = _gone([key for key in kept.ids if key not in found])
     known = MyList(tuple(key for key in kept.ids if key in found or key in gone))
@@ -65,19 +65,19 @@ def saved(service: Service, held: Rules, today: date) -> Saved:
     return Saved(
         id=str(service.pk),
         name=service.name,
-        summary=summary(service.description),
+        summary=summarise(service.description),
         href=service.get_absolute_url(),
         kind=service.kind,
         kind_name=Kind(service.kind).label,
         is_about_danger=is_about_danger(service),
         is_closed=service.is_closed,
         notice=service.alert,
-        said=card(service, on=today),
+        said=build_card(service, on=today),
         cancelled=cancelled(service, today),
         places=tuple(dict.fromkeys(filter(None, (_where(at.location) for at in service.places.all())))),
-        ways=every_way(service),
+        ways=get_contact_methods(service),
         freshness=held.freshness(service, today=today),
-        confirmed=confirmed(service),
+        confirmed=present_listing_confirmation(service),
     )
 
 

@@ -21,7 +21,7 @@ from wagtail.admin.viewsets.model import ModelViewSet
 from wagtail.admin.widgets.button import HeaderButton
 
 from localoffer.admin_base.forms import TermForm
-from localoffer.admin_base.usage import DeleteView, UsageView, UsedEditView
+from localoffer.admin_base.usage import DeleteView, UsageView, UsageEditView
 from localoffer.admin_base.views import AdminScreen
 from localoffer.exceptions import ActionError
 from localoffer.models import GuideTerm, Language, ServiceAtLocation, ServiceTerm, Term, TermMerge, Vocabulary
@@ -221,7 +221,7 @@ class TermIndexView(generic.IndexView):
         return found.filter(merged_into__isnull=True)
 
 
-class TermEditView(UsedEditView):
+class TermEditView(UsageEditView):
     """The form of a term. Its code stays."""
 
     @cached_property

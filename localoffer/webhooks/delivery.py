@@ -12,7 +12,7 @@ from django.db import transaction
 from django.urls import reverse
 from django.utils import timezone
 
-from localoffer.emails import tell
+from localoffer.emails import notify
 from localoffer.lib import safe_http
 from localoffer.models import MessageState, Webhook, WebhookMessage
 from localoffer.webhooks.signatures import headers
@@ -117,7 +117,7 @@ def _stop(webhook: Webhook, because: str) -> None:
     """Nothing is sent there until an administrator switches it on again. Other messages to it wait."""
     if not Webhook.objects.filter(pk=webhook.pk, is_on=True).update(is_on=False, stopped_because=because):
         return  # who switched it off knows
-    tell(
+    notify(
         webhook.owner.email if webhook.owner else "",
         f"Webhook switched off: {webhook}",
         f"{because} Contact the receiver, then switch the webhook back on here. Pending messages will then be sent.",

@@ -5,7 +5,7 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.views.decorators.http import require_safe
 
-from localoffer.listings.ical import CONTENT_TYPE, calendar_file
+from localoffer.listings.ical import CONTENT_TYPE, build_calendar
 from localoffer.listings.sessions import whats_planned
 from localoffer.schedules.school_calendar import school_breaks, school_calendar
 from localoffer.whats_on.filters import read_selection
@@ -30,5 +30,5 @@ def whats_on_calendar(request: HttpRequest) -> HttpResponse:
     first, last = read.span.first, read.span.last
     sessions = whats_planned(first, last, now=dates.now(), calendar=school_calendar(), narrowed=read.narrowed)
     name = f"What's on: {read.span.name}" if read.span.name else "What's on"
-    file = calendar_file(name, sessions, site=settings.SITE_URL, now=dates.now())
+    file = build_calendar(name, sessions, site=settings.SITE_URL, now=dates.now())
     return HttpResponse(file, content_type=CONTENT_TYPE)

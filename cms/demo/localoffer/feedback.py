@@ -8,7 +8,7 @@ from typing import Any
 
 from cms.demo.dates import resolve
 from cms.models import User
-from localoffer.feedback.subjects import subject
+from localoffer.feedback.subjects import get_subject
 from localoffer.models import Comment, OfferSettings
 from signpost.resources import package_path
 
@@ -27,7 +27,7 @@ def load(day: date) -> None:
 
 
 def _made(row: dict[str, Any], rules: OfferSettings) -> Comment:
-    about = subject(**row.pop("about"))
+    about = get_subject(**row.pop("about"))
     days = {name: date.fromisoformat(row.pop(name)) for name in DAYS if name in row}
     return Comment(
         **row,

@@ -10,7 +10,7 @@ from cms.models import User
 from governance.documents.actions import editions
 from governance.ledger.actors import Command
 from governance.models import Body, Document
-from localoffer.feedback.subjects import subject
+from localoffer.feedback.subjects import get_subject
 from localoffer.models import Comment, CommentState, Consultation, ConsultedGroup, OfferReview, OfferSettings
 from localoffer.reports import actions as report_actions
 from search.lib.dates import AcademicYear
@@ -45,7 +45,7 @@ def load(day: date) -> None:
 
 
 def _comment(row: dict[str, Any], year: AcademicYear) -> Comment:
-    about, owner = subject(**row.pop("about")), OfferSettings.load().comments_owner
+    about, owner = get_subject(**row.pop("about")), OfferSettings.load().comments_owner
     received, answered = (year.first + timedelta(days=row.pop(name)) for name in ("received", "answered"))
     days = {name: year.first + timedelta(days=row.pop(name)) for name in ("act_by", "changed_on") if name in row}
     return Comment(

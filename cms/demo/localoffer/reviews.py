@@ -5,7 +5,7 @@ from datetime import date, timedelta
 
 from cms.models import User
 from localoffer.listings.actions.suspend import suspend
-from localoffer.listings.freshness import rules
+from localoffer.listings.freshness import load_rules
 from localoffer.models import (
     CallReason,
     CheckedBy,
@@ -52,7 +52,7 @@ def load(day: date) -> None:
     settings = ReviewSettings.load()
     settings.is_on, settings.reply_to = True, "send@example.org"
     settings.save()
-    for party, (reason, mails, days) in zip(parties_to_ask(rules(), day), ASKED, strict=False):
+    for party, (reason, mails, days) in zip(parties_to_ask(load_rules(), day), ASKED, strict=False):
         sent = day - timedelta(days=days)
         opened = sent - timedelta(days=settings.days_between * (mails - 1))
         request = open_request(party=party, today=opened)

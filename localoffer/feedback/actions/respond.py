@@ -1,5 +1,4 @@
-"""What the council does with a comment: answers and publishes it, answers without publishing, gives it to somebody,
-passes it to the safeguarding team, and says later what changed."""
+"""Staff actions on a comment: respond, decline to publish, assign, refer to safeguarding and record what changed."""
 
 from datetime import date, timedelta
 
@@ -9,19 +8,18 @@ from django.db import transaction
 from django.utils import timezone
 from wagtail.log_actions import log
 
-from localoffer.emails import tell
+from localoffer.emails import notify
 from localoffer.exceptions import ActionError
-from localoffer.feedback.actions.submit import erase, tell_owner
-from localoffer.feedback.safeguarding import READ, tell_of_danger
+from localoffer.feedback.actions.submit import erase, notify_owner
+from localoffer.feedback.safeguarding import READ_DISCLOSURE, notify_safeguarding
 from localoffer.lib.personal_data import identifying
 from localoffer.models import Comment, CommentState, Ground, OfferSettings
 from search.lib import dates
 from signpost.errors import ErrorDetail
 
-DAYS_CONTACT_IS_KEPT = 28  # after the answer
+CONTACT_RETENTION_DAYS = 28  # after the response
 
-# What may be done with a comment in each state.
-POSSIBLE: dict[str, tuple[str, ...]] = {
+ACTIONS_BY_STATE: dict[str, tuple[str, ...]] = {
     CommentState.WAITING: ("answer", "decline", "assign", "refer"),
     CommentState.ANSWERED: ("ring", "change", "answer", "decline", "refer"),
     CommentState.NOT_PUBLISHED: ("ring", "answer", "decline", "refer"),
@@ -32,15 +30,14 @@ POSSIBLE: dict[str, tuple[str, ...]] = {
 STOPS_REMINDERS = ("acknowledge", "answer", "decline")
 
 
-def possible(comment: Comment) -> list[str]:
-    """What can be done with it now."""
-    acts = [act for act in POSSIBLE[comment.state] if act != "ring" or comment.is_to_ring_about]
-    return ["acknowledge", *acts] if comment.is_unread_flagged else acts
+def get_available_actions(comment: Comment) -> list[str]:
+    actions = [action for action in ACTIONS_BY_STATE[comment.state] if action != "ring" or comment.is_to_ring_about]
+    return ["acknowledge", *actions] if comment.is_unread_flagged else actions
 
 
-def refusals(*, comment: Comment, act: str, by: object = None) -> list[str]:
-    """Return the reasons why the user `by` cannot do `act` with `comment` now."""
-    is_moderator = isinstance(by, PermissionsMixin) and by.has_perm(f"localoffer.{READ}")
+def validate_action(*, comment: Comment, act: str, by: object = None) -> list[str]:
+    """Return the errors that prevent the user `by` from doing `act` to `comment`."""
+    is_moderator = isinstance(by, PermissionsMixin) and by.has_perm(f"localoffer.{READ_DISCLOSURE}")
     if comment.is_unread_flagged and act in STOPS_REMINDERS and not is_moderator:
         return [
             ErrorDetail(
@@ -48,7 +45,7 @@ def refusals(*, comment: Comment, act: str, by: object = None) -> list[str]:
                 code="moderator_required",
             )
         ]
-    if act in possible(comment):
+    if act in get_available_actions(comment):
         return []
     return [
         ErrorDetail(
@@ -58,20 +55,20 @@ def refusals(*, comment: Comment, act: str, by: object = None) -> list[str]:
     ]
 
 
-def refusals_to_publish(*, public_words: str, response: str, action: str) -> list[str]:
-    """Why these words are not put before the public: what is missing, and what could tell who somebody is."""
-    named = {"comment": public_words, "response": response, "action": action}
+def validate_publication(*, public_words: str, response: str, action: str) -> list[str]:
+    """Return errors for missing text and for text that could identify someone."""
+    fields = {"comment": public_words, "response": response, "action": action}
     missing: list[str] = [
         ErrorDetail(f"Enter the {name} to publish.", code="text_required")
-        for name, words in named.items()
-        if not words.strip()
+        for name, text in fields.items()
+        if not text.strip()
     ]
-    found: list[str] = [
-        ErrorDetail(f"Remove {sign} from the {name}.", code="personal_data")
-        for name, words in named.items()
-        for sign in identifying(words)
+    personal_data: list[str] = [
+        ErrorDetail(f"Remove {identifier} from the {name}.", code="personal_data")
+        for name, text in fields.items()
+        for identifier in identifying(text)
     ]
-    return missing + found
+    return missing + personal_data
 
 
 @transaction.atomic
@@ -84,130 +81,132 @@ def answer(
     by: AbstractBaseUser,
     act_by: date | None = None,
 ) -> None:
-    """Publishes the comment with the answer and the action intended. Raises ActionError."""
-    held = _held(
-        comment, "answer", by, refusals_to_publish(public_words=public_words, response=response, action=action)
+    """Publish the comment with the response and intended action. Raises ActionError."""
+    locked = _lock_and_validate(
+        comment, "answer", by, validate_publication(public_words=public_words, response=response, action=action)
     )
-    held.public_words, held.response, held.action, held.act_by = public_words, response, action, act_by
-    held.ground = ""
-    _decided(held, CommentState.ANSWERED, by)
+    locked.public_words, locked.response, locked.action, locked.act_by = public_words, response, action, act_by
+    locked.ground = ""
+    _save_decision(locked, CommentState.ANSWERED, by)
 
 
 @transaction.atomic
 def decline(*, comment: Comment, ground: Ground, response: str, by: AbstractBaseUser) -> None:
-    """Answers without publishing, on one of the two grounds; what was published goes from the public. Raises
-    ActionError."""
-    held = _held(
+    """Respond privately on one of the two grounds, unpublishing the comment if it is public. Raises ActionError."""
+    locked = _lock_and_validate(
         comment,
         "decline",
         by,
         [] if response.strip() else [ErrorDetail("Enter a response to the sender.", code="response_required")],
     )
-    _take_from_the_public(held)
-    held.ground, held.response = ground, response
-    _decided(held, CommentState.NOT_PUBLISHED, by)
+    _unpublish(locked)
+    locked.ground, locked.response = ground, response
+    _save_decision(locked, CommentState.NOT_PUBLISHED, by)
 
 
 @transaction.atomic
-def change(*, comment: Comment, changed: str, changed_address: str, by: AbstractBaseUser) -> None:
-    """Says what changed because of it, and on which of our pages one sees it; nothing takes back what was said. Raises
-    ActionError."""
-    held = _held(
+def record_change(*, comment: Comment, changed: str, changed_address: str, by: AbstractBaseUser) -> None:
+    """Publish what changed as a result, with a link. Empty text removes an earlier update. Raises ActionError."""
+    locked = _lock_and_validate(
         comment,
         "change",
         by,
-        [ErrorDetail(f"Remove {sign} from the text.", code="personal_data") for sign in identifying(changed)],
+        [
+            ErrorDetail(f"Remove {identifier} from the text.", code="personal_data")
+            for identifier in identifying(changed)
+        ],
     )
     if changed.strip():
-        held.changed, held.changed_address, held.changed_on = changed, changed_address, dates.today()
-    elif held.changed:
-        held.changed, held.changed_address, held.changed_on = "", "", None
+        locked.changed, locked.changed_address, locked.changed_on = changed, changed_address, dates.today()
+    elif locked.changed:
+        locked.changed, locked.changed_address, locked.changed_on = "", "", None
     else:
         raise ActionError("Enter what changed.", code="change_required")
-    _keep(held, "change", by)
+    _save_and_log(locked, "change", by)
 
 
 @transaction.atomic
-def ring(*, comment: Comment, by: AbstractBaseUser) -> None:
-    """Somebody has rung whoever left a phone number, and told them of the answer. Raises ActionError."""
-    held = _held(comment, "ring", by)
-    held.rung_on = dates.today()
-    _keep(held, "ring", by)
+def record_call(*, comment: Comment, by: AbstractBaseUser) -> None:
+    """Record that the sender was given the response by phone. Raises ActionError."""
+    locked = _lock_and_validate(comment, "ring", by)
+    locked.rung_on = dates.today()
+    _save_and_log(locked, "ring", by)
 
 
 @transaction.atomic
 def assign(*, comment: Comment, owner: AbstractBaseUser, by: AbstractBaseUser) -> None:
-    """Gives it to `owner`, who is told by mail. Raises ActionError."""
-    held = _held(comment, "assign", by)
-    held.owner_id = owner.pk
-    _keep(held, "assign", by)
-    tell_owner(held)
+    """Assign the comment to `owner` and email them. Raises ActionError."""
+    locked = _lock_and_validate(comment, "assign", by)
+    locked.owner_id = owner.pk
+    _save_and_log(locked, "assign", by)
+    notify_owner(locked)
 
 
 @transaction.atomic
 def refer(*, comment: Comment, by: AbstractBaseUser) -> None:
-    """Passes it to the safeguarding team; from then on nobody else reads it. Raises ActionError."""
-    held, rules = _held(comment, "refer", by), OfferSettings.load()
-    _take_from_the_public(held)
-    if held.state != CommentState.WAITING:
-        held.due_on = dates.today() + timedelta(days=rules.days_to_answer)  # it is to be answered anew
-    held.state, held.referred_on, held.acknowledged_on = CommentState.REFERRED, timezone.now(), None
-    _keep(held, "refer", by)
-    tell_of_danger(held, rules)
+    """Refer the comment to the safeguarding team and hide it from everyone else. Raises ActionError."""
+    locked, rules = _lock_and_validate(comment, "refer", by), OfferSettings.load()
+    _unpublish(locked)
+    if locked.state != CommentState.WAITING:
+        locked.due_on = dates.today() + timedelta(days=rules.days_to_answer)  # it needs a new response
+    locked.state, locked.referred_on, locked.acknowledged_on = CommentState.REFERRED, timezone.now(), None
+    _save_and_log(locked, "refer", by)
+    notify_safeguarding(locked, rules)
 
 
 @transaction.atomic
 def acknowledge(*, comment: Comment, by: AbstractBaseUser) -> None:
     """Mark a referred or flagged comment as read, which stops the reminders. Raises ActionError."""
-    held = _held(comment, "acknowledge", by)
-    held.acknowledged_on = timezone.now()
-    _keep(held, "acknowledge", by)
+    locked = _lock_and_validate(comment, "acknowledge", by)
+    locked.acknowledged_on = timezone.now()
+    _save_and_log(locked, "acknowledge", by)
 
 
 @transaction.atomic
 def release(*, comment: Comment, by: AbstractBaseUser) -> None:
-    """The safeguarding team gives it back to be answered like any other; what its writer took back meanwhile is erased.
-    Raises ActionError."""
-    held = _held(comment, "release", by)
-    held.state = CommentState.WAITING
-    held.acknowledged_on = held.acknowledged_on or timezone.now()
-    _keep(held, "release", by)
-    if held.is_taken_back:
-        erase(held)
+    """Return a referred comment to the ordinary queue, or erase it if it was withdrawn. Raises ActionError."""
+    locked = _lock_and_validate(comment, "release", by)
+    locked.state = CommentState.WAITING
+    locked.acknowledged_on = locked.acknowledged_on or timezone.now()
+    _save_and_log(locked, "release", by)
+    if locked.is_taken_back:
+        erase(locked)
     else:
-        tell_owner(held)
+        notify_owner(locked)
 
 
-def forget_contacts(*, today: date) -> int:
-    """Erases how to reach those whose comment was answered long enough ago. Returns how many."""
-    due = Comment.objects.whose_contact_is_due_to_go(today - timedelta(days=DAYS_CONTACT_IS_KEPT))
+def erase_expired_contacts(*, today: date) -> int:
+    """Erase contact details after the retention period, and return the number of comments changed."""
+    due = Comment.objects.whose_contact_is_due_to_go(today - timedelta(days=CONTACT_RETENTION_DAYS))
     return due.update(contact="")
 
 
-def _held(comment: Comment, act: str, by: AbstractBaseUser, unclear: list[str] | None = None) -> Comment:
-    """The row as it is now, locked. Raises ActionError."""
-    held = Comment.objects.select_for_update(of=("self",)).get(pk=comment.pk)
-    if refused := [*refusals(comment=held, act=act, by=by), *(unclear or [])]:
-        raise ActionError.from_errors(refused)
-    return held
+def _lock_and_validate(
+    comment: Comment, action: str, by: AbstractBaseUser, input_errors: list[str] | None = None
+) -> Comment:
+    """Return the locked row. Raises ActionError."""
+    locked = Comment.objects.select_for_update(of=("self",)).get(pk=comment.pk)
+    if errors := [*validate_action(comment=locked, act=action, by=by), *(input_errors or [])]:
+        raise ActionError.from_errors(errors)
+    return locked
 
 
-def _take_from_the_public(held: Comment) -> None:
-    """Leaves of an answer what the person who sent the comment reads."""
-    held.public_words = held.action = held.changed = held.changed_address = held.ground = ""
-    held.act_by = held.changed_on = None
+def _unpublish(comment: Comment) -> None:
+    """Clear the public fields, leaving the response for the sender."""
+    comment.public_words = comment.action = comment.changed = comment.changed_address = comment.ground = ""
+    comment.act_by = comment.changed_on = None
 
 
-def _decided(held: Comment, state: CommentState, by: AbstractBaseUser) -> None:
-    is_news = held.state != state  # better words for what is published already are none
-    if is_news:
-        held.answered_on, held.rung_on = dates.today(), None
-    held.state, held.decided_by = state, by.pk
-    _keep(held, "answer" if held.is_public else "decline", by)
-    if is_news and "@" in held.contact:
-        tell(held.contact, "We have responded to your comment", "You can read it here:", held.get_own_url())
+def _save_decision(comment: Comment, state: CommentState, by: AbstractBaseUser) -> None:
+    state_changed = comment.state != state  # rewording a response does not notify the sender again
+    if state_changed:
+        comment.answered_on, comment.rung_on = dates.today(), None
+    comment.state, comment.decided_by = state, by.pk
+    _save_and_log(comment, "answer" if comment.is_public else "decline", by)
+    if state_changed and "@" in comment.contact:
+        notify(comment.contact, "We have responded to your comment", "You can read it here:", comment.get_own_url())
 
 
-def _keep(held: Comment, act: str, by: AbstractBaseUser) -> None:
-    held.save()
-    log(instance=held, action=f"localoffer.comment.{act}", user=by, title=f"Comment {held.pk}")
+def _save_and_log(comment: Comment, action: str, by: AbstractBaseUser) -> None:
+    comment.save()
+    log(instance=comment, action=f"localoffer.comment.{action}", user=by, title=f"Comment {comment.pk}")

@@ -1,31 +1,32 @@
-"""What somebody who comments does: sends it, and takes it back. Nobody has to say who they are."""
+"""Submit or withdraw a comment. Comments can be anonymous."""
 
 from datetime import timedelta
 
 from django.db import transaction
 from django.utils import timezone
 
-from localoffer.emails import tell_staff
-from localoffer.feedback.safeguarding import Concern, notify_flagged_comment, screen_text, tell_of_danger
+from localoffer.emails import notify_staff
+from localoffer.feedback.safeguarding import Concern, notify_flagged_comment, notify_safeguarding, screen_text
 from localoffer.feedback.subjects import Subject
 from localoffer.models import Comment, CommentState, OfferSettings
 from localoffer.permissions import still_may
 from search.lib import dates
 
-WORK_LIST = "/admin/comment/"
-ANSWER = "change_comment"
+COMMENT_ADMIN_PATH = "/admin/comment/"
+RESPOND_PERMISSION = "change_comment"
 
 
-def comment(*, about: Subject, theme: str, words: str, token: str, contact: str = "") -> Comment:
-    """Takes in a comment and starts its clock; the same `token` again is the same comment.
+def submit_comment(*, about: Subject, theme: str, words: str, token: str, contact: str = "") -> Comment:
+    """Save a comment and set its response deadline. Idempotent for the same `token`.
 
-    A crisis phrase refers it to the safeguarding team alone. A classifier match flags it in the ordinary queue."""
+    A crisis phrase refers it to the safeguarding team alone. A classifier match flags it in the ordinary queue.
+    """
     concern = screen_text(words)  # before the transaction, so that the classifiers do not hold the write lock
     is_danger = concern == Concern.PHRASE
     rules = OfferSettings.load()
     today = dates.today()
     with transaction.atomic():
-        held, is_new = Comment.objects.get_or_create(
+        saved, is_new = Comment.objects.get_or_create(
             token=token,
             defaults={
                 "service": about.service,
@@ -39,16 +40,16 @@ def comment(*, about: Subject, theme: str, words: str, token: str, contact: str 
                 "state": CommentState.REFERRED if is_danger else CommentState.WAITING,
                 "referred_on": timezone.now() if is_danger else None,
                 "flagged_at": timezone.now() if concern == Concern.CLASSIFIER else None,
-                "owner": rules.comments_owner if still_may(rules.comments_owner, ANSWER) else None,
+                "owner": rules.comments_owner if still_may(rules.comments_owner, RESPOND_PERMISSION) else None,
             },
         )
         if is_new and is_danger:
-            tell_of_danger(held, rules)
+            notify_safeguarding(saved, rules)
         elif is_new:
-            tell_owner(held)
+            notify_owner(saved)
             if concern == Concern.CLASSIFIER:
-                notify_flagged_comment(held, rules)
-    return held
+                notify_flagged_comment(saved, rules)
+    return saved
 
 
 @transaction.atomic
@@ -56,26 +57,31 @@ def withdraw(*, comment: Comment) -> None:
     """Erase the comment, unless the safeguarding team has it: then it is erased when they release it.
 
     A flagged comment that no moderator has read goes to that team first."""
-    held = Comment.objects.select_for_update().get(pk=comment.pk)
-    if held.is_unread_flagged:
+    locked = Comment.objects.select_for_update().get(pk=comment.pk)
+    if locked.is_unread_flagged:
         # Reminders still count from the time it was flagged.
-        held.state, held.referred_on = CommentState.REFERRED, held.flagged_at
-    if held.state == CommentState.REFERRED:
-        held.contact, held.is_taken_back = "", True
-        held.save(update_fields=["state", "referred_on", "contact", "is_taken_back"])
+        locked.state, locked.referred_on = CommentState.REFERRED, locked.flagged_at
+    if locked.state == CommentState.REFERRED:
+        locked.contact, locked.is_taken_back = "", True
+        locked.save(update_fields=["state", "referred_on", "contact", "is_taken_back"])
         return
-    erase(held)
+    erase(locked)
 
 
 def erase(held: Comment) -> None:
-    """Erases its words, its answer and how to reach somebody. That there was one is still counted."""
+    """Erase a comment's text, response and contact details. The row remains, for the statistics."""
     held.state = CommentState.WITHDRAWN
     held.words = held.contact = held.public_words = held.response = held.action = ""
     held.changed = held.changed_address = ""
     held.save()
 
 
-def tell_owner(held: Comment) -> None:
-    """To whoever answers it."""
-    say = f"A family has commented on the Local Offer. Please respond by {held.due_on:%-d %B %Y}:"
-    tell_staff(held.owner, ANSWER, "A comment needs your response", say, f"{WORK_LIST}{held.pk}/")
+def notify_owner(comment: Comment) -> None:
+    message = f"A family has commented on the Local Offer. Please respond by {comment.due_on:%-d %B %Y}:"
+    notify_staff(
+        comment.owner,
+        RESPOND_PERMISSION,
+        "A comment needs your response",
+        message,
+        f"{COMMENT_ADMIN_PATH}{comment.pk}/",
+    )

@@ -1,4 +1,4 @@
-"""The editors' screens of comments: what is due, one comment, and each thing that can be done with it."""
+"""Admin views for comments: the queue, the detail page and the action forms."""
 
 from collections.abc import Callable
 from typing import Any
@@ -23,16 +23,16 @@ from localoffer.admin_base.tables import DayColumn
 from localoffer.admin_base.views import AdminScreen, ToDoFilter, WorkListViewSet
 from localoffer.exceptions import ActionError
 from localoffer.feedback.actions import respond
-from localoffer.feedback.forms import AnswerForm, AssignForm, BareForm, ChangeForm, DeclineForm
+from localoffer.feedback.forms import AnswerForm, AssignForm, ChangeForm, ConfirmationForm, DeclineForm
 from localoffer.models import Comment, CommentState
 from localoffer.models.feedback import CommentQuerySet
 from search.lib import dates
 from signpost.admin_actions import AdminAction
 
-MAY_READ_DISCLOSURES = "localoffer.read_disclosure"
+READ_DISCLOSURE_PERMISSION = "localoffer.read_disclosure"
 
 
-ACTS = {
+ACTIONS = {
     "answer": AdminAction(
         "Respond and publish",
         "The comment and response have been published.",
@@ -56,8 +56,8 @@ ACTS = {
     "ring": AdminAction(
         "Record phone call",
         "Phone call recorded.",
-        respond.ring,
-        form=BareForm,
+        respond.record_call,
+        form=ConfirmationForm,
         help_text=(
             "The sender left a phone number, so they will not get an email. Call them and read out the response first."
         ),
@@ -69,37 +69,39 @@ ACTS = {
         "Refer to safeguarding",
         "The safeguarding team has been notified. You can no longer see the comment.",
         respond.refer,
-        form=BareForm,
+        form=ConfirmationForm,
         help_text=(
             "Use this if a child or young person may be at risk. Only the safeguarding team will be able "
             "to read the comment. If it is already public, it is removed immediately."
         ),
     ),
     "acknowledge": AdminAction(
-        "Mark as read", "Marked as read by the safeguarding team.", respond.acknowledge, form=BareForm
+        "Mark as read", "Marked as read by the safeguarding team.", respond.acknowledge, form=ConfirmationForm
     ),
     "release": AdminAction(
         "Return to editors",
         "The comment has been returned for a response, or deleted if the sender withdrew it.",
         respond.release,
-        form=BareForm,
+        form=ConfirmationForm,
         help_text=(
             "Use this when there is no risk, or the concern has been dealt with. Editors will be able to "
             "read the comment. If the sender withdrew it, it is deleted."
         ),
     ),
-    "change": AdminAction("Record what changed", "The update has been published.", respond.change, form=ChangeForm),
+    "change": AdminAction(
+        "Record what changed", "The update has been published.", respond.record_change, form=ChangeForm
+    ),
 }
 
 
-def readable_by(user: Any) -> CommentQuerySet:
-    """The comments that this person may read: what went to the safeguarding team is for that team alone."""
-    found = Comment.objects.select_related("owner", "service", "guide")
-    return found if user.has_perm(MAY_READ_DISCLOSURES) else found.in_ordinary_queues()
+def get_readable_comments(user: Any) -> CommentQuerySet:
+    """Return the comments that `user` can read. Referred comments are for the safeguarding team only."""
+    comments = Comment.objects.select_related("owner", "service", "guide")
+    return comments if user.has_perm(READ_DISCLOSURE_PERMISSION) else comments.in_ordinary_queues()
 
 
 class DueFilter(ToDoFilter):
-    """Those that wait, those past their day, those with the safeguarding team."""
+    """Filter comments by outstanding task."""
 
     finders: dict[str, Callable[[CommentQuerySet], CommentQuerySet]] = {
         "waiting": lambda found: found.waiting(),
@@ -112,7 +114,7 @@ class DueFilter(ToDoFilter):
     }
 
     def __init__(self) -> None:
-        named = {
+        labels = {
             "waiting": "Awaiting response",
             "overdue": "Response overdue",
             "promised": "Action overdue",
@@ -121,7 +123,7 @@ class DueFilter(ToDoFilter):
             "unread": "Referred to safeguarding, unread",
             "flagged": "Possible safeguarding concern, unread",
         }
-        super().__init__(named.items())
+        super().__init__(labels.items())
 
     def filter(self, qs: CommentQuerySet, value: str) -> CommentQuerySet:
         return self.finders[value](qs) if value else qs
@@ -136,16 +138,16 @@ class CommentFilterSet(WagtailFilterSet):
 
 
 class CommentIndexView(generic.IndexView):
-    """The work list, the most urgent first."""
+    """The comment queue, most urgent first."""
 
     page_title = "Comments"
 
     def get_base_queryset(self) -> QuerySet:
-        return readable_by(self.request.user).work_first()
+        return get_readable_comments(self.request.user).work_first()
 
 
-class OneComment(AdminScreen, SingleObjectMixin):
-    """A comment that this person may read."""
+class CommentMixin(AdminScreen, SingleObjectMixin):
+    """Base for views of one comment that the user can read."""
 
     model = Comment
     header_icon = "comment"
@@ -154,7 +156,7 @@ class OneComment(AdminScreen, SingleObjectMixin):
     act_url_name = ""
 
     def get_queryset(self) -> QuerySet:
-        return readable_by(self.request.user)
+        return get_readable_comments(self.request.user)
 
     def get_page_title(self) -> str:
         return f"Comment {self.object.pk}"
@@ -166,18 +168,18 @@ class OneComment(AdminScreen, SingleObjectMixin):
         return [(reverse(self.index_url_name), "Comments")]
 
     def acts(self) -> list[tuple[str, str]]:
-        """What can be done now: the words of each button and where it leads."""
+        """Return (label, URL) for each available action."""
         if not self.permission_policy.user_has_permission(self.request.user, "change"):
             return []
         return [
-            (ACTS[act].label, reverse(self.act_url_name, args=(self.object.pk, act)))
-            for act in respond.possible(self.object)
-            if not respond.refusals(comment=self.object, act=act, by=self.request.user)
+            (ACTIONS[act].label, reverse(self.act_url_name, args=(self.object.pk, act)))
+            for act in respond.get_available_actions(self.object)
+            if not respond.validate_action(comment=self.object, act=act, by=self.request.user)
         ]
 
 
-class CommentView(OneComment, DetailView):
-    """What was said, where it stands, and what can be done."""
+class CommentView(CommentMixin, DetailView):
+    """Show a comment, its status and the available actions."""
 
     template_name = "localoffer/admin/feedback/comment.html"
     permission_required = "view"
@@ -187,22 +189,22 @@ class CommentView(OneComment, DetailView):
         return super().get_context_data(acts=self.acts(), is_late=late, **kwargs)
 
 
-class CommentActView(OneComment, FormView):
-    """One thing done with a comment."""
+class CommentActionView(CommentMixin, FormView):
+    """Run one action on a comment."""
 
     template_name = "localoffer/admin/feedback/comment_act.html"
     permission_required = "change"
 
     def setup(self, request: HttpRequest, *args: Any, **kwargs: Any) -> None:
         super().setup(request, *args, **kwargs)
-        if kwargs["act"] not in ACTS:
+        if kwargs["act"] not in ACTIONS:
             raise Http404
-        self.act = ACTS[kwargs["act"]]
+        self.act = ACTIONS[kwargs["act"]]
         self.object = self.get_object()
 
     def dispatch(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
-        if refused := respond.refusals(comment=self.object, act=kwargs["act"], by=request.user):
-            messages.error(request, " ".join(refused))
+        if errors := respond.validate_action(comment=self.object, act=kwargs["act"], by=request.user):
+            messages.error(request, " ".join(errors))
             return redirect(self.get_success_url())
         return super().dispatch(request, *args, **kwargs)
 
@@ -210,8 +212,8 @@ class CommentActView(OneComment, FormView):
         return self.act.form
 
     def get_form_kwargs(self) -> dict[str, Any]:
-        given = super().get_form_kwargs()
-        return given | {"instance": self.object} if issubclass(self.act.form, forms.ModelForm) else given
+        kwargs = super().get_form_kwargs()
+        return kwargs | {"instance": self.object} if issubclass(self.act.form, forms.ModelForm) else kwargs
 
     def get_success_url(self) -> str:
         return reverse(self.detail_url_name, args=(self.object.pk,))
@@ -224,20 +226,20 @@ class CommentActView(OneComment, FormView):
             raise PermissionDenied
         try:
             self.act.run(comment=self.object, by=self.request.user, **form.cleaned_data)
-        except ActionError as refused:
-            form.add_error(None, str(refused))
+        except ActionError as error:
+            form.add_error(None, str(error))
             return self.form_invalid(form)
         messages.success(self.request, self.act.success_message)
-        now = readable_by(self.request.user).filter(pk=self.object.pk).first()
-        if now and now.is_to_ring_about:
+        comment = get_readable_comments(self.request.user).filter(pk=self.object.pk).first()
+        if comment and comment.is_to_ring_about:
             messages.warning(
-                self.request, f"The sender left a phone number: {now.contact}. Call them with the response."
+                self.request, f"The sender left a phone number: {comment.contact}. Call them with the response."
             )
-        return redirect(self.get_success_url() if now else reverse(self.index_url_name))
+        return redirect(self.get_success_url() if comment else reverse(self.index_url_name))
 
 
 class CommentViewSet(WorkListViewSet):
-    """Comments are made by families and are never deleted here."""
+    """Comments come from the public, and cannot be added or deleted in the admin."""
 
     model = Comment
     name = "comment"
@@ -262,5 +264,5 @@ class CommentViewSet(WorkListViewSet):
             path("", self.index_view, name="index"),
             path("results/", self.index_results_view, name="index_results"),
             path("<int:pk>/", self.screen(CommentView), name="detail"),
-            path("<int:pk>/<slug:act>/", self.screen(CommentActView), name="act"),
+            path("<int:pk>/<slug:act>/", self.screen(CommentActionView), name="act"),
         ]

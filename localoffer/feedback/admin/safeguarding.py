@@ -11,13 +11,13 @@ from wagtail.admin import messages
 from wagtail.admin.menu import MenuItem
 
 from localoffer.admin_base.views import AdminScreen
-from localoffer.feedback.safeguarding import READ, acknowledge_alert
+from localoffer.feedback.safeguarding import READ_DISCLOSURE, acknowledge_alert
 from localoffer.models import Claim, SafeguardingAlert
 
 
 class AlertMenuItem(MenuItem):
     def is_shown(self, request: HttpRequest) -> bool:
-        return request.user.has_perm(f"localoffer.{READ}")
+        return request.user.has_perm(f"localoffer.{READ_DISCLOSURE}")
 
 
 class AlertListView(AdminScreen, ListView):
@@ -30,7 +30,7 @@ class AlertListView(AdminScreen, ListView):
     template_name = "localoffer/admin/feedback/safeguarding_alerts.html"
 
     def dispatch(self, request: HttpRequest, *args: object, **kwargs: object) -> HttpResponseBase:
-        if not self.user.has_perm(f"localoffer.{READ}"):
+        if not self.user.has_perm(f"localoffer.{READ_DISCLOSURE}"):
             raise PermissionDenied
         return super().dispatch(request, *args, **kwargs)
 

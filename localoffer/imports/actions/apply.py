@@ -16,7 +16,7 @@ from localoffer.imports.writer.batch import LISTINGS_PER_TRANSACTION, Batch
 from localoffer.imports.writer.privacy import HIDDEN, keep_secret
 from localoffer.imports.writer.results import UNCHANGED, Reviewed
 from localoffer.imports.writer.undo_log import Changed, Made
-from localoffer.listings.change_log import note
+from localoffer.listings.change_log import record_changes
 from localoffer.listings.provenance import IMPORTED, reason
 from localoffer.models import Choice, ImportPlan, Outcome, PlanRow, PlanState, RowKind, Service, SourceRecord, Status
 from search.lib import dates
@@ -112,7 +112,7 @@ class _Applying:
         )
         batch.compare()
         batch.write(self.reason, by=self.by)
-        note(batch.touched)
+        record_changes(batch.touched)
         for (row, _), found in zip(listings, batch.found, strict=True):
             row.outcome = Outcome.LEFT if found.outcome == UNCHANGED else Outcome.DONE
             row.journal = [entry.kept() for entry in found.journal]
@@ -144,7 +144,7 @@ class _Applying:
         row.reason = f"Linked to “{service}”, which is unchanged."
         with_parts = Service.objects.with_parts().get(pk=service.pk)
         if hidden := keep_secret(with_parts, found.places or (), by=self.by, reason=self.reason):
-            note(hidden)
+            record_changes(hidden)
             row.reason += f" {HIDDEN}"
 
     def _note_gone(self, row: PlanRow) -> None:
@@ -161,7 +161,7 @@ class _Applying:
             service.status = Status.INACTIVE
             service._change_reason = self.reason
             service.save()
-            note([service.pk])
+            record_changes([service.pk])
         row.outcome = Outcome.DONE
 
 

@@ -19,7 +19,7 @@ from localoffer.imports.types import Listing
 from localoffer.imports.writer.batch import LISTINGS_PER_TRANSACTION, Batch
 from localoffer.imports.writer.results import ADDED, CHANGED, UNCHANGED
 from localoffer.imports.writer.undo_log import Changed
-from localoffer.listings.change_log import note
+from localoffer.listings.change_log import record_changes
 from localoffer.listings.provenance import IMPORTED, reason
 from localoffer.models import ImportPlan, Outcome, PlanRow, PlanState, RowKind, Source, SourceRecord
 from search.lib import dates
@@ -143,7 +143,7 @@ class _Run:
             else:
                 batch.write("")
             if not self.dry_run:
-                note(batch.touched)
+                record_changes(batch.touched)
         self.outcome.added += batch.count(ADDED)
         self.outcome.changed += batch.count(CHANGED)
         self.outcome.unchanged += batch.count(UNCHANGED)

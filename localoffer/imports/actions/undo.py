@@ -15,7 +15,7 @@ from django.utils import timezone
 from localoffer.imports.actions.apply import NotNow
 from localoffer.imports.writer.bulk_history import create_with_history, update_with_history
 from localoffer.imports.writer.tables import ORDER, PARTS, PLACE_PARTS
-from localoffer.listings.change_log import note
+from localoffer.listings.change_log import record_changes
 from localoffer.listings.provenance import IMPORTED, UNDONE, reason
 from localoffer.models import (
     AccessFact,
@@ -116,7 +116,7 @@ class _Undoing:
             for row in rows:
                 if row not in adds and self._is_free(row, changed):
                     self.restore(row)
-            note(row.service_id for row in rows if row.outcome == Outcome.UNDONE)
+            record_changes(row.service_id for row in rows if row.outcome == Outcome.UNDONE)
             PlanRow.objects.bulk_update(rows, ["outcome", "reason"], batch_size=CHUNK)
         return bool(rows)
 

@@ -1,6 +1,9 @@
-"""Any version of a listing, and putting it back: its own words, its parts, what holds at its places, and how one gets in
-at places that no other listing uses. Who confirmed it, whether it is open or full, which dates are cancelled,
-whether it was suspended, and who agreed to be named are no part of a version: these are acts of their own."""
+"""Read and restore earlier versions of a listing.
+
+A version covers the listing's fields, its child rows, those of its venues, and the accessibility of venues that no
+other listing uses. It excludes confirmations, status, waiting list, cancelled dates, suspension and consent to be
+named, which have their own actions.
+"""
 
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -34,32 +37,32 @@ from localoffer.models import (
 from localoffer.privacy.actions import gives_away, keep_people_out_of_words
 from localoffer.taxonomy.actions import of_now, points_of_now
 
-NOT_OF_A_VERSION = {
+UNVERSIONED_FIELDS = {
     "id", "slug", "status", "is_about_danger", "checked_on", "checked_by", "checked_role", "flagged_on", "hidden_on", "suspended_on",
     "waiting_open", "waiting_weeks", "waiting_as_of", "assured_date", "assurer_email", "source", "source_id", "source_modified_at", "unmapped_terms", "extra",
     # An image may have been deleted since, or removed because consent was withdrawn.
     "photo_id", "photo_alt", "logo_id",
 }  # fmt: skip
-# The relation of each on the listing; the last four are also those of a place.
-OF_THE_LISTING: dict[str, type[models.Model]] = {
+# Child models by relation name. SHARED_RELATIONS exist on both Service and ServiceAtLocation.
+LISTING_RELATIONS: dict[str, type[models.Model]] = {
     "terms": ServiceTerm,
     "answers": ServiceAnswer,
     "languages": Language,
     "service_areas": ServiceArea,
 }
-OF_BOTH: dict[str, type[models.Model]] = {
+SHARED_RELATIONS: dict[str, type[models.Model]] = {
     "schedules": Schedule,
     "cost_options": CostOption,
     "contacts": Contact,
     "phones": Phone,
 }
-MOST_MOMENTS = 100
+MAX_REVISIONS = 100
 RESTORED = "Restored as it was on "
 
 
 @dataclass(frozen=True, slots=True)
-class Moment:
-    """When something of a listing changed; who did it (the number of an account, if it was one) and why."""
+class Revision:
+    """A change to a listing: its time, user ID, reason and the types of record changed."""
 
     at: datetime
     by: int | None
@@ -69,58 +72,60 @@ class Moment:
 
 @dataclass(slots=True)
 class Version:
-    """A listing as it stood at one moment: rows that are not saved."""
+    """A listing at one point in time, as unsaved rows."""
 
     at: datetime
     service: Service
     places: list[ServiceAtLocation]
-    parts: dict[str, list[Any]]  # by relation, of the listing and of its places
-    access: dict[UUID, list[AccessFact]]  # by place, of those that no other listing uses
+    parts: dict[str, list[Any]]  # by relation name, for the listing and its venues
+    access: dict[UUID, list[AccessFact]]  # by location, for venues that no other listing uses
 
 
-def moments(service: Service) -> list[Moment]:
-    """Each change of the listing, the latest first. Changes of one second by one hand are one."""
-    found: dict[tuple[datetime, int | None, str], dict[str, None]] = {}
+def list_revisions(service: Service) -> list[Revision]:
+    """Return the listing's revisions, newest first. Changes with the same second, user and reason are grouped."""
+    changes: dict[tuple[datetime, int | None, str], dict[str, None]] = {}
     for model, rows in _histories(service):
-        seen = rows.order_by("-history_date").values_list("history_date", "history_user_id", "history_change_reason")
-        for at, by, why in seen[:MOST_MOMENTS]:
-            key = (at.replace(microsecond=0), by, why or "")
-            found.setdefault(key, {})[str(model._meta.verbose_name)] = None
-    ordered = sorted(found, key=lambda key: key[0], reverse=True)[:MOST_MOMENTS]
-    return [Moment(at, by, why, tuple(found[at, by, why])) for at, by, why in ordered]
+        entries = rows.order_by("-history_date").values_list("history_date", "history_user_id", "history_change_reason")
+        for at, by, reason in entries[:MAX_REVISIONS]:
+            key = (at.replace(microsecond=0), by, reason or "")
+            changes.setdefault(key, {})[str(model._meta.verbose_name)] = None
+    ordered = sorted(changes, key=lambda key: key[0], reverse=True)[:MAX_REVISIONS]
+    return [Revision(at, by, reason, tuple(changes[at, by, reason])) for at, by, reason in ordered]
 
 
 def version_at(service: Service, at: datetime) -> Version:
-    """`service` as it stood at the end of that second. Raises ActionError where there was no such listing yet."""
+    """Return the listing as of the end of that second. Raises ActionError if it did not exist yet."""
     end = at.replace(microsecond=999_999)
     own = _as_of(Service, {"id": [service.pk]}, end)
     if not own:
         raise ActionError("The listing did not exist at that time.", code="version_not_found")
     places = _as_of(ServiceAtLocation, {"service_id": [service.pk]}, end)
-    parts = {relation: _as_of(model, {"service_id": [service.pk]}, end) for relation, model in OF_THE_LISTING.items()}
+    parts = {
+        relation: _as_of(model, {"service_id": [service.pk]}, end) for relation, model in LISTING_RELATIONS.items()
+    }
     parts["terms"] = of_now(parts["terms"])
-    for relation, model in OF_BOTH.items():
+    for relation, model in SHARED_RELATIONS.items():
         owners = {"service_id": [service.pk], "service_at_location_id": [place.pk for place in places]}
         parts[relation] = _as_of(model, owners, end)
-    _keep_consent(parts["contacts"])
-    access: dict[UUID, list[AccessFact]] = {key: [] for key in _of_no_other(service, places)}
+    _apply_current_consent(parts["contacts"])
+    access: dict[UUID, list[AccessFact]] = {key: [] for key in _get_unshared_location_ids(service, places)}
     for fact in points_of_now(_as_of(AccessFact, {"location_id": list(access)}, end)):
         access[fact.location_id].append(fact)
     return Version(at, own[0], places, parts, access)
 
 
 def preview(service: Service, version: Version) -> Service:
-    """`service` (fetched with its parts) as its page read then. Nothing is written."""
-    for name in _columns():
+    """Apply `version` in memory to `service` (fetched `with_parts`)."""
+    for name in _get_versioned_fields():
         setattr(service, name, getattr(version.service, name))
     clusters.parts(service, "places")[:] = version.places
     for place in version.places:
-        for relation in OF_BOTH:
+        for relation in SHARED_RELATIONS:
             rows = [row for row in version.parts[relation] if row.service_at_location_id == place.pk]
             clusters.parts(place, relation)[:] = rows
         if place.location_id in version.access:
             clusters.parts(place.location, "accessibility")[:] = version.access[place.location_id]
-    for relation in (*OF_THE_LISTING, *OF_BOTH):
+    for relation in (*LISTING_RELATIONS, *SHARED_RELATIONS):
         rows = [row for row in version.parts[relation] if row.service_id == service.pk]
         clusters.parts(service, relation)[:] = rows
     return service
@@ -128,46 +133,49 @@ def preview(service: Service, version: Version) -> Service:
 
 @transaction.atomic
 def restore(*, service: Service, at: datetime, by: AbstractBaseUser) -> None:
-    """Puts that version back, as a change like any other, with its history. Raises ActionError where a place, an
-    organisation or a term that it had is gone, and where it would tell an address that is kept secret since."""
-    held = Service.objects.select_for_update(of=("self",)).get(pk=service.pk)
-    version = version_at(held, at)
-    _refuse_what_is_gone(version)
-    _keep_cancelled(version)
-    why = f"{RESTORED}{timezone.localtime(at):%-d %B %Y, %H:%M}"
-    now_places = ServiceAtLocation.objects.filter(service=held)
-    if gives_away(now=[at.location_id for at in now_places], then=[at.location_id for at in version.places]):
+    """Restore a version, recording it in the history like any other change.
+
+    Raises ActionError if it uses a deleted venue, organisation or term, or would reveal an address that is now
+    confidential.
+    """
+    locked = Service.objects.select_for_update(of=("self",)).get(pk=service.pk)
+    version = version_at(locked, at)
+    _check_related_records_exist(version)
+    _preserve_cancellations(version)
+    reason = f"{RESTORED}{timezone.localtime(at):%-d %B %Y, %H:%M}"
+    current_places = ServiceAtLocation.objects.filter(service=locked)
+    if gives_away(now=[at.location_id for at in current_places], then=[at.location_id for at in version.places]):
         raise ActionError(
             "The address is now confidential, and restoring this version would reveal it. Edit the listing instead.",
             code="confidential_address",
         )
-    _put_back(now_places, version.places, by, why)
-    for relation, model in OF_THE_LISTING.items():
-        _put_back(model._default_manager.filter(service=held), version.parts[relation], by, why)
-    for relation, model in OF_BOTH.items():
-        of_it = models.Q(service=held) | models.Q(service_at_location__service=held)
-        _put_back(model._default_manager.filter(of_it), version.parts[relation], by, why)
+    _restore_rows(current_places, version.places, by, reason)
+    for relation, model in LISTING_RELATIONS.items():
+        _restore_rows(model._default_manager.filter(service=locked), version.parts[relation], by, reason)
+    for relation, model in SHARED_RELATIONS.items():
+        owned = models.Q(service=locked) | models.Q(service_at_location__service=locked)
+        _restore_rows(model._default_manager.filter(owned), version.parts[relation], by, reason)
     for place, facts in version.access.items():
-        _put_back(AccessFact.objects.filter(location_id=place), facts, by, why)
-    for name in _columns():
-        setattr(held, name, getattr(version.service, name))
-    held._history_user, held._change_reason = by, why
-    held.save()
-    people = list(_people_before(held))
-    keep_people_out_of_words(people, now=Contact.objects.in_bulk([each.pk for each in people]))
+        _restore_rows(AccessFact.objects.filter(location_id=place), facts, by, reason)
+    for name in _get_versioned_fields():
+        setattr(locked, name, getattr(version.service, name))
+    locked._history_user, locked._change_reason = by, reason
+    locked.save()
+    people = list(_get_past_private_contacts(locked))
+    keep_people_out_of_words(people, now=Contact.objects.in_bulk([contact.pk for contact in people]))
 
 
-def _people_before(service: Service) -> Iterable[Contact]:
-    """Who was ever to ask for and had not agreed to be named: older words may say their number."""
+def _get_past_private_contacts(service: Service) -> Iterable[Contact]:
+    """Yield every past personal contact without consent. Restored text may contain their details."""
     places = ServiceAtLocation.history.filter(service_id=service.pk).order_by().values("id")
-    of_it = models.Q(service_id=service.pk) | models.Q(service_at_location_id__in=places)
-    people = Contact.history.filter(of_it, is_personal=True, agreed_on=None).order_by()
+    owned = models.Q(service_id=service.pk) | models.Q(service_at_location_id__in=places)
+    people = Contact.history.filter(owned, is_personal=True, agreed_on=None).order_by()
     for key, phone, email in people.values_list("id", "phone", "email").distinct():
         yield Contact(pk=key, service=service, phone=phone, email=email, is_personal=True)
 
 
-def _columns() -> list[str]:
-    return [field.attname for field in Service._meta.concrete_fields if field.attname not in NOT_OF_A_VERSION]
+def _get_versioned_fields() -> list[str]:
+    return [field.attname for field in Service._meta.concrete_fields if field.attname not in UNVERSIONED_FIELDS]
 
 
 def _histories(service: Service) -> Iterable[tuple[type[models.Model], Any]]:
@@ -176,55 +184,60 @@ def _histories(service: Service) -> Iterable[tuple[type[models.Model], Any]]:
         ServiceAtLocation.history.filter(service_id=service.pk).order_by().values_list("id", flat=True).distinct()
     )
     yield ServiceAtLocation, ServiceAtLocation.history.filter(service_id=service.pk)
-    for model in OF_THE_LISTING.values():
+    for model in LISTING_RELATIONS.values():
         yield model, model.history.filter(service_id=service.pk)  # type: ignore[attr-defined]  # simple-history's
-    of_both = models.Q(service_id=service.pk) | models.Q(service_at_location_id__in=places)
-    for model in OF_BOTH.values():
-        yield model, model.history.filter(of_both)  # type: ignore[attr-defined]  # simple-history's
-    here = ServiceAtLocation.objects.filter(service=service)
-    yield AccessFact, AccessFact.history.filter(location_id__in=_of_no_other(service, here))
+    owned = models.Q(service_id=service.pk) | models.Q(service_at_location_id__in=places)
+    for model in SHARED_RELATIONS.values():
+        yield model, model.history.filter(owned)  # type: ignore[attr-defined]  # simple-history's
+    current_places = ServiceAtLocation.objects.filter(service=service)
+    yield AccessFact, AccessFact.history.filter(location_id__in=_get_unshared_location_ids(service, current_places))
 
 
 def _as_of(model: type[models.Model], owners: dict[str, list[Any]], end: datetime) -> list[Any]:
-    """The rows of those owners as they stood then."""
-    of_them = models.Q()
+    """Rebuild the rows of `owners` from their history as of `end`."""
+    owned = models.Q()
     for name, keys in owners.items():
-        of_them |= models.Q(**{f"{name}__in": keys})
-    history = model.history.filter(of_them, history_date__lte=end)  # type: ignore[attr-defined]  # simple-history's
+        owned |= models.Q(**{f"{name}__in": keys})
+    history = model.history.filter(owned, history_date__lte=end)  # type: ignore[attr-defined]  # simple-history's
     last = {entry.id: entry for entry in history.order_by("history_date", "history_id")}
     names = [field.attname for field in model._meta.concrete_fields]
     return [
         model(**{name: getattr(entry, name) for name in names})
-        for _, entry in sorted(last.items(), key=lambda each: str(each[0]).zfill(40))
+        for _, entry in sorted(last.items(), key=lambda item: str(item[0]).zfill(40))
         if entry.history_type != "-"
     ]
 
 
-def _of_no_other(service: Service, places: Iterable[ServiceAtLocation]) -> list[UUID]:
+def _get_unshared_location_ids(service: Service, places: Iterable[ServiceAtLocation]) -> list[UUID]:
     keys = {place.location_id for place in places}
     others = ServiceAtLocation.objects.filter(location_id__in=keys).exclude(service=service)
     return sorted(keys - set(others.values_list("location_id", flat=True)))
 
 
-def _keep_consent(contacts: list[Contact]) -> None:
-    """Whether a person may be named is what they say now. Whose contact was taken away since, or is somebody else's by now,
-    is asked again."""
-    now = Contact.objects.in_bulk([each.pk for each in contacts])
-    for each in contacts:
-        held = now.get(each.pk)
-        if held is None or held.name != each.name:
-            is_personal = each.is_personal or is_a_person(each.name) or (held is not None and held.is_personal)
-            held = Contact(is_personal=is_personal)
-        each.is_personal, each.agreed_on, each.agreed_with = held.is_personal, held.agreed_on, held.agreed_with
+def _apply_current_consent(contacts: list[Contact]) -> None:
+    """Copy current consent to restored contacts. One that has since been deleted or renamed must consent again."""
+    current_contacts = Contact.objects.in_bulk([contact.pk for contact in contacts])
+    for contact in contacts:
+        current = current_contacts.get(contact.pk)
+        if current is None or current.name != contact.name:
+            is_personal = (
+                contact.is_personal or is_a_person(contact.name) or (current is not None and current.is_personal)
+            )
+            current = Contact(is_personal=is_personal)
+        contact.is_personal, contact.agreed_on, contact.agreed_with = (
+            current.is_personal,
+            current.agreed_on,
+            current.agreed_with,
+        )
 
 
-def _refuse_what_is_gone(version: Version) -> None:
-    wanted: list[tuple[type[models.Model], set[Any], str]] = [
+def _check_related_records_exist(version: Version) -> None:
+    required: list[tuple[type[models.Model], set[Any], str]] = [
         (Location, {place.location_id for place in version.places}, "a venue"),
         (Term, {link.term_id for link in version.parts["terms"]}, "a category"),
         (Organization, {version.service.organization_id} - {None}, "an organisation"),
     ]
-    for model, keys, name in wanted:
+    for model, keys, name in required:
         if keys - set(model._default_manager.filter(pk__in=keys).values_list("pk", flat=True)):
             raise ActionError(
                 f"This version cannot be restored because it uses {name} that has been deleted.",
@@ -232,26 +245,25 @@ def _refuse_what_is_gone(version: Version) -> None:
             )
 
 
-def _keep_cancelled(version: Version) -> None:
-    """What is cancelled now stays cancelled."""
-    then = {each.pk: each for each in version.parts["schedules"]}
-    for key, days in Schedule.objects.filter(pk__in=list(then)).values_list("pk", "except_dates"):
-        then[key].except_dates = days
+def _preserve_cancellations(version: Version) -> None:
+    restored = {schedule.pk: schedule for schedule in version.parts["schedules"]}
+    for key, days in Schedule.objects.filter(pk__in=list(restored)).values_list("pk", "except_dates"):
+        restored[key].except_dates = days
 
 
-def _put_back(now: models.QuerySet[Any], then: list[Any], by: AbstractBaseUser, why: str) -> None:
-    """Deletes, changes and makes rows until those of `now` are those of `then`."""
-    held = {row.pk: row for row in now}
-    wanted = {row.pk: row for row in then}
-    for key, row in held.items():
-        if key not in wanted:
-            row._history_user, row._change_reason = by, why
+def _restore_rows(current: models.QuerySet[Any], restored: list[Any], by: AbstractBaseUser, reason: str) -> None:
+    """Delete, update and insert rows so that `current` matches `restored`."""
+    existing = {row.pk: row for row in current}
+    target = {row.pk: row for row in restored}
+    for key, row in existing.items():
+        if key not in target:
+            row._history_user, row._change_reason = by, reason
             row.delete()
-    for key, row in wanted.items():
-        old = held.get(key)
+    for key, row in target.items():
+        old = existing.get(key)
         if old is not None and all(
             getattr(old, field.attname) == getattr(row, field.attname) for field in row._meta.concrete_fields
         ):
             continue
-        row._history_user, row._change_reason = by, why
+        row._history_user, row._change_reason = by, reason
         row.save(force_insert=old is None)

@@ -1,4 +1,4 @@
-"""Suspending a listing now, and lifting that. Families read that it is not available, never why (users L6)."""
+"""Suspend a listing or lift a suspension. The public sees that it is unavailable, never the reason."""
 
 from django.contrib.auth.base_user import AbstractBaseUser
 from django.db import transaction
@@ -11,44 +11,46 @@ from search.lib import dates
 
 @transaction.atomic
 def suspend(*, service: Service, reason: str, by: AbstractBaseUser) -> Suspension:
-    """Takes `service` away from the public in one transaction with the note to search. `reason` stays private: it is
-    kept beside the listing and never in its history. Raises ActionError."""
-    held = _locked(service)
-    if held.suspended_on:
+    """Hide `service` from the public and queue it for reindexing. Raises ActionError.
+
+    `reason` is private: it is stored on the Suspension, never in the listing's history.
+    """
+    locked = _lock(service)
+    if locked.suspended_on:
         raise ActionError(
             "This listing is already suspended. Your reason has not been saved.", code="already_suspended"
         )
     if not reason.strip():
         raise ActionError("Enter a reason. Only staff who can suspend listings can read it.", code="reason_required")
-    suspension = Suspension.objects.create(service=held, reason=reason.strip(), suspended_by=by.pk)
-    held.suspended_on = dates.today()
-    _keep(held, "Suspended", by)
+    suspension = Suspension.objects.create(service=locked, reason=reason.strip(), suspended_by=by.pk)
+    locked.suspended_on = dates.today()
+    _save_with_history(locked, "Suspended", by)
     return suspension
 
 
 @transaction.atomic
 def lift(*, service: Service, reason: str, by: AbstractBaseUser) -> None:
-    """Lets the public see `service` again, if nothing else keeps it from them. Raises ActionError."""
-    held = _locked(service)
-    open_one = held.suspensions.open().first()
-    if open_one is None:
+    """Lift the suspension. The listing may still be hidden for other reasons. Raises ActionError."""
+    locked = _lock(service)
+    suspension = locked.suspensions.open().first()
+    if suspension is None:
         raise ActionError("This listing is no longer suspended. Your reason has not been saved.", code="not_suspended")
     if not reason.strip():
         raise ActionError(
             "Enter a reason for lifting the suspension. Only staff who can suspend listings can read it.",
             code="reason_required",
         )
-    open_one.lifted_at, open_one.lifted_by, open_one.lifted_because = timezone.now(), by.pk, reason.strip()
-    open_one.save()
-    held.suspended_on = None
-    _keep(held, "Suspension lifted", by)
+    suspension.lifted_at, suspension.lifted_by, suspension.lifted_because = timezone.now(), by.pk, reason.strip()
+    suspension.save()
+    locked.suspended_on = None
+    _save_with_history(locked, "Suspension lifted", by)
 
 
-def _locked(service: Service) -> Service:
+def _lock(service: Service) -> Service:
     return Service.objects.select_for_update(of=("self",)).get(pk=service.pk)
 
 
-def _keep(service: Service, said: str, by: AbstractBaseUser) -> None:
+def _save_with_history(service: Service, reason: str, by: AbstractBaseUser) -> None:
     service._history_user = by
-    service._change_reason = said
+    service._change_reason = reason
     service.save()

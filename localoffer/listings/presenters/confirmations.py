@@ -9,20 +9,19 @@ from localoffer.models import CheckedBy, Service
 
 @dataclass(frozen=True, slots=True)
 class Confirmed:
-    """When somebody last said that it is right, whose word that was (a CheckedBy) and in which role, if it says more."""
+    """The last check: its date, who did it (a CheckedBy value) and their role."""
 
     on: date
     by: str
     role: str
 
 
-def confirmed(service: Service) -> Confirmed | None:
-    """Who last said that a listing as a whole is right."""
+def present_listing_confirmation(service: Service) -> Confirmed | None:
     return present_confirmation(service.checked_on, service.checked_by, service.checked_role)
 
 
 def present_confirmation(on: date | None, by: str, role: str) -> Confirmed | None:
-    """A role that only repeats whose word it is says nothing more."""
+    """Return the confirmation, omitting a role that only repeats `by`."""
     if on is None:
         return None
     return Confirmed(on, by, "" if normalise(role).removeprefix("the ") in CheckedBy.values else role)

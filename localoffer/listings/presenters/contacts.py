@@ -8,8 +8,8 @@ from localoffer.models import Contact, Phone, Service, ServiceAtLocation
 
 
 @dataclass(frozen=True, slots=True)
-class Way:
-    """A way to reach someone: a number to ring or to text, an address to write to."""
+class ContactMethod:
+    """A phone number, text number or email address."""
 
     name: str = ""
     phone: str = ""
@@ -19,38 +19,42 @@ class Way:
 
     @property
     def dialled(self) -> str:
-        """What a phone dials, with the extension; empty where there is no whole number."""
+        """The number to dial, with its extension, or "" if it is incomplete."""
         return dialled(f"{self.phone} ext. {self.extension}" if self.extension else self.phone)
 
 
-def every_way(service: Service) -> tuple[Way, ...]:
-    """Every way to reach a listing (fetched `with_parts`), its own first and then those of its places."""
+def get_contact_methods(service: Service) -> tuple[ContactMethod, ...]:
+    """Return the contact methods of a listing (fetched `with_parts`), then those of its venues."""
     parts: tuple[Service | ServiceAtLocation, ...] = (service, *service.places.all())
     return present_contacts(
-        (each for part in parts for each in part.contacts.all()),
-        (each for part in parts for each in part.phones.all()),
+        (row for part in parts for row in part.contacts.all()),
+        (row for part in parts for row in part.phones.all()),
         service.email,
     )
 
 
-def present_contacts(contacts: Iterable[Contact], phones: Iterable[Phone], email: str = "") -> tuple[Way, ...]:
-    """Every way once: the numbers first, since most people ring."""
-    ways = [Way(each.description, each.number, each.is_text, each.extension) for each in phones]
-    ways += [
-        Way(", ".join(filter(None, (each.name, each.title))), each.phone, email=each.email)
-        for each in contacts
-        if each.phone or each.email or each.name
+def present_contacts(
+    contacts: Iterable[Contact], phones: Iterable[Phone], email: str = ""
+) -> tuple[ContactMethod, ...]:
+    """Return contact methods without duplicates. Phone numbers come first, because most people call."""
+    methods = [ContactMethod(row.description, row.number, row.is_text, row.extension) for row in phones]
+    methods += [
+        ContactMethod(", ".join(filter(None, (row.name, row.title))), row.phone, email=row.email)
+        for row in contacts
+        if row.phone or row.email or row.name
     ]
-    if email and email not in {way.email for way in ways}:
-        ways.append(Way(email=email))
+    if email and email not in {method.email for method in methods}:
+        methods.append(ContactMethod(email=email))
     seen: set[tuple[str, str]] = set()
-    return tuple(way for way in ways if not (way.phone and not way.email and _seen(way, seen)))
+    return tuple(
+        method for method in methods if not (method.phone and not method.email and _is_duplicate(method, seen))
+    )
 
 
-def _seen(way: Way, seen: set[tuple[str, str]]) -> bool:
-    """Whether all its numbers were among those `seen`; they are from now on."""
-    inside = way.extension or extension(way.phone)
-    numbers = {(number, inside) for number in subscribers(way.phone)}
+def _is_duplicate(method: ContactMethod, seen: set[tuple[str, str]]) -> bool:
+    """Return whether all the method's numbers are in `seen`, and add them to it."""
+    ext = method.extension or extension(method.phone)
+    numbers = {(number, ext) for number in subscribers(method.phone)}
     already = numbers <= seen
     seen |= numbers
     return already

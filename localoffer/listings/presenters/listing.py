@@ -9,10 +9,10 @@ from django.urls import reverse
 from wagtail.images.models import AbstractImage
 
 from localoffer.lib.formatting import ages
-from localoffer.listings.cards import outside
-from localoffer.listings.freshness import Freshness, rules
-from localoffer.listings.presenters.confirmations import Confirmed, confirmed
-from localoffer.listings.presenters.contacts import Way, present_contacts
+from localoffer.listings.cards import format_outside_area
+from localoffer.listings.freshness import Freshness, load_rules
+from localoffer.listings.presenters.confirmations import Confirmed, present_listing_confirmation
+from localoffer.listings.presenters.contacts import ContactMethod, present_contacts
 from localoffer.listings.presenters.places import Place, access_points, present_place
 from localoffer.listings.presenters.prices import Price, present_prices
 from localoffer.listings.presenters.registrations import Registration, find_charity_numbers, present_registrations
@@ -107,7 +107,7 @@ class PublicListing:
     more_dates: tuple[Session, ...]
     cancelled: tuple[NotOn, ...]
     places: tuple[Place, ...]
-    ways: tuple[Way, ...]
+    ways: tuple[ContactMethod, ...]
     write_to: tuple[str, ...]
     website: str
     organisation_website: str
@@ -160,10 +160,10 @@ def public_listing(service: Service, *, now: datetime, calendar: SchoolCalendar)
         is_closed=service.is_closed,
         is_free=bool(prices) and all(price.amount == 0 for price in prices),
         is_short_break=bool(service.short_break),
-        outside=outside(service),
+        outside=format_outside_area(service),
         notice=service.alert,
-        freshness=rules().freshness(service, today=today),
-        confirmed=confirmed(service),
+        freshness=load_rules().freshness(service, today=today),
+        confirmed=present_listing_confirmation(service),
         ages=ages(service.minimum_age, service.maximum_age, service.maximum_age_with_plan) or "No age limits given",
         is_for=paragraphs(service.eligibility_description),
         tier=TIERS[Tier(service.tier)] if service.tier else "",

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import date
 
 from localoffer.listings.presenters.confirmations import Confirmed, present_confirmation
-from localoffer.listings.presenters.contacts import Way, present_contacts
+from localoffer.listings.presenters.contacts import ContactMethod, present_contacts
 from localoffer.listings.presenters.prices import Price, present_prices
 from localoffer.listings.presenters.schedules import Time, present_times
 from localoffer.models import AccessFact, Confirmation, ServiceAtLocation, Term
@@ -37,7 +37,7 @@ class Place:
     point: Point | None
     times: tuple[Time, ...]
     prices: tuple[Price, ...]
-    ways: tuple[Way, ...]
+    ways: tuple[ContactMethod, ...]
     access: tuple[Access, ...]
     asked: Confirmed | None  # the one day all of it was asked, and whose word it all is, if there is one
     not_asked: tuple[str, ...]

@@ -5,7 +5,7 @@ from typing import Any
 from django.core.management.base import BaseCommand
 from django.utils import timezone
 
-from localoffer.feedback.safeguarding import chase
+from localoffer.feedback.safeguarding import send_safeguarding_reminders
 
 
 class Command(BaseCommand):
@@ -15,4 +15,4 @@ class Command(BaseCommand):
     )
 
     def handle(self, *args: Any, **options: Any) -> None:
-        self.stdout.write(f"{chase(now=timezone.now())} comments nobody has read in time")
+        self.stdout.write(f"{send_safeguarding_reminders(now=timezone.now())} comments nobody has read in time")

@@ -4,7 +4,7 @@ from typing import Any
 
 from django.core.management.base import BaseCommand
 
-from localoffer.listings.link_checker import check
+from localoffer.listings.link_checker import check_links
 from search.lib import dates
 
 
@@ -12,4 +12,4 @@ class Command(BaseCommand):
     help = "For a nightly run: finds the links of listings and guides that lead nowhere, for who looks after them."
 
     def handle(self, *args: Any, **options: Any) -> None:
-        self.stdout.write(str(check(today=dates.today())))
+        self.stdout.write(str(check_links(today=dates.today())))

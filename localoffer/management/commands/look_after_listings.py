@@ -4,7 +4,7 @@ from typing import Any
 
 from django.core.management.base import BaseCommand
 
-from localoffer.feedback.actions.respond import forget_contacts
+from localoffer.feedback.actions.respond import erase_expired_contacts
 from localoffer.imports.actions.plan import forget_old, read_what_is_due
 from localoffer.print_packs.selectors import forget_addresses
 from localoffer.providers.actions.claims import forget_claims, forget_providers
@@ -30,7 +30,7 @@ class Command(BaseCommand):
         send_crisis_contact_reminders(today=today)
         self.stdout.write(str(ask(today=today)))
         self.stdout.write(f"{hide(today=today)} listings hidden")
-        erased = forget_contacts(today=today) + forget_addresses(today=today)
+        erased = erase_expired_contacts(today=today) + forget_addresses(today=today)
         self.stdout.write(f"{erased} contacts erased")
         self.stdout.write(f"{forget_links()} links to sign in deleted, {forget_claims(today=today)} old claims erased")
         self.stdout.write(f"{forget_providers(today=today)} addresses of former providers erased")

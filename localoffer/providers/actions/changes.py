@@ -12,7 +12,7 @@ from django.db import transaction
 from django.urls import reverse
 from django.utils import timezone
 
-from localoffer.emails import tell, tell_staff
+from localoffer.emails import notify, notify_staff
 from localoffer.exceptions import ActionError
 from localoffer.listings.provenance import BY_PROVIDER
 from localoffer.models import (
@@ -363,7 +363,7 @@ def _ask_to_be_shown(patch: Patch) -> None:
 
 
 def _tell_staff(patch: Patch) -> None:
-    tell_staff(
+    notify_staff(
         OfferSettings.load().providers_owner,
         "change_patch",
         "A change request needs review",
@@ -377,7 +377,7 @@ def _tell_provider(patch: Patch) -> None:
     if patch.provider is None or not decided:
         return
     said = [f"- {row.label}: {row.get_state_display().lower()}. {row.reason}".strip() for row in decided]
-    tell(
+    notify(
         patch.provider.email,
         f"Your changes to {patch.service.name}",
         "\n".join(

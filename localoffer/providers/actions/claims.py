@@ -7,7 +7,7 @@ from django.contrib.auth.base_user import AbstractBaseUser
 from django.db import transaction
 from django.urls import reverse
 
-from localoffer.emails import tell, tell_staff
+from localoffer.emails import notify, notify_staff
 from localoffer.exceptions import ActionError
 from localoffer.models import Claim, ClaimState, OfferSettings, Organization, Provider, ProviderAccess, Service, Status
 from localoffer.privacy.masking import said_of
@@ -61,7 +61,7 @@ def claim(
         received_on=dates.today(),
         **said,
     )
-    tell_staff(
+    notify_staff(
         OfferSettings.load().providers_owner,
         "change_claim",
         "A listing claim needs review",
@@ -107,7 +107,7 @@ def accept(
         seen = editable_fields.read(editable_fields.with_parts(service.pk), "description")
         changes.put(service=service, provider=provider, page=[("description", seen, held.description)])
     _decide(held, ClaimState.ACCEPTED, reason, by)
-    tell(
+    notify(
         held.email,
         f"You can now manage {held.name}",
         "\n\n".join(
@@ -133,7 +133,7 @@ def refuse(*, claim: Claim, by: AbstractBaseUser, reason: str) -> None:
         raise ActionError("Enter a reason. We will email it to the provider.", code="reason_required")
     _decide(held, ClaimState.REFUSED, reason, by)
     name = _public_name(held)
-    tell(
+    notify(
         held.email,
         f"Your request to manage {name}",
         f"We could not accept your request to manage “{name}”.\n\n{reason.strip()}\n\nYou can apply again "

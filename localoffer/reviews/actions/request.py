@@ -18,7 +18,7 @@ from django.db.models import F, Q
 from django.template.loader import render_to_string
 from django.urls import reverse
 
-from localoffer.listings.freshness import Rules, rules
+from localoffer.listings.freshness import Rules, load_rules
 from localoffer.models import BankHoliday, CallReason, Organization, ReviewLink, ReviewRequest, ReviewSettings, Service
 from localoffer.models.services import ServiceQuerySet
 from localoffer.reviews.tokens import new_link, token_of
@@ -101,7 +101,7 @@ def ask(*, today: date) -> Run:
     days = sending_days(campaign)
     if not campaign.is_on or not days.holds(today):
         return run
-    held = rules()
+    held = load_rules()
     _ask_about_more(held, today)
     _remind(run, campaign, today)
     parties = list(parties_to_ask(held, today))

@@ -8,7 +8,7 @@ from django.shortcuts import redirect
 from django.utils import timezone
 from wagtail.admin import messages
 
-from localoffer.admin_base.views import ListingScreen
+from localoffer.admin_base.views import ListingFormView
 from localoffer.models import CheckedBy, Service, Way
 from localoffer.reviews.actions.confirm import (
     Confirmer,
@@ -73,7 +73,7 @@ class ConfirmForm(forms.Form):
             confirm(service=service, confirmer=confirmer)
 
 
-class ConfirmView(ListingScreen):
+class ConfirmView(ListingFormView):
     """Says that a listing is right; and that the last one who did was written down by mistake."""
 
     form_class = ConfirmForm

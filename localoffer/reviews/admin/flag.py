@@ -9,7 +9,7 @@ from django.shortcuts import redirect
 from wagtail.admin import messages
 from wagtail.admin.widgets import AdminAutoHeightTextInput
 
-from localoffer.admin_base.views import ListingScreen
+from localoffer.admin_base.views import ListingFormView
 from localoffer.models import Flag
 from localoffer.reviews.actions.flag import flag, settle
 
@@ -21,7 +21,7 @@ class FlagForm(forms.Form):
     words = forms.CharField(label="Reason", max_length=2000, widget=AdminAutoHeightTextInput)
 
 
-class FlagView(ListingScreen):
+class FlagView(ListingFormView):
     """What may be wrong with a listing."""
 
     form_class = FlagForm

@@ -20,8 +20,8 @@ from wagtail.admin.widgets.button import HeaderButton
 
 from localoffer.admin_base.tables import DayColumn
 from localoffer.admin_base.views import AdminScreen, WorkListViewSet
-from localoffer.listings.freshness import rules
-from localoffer.listings.presenters.contacts import every_way
+from localoffer.listings.freshness import load_rules
+from localoffer.listings.presenters.contacts import get_contact_methods
 from localoffer.listings.presenters.listing import public_listing
 from localoffer.models import ReviewRequest, ReviewSettings, Service
 from localoffer.reviews.actions import call
@@ -106,7 +106,7 @@ class ReviewsView(OnReviews, TemplateView):
         ]
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        today, held, campaign = dates.today(), rules(), ReviewSettings.load()
+        today, held, campaign = dates.today(), load_rules(), ReviewSettings.load()
         return super().get_context_data(
             standing=standing(held, today=today),
             forecast=forecast(held, today=today),
@@ -157,7 +157,7 @@ class CallView(OneCall, DetailView):
     @while_answering()
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         listings = list(self.object.unanswered().with_parts().order_by("name", "pk"))
-        ways = dict.fromkeys(way for each in listings for way in every_way(each) if way.phone)
+        ways = dict.fromkeys(way for each in listings for way in get_contact_methods(each) if way.phone)
         role, calendar = provider_role(listings), school_calendar()
         acts = {code: reverse(self.act_url_name, args=(self.object.pk, code)) for code in ACTS}
         return super().get_context_data(

@@ -11,7 +11,7 @@ from playwright.sync_api import Page, expect
 
 from localoffer.coverage.selectors import checklist
 from localoffer.lib import safe_http
-from localoffer.listings.link_checker import broken_links_of
+from localoffer.listings.link_checker import get_broken_links
 from localoffer.models import Service, Term, WebLink
 from tests.browser.support import checks
 from tests.browser.support.navigation import follow
@@ -170,4 +170,4 @@ def test_a_link_that_leads_nowhere_is_shown_to_the_editor_who_mends_it(editor: P
 
     service.refresh_from_db()
     assert service.url == "https://example.org/found-again"
-    assert broken_links_of(service) == []
+    assert get_broken_links(service) == []

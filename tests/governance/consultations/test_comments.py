@@ -99,7 +99,7 @@ def test_danger_shows_urgent_contacts_and_raises_an_alert_that_is_chased(
     assert consultation.comments.get().status == "held"
     assert SafeguardingAlert.objects.get().text == DANGER
     assert [DANGER in message.body for message in mailoutbox] == [False]
-    assert safeguarding.chase(now=timezone.now() + timedelta(days=7)) == 1
+    assert safeguarding.send_safeguarding_reminders(now=timezone.now() + timedelta(days=7)) == 1
 
 
 def test_danger_in_a_late_comment_still_raises_an_alert(client, consultation, days_later):

@@ -19,9 +19,9 @@ from cms.bootstrap.site import make_home
 from cms.models import User
 from localoffer.exceptions import ActionError
 from localoffer.feedback.actions import respond, submit
-from localoffer.feedback.safeguarding import chase
-from localoffer.feedback.selectors import counts
-from localoffer.feedback.subjects import Subject, subject
+from localoffer.feedback.safeguarding import send_safeguarding_reminders
+from localoffer.feedback.selectors import count_comments
+from localoffer.feedback.subjects import Subject, get_subject
 from localoffer.lib import antispam
 from localoffer.lib.personal_data import identifying
 from localoffer.models import Comment, CommentState, Ground, OfferSettings, Service, Status
@@ -82,7 +82,7 @@ def send(client: Client, **fields: str):
 
 def a_comment(words: str = WORDS, about: Subject | None = None, contact: str = "") -> Comment:
     token = antispam.token(a_seal(), words)
-    return submit.comment(about=about or Subject(), theme="content", words=words, token=token, contact=contact)
+    return submit.submit_comment(about=about or Subject(), theme="content", words=words, token=token, contact=contact)
 
 
 def answered(comment: Comment, by: User, **more: object) -> Comment:
@@ -282,7 +282,7 @@ def test_neighbours_are_one_network() -> None:
 
 
 def test_nothing_is_public_before_it_is_answered(client: Client) -> None:
-    held = a_comment(about=subject(service="saturday-swimming"))
+    held = a_comment(about=get_subject(service="saturday-swimming"))
 
     assert client.get(held.get_absolute_url()).status_code == 404
     for address in (COMMENTS, LISTING):
@@ -327,7 +327,7 @@ def test_when_the_officer_has_left_everybody_who_may_answer_is_told_and_asked_fo
 
 
 def test_comment_answer_and_action_are_published_under_an_address(client: Client, editor: User) -> None:
-    held = answered(a_comment(about=subject(service="saturday-swimming")), editor)
+    held = answered(a_comment(about=get_subject(service="saturday-swimming")), editor)
 
     for address in (COMMENTS, held.get_absolute_url()):
         said = text(read(client.get(address)))
@@ -342,7 +342,7 @@ def test_comment_answer_and_action_are_published_under_an_address(client: Client
 def test_a_comment_about_a_listing_that_went_away_keeps_its_name_and_loses_its_link(
     client: Client, editor: User
 ) -> None:
-    held = answered(a_comment(about=subject(service="saturday-swimming")), editor)
+    held = answered(a_comment(about=get_subject(service="saturday-swimming")), editor)
     Service.objects.filter(slug="saturday-swimming").update(status=Status.INACTIVE)
 
     said = client.get(held.get_absolute_url()).content.decode()
@@ -440,8 +440,8 @@ def test_the_editor_reads_by_when_to_ring(editor: User, settings) -> None:
     goes = TODAY + timedelta(days=28)
     said = f"2 comments to follow up by phone before {goes.day} {goes:%B}, when the first phone number is deleted"
     assert said in text(read(signed_in(editor).get("/admin/")))
-    assert respond.forget_contacts(today=goes - timedelta(days=1)) == 0
-    assert respond.forget_contacts(today=goes) == 1
+    assert respond.erase_expired_contacts(today=goes - timedelta(days=1)) == 0
+    assert respond.erase_expired_contacts(today=goes) == 1
 
 
 @pytest.mark.parametrize("contact", ["", "parent@example.org"])
@@ -472,7 +472,7 @@ def test_what_was_published_by_mistake_goes_from_the_public_and_its_answer_can_b
     client: Client, editor: User
 ) -> None:
     held = answered(a_comment(), editor)
-    respond.change(comment=held, changed="The times are right now.", changed_address="", by=editor)
+    respond.record_change(comment=held, changed="The times are right now.", changed_address="", by=editor)
     screens, where = signed_in(editor), f"/admin/comment/{held.pk}/decline/"
 
     for number in ("01632 960001", "01632 960002"):
@@ -506,7 +506,7 @@ def test_what_is_passed_to_safeguarding_after_its_answer_has_a_new_day_and_a_way
     Comment.objects.update(answered_on=long_ago, due_on=long_ago)
 
     respond.refer(comment=held, by=editor)
-    assert respond.forget_contacts(today=TODAY) == 0
+    assert respond.erase_expired_contacts(today=TODAY) == 0
     respond.release(comment=held, by=moderator)
     held.refresh_from_db()
     assert held.due_on > TODAY
@@ -517,7 +517,7 @@ def test_what_is_passed_to_safeguarding_after_its_answer_has_a_new_day_and_a_way
 def test_what_changed_is_shown_with_a_link(client: Client, editor: User) -> None:
     held = answered(a_comment(), editor)
 
-    respond.change(comment=held, changed="The times are right now.", changed_address=LISTING, by=editor)
+    respond.record_change(comment=held, changed="The times are right now.", changed_address=LISTING, by=editor)
 
     soup = read(client.get(COMMENTS))
     assert "The times are right now." in text(soup)
@@ -526,7 +526,7 @@ def test_what_changed_is_shown_with_a_link(client: Client, editor: User) -> None
 
 def test_what_did_not_change_after_all_is_taken_back(client: Client, editor: User) -> None:
     held = answered(a_comment(), editor)
-    respond.change(comment=held, changed="The times are right now.", changed_address=LISTING, by=editor)
+    respond.record_change(comment=held, changed="The times are right now.", changed_address=LISTING, by=editor)
     screens, where = signed_in(editor), f"/admin/comment/{held.pk}/change/"
 
     screens.post(where, form_of(screens, where) | {"changed": ""})
@@ -541,7 +541,7 @@ def test_the_first_page_shows_the_last_change_and_leads_to_it(client: Client, ed
     answered(a_comment("Nothing came of this yet."), editor)
     assert "You said, we did" not in text(read(client.get("/")).main)
     held = answered(a_comment(), editor)
-    respond.change(comment=held, changed="The times are right now.", changed_address=LISTING, by=editor)
+    respond.record_change(comment=held, changed="The times are right now.", changed_address=LISTING, by=editor)
 
     shown = read(client.get("/")).select_one("[aria-labelledby=you-said]")
 
@@ -553,8 +553,8 @@ def test_the_first_page_shows_the_last_change_and_leads_to_it(client: Client, ed
 def test_how_to_reach_somebody_is_erased_28_days_after_the_answer(editor: User) -> None:
     held = answered(a_comment(contact="parent@example.org"), editor)
 
-    assert respond.forget_contacts(today=TODAY + timedelta(days=27)) == 0
-    assert respond.forget_contacts(today=TODAY + timedelta(days=28)) == 1
+    assert respond.erase_expired_contacts(today=TODAY + timedelta(days=27)) == 0
+    assert respond.erase_expired_contacts(today=TODAY + timedelta(days=28)) == 1
 
     held.refresh_from_db()
     assert held.contact == ""
@@ -569,7 +569,7 @@ def test_taken_back_its_words_and_its_answer_are_gone_and_it_is_still_counted(cl
     assert (held.state, held.words, held.contact, held.public_words, held.response) == ("withdrawn", "", "", "", "")
     assert client.get(held.get_absolute_url()).status_code == 404
     assert "You took this comment back" in text(read(client.get(held.get_own_url())))
-    assert counts(today=TODAY).received == 1
+    assert count_comments(today=TODAY).received == 1
 
 
 def test_opening_the_address_takes_nothing_back(client: Client) -> None:
@@ -634,13 +634,13 @@ def test_what_nobody_has_read_in_time_is_told_to_everybody_who_may_read_it(
     assert "speak of danger" not in text(read(signed_in(editor).get("/admin/")))
 
     with django_capture_on_commit_callbacks(execute=True):
-        assert chase(now=timezone.now()) == 0
-        assert chase(now=timezone.now() + timedelta(hours=5)) == 1
+        assert send_safeguarding_reminders(now=timezone.now()) == 0
+        assert send_safeguarding_reminders(now=timezone.now() + timedelta(hours=5)) == 1
 
     assert [message.to for message in mail.outbox] == [[moderator.email]] * 2
     assert DANGER not in mail.outbox[-1].body
     respond.acknowledge(comment=held, by=moderator)
-    assert chase(now=timezone.now() + timedelta(hours=5)) == 0
+    assert send_safeguarding_reminders(now=timezone.now() + timedelta(hours=5)) == 0
     assert "speak of danger" not in text(read(signed_in(moderator).get("/admin/")))
 
 
@@ -694,7 +694,7 @@ def test_a_promise_whose_day_is_past_is_work_until_somebody_says_what_changed(ed
     assert promise in text(read(screens.get("/admin/")))
     assert f"/admin/comment/{held.pk}/" in screens.get("/admin/comment/?to_do=promised").content.decode()
 
-    respond.change(comment=held, changed="It is quiet now.", changed_address="", by=editor)
+    respond.record_change(comment=held, changed="It is quiet now.", changed_address="", by=editor)
     assert promise not in text(read(screens.get("/admin/")))
 
 
@@ -783,7 +783,7 @@ def test_what_is_done_cannot_be_passed_to_somebody(state: CommentState) -> None:
     held = a_comment()
     held.state = state
 
-    assert respond.refusals(comment=held, act="assign")
+    assert respond.validate_action(comment=held, act="assign")
 
 
 def test_a_finished_comment_leads_nowhere_but_to_its_page(editor: User) -> None:
@@ -796,7 +796,7 @@ def test_a_finished_comment_leads_nowhere_but_to_its_page(editor: User) -> None:
 
 
 def test_every_state_is_reached_and_every_act_is_possible_somewhere() -> None:
-    from localoffer.feedback.admin.comments import ACTS
+    from localoffer.feedback.admin.comments import ACTIONS
 
-    assert set(respond.POSSIBLE) == set(CommentState)
-    assert {act for acts in respond.POSSIBLE.values() for act in acts} == set(ACTS)
+    assert set(respond.ACTIONS_BY_STATE) == set(CommentState)
+    assert {act for acts in respond.ACTIONS_BY_STATE.values() for act in acts} == set(ACTIONS)

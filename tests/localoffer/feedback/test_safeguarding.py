@@ -11,7 +11,7 @@ from wagtail.models import ModelLogEntry
 
 from localoffer.exceptions import ActionError
 from localoffer.feedback.actions import respond, submit
-from localoffer.feedback.safeguarding import chase, screen_submission
+from localoffer.feedback.safeguarding import send_safeguarding_reminders, screen_submission
 from localoffer.models import Claim, Comment, CommentState, Ground, OfferSettings, SafeguardingAlert
 from search.crisis import detection as crisis_detection
 from tests.errors import raises_code
@@ -38,7 +38,7 @@ def urgent_recipients():
 
 
 def chase_later():
-    return chase(now=timezone.now() + timedelta(hours=5))
+    return send_safeguarding_reminders(now=timezone.now() + timedelta(hours=5))
 
 
 def test_a_classifier_match_shows_the_contacts_and_leads_the_queue(client, moderator):
@@ -62,7 +62,7 @@ def test_an_invalid_form_shows_the_contacts_for_a_classifier_match(client):
 def test_a_flagged_comment_is_chased_until_it_is_read(moderator, django_capture_on_commit_callbacks):
     with django_capture_on_commit_callbacks(execute=True):
         flagged = a_comment(HINT)
-        assert chase(now=timezone.now()) == 0
+        assert send_safeguarding_reminders(now=timezone.now()) == 0
         assert chase_later() == 1
 
     assert urgent_recipients() == [moderator.email, moderator.email, "safe@example.org"]

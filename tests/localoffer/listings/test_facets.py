@@ -6,8 +6,8 @@ from typing import Any
 import pytest
 
 from localoffer.imports.actions.run import import_services
-from localoffer.listings.cards import ages, card
-from localoffer.listings.facets import codes
+from localoffer.listings.cards import ages, build_card
+from localoffer.listings.facets import get_facet_codes
 from localoffer.models import Service
 from localoffer.schedules.school_calendar import school_calendar
 from search.models import KnownPlace
@@ -24,7 +24,7 @@ def listed(**values: Any) -> Service:
 
 
 def codes_of(**values: Any) -> dict[str, set[str]]:
-    return {facet: set(each) for facet, each in codes(listed(**values), on=TODAY, calendar=school_calendar()).items()}
+    return {facet: set(each) for facet, each in get_facet_codes(listed(**values), on=TODAY, calendar=school_calendar()).items()}
 
 
 @pytest.mark.parametrize(
@@ -174,7 +174,7 @@ def test_the_words_of_a_card() -> None:
         },
     )
 
-    assert card(service, on=TODAY) == {
+    assert build_card(service, on=TODAY) == {
         "ages": "Ages 5 to 11",
         "carer": "A parent or carer stays",
         "confirmed_by": "the provider",
@@ -192,7 +192,7 @@ def test_the_words_of_a_card() -> None:
 def test_a_neighbour_that_shares_our_letters_is_outside(postcode: str, said: str) -> None:
     service = listed(service_at_locations=at_a_place(addresses=[{"postal_code": postcode}]))
 
-    assert card(service, on=TODAY).get("outside", "") == said
+    assert build_card(service, on=TODAY).get("outside", "") == said
 
 
 def test_what_has_a_postcode_that_cannot_be_is_not_said_to_be_outside() -> None:
@@ -200,4 +200,4 @@ def test_what_has_a_postcode_that_cannot_be_is_not_said_to_be_outside() -> None:
         KnownPlace.objects.create(key=outcode.lower(), name=outcode, kind="outcode", latitude=52.4, longitude=-1.5)
     service = listed(service_at_locations=at_a_place(addresses=[{"postal_code": "CV56 9ZZ"}]))
 
-    assert "outside" not in card(service, on=TODAY)
+    assert "outside" not in build_card(service, on=TODAY)

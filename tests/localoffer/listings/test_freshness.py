@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from localoffer.listings.freshness import USUAL, Freshness, Rule, freshness, rules
+from localoffer.listings.freshness import DEFAULT_RULE, Freshness, Rule, freshness, load_rules
 from localoffer.models import Kind, ReviewRule, Service
 
 TODAY = date(2026, 8, 31)
@@ -38,8 +38,8 @@ def test_what_nobody_confirmed_is_never_confirmed_and_what_is_flagged_is_flagged
 @given(st.dates(min_value=date(1900, 1, 1)), st.integers(0, 800))
 def test_details_only_ever_grow_older(confirmed_on: date, days: int) -> None:
     order = list(Freshness)
-    first = freshness(confirmed_on, today=confirmed_on, rule=USUAL)
-    later = freshness(confirmed_on, today=min(confirmed_on, date.max - timedelta(days)) + timedelta(days), rule=USUAL)
+    first = freshness(confirmed_on, today=confirmed_on, rule=DEFAULT_RULE)
+    later = freshness(confirmed_on, today=min(confirmed_on, date.max - timedelta(days)) + timedelta(days), rule=DEFAULT_RULE)
 
     assert order.index(first) <= order.index(later)
 
@@ -63,7 +63,7 @@ def test_each_kind_has_its_own_rule(directory: None) -> None:
         for kind in (Kind.EVENT, Kind.ACTIVITY)
     )
 
-    held = rules()
+    held = load_rules()
 
     assert held.freshness(event, today=TODAY) == Freshness.OVERDUE
     assert held.freshness(club, today=TODAY) == Freshness.FRESH
@@ -74,7 +74,7 @@ def test_each_kind_has_its_own_rule(directory: None) -> None:
 def test_the_database_and_the_rule_agree_on_what_is_overdue(directory: None) -> None:
     for days in (182, 183, 184, 365, 366):
         Service.objects.create(name=f"{days}", checked_on=TODAY - timedelta(days=days))
-    held = rules()
+    held = load_rules()
 
     for condition, expected in (
         (held.overdue(TODAY), {Freshness.OVERDUE}),

@@ -8,7 +8,7 @@ from django.test import Client
 from django.urls import reverse
 
 from localoffer.lib import safe_http
-from localoffer.listings.link_checker import check, guides_with_broken_links, links_in, listings_with_broken_links
+from localoffer.listings.link_checker import check_links, guides_with_broken_links, links_in, listings_with_broken_links
 from localoffer.listings.questionnaire import REPORT
 from localoffer.models import (
     AccessFact,
@@ -51,7 +51,7 @@ def leading_to(server: Server, path: str, name: str = "Sleep clinic") -> Service
 def looked(server: Server, night: int = 0) -> list[str]:
     """The requests of one night, without robots.txt and the guide's page."""
     server.asked.clear()
-    check(today=NIGHT + timedelta(days=night), sleep=lambda seconds: None)
+    check_links(today=NIGHT + timedelta(days=night), sleep=lambda seconds: None)
     return [f"{each.method} {each.path}" for each in server.asked if each.path not in ("/robots.txt", "/guide")]
 
 
@@ -119,7 +119,7 @@ def test_robots_are_heeded_and_a_pause_is_made_between_two_requests_to_one_serve
     server.bodies["/rules.txt"] = b"User-agent: *\nDisallow: /private/\nCrawl-delay: 4\n"
     pauses: list[float] = []
 
-    said = check(today=NIGHT, sleep=pauses.append)
+    said = check_links(today=NIGHT, sleep=pauses.append)
 
     assert (said.left, said.failing) == (1, 0)
     assert "/private/page" not in {each.path for each in server.asked}
@@ -150,7 +150,7 @@ def test_what_is_no_address_keeps_no_other_from_being_looked_at(server: Server) 
     server.answers["/moved"] = (301, {"Location": "http://[council]/"})
     GuidePage.objects.update(body=f"Write to https://[council]/send, or see {server.address}/guide")
 
-    said = check(today=NIGHT, sleep=lambda seconds: None)
+    said = check_links(today=NIGHT, sleep=lambda seconds: None)
 
     assert (said.good, said.failing) == (1, 1)
     assert WebLink.objects.get(failures=1).answered == "No response: it redirects to an invalid URL"

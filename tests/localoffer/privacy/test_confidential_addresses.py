@@ -20,7 +20,7 @@ from localoffer import urls
 from localoffer.exceptions import ActionError
 from localoffer.imports.actions.run import import_services
 from localoffer.listings.actions.restore import restore
-from localoffer.listings.freshness import rules
+from localoffer.listings.freshness import load_rules
 from localoffer.models import Comment, CommentState, Contact, Location, Phone, Service
 from localoffer.oruk import urls as feed_urls
 from localoffer.privacy.masking import masked, repeated
@@ -111,7 +111,7 @@ def harbour(council: None) -> Service:
 def walked(service: Service) -> Iterator[str]:
     """Every public address, with what one would ask for to learn where it is."""
     Service.objects.filter(pk=service.pk).update(email="asked@example.org")  # a link is good only where one is asked
-    party = next(each for each in parties_to_ask(rules(), dates.today()) if each.organization == service.organization)
+    party = next(each for each in parties_to_ask(load_rules(), dates.today()) if each.organization == service.organization)
     values = {
         "slug": service.slug,
         "token": token_of(new_link(open_request(party=party, today=dates.today()), today=dates.today())),

@@ -19,10 +19,10 @@ from cms.accounts.groups import make_roles
 from cms.bootstrap.site import make_home, make_strategies
 from cms.models import User
 from localoffer import urls
-from localoffer.bootstrap import set_up_rules_for_changes
+from localoffer.bootstrap import set_up_change_rules
 from localoffer.exceptions import ActionError
 from localoffer.imports.actions.run import import_services
-from localoffer.listings.actions.restore import moments, preview, restore, version_at
+from localoffer.listings.actions.restore import list_revisions, preview, restore, version_at
 from localoffer.listings.actions.suspend import suspend
 from localoffer.listings.presenters.listing import public_listing
 from localoffer.listings.questionnaire import SEVEN
@@ -78,7 +78,7 @@ def standing_listings(django_db_setup, django_db_blocker, tmp_path_factory) -> I
     """Import the listings and set up the change rules once for the module."""
     with django_db_blocker.unblock(), databases.standing():
         with override_settings(DATA_DIR=tmp_path_factory.mktemp("listings"), TODAY=TODAY):
-            set_up_rules_for_changes()
+            set_up_change_rules()
             assert import_services(council_of.LISTINGS, source="test").refused == 0
         yield
 
@@ -1729,7 +1729,7 @@ def test_any_version_of_a_listing_can_be_put_back(
     )  # fmt: skip
     take(sent, moderator)
     assert "Gone wrong." in text(page(client, swimming.get_absolute_url()).main)
-    assert len(moments(swimming)) >= 2
+    assert len(list_revisions(swimming)) >= 2
 
     restore(service=swimming, at=before, by=moderator)
 

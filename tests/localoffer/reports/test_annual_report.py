@@ -23,7 +23,7 @@ from governance.models import Body, Document, Edition
 from governance.states import EditionState
 from localoffer.coverage.selectors import checklist
 from localoffer.exceptions import ActionError
-from localoffer.feedback.actions.respond import answer, change
+from localoffer.feedback.actions.respond import answer, record_change
 from localoffer.feedback.actions.submit import withdraw
 from localoffer.lib.outline import as_values, from_values
 from localoffer.models import (
@@ -344,7 +344,7 @@ def test_what_was_said_to_have_changed_is_no_longer_repeated_once_it_was_taken_b
     freeze(LAST, by=somebody())
     assert "Sam mended the ramp." in text(page(client, ADDRESS))
 
-    change(comment=comment, changed=now, changed_address="", by=somebody())
+    record_change(comment=comment, changed=now, changed_address="", by=somebody())
 
     said = text(page(client, ADDRESS))
     assert "Sam mended the ramp." not in said
@@ -370,7 +370,7 @@ def test_a_name_that_was_taken_out_of_a_comment_since_is_no_longer_repeated(clie
     reviewed()
     named, kept = (a_comment(date(2026, 3, 1), date(2026, 3, 2), public_words=f"{who} fell.") for who in ("Zoe", "He"))
     freeze(LAST, by=somebody())
-    change(comment=kept, changed="The ramp is mended.", changed_address="", by=somebody())
+    record_change(comment=kept, changed="The ramp is mended.", changed_address="", by=somebody())
     assert "Zoe fell." in text(page(client, ADDRESS))
 
     answer(comment=named, public_words="A child fell.", response=named.response, action=named.action, by=somebody())

@@ -12,7 +12,7 @@ from django.test import Client
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
-from localoffer.listings.freshness import Freshness, rules
+from localoffer.listings.freshness import Freshness, load_rules
 from localoffer.models import (
     CostOption,
     Flag,
@@ -89,7 +89,7 @@ def test_a_listing_counts_once_under_a_topic_and_under_the_wider_one(editor: Cli
         ServiceTerm.objects.create(service=made, term=term)
     Service.objects.create(name="About nothing", kind="activity")
 
-    found = {share.name: share.listings for share in standing(rules(), today=TODAY).topics}
+    found = {share.name: share.listings for share in standing(load_rules(), today=TODAY).topics}
 
     assert found == {"Dance": 1, "Drama": 1, wide.name: 1, "No topic": 1}
 
@@ -99,7 +99,7 @@ def test_what_nobody_confirmed_for_too_long_is_overdue_also_where_it_may_be_wron
     Service.objects.create(name="Old", checked_on=TODAY - timedelta(days=900), flagged_on=TODAY)
     Service.objects.create(name="New", checked_on=TODAY, flagged_on=TODAY)
 
-    whole = standing(rules(), today=TODAY).whole
+    whole = standing(load_rules(), today=TODAY).whole
 
     assert (whole.overdue, whole.counts[Freshness.FLAGGED]) == (1, 2)
 

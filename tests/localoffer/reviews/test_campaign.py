@@ -10,7 +10,7 @@ from django.core.mail.backends.locmem import EmailBackend
 from django.core.management import call_command
 
 from cms.models import User
-from localoffer.listings.freshness import rules
+from localoffer.listings.freshness import load_rules
 from localoffer.models import (
     BankHoliday,
     CheckedBy,
@@ -126,7 +126,7 @@ def test_one_e_mail_is_about_all_that_is_due_or_soon_will_be_and_not_what_is_fre
     flagged = listing("Doubted", days=400, organization=one.organization)
     flag(service=flagged, reason="doubted")
 
-    (party,) = parties_to_ask(rules(), MONDAY)
+    (party,) = parties_to_ask(load_rules(), MONDAY)
 
     assert [each.name for each in party.listings] == ["One", "Soon"]
 
@@ -318,7 +318,7 @@ def test_the_pace_counts_what_people_confirmed_and_no_import() -> None:
     confirm(service=one, confirmer=confirmer)
     listing("Three", days=10).confirmations.create(by="provider", way=Way.IMPORT, on=MONDAY)
 
-    found = forecast(rules(), today=MONDAY)
+    found = forecast(load_rules(), today=MONDAY)
 
     assert found.a_week == pytest.approx(7 / 90)
     assert found.overdue == 1
