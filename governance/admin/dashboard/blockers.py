@@ -21,7 +21,7 @@ def of(edition: Edition, *, on: date | None = None) -> list[str]:
     if edition.state == EditionState.ADOPTED and edition.effective_on and edition.effective_on > on:
         return [f"Comes into force on {date_format(edition.effective_on, 'j F Y')}."]
     if edition.state == EditionState.ADOPTED and edition.effective_on is None:
-        return adopt.obstacles(edition)
+        return adopt.find_blockers(edition)
     if approval_selectors.awaits_workshop(edition):
         return ["The workshop has not been completed."]
     submission = Submission.objects.filter(passage__edition=edition, passage__ended_at=None).order_by("stage").last()

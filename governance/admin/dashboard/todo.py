@@ -311,7 +311,7 @@ def _changed(bodies: list[Body], clerk: Person) -> Iterator[Due]:
         body__in=bodies, state__in=OPEN_STATES, passage__change=Passage.Change.MINOR, passage__change_agreed_by=None
     )
     for submission in waiting.select_related("body", "passage__edition").order_by("submitted_at"):
-        if not amend.refusals_to_judge(passage=submission.passage, by=clerk):
+        if not amend.validate_change_assessment(passage=submission.passage, by=clerk):
             sentence = f"Decide whether the change to {submission.passage.edition} is minor ({submission.body})"
             yield Due(timezone.localdate(submission.submitted_at), sentence, "Review", submission)
 
@@ -333,7 +333,7 @@ def _drafts(bodies: list[Body], lead: Person) -> Iterator[Due]:
         if approval_selectors.awaits_workshop(edition):
             day = workshop.held_on if workshop else timezone.localdate()
             yield Due(day, f"{'Complete' if workshop else 'Plan'} the workshop for {edition}", "Open", edition)
-        elif any(not submit.refusals(edition=edition, route=route, by=lead) for route in Route.objects.all()):
+        elif any(not submit.validate_submission(edition=edition, route=route, by=lead) for route in Route.objects.all()):
             saved = edition.page.latest_revision_created_at if edition.page else None
             day = timezone.localdate(saved) if saved else timezone.localdate()
             if workshop and workshop.draft_due_on:

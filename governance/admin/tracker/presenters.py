@@ -108,7 +108,7 @@ def _draft_card(
     note = f"Not yet engaged: {names}. You can still submit if you give a reason." if names else ""
     next_date = _get_consultation_date(edition)
     if earlier:
-        referral = amend.referral_of(edition)
+        referral = amend.find_referral(edition)
         status = f"Referred back by the {referral.body}" if referral else "Returned to draft"
         return Card(edition, DRAFTING, status, next_date, problems, note)
     boards = approval_routes.board_stages(workshop.route) if workshop else []

@@ -77,7 +77,7 @@ def _submit(edition: Edition, by: Person | None) -> Possibility:
     routes = Route.objects.prefetch_related(Prefetch("stages", RouteStage.objects.standing())).order_by("name")
     if not routes:
         return Possibility(label, ["No approval route has been set up. Ask a clerk to add one."])
-    if refusals := why_not(submit.refusals, edition=edition, by=by):
+    if refusals := why_not(submit.validate_submission, edition=edition, by=by):
         return Possibility(label, refusals)
     faults = {route: approval_routes.faults(route) for route in routes}
     is_open = [route for route, found in faults.items() if not found]
@@ -173,7 +173,7 @@ def _meet_conditions(decision: Decision, by: Person | None) -> Iterator[Possibil
         due = f", by {date_format(condition.due_on, 'j F Y')}" if condition.due_on else ""
         yield Possibility(
             "Sign off condition",
-            why_not(conditions.refusals, condition=condition, by=by),
+            why_not(conditions.validate_discharge, condition=condition, by=by),
             reverse("governance_admin:act", args=["condition", condition.pk, "discharge"]),
             note=f"The {decision.body} approved this edition subject to a condition, which must be met first: {condition.text} ({who}{due})",
         )

@@ -118,7 +118,7 @@ def edition(request: HttpRequest, pk: int) -> HttpResponse:
         impossible=[each for each in others if each.refusals],
         workshop=workshop,
         workshop_links=workshop_links(workshop, by),
-        referral=amend.referral_of(found),
+        referral=amend.find_referral(found),
         draft=draft_diff.compare(found, is_read=redaction_permissions.reads_draft(found, request.user)),
         difference=_difference(found),
         texts=[(pin, possible) for pin in found.pins.all() if (possible := action_registry.possible("pin", pin, by))],
@@ -162,7 +162,7 @@ def submit(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
     is_sent = request.method == "POST"
     routes = Route.objects.order_by("name")
     typed = SubmitForm(request.POST if is_sent else None, edition=found, routes=routes)
-    if refusals := why_not(submit_actions.refusals, edition=found, by=by):
+    if refusals := why_not(submit_actions.validate_submission, edition=found, by=by):
         if not is_sent:
             return redirect("governance_admin:edition", found.pk)
     elif by and typed.is_valid():

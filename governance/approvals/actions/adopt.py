@@ -1,5 +1,8 @@
-"""An edition is adopted when every body on its route has accepted the same text, and comes into
-force on the day the route says; the edition before it ends in the same transaction."""
+"""Adopt an edition and bring it into force.
+
+An edition is adopted once every body on its route has approved the same text. It comes into force on the date that
+the route sets, and the previous edition is superseded in the same transaction.
+"""
 
 from datetime import date, datetime
 
@@ -18,16 +21,16 @@ from signpost.errors import ErrorDetail
 
 
 def adopt_edition(*, passage: Passage, by: Actor) -> Edition:
-    """Ends a passage with the adoption of its edition. Comes into force at once if its day has come."""
+    """End the approval round and adopt its edition, bringing it into force if the effective date has arrived."""
     with chain.writing():
         edition = Edition.objects.select_for_update().get(pk=passage.edition_id)
-        raise_if_errors(refusals(passage=passage))
+        raise_if_errors(validate_adoption(passage=passage))
         edition.state = EditionState.ADOPTED
         edition.effective_on = effective_date(passage)
         chain.keep(edition, action="edition.adopted", by=by)
         passage.ended_at = timezone.now()
         chain.keep(passage, action="passage.ended", by=by)
-        if not refusals_to_bring_into_force(edition=edition):
+        if not validate_bring_into_force(edition=edition):
             edition = bring_into_force(edition=edition, by=by)
         else:
             workflow.follow(edition)
@@ -35,12 +38,11 @@ def adopt_edition(*, passage: Passage, by: Actor) -> Edition:
         return edition
 
 
-def refusals(*, passage: Passage) -> list[str]:
-    """Why the edition is not adopted: which body has not accepted this text."""
+def validate_adoption(*, passage: Passage) -> list[str]:
     edition = passage.edition
-    reasons: list[str] = []
+    errors: list[str] = []
     if edition.state != EditionState.IN_GOVERNANCE:
-        reasons.append(
+        errors.append(
             ErrorDetail(
                 f"{edition} cannot be adopted because its status is “{edition.get_state_display()}”.",
                 code="edition_not_awaiting_approval",
@@ -48,33 +50,34 @@ def refusals(*, passage: Passage) -> list[str]:
         )
     accepted = approval_status.acceptances(passage)
     missing = [stage for stage in approval_routes.stages(passage) if stage.number not in accepted]
-    reasons.extend(
+    errors.extend(
         ErrorDetail(f"The {stage.body_name} has not approved this edition.", code="stage_not_approved")
         for stage in missing
     )
     if not accepted or (not missing and approval_status.accepted_text(passage, accepted) is None):
-        reasons.append(
+        errors.append(
             ErrorDetail("The boards did not all approve the same version.", code="different_versions_approved")
         )
-    return reasons
+    return errors
 
 
 def effective_date(passage: Passage) -> date | None:
-    """The day from which the edition is in force: as the route says after its last body decided, but not before
-    each decision has effect. None while one of them may still be called in, or was."""
-    decided = [each for each in approval_status.acceptances(passage).values() if each.decided_on]
-    starts = [effective_dates.starts_on(each) for each in decided]
+    """Return the date that the route sets after the last decision, but no earlier than every decision takes effect.
+
+    Return None while a decision awaits publication for call-in, or has been called in.
+    """
+    decided = [decision for decision in approval_status.acceptances(passage).values() if decision.decided_on]
+    starts = [effective_dates.starts_on(decision) for decision in decided]
     if not decided or None in starts:
         return None
     by_route = approval_routes.effective_date(
-        approval_routes.stages(passage), decided_on=max(effective_dates.first_day(each) for each in decided)
+        approval_routes.stages(passage), decided_on=max(effective_dates.first_day(decision) for decision in decided)
     )
     return max(by_route, *(day for day in starts if day))
 
 
-def date_edition(*, edition: Edition, by: Actor) -> Edition:
-    """Works out anew from when an adopted edition is in force, after a notice or a call-in, by its latest passage;
-    brings it into force if that day has come."""
+def update_effective_date(*, edition: Edition, by: Actor) -> Edition:
+    """Recalculate an adopted edition's effective date after a notice or call-in, and bring it into force if due."""
     with chain.writing():
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
         passage = edition.latest_passage
@@ -85,122 +88,134 @@ def date_edition(*, edition: Edition, by: Actor) -> Edition:
             return edition
         edition.effective_on = day
         chain.keep(edition, action="edition.dated", by=by)
-        if not refusals_to_bring_into_force(edition=edition):
+        if not validate_bring_into_force(edition=edition):
             return bring_into_force(edition=edition, by=by)
         record_changed.send(sender=Edition, pk=edition.pk)
         return edition
 
 
 def suspend_edition(*, edition: Edition, by: Actor) -> Edition:
-    """What was called in within its time has no effect before that is answered, though the request was entered only when the
-    edition was in force: it waits again, and the one whose place it took is in force as before."""
+    """Take an edition out of force and restore the one it superseded.
+
+    A call-in made in time suspends the decision until it is resolved, even if it was only recorded after the edition
+    came into force.
+    """
     with chain.writing():
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
         passage = edition.latest_passage
         if edition.state != EditionState.IN_FORCE or passage is None or effective_date(passage) is not None:
             return edition
-        before = _replaced_by(edition)
+        previous = _find_superseded_edition(edition)
         edition.state, edition.effective_on = EditionState.ADOPTED, None
         chain.keep(edition, action="edition.suspended", by=by)
-        if before:
-            before.state = EditionState.IN_FORCE
-            chain.keep(before, action="edition.restored", by=by)
-        for changed in filter(None, (edition, before)):
-            _tell(changed)
+        if previous:
+            previous.state = EditionState.IN_FORCE
+            chain.keep(previous, action="edition.restored", by=by)
+        for changed in filter(None, (edition, previous)):
+            _broadcast_change(changed)
         return edition
 
 
-def _replaced_by(edition: Edition) -> Edition | None:
-    """The one of the same document that was in force until this one came: entered as superseded just before, if there was
-    any."""
-    came = LedgerEntry.objects.filter(subject=subject_of(edition), action="edition.in_force").order_by("-seq").first()
-    ended = LedgerEntry.objects.filter(seq=came.seq - 1, action="edition.superseded").first() if came else None
-    if ended is None:
+def _find_superseded_edition(edition: Edition) -> Edition | None:
+    """Return the edition that this one superseded, if any. Its ledger entry directly precedes this one's."""
+    in_force_entry = (
+        LedgerEntry.objects.filter(subject=subject_of(edition), action="edition.in_force").order_by("-seq").first()
+    )
+    superseded_entry = (
+        LedgerEntry.objects.filter(seq=in_force_entry.seq - 1, action="edition.superseded").first()
+        if in_force_entry
+        else None
+    )
+    if superseded_entry is None:
         return None
-    of_document = Edition.objects.select_for_update().filter(document=edition.document_id)
-    return of_document.filter(pk=ended.subject.partition(":")[2]).first()
+    editions = Edition.objects.select_for_update().filter(document=edition.document_id)
+    return editions.filter(pk=superseded_entry.subject.partition(":")[2]).first()
 
 
 def bring_into_force(*, edition: Edition, by: Actor) -> Edition:
-    """From now on this is the edition in force; the one before it is superseded, and so is one that would only come after
-    it by having waited longer. Is this such a one itself, or one that was entered long after its day, it is superseded and
-    the newer stays in force."""
+    """Put the edition in force, superseding the current one and any adopted edition that it has overtaken.
+
+    If this edition has itself been overtaken, or was recorded long after its effective date, it is superseded and
+    the newer one stays in force.
+    """
     with chain.writing():
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
-        raise_if_errors(refusals_to_bring_into_force(edition=edition))
-        before = (
+        raise_if_errors(validate_bring_into_force(edition=edition))
+        current = (
             Edition.objects.select_for_update()
             .filter(document_id=edition.document_id, state=EditionState.IN_FORCE)
             .first()
         )
-        if before and _is_overtaken(edition, newer=before):
-            return _give_way(edition, newer=before, by=by)
-        if before:
-            before.state = EditionState.SUPERSEDED
-            chain.keep(before, action="edition.superseded", by=by)
+        if current and _is_overtaken(edition, newer=current):
+            return _supersede(edition, newer=current, by=by)
+        if current:
+            current.state = EditionState.SUPERSEDED
+            chain.keep(current, action="edition.superseded", by=by)
         edition.state = EditionState.IN_FORCE
         if edition.review_by is None:
             edition.review_by = review_dates.next_review(edition)
         chain.keep(edition, action="edition.in_force", by=by)
-        for changed in filter(None, (before, edition)):
-            _tell(changed)
+        for changed in filter(None, (current, edition)):
+            _broadcast_change(changed)
         dated = Edition.objects.select_for_update().filter(
             document_id=edition.document_id, state=EditionState.ADOPTED, effective_on__isnull=False
         )
         for waiting in dated:
             if _is_overtaken(waiting, newer=edition):
-                _give_way(waiting, newer=edition, by=by)
+                _supersede(waiting, newer=edition, by=by)
         return edition
 
 
 def _is_overtaken(edition: Edition, *, newer: Edition) -> bool:
-    """Whether the other was decided on later, and this one began before it, or only waited: for its notice, a call-in or the
-    days of its route. A day to come that a body named is meant, whatever is in force until then."""
-    decided, newer_decided = map(_decided, (edition, newer))
+    """Return whether `newer` was decided later and `edition` either started before it or was merely delayed.
+
+    Delays come from a notice, a call-in or the route's waiting period. A future effective date that a body set
+    explicitly is honoured, whatever is in force until then.
+    """
+    decided, newer_decided = map(_decision_order, (edition, newer))
     if decided is None or newer_decided is None:
         return _began_before(edition, newer)
     if newer_decided <= decided:
         return False
-    return _began_before(edition, newer) or not any(each.effective_on for each in _accepted(edition))
+    return _began_before(edition, newer) or not any(decision.effective_on for decision in _approving_decisions(edition))
 
 
 def _began_before(edition: Edition, newer: Edition) -> bool:
     return bool(edition.effective_on and newer.effective_on and edition.effective_on < newer.effective_on)
 
 
-def _decided(edition: Edition) -> tuple[date, datetime] | None:
-    """The day on which the last word on the edition was spoken, by a body or on a condition, however late that was entered;
-    and when it was adopted here, for two of one day. None where no source says the day."""
-    passage, accepted = edition.latest_passage, _accepted(edition)
+def _decision_order(edition: Edition) -> tuple[date, datetime] | None:
+    """Return a sort key: the date of the last decision or condition discharge, then the time of adoption.
+
+    Return None if no date is known.
+    """
+    passage, accepted = edition.latest_passage, _approving_decisions(edition)
     met = [each.discharge for decision in accepted for each in decision.conditions.all() if each.suspensive]
     days = [each.original.decided_on for each in (*accepted, *filter(None, met)) if each.original.decided_on]
     return (max(days), passage.ended_at) if days and passage and passage.ended_at else None
 
 
-def _accepted(edition: Edition) -> list[Decision]:
-    """What the bodies on its latest route decided that lets it come into force."""
+def _approving_decisions(edition: Edition) -> list[Decision]:
     passage = edition.latest_passage
     return list(approval_status.acceptances(passage).values()) if passage else []
 
 
-def _give_way(edition: Edition, *, newer: Edition, by: Actor) -> Edition:
-    """The newer one is in force. This keeps its day if it was in force until then; else it never comes into force."""
+def _supersede(edition: Edition, *, newer: Edition, by: Actor) -> Edition:
+    """Mark the edition superseded. It keeps its effective date only if that was before `newer` took effect."""
     edition.state = EditionState.SUPERSEDED
     edition.effective_on = edition.effective_on if _began_before(edition, newer) else None
     chain.keep(edition, action="edition.superseded", by=by)
-    _tell(edition)
+    _broadcast_change(edition)
     return edition
 
 
-def _tell(edition: Edition) -> None:
-    """Wagtail's workflow, and whoever else has to know, hear how the edition stands now."""
+def _broadcast_change(edition: Edition) -> None:
     workflow.follow(edition)
     record_changed.send(sender=Edition, pk=edition.pk)
 
 
-def refusals_to_bring_into_force(*, edition: Edition) -> list[str]:
-    """Why the edition is not in force yet."""
-    # What a call-in restores is in force at once; nobody else brings back what was replaced.
+def validate_bring_into_force(*, edition: Edition) -> list[str]:
+    # An edition restored by a call-in goes straight into force. Nothing else revives a superseded edition.
     if edition.state != EditionState.ADOPTED:
         return [
             ErrorDetail(
@@ -211,7 +226,7 @@ def refusals_to_bring_into_force(*, edition: Edition) -> list[str]:
     if edition.effective_on is None:
         return [
             ErrorDetail(f"{edition} has been adopted but is not yet in force.", code="no_effective_date"),
-            *obstacles(edition),
+            *find_blockers(edition),
         ]
     if edition.effective_on > timezone.localdate():
         return [
@@ -223,17 +238,17 @@ def refusals_to_bring_into_force(*, edition: Edition) -> list[str]:
     return []
 
 
-def obstacles(edition: Edition) -> list[str]:
-    """Why nobody knows yet from when an adopted edition is in force."""
-    return [sentence for decision in _accepted(edition) for sentence in effective_dates.obstacles(decision)]
+def find_blockers(edition: Edition) -> list[str]:
+    """Return the reasons why an adopted edition has no effective date yet."""
+    return [sentence for decision in _approving_decisions(edition) for sentence in effective_dates.obstacles(decision)]
 
 
 def bring_due_into_force(*, by: Actor) -> list[Edition]:
-    """Every adopted edition whose day has come, the earliest first; without those that a newer one took the place of."""
+    """Bring due editions into force, earliest first, and return those that were not superseded."""
     due = Edition.objects.filter(state=EditionState.ADOPTED, effective_on__lte=timezone.localdate())
-    found = []
+    editions = []
     for edition in due.order_by("effective_on", "pk"):
         edition.refresh_from_db()
         if edition.state == EditionState.ADOPTED:
-            found.append(bring_into_force(edition=edition, by=by))
-    return [edition for edition in found if edition.state == EditionState.IN_FORCE]
+            editions.append(bring_into_force(edition=edition, by=by))
+    return [edition for edition in editions if edition.state == EditionState.IN_FORCE]

@@ -1,5 +1,7 @@
-"""An edition sets out on its route: its text is pinned, the route is copied, and it is put before
-the first body. Each later body is asked about the same pin."""
+"""Submit an edition for approval, withdraw it or return it to draft.
+
+Submitting snapshots the text, copies the route and goes to the first body. Later bodies get the same snapshot.
+"""
 
 from collections.abc import Mapping
 from typing import Any
@@ -33,14 +35,18 @@ def submit_edition(
     engagement_reason: str | None = None,
     recommendation: str = "",
 ) -> Submission:
-    """Starts a passage of `edition` along `route`; returns its first submission. After an earlier passage what
-    changed is material, and every body looks again; `decisions.actions.amend` has what is minor. With a closed `privacy` nobody but
-    those entitled reads that it is before its bodies, from the beginning on; its item has the `public_title`.
+    """Start an approval round for `edition` on `route` and return its first submission.
 
-    `engagement_reason` explains any stakeholder groups that a strategy has not engaged. None skips that check."""
+    After an earlier round, the change counts as material and every body considers it again; see
+    `decisions.actions.amend` for minor changes. With an exempt or confidential `privacy`, only entitled users can
+    see that it was submitted, and its agenda item shows `public_title`. `engagement_reason` explains any stakeholder
+    groups that a strategy has not engaged; None skips that check.
+    """
     with chain.writing():
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
-        raise_if_errors(refusals(edition=edition, route=route, by=by, privacy=privacy, public_title=public_title))
+        raise_if_errors(
+            validate_submission(edition=edition, route=route, by=by, privacy=privacy, public_title=public_title)
+        )
         if engagement_reason is not None:
             coproduction_actions.explain_gap(edition=edition, reason=engagement_reason, by=by)
         pin = snapshots.pin_edition(edition=edition, by=by)
@@ -59,7 +65,7 @@ def submit_edition(
         chain.keep(edition, action="edition.submitted", by=by)
         first = approval_routes.stages(passage)[0]
         private = {**columns(privacy), "public_title": public_title} if privacy.access in CLOSED else None
-        submission = put_before(
+        submission = submit_to_stage(
             passage=passage, stage=first, pin=pin, by=by, private=private, recommendation=recommendation
         )
         workflow.follow(edition)
@@ -67,7 +73,7 @@ def submit_edition(
         return submission
 
 
-def refusals(
+def validate_submission(
     *,
     edition: Edition,
     by: Person,
@@ -75,19 +81,18 @@ def refusals(
     privacy: Privacy = OPEN,
     public_title: str = "",
 ) -> list[str]:
-    """Why `by` may not submit the edition, along `route` when that is chosen."""
-    reasons = permissions.lacks(by, post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=timezone.localdate())
+    errors = permissions.lacks(by, post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=timezone.localdate())
     if edition.state != EditionState.DRAFTING:
-        reasons.append(
+        errors.append(
             ErrorDetail(
                 f"Only a draft can be submitted. The status of {edition} is “{edition.get_state_display()}”.",
                 code="edition_not_draft",
             )
         )
     if route:
-        reasons += approval_routes.faults(route) + _not_private_so(route, privacy, public_title)
-        reasons += _validate_workshop(edition, route)
-    return reasons + snapshots.refusals(edition=edition)
+        errors += approval_routes.faults(route) + _validate_privacy(route, privacy, public_title)
+        errors += _validate_workshop(edition, route)
+    return errors + snapshots.refusals(edition=edition)
 
 
 def _validate_workshop(edition: Edition, route: Route) -> list[str]:
@@ -100,8 +105,8 @@ def _validate_workshop(edition: Edition, route: Route) -> list[str]:
     return []
 
 
-def _not_private_so(route: Route, privacy: Privacy, public_title: str) -> list[str]:
-    """The first body's rules say on which ground: a later one asks its clerk for another where its own differ."""
+def _validate_privacy(route: Route, privacy: Privacy, public_title: str) -> list[str]:
+    """Check the ground against the first body's rules. A later body's clerk picks another if its rules differ."""
     first = next(iter(approval_routes.board_stages(route)), None)
     if first is None:
         return []
@@ -111,8 +116,7 @@ def _not_private_so(route: Route, privacy: Privacy, public_title: str) -> list[s
 
 
 def continue_passage(*, passage: Passage, change: Passage.Change, reason: str, by: Actor) -> Passage:
-    """Another passage along the copy of the route that an ended one took; for `decisions.actions.amend` and for what follows
-    a decision."""
+    """Start a new approval round on the same copy of the route as `passage`."""
     following = Passage(
         edition=passage.edition,
         number=passage.number + 1,
@@ -125,7 +129,7 @@ def continue_passage(*, passage: Passage, change: Passage.Change, reason: str, b
     return chain.keep(following, action="passage.started", by=by)
 
 
-def put_before(
+def submit_to_stage(
     *,
     passage: Passage,
     stage: approval_routes.Stage,
@@ -134,18 +138,19 @@ def put_before(
     private: Mapping[str, Any] | None = None,
     recommendation: str | None = None,
 ) -> Submission:
-    """Asks the body of one stage about the pinned text; for submitting and for what follows a decision. Unless it is
-    told how it is `private`, what was private before the last body stays private before this one. The
-    recommendation carries over from the previous submission unless one is given."""
-    before = Submission.objects.filter(passage__edition=passage.edition_id).order_by("-pk").first()
+    """Submit the snapshot to the body at `stage`.
+
+    Privacy and the recommendation carry over from the previous submission unless they are given.
+    """
+    previous = Submission.objects.filter(passage__edition=passage.edition_id).order_by("-pk").first()
     if recommendation is None:
-        recommendation = before.recommendation if before else ""
+        recommendation = previous.recommendation if previous else ""
     submission = Submission(
         passage=passage,
         stage=stage.number,
         body_id=stage.body,
         pin=pin,
-        **(private or (exempt_information.columns(before) if before else {})),
+        **(private or (exempt_information.columns(previous) if previous else {})),
         recommendation=recommendation,
         submitted_at=timezone.now(),
         submitted_by=person_of(by),
@@ -154,39 +159,37 @@ def put_before(
 
 
 def withdraw_edition(*, edition: Edition, reason: str, by: Person) -> Edition:
-    """Takes an edition off its route for good, or gives up its draft."""
+    """Permanently withdraw a draft or an edition that is awaiting approval."""
     with chain.writing():
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
-        raise_if_errors(refusals_to_withdraw(edition=edition, reason=reason, by=by))
-        return _leave_the_route(edition, EditionState.WITHDRAWN, "edition.withdrawn", reason=reason, by=by)
+        raise_if_errors(validate_withdrawal(edition=edition, reason=reason, by=by))
+        return _remove_from_route(edition, EditionState.WITHDRAWN, "edition.withdrawn", reason=reason, by=by)
 
 
-def take_back_edition(*, edition: Edition, reason: str, by: Person) -> Edition:
-    """An edition that was submitted too early, or in the wrong words, is a draft again and can be submitted anew; then
-    every body is asked about the new text."""
+def return_to_draft(*, edition: Edition, reason: str, by: Person) -> Edition:
+    """Return a submitted edition to draft. If it is resubmitted, every body considers the new text."""
     with chain.writing():
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
-        raise_if_errors(refusals_to_take_back(edition=edition, reason=reason, by=by))
-        return _leave_the_route(edition, EditionState.DRAFTING, "edition.taken_back", reason=reason, by=by)
+        raise_if_errors(validate_return_to_draft(edition=edition, reason=reason, by=by))
+        return _remove_from_route(edition, EditionState.DRAFTING, "edition.taken_back", reason=reason, by=by)
 
 
-def refusals_to_take_back(*, edition: Edition, by: Person, reason: str | None = None) -> list[str]:
-    """Why the edition stays before its bodies."""
-    reasons = permissions.lacks(by, post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=timezone.localdate())
+def validate_return_to_draft(*, edition: Edition, by: Person, reason: str | None = None) -> list[str]:
+    errors = permissions.lacks(by, post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=timezone.localdate())
     if edition.state != EditionState.IN_GOVERNANCE:
-        reasons.append(
+        errors.append(
             ErrorDetail(
                 f"{edition} is not awaiting approval. Its status is “{edition.get_state_display()}”.",
                 code="edition_not_awaiting_approval",
             )
         )
-    reasons += _before_a_body(edition)
+    errors += _validate_not_on_agenda(edition)
     if reason is not None and not reason.strip():
-        reasons.append(ErrorDetail("Enter a reason for returning it to draft.", code="reason_required"))
-    return reasons
+        errors.append(ErrorDetail("Enter a reason for returning it to draft.", code="reason_required"))
+    return errors
 
 
-def _leave_the_route(edition: Edition, state: EditionState, action: str, *, reason: str, by: Person) -> Edition:
+def _remove_from_route(edition: Edition, state: EditionState, action: str, *, reason: str, by: Person) -> Edition:
     passage = edition.passages.filter(ended_at__isnull=True).first()
     if passage:
         for submission in passage.submissions.filter(state=SubmissionState.PROPOSED):
@@ -201,27 +204,26 @@ def _leave_the_route(edition: Edition, state: EditionState, action: str, *, reas
     return edition
 
 
-def refusals_to_withdraw(*, edition: Edition, by: Person, reason: str | None = None) -> list[str]:
-    """Why `by` may not withdraw the edition. Once it is on an agenda, only the body can end it."""
-    reasons = permissions.lacks(by, post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=timezone.localdate())
+def validate_withdrawal(*, edition: Edition, by: Person, reason: str | None = None) -> list[str]:
+    """Return errors that prevent withdrawal. Once an edition is on an agenda, only the body can end it."""
+    errors = permissions.lacks(by, post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=timezone.localdate())
     if EditionState.WITHDRAWN not in EDITION_TRANSITIONS[EditionState(edition.state)]:
-        reasons.append(
+        errors.append(
             ErrorDetail(
                 f"{edition} cannot be withdrawn because its status is “{edition.get_state_display()}”.",
                 code="edition_not_withdrawable",
             )
         )
-    reasons += _before_a_body(edition)
+    errors += _validate_not_on_agenda(edition)
     if reason is not None and not reason.strip():
-        reasons.append(ErrorDetail("Enter a reason for withdrawing it.", code="reason_required"))
-    return reasons
+        errors.append(ErrorDetail("Enter a reason for withdrawing it.", code="reason_required"))
+    return errors
 
 
-def _before_a_body(edition: Edition) -> list[str]:
-    """What is on an agenda stays there until its clerk takes it off, or what the body decided is confirmed; however often
-    it was put off before."""
+def _validate_not_on_agenda(edition: Edition) -> list[str]:
+    """Return errors until the clerk removes the item or its decision is confirmed, regardless of past deferrals."""
     unconfirmed = Decision.objects.unconfirmed().filter(kind=Decision.Kind.RESOLUTION, submission__isnull=False)
-    before_a_body = Submission.objects.filter(passage__edition=edition, passage__ended_at__isnull=True).filter(
+    submissions = Submission.objects.filter(passage__edition=edition, passage__ended_at__isnull=True).filter(
         Q(state__in=ON_AN_AGENDA) | Q(state=SubmissionState.DECIDED, pk__in=unconfirmed.values("submission"))
     )
     return [
@@ -235,5 +237,5 @@ def _before_a_body(edition: Edition) -> list[str]:
             f"This edition is being considered by the {submission.body}. Ask for it to be referred back.",
             code="under_consideration",
         )
-        for submission in before_a_body
+        for submission in submissions
     ]

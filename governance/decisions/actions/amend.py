@@ -1,6 +1,9 @@
-"""A text changes on its way. A body changes the wording in its meeting; a condition is met by another text; a slip
-is corrected under authority; or the lead officer says that what changed since a referral is minor, and the
-clerk agrees. Anything else is material, and every body looks again (`approvals.actions.submit`)."""
+"""Amend a text during its approval.
+
+A text can be amended by a body in its meeting, to meet a condition, to correct a clerical error, or as a minor
+change after a referral if the clerk agrees. Any other change is material and every body considers it again (see
+`approvals.actions.submit`).
+"""
 
 from datetime import date
 from typing import Any
@@ -37,28 +40,29 @@ from signpost.errors import ErrorDetail
 
 
 def amend_in_meeting(*, agenda_item: AgendaItem, by: Person) -> Pin:
-    """Pins the latest draft as the text that the body changed in its meeting, for the clerk to record its decision
-    on (as `amended` of its resolution). The lead officer writes the words down and pins them."""
+    """Snapshot the latest draft as the text that the body amended in its meeting.
+
+    The lead officer does this. The clerk then records the decision with the snapshot as `Resolution.amended`.
+    """
     with chain.writing():
         item = AgendaItem.objects.select_for_update().get(pk=agenda_item.pk)
-        raise_if_errors(refusals_to_amend_in_meeting(agenda_item=item, by=by))
+        raise_if_errors(validate_meeting_amendment(agenda_item=item, by=by))
         submission = item.submission
         if submission is None or submission.pin is None:
             raise LookupError(f"{item} has no text")
         return snapshots.pin_edition(edition=submission.passage.edition, by=by, amends=submission.pin)
 
 
-def refusals_to_amend_in_meeting(*, agenda_item: AgendaItem, by: Person) -> list[str]:
-    """Why the text of the item cannot be changed to what the body agreed."""
+def validate_meeting_amendment(*, agenda_item: AgendaItem, by: Person) -> list[str]:
     submission = agenda_item.submission
     if submission is None or submission.pin is None:
         return [ErrorDetail("No document has been submitted for this item.", code="item_has_no_snapshot")]
     edition = submission.passage.edition
-    found = _lacks(edition, by)
+    errors = _validate_lead_officer(edition, by)
     if agenda_item.meeting.state not in HAS_MET:
-        found.append(ErrorDetail("Mark the meeting as held before recording an amendment.", code="meeting_not_held"))
+        errors.append(ErrorDetail("Mark the meeting as held before recording an amendment.", code="meeting_not_held"))
     if approval_routes.stage(submission.passage, submission.stage).amending == RouteStage.Amending.NO:
-        found.append(
+        errors.append(
             ErrorDetail(
                 f"The approval route does not allow the {submission.body} to amend the text. It can refer the draft "
                 "back instead.",
@@ -66,69 +70,69 @@ def refusals_to_amend_in_meeting(*, agenda_item: AgendaItem, by: Person) -> list
             )
         )
     if Decision.objects.settled().filter(agenda_item=agenda_item).exists():
-        found.append(
+        errors.append(
             ErrorDetail(
                 "The text cannot be amended because the decision on this item has been confirmed.",
                 code="decision_confirmed",
             )
         )
-    return found + snapshots.refusals(edition=edition)
+    return errors + snapshots.refusals(edition=edition)
 
 
 def amend_under(*, decision: Decision, by: Person) -> Pin:
-    """Pins the latest draft as a text changed by leave of a decision: to meet one of its conditions, or to correct a
-    slip. It stands for the old one when that is decided."""
+    """Snapshot the latest draft as an amendment that `decision` authorises, for a condition or a clerical error.
+
+    It replaces the approved text once the discharge or correction has been decided.
+    """
     with chain.writing():
-        raise_if_errors(refusals_to_amend_under(decision=decision, by=by))
+        raise_if_errors(validate_amendment_under(decision=decision, by=by))
         if decision.pin is None:
             raise LookupError(f"{decision} has no text")
         newest = amendments.newest_of(decision)
         return snapshots.pin_edition(edition=decision.pin.edition, by=by, amends=newest, amended_under=decision)
 
 
-def refusals_to_amend_under(*, decision: Decision, by: Person) -> list[str]:
-    """Why no text can be changed by leave of that decision."""
+def validate_amendment_under(*, decision: Decision, by: Person) -> list[str]:
     if decision.pin is None:
         return [ErrorDetail("That decision does not relate to a submitted document.", code="decision_has_no_snapshot")]
-    found = _lacks(decision.pin.edition, by)
-    return found + _gives_no_leave(decision) + snapshots.refusals(edition=decision.pin.edition)
+    errors = _validate_lead_officer(decision.pin.edition, by)
+    return errors + _validate_amendable(decision) + snapshots.refusals(edition=decision.pin.edition)
 
 
-def refusals_of_text(*, decision: Decision, amended: Pin) -> list[str]:
-    """Why `amended` cannot stand for the text that was decided on."""
+def validate_amended_snapshot(*, decision: Decision, amended: Pin) -> list[str]:
     newest = amendments.newest_of(decision)
-    found = _gives_no_leave(decision) + snapshots.faults(amended)
+    errors = _validate_amendable(decision) + snapshots.faults(amended)
     if newest is None or amended.amends_id != newest.pk:
-        found.append(
+        errors.append(
             ErrorDetail(
                 "That amendment is not based on the current version. Save the amended version again.",
                 code="amendment_out_of_date",
             )
         )
-    return found
+    return errors
 
 
-def _gives_no_leave(decision: Decision) -> list[str]:
-    """A body lets its text be changed until another has it before it: that one must see what it decides on."""
+def _validate_amendable(decision: Decision) -> list[str]:
+    """Allow amendments only until the text reaches the next body, which must see what it is deciding on."""
     if decision.submission is None:
         return [ErrorDetail("That decision does not relate to a submitted document.", code="decision_has_no_snapshot")]
-    found: list[str] = []
+    errors: list[str] = []
     if not Decision.objects.holding().filter(pk=decision.pk).exists():
-        found.append(
+        errors.append(
             ErrorDetail(
                 "That decision has not been confirmed or is no longer in effect.", code="decision_not_in_effect"
             )
         )
     submission = decision.submission
     if later := submission.passage.submissions.filter(stage__gt=submission.stage).order_by("stage").last():
-        found.append(
+        errors.append(
             ErrorDetail(
                 f"The text has since gone to the {later.body}, so it can no longer be changed under the decision of "
                 f"the {decision.body}.",
                 code="later_stage_reached",
             )
         )
-    return found
+    return errors
 
 
 def correct_text(
@@ -146,11 +150,13 @@ def correct_text(
     outcome: Outcome = Outcome.APPROVED,
     replaces: Decision | None = None,
 ) -> Decision:
-    """The clerk records that a slip in an approved text was corrected by an officer or the chair, under the authority
-    that the approving `decision` gave, or a clause of the constitution. Once that is confirmed, the amended text is
-    the one that stands."""
+    """Record that an officer or the chair corrected a clerical error in an approved text.
+
+    The authority is the approving `decision` or a clause of the constitution. The amended text takes effect once the
+    correction is confirmed.
+    """
     with chain.writing():
-        raise_if_errors(refusals_to_correct(decision=decision, by=by, amended=amended, decided_by=decided_by))
+        raise_if_errors(validate_correction(decision=decision, by=by, amended=amended, decided_by=decided_by))
         return delegated.decide_outside_a_meeting(
             body=decision.body,
             mandate=Mandate(
@@ -174,57 +180,63 @@ def correct_text(
         )
 
 
-def record_correction_anew(*, replaces: Decision, by: Person, **said: Any) -> Decision:
-    """Until it is confirmed, who recorded that a slip was corrected puts that right (`said`: as above), or records with
-    `Outcome.REJECTED` that the text stays as it was; both entries stay."""
-    raise_if_errors(refusals_to_record_correction_anew(replaces=replaces, by=by))
-    return correct_text(decision=_corrected_by(replaces), replaces=replaces, by=by, **said)
+def rerecord_correction(*, replaces: Decision, by: Person, **said: Any) -> Decision:
+    """Replace an unconfirmed clerical correction, keeping both records.
+
+    Takes the arguments of `correct_text()`. `Outcome.REJECTED` leaves the text unchanged.
+    """
+    raise_if_errors(validate_rerecord_correction(replaces=replaces, by=by))
+    return correct_text(decision=_corrected_decision(replaces), replaces=replaces, by=by, **said)
 
 
-def refusals_to_record_correction_anew(*, replaces: Decision, by: Person) -> list[str]:
-    """Why `by` does not put right what was recorded of a slip."""
+def validate_rerecord_correction(*, replaces: Decision, by: Person) -> list[str]:
     if replaces.kind != Decision.Kind.RESOLUTION or replaces.submission or not (replaces.pin and replaces.concerns):
         return [ErrorDetail("This decision is not a correction of a clerical error.", code="not_a_clerical_correction")]
-    return decision_base.refusals_to_replace(replaces, by=by) or refusals_to_correct(decision=replaces.concerns, by=by)
+    return decision_base.validate_replacement(replaces, by=by) or validate_correction(decision=replaces.concerns, by=by)
 
 
-def _corrected_by(correction: Decision) -> Decision:
+def _corrected_decision(correction: Decision) -> Decision:
     if correction.concerns is None:
         raise LookupError(f"{correction} corrects no text")
     return correction.concerns
 
 
-def refusals_to_correct(
+def validate_correction(
     *, decision: Decision, by: Person, amended: Pin | None = None, decided_by: Person | None = None
 ) -> list[str]:
-    """Why the text cannot be corrected without asking the bodies again."""
-    found = permissions.lacks(by, post=Post.CLERK, body=decision.body, on=timezone.localdate())
+    errors = permissions.lacks(by, post=Post.CLERK, body=decision.body, on=timezone.localdate())
     if decision.pin is None or decision.submission is None:
         return [
-            *found,
+            *errors,
             ErrorDetail("That decision does not relate to a submitted document.", code="decision_has_no_snapshot"),
         ]
-    found += _gives_no_leave(decision) if amended is None else refusals_of_text(decision=decision, amended=amended)
+    errors += (
+        _validate_amendable(decision)
+        if amended is None
+        else validate_amended_snapshot(decision=decision, amended=amended)
+    )
     if decided_by and PinAuthor.objects.filter(pin=amended or decision.pin, person=decided_by).exists():
-        found.append(
+        errors.append(
             ErrorDetail(
                 f"{decided_by} wrote part of this text, so someone else must approve the correction.",
                 code="decision_maker_is_author",
             )
         )
-    return found
+    return errors
 
 
-# Between two passages
+# Minor changes after a referral
 
 
 def resubmit_as_minor(*, edition: Edition, reason: str, by: Person) -> Submission:
-    """The lead officer says that what changed since the referral is minor. The edition goes on where it was
-    referred back, once the clerk of that body agrees; the bodies before keep their decisions."""
+    """Resubmit a referred-back edition as a minor change.
+
+    Once the referring body's clerk agrees, it resumes at that body. Earlier bodies' decisions remain valid.
+    """
     with chain.writing():
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
-        raise_if_errors(refusals_to_resubmit(edition=edition, by=by, reason=reason))
-        referral = referral_of(edition)
+        raise_if_errors(validate_resubmission(edition=edition, by=by, reason=reason))
+        referral = find_referral(edition)
         if referral is None or referral.submission is None:
             raise LookupError(f"{edition} was not referred back")
         pin = snapshots.pin_edition(edition=edition, by=by, amends=referral.pin, amended_under=referral)
@@ -233,7 +245,7 @@ def resubmit_as_minor(*, edition: Edition, reason: str, by: Person) -> Submissio
         )
         passage.first_stage = referral.submission.stage
         stage = approval_routes.stage(passage, passage.first_stage)
-        submission = submit.put_before(passage=passage, stage=stage, pin=pin, by=by)
+        submission = submit.submit_to_stage(passage=passage, stage=stage, pin=pin, by=by)
         chain.keep(passage, action="passage.asks", by=by)
         edition.state = EditionState.IN_GOVERNANCE
         chain.keep(edition, action="edition.submitted", by=by)
@@ -242,18 +254,17 @@ def resubmit_as_minor(*, edition: Edition, reason: str, by: Person) -> Submissio
         return submission
 
 
-def refusals_to_resubmit(*, edition: Edition, by: Person, reason: str | None = None) -> list[str]:
-    """Why the edition cannot go on where it was referred back."""
-    found = _lacks(edition, by)
+def validate_resubmission(*, edition: Edition, by: Person, reason: str | None = None) -> list[str]:
+    errors = _validate_lead_officer(edition, by)
     if edition.state != EditionState.DRAFTING:
-        found.append(
+        errors.append(
             ErrorDetail(
                 f"Only a draft can be submitted. The status of {edition} is “{edition.get_state_display()}”.",
                 code="edition_not_draft",
             )
         )
-    if referral_of(edition) is None:
-        found.append(
+    if find_referral(edition) is None:
+        errors.append(
             ErrorDetail(
                 "This draft has not been referred back, so it cannot be resubmitted as a minor change. Submit it "
                 "through the full approval route.",
@@ -261,12 +272,12 @@ def refusals_to_resubmit(*, edition: Edition, by: Person, reason: str | None = N
             )
         )
     if reason is not None and not reason.strip():
-        found.append(ErrorDetail("Enter what has changed and why the change is minor.", code="reason_required"))
-    return found + snapshots.refusals(edition=edition)
+        errors.append(ErrorDetail("Enter what has changed and why the change is minor.", code="reason_required"))
+    return errors + snapshots.refusals(edition=edition)
 
 
-def referral_of(edition: Edition) -> Decision | None:
-    """The decision by which the edition came back to its authors last."""
+def find_referral(edition: Edition) -> Decision | None:
+    """Return the decision that last referred the edition back to its authors, or None."""
     passage = edition.latest_passage
     if passage is None or passage.ended_at is None or edition.state != EditionState.DRAFTING:
         return None
@@ -275,61 +286,62 @@ def referral_of(edition: Edition) -> Decision | None:
 
 
 def agree_minor(*, passage: Passage, by: Person) -> Passage:
-    """The clerk of the body that referred it back agrees that what changed is minor."""
+    """Record that the referring body's clerk accepts the change as minor."""
     with chain.writing():
         passage = Passage.objects.select_for_update().get(pk=passage.pk)
-        raise_if_errors(refusals_to_judge(passage=passage, by=by))
+        raise_if_errors(validate_change_assessment(passage=passage, by=by))
         passage.change_agreed_by = by
         chain.keep(passage, action="passage.agreed_minor", by=by)
         workflow.follow(passage.edition)
         return passage
 
 
-def find_material(*, passage: Passage, reason: str, by: Person) -> Submission:
-    """The clerk does not agree: the change is material, and the same text starts at the first body."""
+def mark_as_material(*, passage: Passage, reason: str, by: Person) -> Submission:
+    """Record that the change is material, and submit the same text to the first body."""
     with chain.writing():
         passage = Passage.objects.select_for_update().get(pk=passage.pk)
-        raise_if_errors(refusals_to_judge(passage=passage, by=by, reason=reason))
+        raise_if_errors(validate_change_assessment(passage=passage, by=by, reason=reason))
         pin = passage.submissions.get().pin
         if pin is None:
             raise LookupError(f"{passage} has no text")
         advance.close_passage(passage=passage, by=by, why=reason)
         following = submit.continue_passage(passage=passage, change=Passage.Change.MATERIAL, reason=reason, by=by)
-        submission = submit.put_before(passage=following, stage=approval_routes.stages(following)[0], pin=pin, by=by)
+        submission = submit.submit_to_stage(
+            passage=following, stage=approval_routes.stages(following)[0], pin=pin, by=by
+        )
         workflow.follow(following.edition)
         record_changed.send(sender=Edition, pk=passage.edition_id)
         return submission
 
 
-def refusals_to_judge(*, passage: Passage, by: Person, reason: str | None = None) -> list[str]:
-    """Why `by` may not say whether the change is minor: that is for the clerk of the body that referred it back, who
-    wrote none of it."""
+def validate_change_assessment(*, passage: Passage, by: Person, reason: str | None = None) -> list[str]:
+    """Check that `by` is the referring body's clerk and not an author, and that the change awaits assessment."""
     if passage.change != Passage.Change.MINOR:
         return [ErrorDetail("This was not submitted as a minor change.", code="not_a_minor_change")]
     submission = passage.submissions.select_related("body").order_by("stage").first()
     if submission is None:
         return [ErrorDetail("No version has been submitted in this approval round.", code="round_has_no_snapshot")]
-    found = permissions.lacks(by, post=Post.CLERK, body=submission.body, on=timezone.localdate())
+    errors = permissions.lacks(by, post=Post.CLERK, body=submission.body, on=timezone.localdate())
     if passage.change_agreed_by_id is not None:
-        found.append(ErrorDetail("The change has already been accepted as minor.", code="minor_change_already_agreed"))
+        errors.append(ErrorDetail("The change has already been accepted as minor.", code="minor_change_already_agreed"))
     if submission.state not in OPEN_STATES:
-        found.append(
+        errors.append(
             ErrorDetail(
                 f"This submission is no longer open. Its status is “{submission.get_state_display()}”.",
                 code="submission_closed",
             )
         )
     if PinAuthor.objects.filter(pin=submission.pin, person=by).exists():
-        found.append(
+        errors.append(
             ErrorDetail(
                 "You wrote part of this text, so someone else must decide whether the change is minor.",
                 code="assessor_is_author",
             )
         )
     if reason is not None and not reason.strip():
-        found.append(ErrorDetail("Enter why the change is material.", code="reason_required"))
-    return found
+        errors.append(ErrorDetail("Enter why the change is material.", code="reason_required"))
+    return errors
 
 
-def _lacks(edition: Edition, by: Person) -> list[str]:
+def _validate_lead_officer(edition: Edition, by: Person) -> list[str]:
     return permissions.lacks(by, post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=timezone.localdate())

@@ -1,5 +1,4 @@
-"""A decision enters the record with all that belongs to it: its conditions, the entry of the forward plan that it
-takes, what it replaces. `decisions.actions.record` and `decisions.actions.delegated` say whether it may."""
+"""Saving and validation shared by decisions taken at meetings (`record`) and between them (`delegated`)."""
 
 from datetime import date
 
@@ -19,13 +18,15 @@ from governance.states import CallInState, ConditionState, Outcome, SubmissionSt
 from signpost.errors import ErrorDetail
 
 
-def enter_decision(*, decision: Decision, resolution: Resolution, by: Person) -> Decision:
-    """Writes a decision, whose place and power are filled in, with what was resolved. Inside a transaction."""
+def save_decision(*, decision: Decision, resolution: Resolution, by: Person) -> Decision:
+    """Fill in `decision` from `resolution` and save it with its conditions. Call inside a transaction."""
     for part in (resolution, resolution.votes, resolution.formalities):
         for name, value in columns(part).items():
             setattr(decision, name, value)
     decision.shortfall_reason = resolution.shortfall_reason.strip() if decision.shortfalls else ""
-    decision.concerns = resolution.concerns or (None if decision.is_mistake else _decided_again(decision.submission))
+    decision.concerns = resolution.concerns or (
+        None if decision.is_mistake else _find_reconsidered_decision(decision.submission)
+    )
     decision.recorded_at, decision.recorded_by = timezone.now(), by
     chain.keep(decision, action="decision.struck_out" if decision.is_mistake else "decision.recorded", by=by)
     for number, new in enumerate(resolution.conditions, start=1):
@@ -34,21 +35,20 @@ def enter_decision(*, decision: Decision, resolution: Resolution, by: Person) ->
         for old in decision.replaces.conditions.filter(state=ConditionState.OPEN):
             old.state = ConditionState.LAPSED
             chain.keep(old, action="condition.lapsed", by=by)
-    _take_from_plan(decision, resolution.formalities.planned, by=by)
+    _update_forward_plan(decision, resolution.formalities.planned, by=by)
     if condition := resolution.condition:
         condition.discharge = decision
         chain.keep(condition, action="condition.discharge_recorded", by=by)
     if decision.submission:
         workflow.follow(decision.submission.passage.edition)
-    for each in filter(None, (decision, decision.replaces, decision.concerns)):
-        record_changed.send(sender=Decision, pk=each.pk)
+    for changed in filter(None, (decision, decision.replaces, decision.concerns)):
+        record_changed.send(sender=Decision, pk=changed.pk)
     emails.waits_for_its_confirmation(decision)
     return decision
 
 
-def _take_from_plan(decision: Decision, planned: PlannedDecision | None, *, by: Person) -> None:
-    """The entry of the forward plan that gave notice of the decision is taken; one that was named by mistake is to come
-    again. What is still to be decided takes none."""
+def _update_forward_plan(decision: Decision, planned: PlannedDecision | None, *, by: Person) -> None:
+    """Mark the forward plan entry as taken, unless the matter is still undecided, and reopen one linked in error."""
     if approval_routes.is_still_to_come(decision):
         planned = None
     if decision.replaces:
@@ -58,27 +58,25 @@ def _take_from_plan(decision: Decision, planned: PlannedDecision | None, *, by: 
         chain.keep(planned, action="plan.taken", by=by)
 
 
-def refusals(
+def validate_resolution(
     *, body: Body, resolution: Resolution, met_on: date | None = None, replaces: Decision | None = None
 ) -> list[str]:
-    """Why the body cannot have resolved this, wherever it decided; `met_on` is the day of the meeting, `replaces` the
-    entry that is recorded anew."""
-    found = resolutions.refusals_of_words(resolution)
-    found += resolutions.refusals_of_days(resolution, met_on=met_on)
-    found += resolutions.refusals_of_power(resolution)
-    found += resolutions.refusals_of_conditions(resolution)
-    found += resolutions.refusals_of_formalities(body, resolution)
-    found += _taken_before(resolution.formalities.planned, replaces)
-    found += _not_sent_back(body, resolution, replaces)
-    found += resolutions.refusals_of_kind(resolution, body=body) + resolutions.refusals_of_mistake(resolution)
+    """Validate a resolution, wherever it was decided. `met_on` is the meeting date, if there was one."""
+    errors = resolutions.refusals_of_words(resolution)
+    errors += resolutions.refusals_of_days(resolution, met_on=met_on)
+    errors += resolutions.refusals_of_power(resolution)
+    errors += resolutions.refusals_of_conditions(resolution)
+    errors += resolutions.refusals_of_formalities(body, resolution)
+    errors += _validate_plan_entry(resolution.formalities.planned, replaces)
+    errors += _validate_earlier_decision(body, resolution, replaces)
+    errors += resolutions.refusals_of_kind(resolution, body=body) + resolutions.refusals_of_mistake(resolution)
     if resolution.outcome != Outcome.NOTED or resolution.kind != Decision.Kind.RESOLUTION:
-        found += terms_of_reference.refusals_to_decide(body, resolution.decided_on)
-    return found
+        errors += terms_of_reference.refusals_to_decide(body, resolution.decided_on)
+    return errors
 
 
-def _taken_before(planned: PlannedDecision | None, replaces: Decision | None) -> list[str]:
-    """Notice is given of one decision: what has taken an entry of the forward plan keeps it, unless it was called in and
-    must be decided again."""
+def _validate_plan_entry(planned: PlannedDecision | None, replaces: Decision | None) -> list[str]:
+    """Allow one decision per forward plan entry, unless that decision was called in and referred back."""
     if planned is None or planned.decision is None or planned.decision == replaces:
         return []
     if effective_dates.is_sent_back(planned.decision):
@@ -92,9 +90,8 @@ def _taken_before(planned: PlannedDecision | None, replaces: Decision | None) ->
     ]
 
 
-def _not_sent_back(body: Body, resolution: Resolution, replaces: Decision | None) -> list[str]:
-    """A resolution names an earlier decision to correct a slip in its text, or to decide again what was called in and sent
-    back: which one resolution does."""
+def _validate_earlier_decision(body: Body, resolution: Resolution, replaces: Decision | None) -> list[str]:
+    """Allow a resolution to cite an earlier decision only for a clerical correction or, once, after a call-in."""
     earlier = resolution.concerns
     if earlier is None or resolution.kind != Decision.Kind.RESOLUTION or resolution.amended:
         return []
@@ -117,16 +114,15 @@ def _not_sent_back(body: Body, resolution: Resolution, replaces: Decision | None
     ]
 
 
-def refusals_to_replace(decision: Decision | None, *, by: Person) -> list[str]:
-    """Why `by` may not record the decision anew: only its recorder may, or another clerk once they have left, and only until
-    it is confirmed."""
+def validate_replacement(decision: Decision | None, *, by: Person) -> list[str]:
+    """Allow re-recording only before confirmation, by the recorder or, if they have left, another clerk."""
     if decision is None:
         return []
-    found: list[str] = []
-    if anew := Decision.objects.filter(replaces=decision).first():
-        found += not_the_last(anew, decision)
+    errors: list[str] = []
+    if replacement := Decision.objects.filter(replaces=decision).first():
+        errors += validate_is_latest(replacement, decision)
     if decision.is_settled:
-        found.append(
+        errors.append(
             ErrorDetail(
                 "The chair has confirmed this decision, so it cannot be changed. The committee or board can take a "
                 "new decision.",
@@ -134,7 +130,7 @@ def refusals_to_replace(decision: Decision | None, *, by: Person) -> list[str]:
             )
         )
     if effective_dates.is_called_in(decision):
-        found.append(
+        errors.append(
             ErrorDetail(
                 "This decision has been called in and cannot be changed until the call-in is resolved. If it is "
                 "referred back, record a new decision.",
@@ -142,17 +138,17 @@ def refusals_to_replace(decision: Decision | None, *, by: Person) -> list[str]:
             )
         )
     if decision.recorded_by_id != by.pk and _is_still_clerk(decision.recorded_by, decision.body):
-        found.append(
+        errors.append(
             ErrorDetail("Only the person who recorded this decision can re-record it.", code="not_the_recorder")
         )
-    return found
+    return errors
 
 
 def _is_still_clerk(person: Person | None, body: Body) -> bool:
     return person is not None and permissions.holds(person, post=Post.CLERK, body=body, on=timezone.localdate())
 
 
-def not_the_last(last: Decision, replaces: Decision) -> list[str]:
+def validate_is_latest(last: Decision, replaces: Decision) -> list[str]:
     if replaces.pk == last.pk:
         return []
     return [
@@ -163,36 +159,38 @@ def not_the_last(last: Decision, replaces: Decision) -> list[str]:
     ]
 
 
-def refusals_of_text(submission: Submission) -> list[str]:
-    """What no body can decide on: a pin that no longer holds, a change that nobody agreed to be minor."""
+def validate_submitted_text(submission: Submission) -> list[str]:
+    """Check that the snapshot is intact and that the clerk has agreed any minor change."""
     passage = submission.passage
-    found = snapshots.faults(submission.pin) if submission.pin else []
+    errors = snapshots.faults(submission.pin) if submission.pin else []
     if passage.change == Passage.Change.MINOR and passage.change_agreed_by_id is None:
-        found.append(
+        errors.append(
             ErrorDetail(
                 f"The clerk of the {submission.body} has not yet accepted the change as minor. Accept it as minor "
                 "or mark it as material first.",
                 code="minor_change_not_agreed",
             )
         )
-    return found
+    return errors
 
 
 def mark_decided(*, submission: Submission, by: Person, basis: Basis = Basis.MEETING) -> None:
-    """What was before the body waits for it no more. Inside a transaction."""
+    """Mark the submission as decided. Call inside a transaction."""
     submission.state, submission.basis = SubmissionState.DECIDED, basis
     chain.keep(submission, action="submission.decided", by=by)
 
 
-def text_of(submission: Submission | None, resolution: Resolution | None) -> Pin | None:
-    """The text that is decided on: as it was before the body, or as the body changed it."""
+def snapshot_decided_on(submission: Submission | None, resolution: Resolution | None) -> Pin | None:
+    """Return the amended snapshot if there is one, otherwise the submitted one."""
     amended = resolution.amended if resolution else None
     return amended or (submission.pin if submission else None)
 
 
-def _decided_again(submission: Submission | None) -> Decision | None:
-    """The decision of the same body that was called in and sent back to it, if it is asked the same about the same text:
-    what it decides on one that set out anew, or at a later stage of the route, can be called in like any other."""
+def _find_reconsidered_decision(submission: Submission | None) -> Decision | None:
+    """Return the called-in decision that was referred back to this stage for the same text, or None.
+
+    A decision on a fresh submission, or at a later stage, is not a reconsideration and can be called in as usual.
+    """
     if submission is None:
         return None
     sent_back = Decision.objects.filter(

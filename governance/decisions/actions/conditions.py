@@ -1,5 +1,8 @@
-"""A condition is met: said by the body, its chair or the officer that the decision named, never by who had to see
-to it. Each discharge is a decision of its own; the condition is met once that is confirmed."""
+"""Discharge a condition.
+
+The body, its chair or the officer named in the decision signs it off, never the condition's owner. Each discharge is
+itself a decision, and the condition is met once that is confirmed.
+"""
 
 from datetime import date
 from typing import Any
@@ -37,13 +40,15 @@ def discharge_condition(
     replaces: Decision | None = None,
     shortfall_reason: str = "",
 ) -> Decision:
-    """The clerk records that a condition is met (or, with `Outcome.REJECTED`, that it is not): at a meeting when
-    the body says so (`agenda_item`), otherwise who said so (`decided_by`). `amended` is the text that meets it, when
-    that had to change (`decisions.actions.amend.amend_under`)."""
+    """Record that a condition is met or, with `Outcome.REJECTED`, that it is not.
+
+    Pass `agenda_item` if the body decided at a meeting, otherwise `decided_by`. `amended` is the revised text, if
+    the condition required one (see `amend.amend_under()`).
+    """
     with chain.writing():
         condition = Condition.objects.select_for_update().get(pk=condition.pk)
         raise_if_errors(
-            refusals(
+            validate_discharge(
                 condition=condition,
                 by=by,
                 evidence=evidence,
@@ -56,7 +61,7 @@ def discharge_condition(
             )
         )
         condition.evidence, condition.evidence_file = evidence, evidence_file
-        first = condition.decision
+        original = condition.decision
         resolution = Resolution(
             outcome=outcome,
             wording=wording,
@@ -65,7 +70,7 @@ def discharge_condition(
             alternatives="" if agenda_item else "None: the condition sets out what is required.",
             minute_number=minute_number,
             kind=Decision.Kind.DISCHARGE,
-            concerns=first,
+            concerns=original,
             condition=condition,
             amended=amended,
             shortfall_reason=shortfall_reason,
@@ -73,19 +78,23 @@ def discharge_condition(
         if agenda_item:
             return record.record_decision(agenda_item=agenda_item, resolution=resolution, by=by, replaces=replaces)
         return delegated.decide_outside_a_meeting(
-            body=first.body,
-            mandate=Mandate(basis=_basis(condition), decided_by=decided_by, authorised_by=first),
+            body=original.body,
+            mandate=Mandate(basis=_basis(condition), decided_by=decided_by, authorised_by=original),
             resolution=resolution,
             by=by,
-            title=f"Condition {condition.number}: {first.title}"[:255],
+            title=f"Condition {condition.number}: {original.title}"[:255],
             replaces=replaces,
         )
 
 
-def record_anew(*, condition: Condition, by: Person, evidence_file: KeptFile | None = None, **said: Any) -> Decision:
-    """Until it is confirmed, who recorded that a condition is met, or not, puts that right (`said`: as above); both
-    entries stay. The file that showed it stays too, unless there is another."""
-    raise_if_errors(refusals_to_record_anew(condition=condition, by=by))
+def rerecord_discharge(
+    *, condition: Condition, by: Person, evidence_file: KeptFile | None = None, **said: Any
+) -> Decision:
+    """Replace an unconfirmed discharge, keeping both records and, unless a new one is given, the evidence file.
+
+    Takes the arguments of `discharge_condition()`.
+    """
+    raise_if_errors(validate_rerecord_discharge(condition=condition, by=by))
     return discharge_condition(
         condition=condition,
         by=by,
@@ -95,15 +104,14 @@ def record_anew(*, condition: Condition, by: Person, evidence_file: KeptFile | N
     )
 
 
-def refusals_to_record_anew(*, condition: Condition, by: Person) -> list[str]:
-    """Why `by` does not put right what was recorded of the condition."""
+def validate_rerecord_discharge(*, condition: Condition, by: Person) -> list[str]:
     if condition.discharge is None:
         return [ErrorDetail("This condition has no record awaiting confirmation.", code="no_discharge_pending")]
-    found = decision_base.refusals_to_replace(condition.discharge, by=by)
-    return found or refusals(condition=condition, by=by, replaces=condition.discharge)
+    errors = decision_base.validate_replacement(condition.discharge, by=by)
+    return errors or validate_discharge(condition=condition, by=by, replaces=condition.discharge)
 
 
-def refusals(
+def validate_discharge(
     *,
     condition: Condition,
     by: Person,
@@ -115,43 +123,43 @@ def refusals(
     amended: Pin | None = None,
     replaces: Decision | None = None,
 ) -> list[str]:
-    """Why `by` may not record that the condition is met. Who says so is not judged until it is known."""
-    first = condition.decision
-    found = permissions.lacks(by, post=Post.CLERK, body=first.body, on=timezone.localdate())
+    """Validate a discharge. The decision maker is only checked if one is given."""
+    original = condition.decision
+    errors = permissions.lacks(by, post=Post.CLERK, body=original.body, on=timezone.localdate())
     if condition.state != ConditionState.OPEN:
-        found.append(
+        errors.append(
             ErrorDetail(
                 f"This condition is no longer open. Its status is “{condition.get_state_display()}”.",
                 code="condition_closed",
             )
         )
-    if not Decision.objects.holding().filter(pk=first.pk).exists():
-        found.append(
+    if not Decision.objects.holding().filter(pk=original.pk).exists():
+        errors.append(
             ErrorDetail(
                 "The decision that set this condition has not been confirmed or is no longer in effect.",
                 code="decision_not_in_effect",
             )
         )
     if condition.discharge and condition.discharge != replaces:
-        found.append(
+        errors.append(
             ErrorDetail(
                 f"This condition was recorded as met {when(condition.discharge.recorded_at)} and is awaiting "
                 "confirmation.",
                 code="discharge_pending",
             )
         )
-    found += separation_of_duties.refusals_of_owner(by, condition=condition, verb="record")
+    errors += separation_of_duties.refusals_of_owner(by, condition=condition, verb="record")
     if decided_by or agenda_item:
-        found += _not_theirs(condition, agenda_item, decided_by, decided_on or timezone.localdate())
+        errors += _validate_discharger(condition, agenda_item, decided_by, decided_on or timezone.localdate())
     if evidence is not None and not evidence.strip() and evidence_file is None:
-        found.append(ErrorDetail("Describe how the condition was met, or upload evidence.", code="evidence_required"))
+        errors.append(ErrorDetail("Describe how the condition was met, or upload evidence.", code="evidence_required"))
     if evidence_file and not file_actions.is_intact(evidence_file):
-        found.append(
+        errors.append(
             ErrorDetail("The evidence file is missing or has been altered. Upload it again.", code="file_damaged")
         )
     if amended:
-        found += amend.refusals_of_text(decision=first, amended=amended)
-    return found
+        errors += amend.validate_amended_snapshot(decision=original, amended=amended)
+    return errors
 
 
 def _basis(condition: Condition) -> Basis:
@@ -160,9 +168,14 @@ def _basis(condition: Condition) -> Basis:
     return Basis.DELEGATED
 
 
-def _not_theirs(condition: Condition, item: AgendaItem | None, decided_by: Person | None, day: date) -> list[str]:
-    """Why it is not for them to say that the condition is met. What a body leaves to somebody it may still do itself
-    (section 101(4) of the Local Government Act 1972), as when they have left."""
+def _validate_discharger(
+    condition: Condition, item: AgendaItem | None, decided_by: Person | None, day: date
+) -> list[str]:
+    """Check who may sign off the condition.
+
+    A body can still exercise a power it has delegated, for example if the delegate has left (Local Government Act
+    1972, section 101(4)).
+    """
     body = condition.decision.body
     if item and decided_by:
         return [

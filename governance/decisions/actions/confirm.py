@@ -188,7 +188,7 @@ def _confirm(
         sheet_sha256=sheet.sha256 if sheet else "",
     )
     chain.keep(confirmation, action="decision.confirmed", by=by)
-    advance.proceed(decision=decision, by=by)
+    advance.apply_decision(decision=decision, by=by)
     for each in filter(None, (decision, decision.concerns)):
         record_changed.send(sender=Decision, pk=each.pk)
     emails.is_confirmed(decision)
@@ -302,7 +302,7 @@ def _not_to_be_confirmed(decision: Decision, by: Person) -> list[str]:
     if decision.pin:
         found += snapshots.faults(decision.pin)
     # Who wrote a text does not confirm either that nobody decided on it.
-    text = decision.pin or decision_base.text_of(decision.submission, None)
+    text = decision.pin or decision_base.snapshot_decided_on(decision.submission, None)
     return (
         found
         + _no_longer_possible(decision)

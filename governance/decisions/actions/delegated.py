@@ -103,7 +103,7 @@ def decide_outside_a_meeting(
         decision = Decision(
             body=body,
             submission=submission,
-            pin=decision_base.text_of(submission, resolution),
+            pin=decision_base.snapshot_decided_on(submission, resolution),
             title=_title(title, submission, resolution),
             authority=mandate.clause,
             quorum={
@@ -118,7 +118,7 @@ def decide_outside_a_meeting(
             **columns(mandate),
             **columns(privacy),
         )
-        decision_base.enter_decision(decision=decision, resolution=resolution, by=by)
+        decision_base.save_decision(decision=decision, resolution=resolution, by=by)
         if replaces is None:
             _list_for_noting(decision, by=by)
         else:
@@ -189,7 +189,7 @@ def strike_out(*, replaces: Decision, reason: str, by: Person) -> Decision:
             public_title=replaces.public_title,
             public_wording=MISTAKEN if is_private else "",
         )
-        decision_base.enter_decision(decision=decision, resolution=resolution, by=by)
+        decision_base.save_decision(decision=decision, resolution=resolution, by=by)
         _note_in_its_place(decision, by=by)
         private_session.read_text_as_before(mistake=decision, by=by)
         return decision
@@ -237,10 +237,10 @@ def refusals(
 ) -> list[str]:
     """Why `by` may not record this decision of the body between its meetings. What is not given is not judged, so that
     a screen can ask before the form is filled in."""
-    text = decision_base.text_of(submission, resolution)
+    text = decision_base.snapshot_decided_on(submission, resolution)
     found = permissions.lacks(by, post=Post.CLERK, body=body, on=timezone.localdate())
     found += separation_of_duties.refusals(by, duty=Override.Duty.RECORD, pin=text, item=None)
-    found += decision_base.refusals_to_replace(replaces, by=by)
+    found += decision_base.validate_replacement(replaces, by=by)
     if mandate is not None:
         day = resolution.decided_on if resolution else timezone.localdate()
         found += refusals_of_mandate(
@@ -280,7 +280,7 @@ def refusals(
         stage = approval_routes.stage(submission.passage, submission.stage)
         if resolution.outcome not in approval_routes.outcomes(stage, quorum_met=None):
             found.append(cannot(body, resolution.outcome))
-    return found + decision_base.refusals(body=body, resolution=resolution, replaces=replaces)
+    return found + decision_base.validate_resolution(body=body, resolution=resolution, replaces=replaces)
 
 
 def _not_agreed_so(body: Body, mandate: Mandate, resolution: Resolution) -> list[str]:
@@ -613,7 +613,7 @@ def _not_theirs_to_judge(decided_by: Person, pin: Pin | None) -> list[str]:
 
 def _not_waiting(submission: Submission, body: Body, outcome: Outcome, replaces: Decision | None) -> list[str]:
     """Between meetings a body decides on what is on no agenda yet; its chair may also let go what is on one."""
-    found = decision_base.refusals_of_text(submission)
+    found = decision_base.validate_submitted_text(submission)
     if submission.body_id != body.pk:
         found.append(
             ErrorDetail(f"This was submitted to the {submission.body}, not the {body}.", code="submitted_to_other_body")

@@ -21,7 +21,7 @@ def publish_notice(*, decision: Decision, by: Person) -> DecisionNotice:
         notice = DecisionNotice(decision=decision, published_at=timezone.now(), published_by=by)
         chain.keep(notice, action="decision.published", by=by)
         if decision.submission:
-            adopt.date_edition(edition=decision.submission.passage.edition, by=by)
+            adopt.update_effective_date(edition=decision.submission.passage.edition, by=by)
         record_changed.send(sender=Decision, pk=decision.pk)
         return notice
 

@@ -66,7 +66,7 @@ def record_decision(
         )
         corrected = resolution.concerns if resolution.kind == Decision.Kind.CORRECTION else None
         submission = corrected.submission if corrected else item.submission
-        text = decision_base.text_of(item.submission, resolution)
+        text = decision_base.snapshot_decided_on(item.submission, resolution)
         decision = Decision(
             body=item.meeting.body,
             agenda_item=item,
@@ -81,7 +81,7 @@ def record_decision(
         )
         if exempt_information.is_private(item):
             resolution = replace(resolution, public_title=exempt_information.title(item))
-        decision_base.enter_decision(decision=decision, resolution=resolution, by=by)
+        decision_base.save_decision(decision=decision, resolution=resolution, by=by)
         if item.submission and item.submission.state in OPEN_STATES:
             decision_base.mark_decided(submission=item.submission, by=by)
         return decision
@@ -105,7 +105,7 @@ def refusals(
     found += _recorded_before(item, by=by, replaces=replaces)
     if submission and submission.pk != item.submission_id:
         found.append(ErrorDetail("That edition is not the subject of this item.", code="edition_not_for_item"))
-    text = decision_base.text_of(item.submission, resolution)
+    text = decision_base.snapshot_decided_on(item.submission, resolution)
     found += separation_of_duties.refusals(by, duty=Override.Duty.RECORD, pin=text, item=item)
     found += _not_before_the_body(item.submission, replaces) + _as_open_as_its_text(item)
     found += _not_as_pinned(item, amended)
@@ -124,7 +124,7 @@ def refusals(
     found += _says_what_is_private(item, resolution.concerns)
     found += voting.refusals(item=item, votes=resolution.votes, outcome=resolution.outcome)
     met_on = attendance.day_of(item.meeting)
-    return found + decision_base.refusals(body=body, resolution=resolution, met_on=met_on, replaces=replaces)
+    return found + decision_base.validate_resolution(body=body, resolution=resolution, met_on=met_on, replaces=replaces)
 
 
 def cautions(*, agenda_item: AgendaItem) -> list[str]:
@@ -265,7 +265,7 @@ def _recorded_before(item: AgendaItem, *, by: Person, replaces: Decision | None)
                 code="already_recorded",
             )
         ]
-    return decision_base.not_the_last(last, replaces) or decision_base.refusals_to_replace(last, by=by)
+    return decision_base.validate_is_latest(last, replaces) or decision_base.validate_replacement(last, by=by)
 
 
 def _put_right_from_its_condition(replaces: Decision | None, resolution: Resolution | None) -> list[str]:
@@ -295,7 +295,7 @@ def _not_before_the_body(submission: Submission | None, replaces: Decision | Non
                 code="submission_not_on_agenda",
             )
         )
-    return found + decision_base.refusals_of_text(submission)
+    return found + decision_base.validate_submitted_text(submission)
 
 
 def _not_as_pinned(item: AgendaItem, amended: Pin | None) -> list[str]:

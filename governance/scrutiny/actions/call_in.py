@@ -123,7 +123,7 @@ def answer_call_in(*, call_in: CallIn, state: CallInState, heard_at: Meeting, an
         call_in.state, call_in.heard_at, call_in.answer = state, heard_at, answer
         _enter(call_in, f"call_in.{state.value}", by=by)
         if state == CallInState.REFERRED_BACK:
-            advance.decide_again(decision=call_in.decision, by=by, why=answer)
+            advance.resubmit_after_call_in(decision=call_in.decision, by=by, why=answer)
         return call_in
 
 
@@ -214,7 +214,7 @@ def _enter(call_in: CallIn, action: str, *, by: Person) -> CallIn:
         edition = call_in.decision.submission.passage.edition
         if effective_dates.is_suspended(call_in.decision):
             adopt.suspend_edition(edition=edition, by=by)
-        adopt.date_edition(edition=edition, by=by)
+        adopt.update_effective_date(edition=edition, by=by)
     record_changed.send(sender=Decision, pk=call_in.decision_id)
     return call_in
 

@@ -486,7 +486,7 @@ def test_what_was_typed_of_a_document_and_its_edition_is_put_right(send, wellbei
     assert "The title cannot be changed" in officers.text(renamed)
     assert (edition.period, edition.period_ends.isoformat()) == ("2026 to 2029", "2029-12-31")
     assert (edition.document.title, edition.document.overseen_by) == ("The SEND Strategy", wellbeing.body)
-    submit.take_back_edition(edition=edition, reason="It is theirs now.", by=wellbeing.lead)
+    submit.return_to_draft(edition=edition, reason="It is theirs now.", by=wellbeing.lead)
 
 
 @pytest.mark.slow

@@ -144,7 +144,7 @@ def test_too_few_to_begin_leaves_the_edition_waiting(send, edition, submission):
 def test_adoption_needs_every_body_on_the_same_text(send, wellbeing, edition, submission):
     passage = submission.passage
 
-    errors = adopt.refusals(passage=passage)
+    errors = adopt.validate_adoption(passage=passage)
 
     assert error_codes(errors) == ["stage_not_approved", "stage_not_approved", "different_versions_approved"]
     assert "SEND Board" in errors[0]
@@ -152,7 +152,7 @@ def test_adoption_needs_every_body_on_the_same_text(send, wellbeing, edition, su
     with pytest.raises(ActionError):
         adopt.adopt_edition(passage=passage, by=send.chair)
     decide(send, edition)
-    assert len(adopt.refusals(passage=passage)) == 1
+    assert len(adopt.validate_adoption(passage=passage)) == 1
 
 
 @pytest.mark.slow
@@ -172,7 +172,7 @@ class TestSubmitting:
 
         with raises_code(ActionError, "not_lead_officer"):
             submit_actions.submit_edition(edition=edition, route=route, by=send.clerk)
-        assert submit_actions.refusals(edition=edition, route=route, by=send.lead) == []
+        assert submit_actions.validate_submission(edition=edition, route=route, by=send.lead) == []
 
     def test_an_edition_is_on_one_route_at_a_time(self, send, route, edition, submission):
         with raises_code(ActionError, "edition_not_draft"):
@@ -218,7 +218,7 @@ class TestSubmitting:
             submit_actions.withdraw_edition(edition=edition, reason="The law changed.", by=send.lead)
 
     @pytest.mark.slow
-    @pytest.mark.parametrize("leave", [submit_actions.withdraw_edition, submit_actions.take_back_edition])
+    @pytest.mark.parametrize("leave", [submit_actions.withdraw_edition, submit_actions.return_to_draft])
     @pytest.mark.parametrize("outcome", [Outcome.DEFERRED, Outcome.NOTED])
     def test_put_off_once_it_is_on_the_next_agenda_as_it_was_on_the_first(
         self, send, edition, submission, leave, outcome
@@ -235,7 +235,7 @@ class TestSubmitting:
     def test_between_two_bodies_it_can_be_withdrawn(self, send, edition, submission):
         decide(send, edition)
 
-        assert submit_actions.refusals_to_withdraw(edition=edition, by=send.lead) == []
+        assert submit_actions.validate_withdrawal(edition=edition, by=send.lead) == []
 
 
 def test_a_draft_never_submitted_can_be_given_up(send):

@@ -80,13 +80,13 @@ def test_completing_it_moves_the_draft_on_and_later_revisions_do_not_undo_that(c
     assert submission.body == cast.board
     assert "Revised after the workshop." in submission.pin.html
 
-    submit.take_back_edition(edition=draft, reason="Too early.", by=cast.lead)
+    submit.return_to_draft(edition=draft, reason="Too early.", by=cast.lead)
     assert submit.submit_edition(edition=draft, route=default, by=cast.lead).body == cast.board
     assert any("completed the workshop" in line.sentence for line in timeline.of_edition(draft))
 
 
 def test_other_routes_and_other_kinds_of_document_need_no_workshop(cast, draft):
-    assert submit.refusals(edition=draft, route=cast.route, by=cast.lead) == []
+    assert submit.validate_submission(edition=draft, route=cast.route, by=cast.lead) == []
     draft.document.kind = Document.Kind.JSNA
     assert selectors.default_route(draft) is None
 

@@ -55,7 +55,7 @@ def test_the_action_refuses_a_blank_reason_but_callers_that_pass_none_still_work
 def test_a_reason_is_not_shown_with_a_later_submission(cast, edition):
     with making.clock(timezone.now() - timedelta(days=2)):
         first = submit.submit_edition(edition=edition, route=cast.route, by=cast.lead, engagement_reason=REASON)
-    submit.take_back_edition(edition=edition, reason="Too early.", by=cast.lead)
+    submit.return_to_draft(edition=edition, reason="Too early.", by=cast.lead)
 
     assert selectors.get_gap(approval_rounds.submit(cast, edition)) is None
     assert selectors.get_gap(first).reason == REASON

@@ -120,8 +120,8 @@ def test_a_name_in_a_text_goes_from_its_page_too_which_can_be_submitted_anew(mon
     assert where("Zoé Nurse") == []
     assert where("Zo\\u00e9 Nurse") == []
     submission.refresh_from_db()
-    assert decision_base.refusals_of_text(submission) == []
-    submit.take_back_edition(edition=edition, reason="A name was erased.", by=cast.lead)
+    assert decision_base.validate_submitted_text(submission) == []
+    submit.return_to_draft(edition=edition, reason="A name was erased.", by=cast.lead)
     assert lead.get(reverse("wagtailadmin_pages:edit", args=[edition.page_id])).status_code == 200
     with pytest.raises(ActionError, match=r"Words were erased where “\[erased\]” stands"):
         approval_rounds.submit(cast, edition)

@@ -114,7 +114,7 @@ class TestMinorAndMaterial:
     def test_a_clerk_who_finds_it_material_starts_it_at_the_first_body(self, send, wellbeing, edition, submission):
         again = resubmitted(send, edition)
 
-        material = amend_actions.find_material(passage=again.passage, reason="A new duty.", by=wellbeing.clerk)
+        material = amend_actions.mark_as_material(passage=again.passage, reason="A new duty.", by=wellbeing.clerk)
 
         again.refresh_from_db()
         assert again.state == SubmissionState.WITHDRAWN
@@ -381,14 +381,14 @@ class TestASlip:
             "decided_by": wellbeing.chair,
         }
 
-        anew = amend_actions.record_correction_anew(
+        anew = amend_actions.rerecord_correction(
             replaces=mistaken, outcome=Outcome.REJECTED, by=wellbeing.clerk, **said
         )
         settle(wellbeing, anew)
 
         assert approval_status.public_pin(edition) == submission.pin
         assert not Decision.objects.unconfirmed().exists()
-        refused("decision_confirmed", amend_actions.record_correction_anew, replaces=anew, by=wellbeing.clerk, **said)
+        refused("decision_confirmed", amend_actions.rerecord_correction, replaces=anew, by=wellbeing.clerk, **said)
 
     def test_a_draft_that_nobody_decided_on_is_never_shown(self, send, edition, submission, approved):
         write(edition, "Every chlid is heard.", author=send.lead)

@@ -155,7 +155,7 @@ def test_at_the_last_stage_it_holds_up_the_adoption(send, wellbeing, edition, su
     decide(send, edition)
     owed = approved_with(wellbeing, edition, suspensive=True, discharging=Condition.Discharging.CHAIR)
     assert edition.state == EditionState.IN_GOVERNANCE
-    (error,) = adopt.refusals(passage=submission.passage)
+    (error,) = adopt.validate_adoption(passage=submission.passage)
     assert error.code == "stage_not_approved"
     assert "Health and Wellbeing Board" in error
 
@@ -432,7 +432,7 @@ def test_what_was_asked_of_an_earlier_text_holds_up_neither_the_next_nor_an_eras
     assert owed.text in " ".join(blockers.of(edition))
     assert erasure_scope.duties(owed.decision) == ["A condition of the decision is still open."]
 
-    submit_actions.take_back_edition(edition=edition, reason="It is rewritten.", by=send.lead)
+    submit_actions.return_to_draft(edition=edition, reason="It is rewritten.", by=send.lead)
     edition.refresh_from_db()
     write(edition, "Every child and every parent is heard.", author=send.lead)
     submit(edition, route, send)

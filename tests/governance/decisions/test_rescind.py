@@ -411,7 +411,7 @@ class TestCorrection:
     @pytest.mark.slow
     def test_a_text_that_was_taken_back_stays_with_its_authors(self, send, wellbeing, edition, submission):
         put_off = decide(send, edition, Outcome.DEFERRED)
-        submit_actions.take_back_edition(edition=edition, reason="The figures are old.", by=send.lead)
+        submit_actions.return_to_draft(edition=edition, reason="The figures are old.", by=send.lead)
 
         later(send, put_off, CORRECTION)
 
@@ -530,7 +530,7 @@ def the_body_approved_it(send, wellbeing, edition):
 
 
 def its_lead_took_it_back(send, wellbeing, edition):
-    submit_actions.take_back_edition(edition=edition, reason="The figures are old.", by=send.lead)
+    submit_actions.return_to_draft(edition=edition, reason="The figures are old.", by=send.lead)
 
 
 def its_lead_sent_it_again_and_took_it_back(send, wellbeing, edition):

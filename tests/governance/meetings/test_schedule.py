@@ -591,7 +591,7 @@ def test_an_edition_taken_off_waits_for_another_agenda_or_goes_back_to_its_draft
     listed = agenda_actions.list_item(meeting=meeting, submission=submission, by=send.clerk)
     edition.refresh_from_db()
     with raises_code(ActionError, "on_draft_agenda"):
-        submit.take_back_edition(edition=edition, reason="The wrong text.", by=send.lead)
+        submit.return_to_draft(edition=edition, reason="The wrong text.", by=send.lead)
 
     agenda_actions.take_off_item(agenda_item=listed, reason="It comes in May.", by=send.clerk)
 
@@ -604,8 +604,8 @@ def test_an_edition_taken_off_waits_for_another_agenda_or_goes_back_to_its_draft
     assert submission.state == SubmissionState.SCHEDULED  # the papers of another meeting are out, not its own
     agenda_actions.take_off_item(agenda_item=later, reason="The wrong text.", by=send.clerk)
     with raises_code(ActionError, "reason_required"):
-        submit.take_back_edition(edition=edition, reason="", by=send.lead)
-    back = submit.take_back_edition(edition=edition, reason="The wrong text.", by=send.lead)
+        submit.return_to_draft(edition=edition, reason="", by=send.lead)
+    back = submit.return_to_draft(edition=edition, reason="The wrong text.", by=send.lead)
     assert back.state == EditionState.DRAFTING
     assert not approval_status.is_before_its_boards(back.page)
     anew = making.submit(back, Route.objects.get(), send)

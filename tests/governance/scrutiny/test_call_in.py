@@ -141,7 +141,7 @@ class TestBeforeAnyCallIn:
 
         assert (edition.state, edition.effective_on) == (EditionState.ADOPTED, None)
         assert approval_status.public_pin(edition, may(31).date()) is None
-        assert "has not been published" in " ".join(adopt.refusals_to_bring_into_force(edition=edition))
+        assert "has not been published" in " ".join(adopt.validate_bring_into_force(edition=edition))
 
     def test_it_is_in_force_the_day_after_the_time_ends(self, published):
         edition = edition_of(published)

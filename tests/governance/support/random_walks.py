@@ -127,7 +127,7 @@ class RandomWalk(RuleBasedStateMachine):
     def take_back(self, which: int, who: str) -> None:
         edition = self._edition(which)
         self._try(
-            lambda: submit_actions.take_back_edition(
+            lambda: submit_actions.return_to_draft(
                 edition=edition, reason="The wrong text.", by=self._who(who, "lead")
             )
         )

@@ -18,7 +18,7 @@ from governance.models import (
 def _may_bring_into_force(*, edition: Edition, by: Person) -> list[str]:
     """Its day brings it into force; who would not wait for the night is its lead officer."""
     lead = permissions.lacks(by, post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=timezone.localdate())
-    return [*lead, *adopt.refusals_to_bring_into_force(edition=edition)]
+    return [*lead, *adopt.validate_bring_into_force(edition=edition)]
 
 
 PASSAGE = {
@@ -27,15 +27,15 @@ PASSAGE = {
         "Accepted as a minor change: {about}.",
         amend.agree_minor,
         "passage",
-        amend.refusals_to_judge,
+        amend.validate_change_assessment,
         form=act_forms.AgreeMinorForm,
     ),
     "material": GovernanceAction(
         "Treat as a material change",
         "Recorded as a material change: {about}.",
-        amend.find_material,
+        amend.mark_as_material,
         "passage",
-        amend.refusals_to_judge,
+        amend.validate_change_assessment,
         form=act_forms.FindMaterialForm,
     ),
 }
@@ -46,7 +46,7 @@ EDITION = {
         "Resubmitted with minor changes: {about}.",
         amend.resubmit_as_minor,
         "edition",
-        amend.refusals_to_resubmit,
+        amend.validate_resubmission,
         form=act_forms.ResubmitForm,
     ),
     "into-force": GovernanceAction(

@@ -82,7 +82,7 @@ EDITION = {
         "Submitted in private: {about}. This version is now locked.",
         submit.submit_edition,
         "edition",
-        submit.refusals,
+        submit.validate_submission,
         form=SubmitPrivatelyForm,
         reads=_privately,
     ),
@@ -97,9 +97,9 @@ EDITION = {
     "take-back": GovernanceAction(
         "Return to draft",
         "Returned to draft: {about}.",
-        submit.take_back_edition,
+        submit.return_to_draft,
         "edition",
-        submit.refusals_to_take_back,
+        submit.validate_return_to_draft,
         form=WhyForm,
     ),
     "withdraw": GovernanceAction(
@@ -107,7 +107,7 @@ EDITION = {
         "Withdrawn: {about}.",
         submit.withdraw_edition,
         "edition",
-        submit.refusals_to_withdraw,
+        submit.validate_withdrawal,
         form=WithdrawForm,
     ),
     "implication": GovernanceAction(
