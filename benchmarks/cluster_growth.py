@@ -1,9 +1,10 @@
-"""How a search on the cluster slows down as a directory grows: the same kind of questions, on 1,000 listings and on ever more.
+"""Measure how cluster search slows down as the directory grows from 1,000 listings.
 
     python -m ops.cluster 1 python -m benchmarks.cluster_growth [documents ...]
 
-By default up to 100,000, in a few minutes; for the million, name it. Figures are milliseconds for the total, the counts of
-all facets and twenty cards: the median and the 95th percentile, and the median's ratio to that of the fewest listings.
+The default sizes go up to 100,000 and take a few minutes; pass 1000000 to measure a million. Each query returns the
+total, all facet counts and 20 cards. Prints the median and 95th percentile in milliseconds, and the ratio of the
+median to that of the smallest size.
 """
 
 import os
@@ -12,10 +13,17 @@ import sys
 import time
 from functools import partial
 
-from benchmarks.search_engines import QUESTIONS, cluster, generated, questions, spread, timed
+from benchmarks.search_engines import (
+    QUERIES,
+    build_cluster,
+    format_percentiles,
+    generate_listings,
+    generate_queries,
+    timed,
+)
 
 DOCUMENTS = (1_000, 10_000, 100_000)
-# For the questions of one kind on one size.
+# Time limit for each query type at each size.
 SECONDS = 60
 
 
@@ -23,23 +31,23 @@ def main(sizes: list[int]) -> None:
     if "TEST_SEARCH_URL" not in os.environ:
         print("No search cluster here: install Java 17 and Maven, or name one in TEST_SEARCH_URL.")
         return
-    fewest: dict[bool, float] = {}
+    baseline: dict[bool, float] = {}
     for documents in sizes:
-        listings, words = generated(documents)
-        began = time.monotonic()
-        ours = cluster(listings)
-        print(f"{documents:,} listings, indexed in {time.monotonic() - began:.0f} s", flush=True)
+        listings, words = generate_listings(documents)
+        started = time.monotonic()
+        ours = build_cluster(listings)
+        print(f"{documents:,} listings, indexed in {time.monotonic() - started:.0f} s", flush=True)
         for filtered in (False, True):
-            asked = questions(words, ours, filtered=filtered)
-            times, ends = [], time.monotonic() + SECONDS
-            while len(times) < QUESTIONS and (time.monotonic() < ends or not times):
-                question = next(asked)
-                times.append(timed(partial(ours.ask, question))[0].wall)
+            queries = generate_queries(words, ours, filtered=filtered)
+            times, deadline = [], time.monotonic() + SECONDS
+            while len(times) < QUERIES and (time.monotonic() < deadline or not times):
+                query = next(queries)
+                times.append(timed(partial(ours.ask, query))[0].wall)
             times.sort()
             median = statistics.median(times)
             print(
-                f"  {'words and a filter' if filtered else 'words'}: {spread(times)} ms,"
-                f" {median / fewest.setdefault(filtered, median):.1f} times the first",
+                f"  {'words and a filter' if filtered else 'words'}: {format_percentiles(times)} ms,"
+                f" {median / baseline.setdefault(filtered, median):.1f} times the first",
                 flush=True,
             )
 

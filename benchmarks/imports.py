@@ -1,14 +1,15 @@
-"""How long an import takes beside bare bulk inserts of the very rows it wrote, and how much memory a large file needs.
+"""Compare an import with bare bulk inserts of the same rows, and measure the memory that a large file needs.
 
     python -m benchmarks.imports [services] [megabytes]
 
-The feed is generated: each service with an organisation, a place with its access facts, two times, a price, a contact
-and two terms. "Bare" is `bulk_create` of every row that the import left, in every table, histories and report among
-them, already made as objects, without a check of keys. Both write to one SQLite file in turn, emptied between; both are
-timed by the processor, so that a busy machine changes little, and by the clock; neither pays for what the benchmark
-holds in memory. The ratio is the median of the pairs. Then a file of so many megabytes is imported in a process of its own, once as
-JSON, once as lines of JSON and once as a table; beside its peak of memory stands that of a file a hundred times
-smaller, which is what Python and Django need anyway.
+Each generated service has an organisation, a location with accessibility details, two schedules, a price, a contact
+and two terms. The baseline is `bulk_create` of every row that the import wrote, including history and report rows,
+from prebuilt objects and without foreign key checks. The two take turns on one SQLite file, which is emptied in
+between. Both are timed in CPU time, which machine load barely affects, and in elapsed time. The benchmark's own
+objects are excluded from garbage collection. The ratio is the median over the pairs.
+
+For memory, a file of the given size is imported in a subprocess as JSON, NDJSON and CSV. A file 100 times smaller
+shows the baseline of Python and Django.
 """
 
 import csv
@@ -55,24 +56,24 @@ WORDS = [
 ]
 
 
-def services(number: int, letters: int = 600) -> Iterator[dict[str, Any]]:
-    """Open Referral UK services, the same each time; the description of each has so many letters."""
-    chance = random.Random(SEED)
+def generate_services(number: int, letters: int = 600) -> Iterator[dict[str, Any]]:
+    """Yield deterministic Open Referral UK services with descriptions of about `letters` characters."""
+    rng = random.Random(SEED)
 
     def key() -> str:
-        return str(UUID(int=chance.getrandbits(128), version=4))
+        return str(UUID(int=rng.getrandbits(128), version=4))
 
     for count in range(number):
-        name = " ".join(chance.sample(WORDS, 4)).capitalize()
-        description = " ".join(chance.choices(WORDS, k=letters // 6))
+        name = " ".join(rng.sample(WORDS, 4)).capitalize()
+        description = " ".join(rng.choices(WORDS, k=letters // 6))
         yield {
             "id": key(),
             "name": f"{name} {count}",
             "status": "active",
             "description": description,
             "url": f"https://club-{count}.example.org",
-            "minimum_age": chance.randrange(10),
-            "maximum_age": chance.randrange(10, 25),
+            "minimum_age": rng.randrange(10),
+            "maximum_age": rng.randrange(10, 25),
             "organization": {"id": key(), "name": f"Club {count}", "description": "A club"},
             "contacts": [{"id": key(), "name": "Ann", "phones": [{"id": key(), "number": f"01632 {count:06}"}]}],
             "schedules": [
@@ -99,7 +100,7 @@ def services(number: int, letters: int = 600) -> Iterator[dict[str, Any]]:
 
 
 def _open_site(folder: str) -> None:
-    """An empty site of its own in `folder`."""
+    """Set up an empty site in `folder`."""
     os.environ |= {
         "DATA_DIR": folder,
         "DJANGO_SETTINGS_MODULE": "cms.settings",
@@ -115,21 +116,21 @@ def _open_site(folder: str) -> None:
 
     call_command("migrate", verbosity=0)
     set_up()
-    # What follows a commit is search's, and measured with search.
+    # Reindexing after the commit is measured by the search benchmarks.
     outbox.drain = lambda **how: outbox.Drained()
 
 
-def ratio(number: int) -> None:
+def measure_ratio(number: int) -> None:
     from django.apps import apps
     from django.db import connection, transaction
 
     from localoffer.imports.actions.run import import_services
 
-    # Pages are no rows of an import.
+    # An import creates no pages.
     own = [model for model in apps.get_app_config("localoffer").get_models() if not model._meta.parents]
     models = [*own, apps.get_model("search", "Note")]
     before = {model: set(model._base_manager.values_list("pk", flat=True)) for model in models}
-    feed = list(services(number))
+    feed = list(generate_services(number))
 
     def empty() -> None:
         with connection.cursor() as cursor:
@@ -137,32 +138,32 @@ def ratio(number: int) -> None:
             for model in models:
                 pk = connection.ops.quote_name(model._meta.pk.column)
                 table = connection.ops.quote_name(model._meta.db_table)
-                kept = before[model]
-                if kept:
-                    marks = ", ".join("%s" for _ in kept)
-                    values = [model._meta.pk.get_db_prep_value(each, connection) for each in kept]
-                    cursor.execute(f"DELETE FROM {table} WHERE {pk} NOT IN ({marks})", values)
+                existing = before[model]
+                if existing:
+                    placeholders = ", ".join("%s" for _ in existing)
+                    values = [model._meta.pk.get_db_prep_value(value, connection) for value in existing]
+                    cursor.execute(f"DELETE FROM {table} WHERE {pk} NOT IN ({placeholders})", values)
                 else:
                     cursor.execute(f"DELETE FROM {table}")
             cursor.execute("PRAGMA foreign_keys = ON")
 
-    def imported() -> None:
+    def run_import() -> None:
         outcome = import_services(feed, source="feed")
         assert outcome.added == number, str(outcome)
 
-    def bare() -> None:
+    def run_bulk_inserts() -> None:
         with connection.constraint_checks_disabled(), transaction.atomic():
-            for model, found in rows.items():
-                model._base_manager.bulk_create(found, batch_size=BATCH)
+            for model, instances in rows.items():
+                model._base_manager.bulk_create(instances, batch_size=BATCH)
 
     pairs = []
     for _ in range(RUNS):
-        importing = timed(imported)
+        importing = timed(run_import)
         rows = {
             model: [row for row in model._base_manager.iterator() if row.pk not in before[model]] for model in models
         }
         empty()
-        inserting = timed(bare)
+        inserting = timed(run_bulk_inserts)
         empty()
         pairs.append([a / b for a, b in zip(importing, inserting, strict=True)])
         count = sum(map(len, rows.values()))
@@ -172,56 +173,56 @@ def ratio(number: int) -> None:
             flush=True,
         )
     for name, ratios in zip(("processor", "clock"), zip(*pairs, strict=True), strict=True):
-        print(f"ratio by the {name}: {median(ratios):.2f} (each pair: {', '.join(f'{each:.2f}' for each in ratios)})")
+        print(f"ratio by the {name}: {median(ratios):.2f} (each pair: {', '.join(f'{value:.2f}' for value in ratios)})")
 
 
 def timed(work: Callable[[], None]) -> tuple[float, float]:
-    """Seconds of the processor and by the clock."""
+    """Return the CPU time and the elapsed time of `work`, in seconds."""
     gc.collect()
-    gc.freeze()  # what is there already is not looked through again and again
-    begun = time.process_time(), time.perf_counter()
+    gc.freeze()  # so that the collector does not rescan existing objects
+    started = time.process_time(), time.perf_counter()
     work()
-    taken = time.process_time() - begun[0], time.perf_counter() - begun[1]
+    taken = time.process_time() - started[0], time.perf_counter() - started[1]
     gc.unfreeze()
     return taken
 
 
-def written(file: Path, megabytes: float) -> None:
-    """Writes a feed of that size in the format that the name of the file says."""
+def write_feed(file: Path, megabytes: float) -> None:
+    """Write a feed of the given size, in the format of the file's extension."""
     letters = 50_000
-    found = services(max(1, int(megabytes * 1_000_000 / (letters * 0.97))), letters)
+    records = generate_services(max(1, int(megabytes * 1_000_000 / (letters * 0.97))), letters)
     with file.open("w", newline="") as out:
         if file.suffix == ".csv":
             table = csv.writer(out)
             table.writerow(["ID", "Name", "Description", "Website", "Organisation", "Postcode"])
-            for each in found:
+            for record in records:
                 table.writerow(
                     [
-                        each["id"],
-                        each["name"],
-                        each["description"],
-                        each["url"],
-                        each["organization"]["name"],
+                        record["id"],
+                        record["name"],
+                        record["description"],
+                        record["url"],
+                        record["organization"]["name"],
                         "CV1 1AA",
                     ]
                 )
         elif file.suffix == ".ndjson":
-            out.writelines(json.dumps(each) + "\n" for each in found)
+            out.writelines(json.dumps(record) + "\n" for record in records)
         else:
             out.write('{"contents": [')
-            for count, each in enumerate(found):
-                out.write(("," if count else "") + json.dumps(each))
+            for count, record in enumerate(records):
+                out.write(("," if count else "") + json.dumps(record))
             out.write("]}")
 
 
-def peak(name: str, megabytes: float) -> None:
-    """The peak of memory of a process that imports a file of that name and size."""
+def measure_peak_memory(name: str, megabytes: float) -> None:
+    """Print the peak memory of a process that imports a file of the given name and size."""
     with tempfile.TemporaryDirectory() as folder:
         file = Path(folder) / name
-        written(file, megabytes)
+        write_feed(file, megabytes)
         command = [sys.executable, "-m", "benchmarks.imports", "--import", str(file)]
-        said = subprocess.run(command, capture_output=True, text=True, check=True).stdout
-        print(f"{name}, {file.stat().st_size / 1e6:.0f} MB: {said.strip()}", flush=True)
+        output = subprocess.run(command, capture_output=True, text=True, check=True).stdout
+        print(f"{name}, {file.stat().st_size / 1e6:.0f} MB: {output.strip()}", flush=True)
 
 
 def main() -> None:
@@ -236,13 +237,13 @@ def main() -> None:
         return
     number = int(sys.argv[1]) if len(sys.argv) > 1 else SERVICES
     megabytes = float(sys.argv[2]) if len(sys.argv) > 2 else MEGABYTES
-    # First, while this process is small: Linux counts to a child's peak what its parent held when it began.
+    # Run first, while this process is small: Linux counts the parent's memory towards a child's peak.
     for name in ("feed.json", "feed.ndjson", "clubs.csv"):
         for size in (megabytes / 100, megabytes):
-            peak(name, size)
+            measure_peak_memory(name, size)
     with tempfile.TemporaryDirectory() as folder:
         _open_site(folder)
-        ratio(number)
+        measure_ratio(number)
 
 
 if __name__ == "__main__":

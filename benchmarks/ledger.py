@@ -1,11 +1,11 @@
-"""How fast the verifier that anyone can copy reads an exported ledger, beside the hashing alone.
+"""Compare the standalone verifier's speed on an exported ledger with hashing alone.
 
     python -m benchmarks.ledger [entries]
 
-The export is generated: the kinds of entries of a year of meetings, in their usual shares and with their
-usual texts. "Hashing alone" is the same SHA-256 work over the same bytes and nothing else: each entry, each
-payload, the whole file. Figures are the best of several runs in turn; the ratio cancels the machine's speed out.
-Beside it: a checkpoint over all entries, and the proof that one decision is in it.
+The export is generated, with the mix of entries and text lengths of a typical year of meetings. "Hashing alone" is
+the same SHA-256 work over the same bytes: each entry, each payload and the whole file. Figures are the best of
+several alternating runs, and the ratio is independent of the machine's speed. Also times a checkpoint over all
+entries and an inclusion proof for one decision.
 """
 
 import hashlib
@@ -29,30 +29,30 @@ RESOLVED = (
 )
 
 
-def rows(chance: random.Random) -> Iterator[tuple[str, str, dict[str, Any]]]:
-    """What is entered: action, kind of record, and its row as it stands in a payload."""
+def generate_rows(rng: random.Random) -> Iterator[tuple[str, str, dict[str, Any]]]:
+    """Yield (action, model name, payload row) for ledger entries."""
 
     def text(most: int) -> str:
-        return " ".join(chance.choices(RESOLVED.split(), k=chance.randrange(3, most))).capitalize() + "."
+        return " ".join(rng.choices(RESOLVED.split(), k=rng.randrange(3, most))).capitalize() + "."
 
     def attendance() -> dict[str, Any]:
         return {
-            "id": chance.randrange(10**6), "meeting_id": chance.randrange(999), "membership_id": chance.randrange(99),
-            "state": "present", "mode": chance.choice(["in_room", "online"]), "arrived_at": None, "left_at": None,
+            "id": rng.randrange(10**6), "meeting_id": rng.randrange(999), "membership_id": rng.randrange(99),
+            "state": "present", "mode": rng.choice(["in_room", "online"]), "arrived_at": None, "left_at": None,
             "came_back": [], "in_place_of_id": None, "organisation": text(6),
         }  # fmt: skip
 
     def agenda_item() -> dict[str, Any]:
         return {
-            "id": chance.randrange(10**6), "meeting_id": chance.randrange(999), "number": chance.randrange(1, 20),
+            "id": rng.randrange(10**6), "meeting_id": rng.randrange(999), "number": rng.randrange(1, 20),
             "title": text(9), "submission_id": None, "recommendation": text(25), "access": "open", "purpose": "decide",
             "presented_by": text(5), "urgent_reason": "", "public_title": "", "public_summary": "",
         }  # fmt: skip
 
     def decision() -> dict[str, Any]:
-        present = chance.randrange(3, 15)
+        present = rng.randrange(3, 15)
         return {
-            "id": chance.randrange(10**6), "body_id": 1, "agenda_item_id": chance.randrange(10**6), "pin_id": None,
+            "id": rng.randrange(10**6), "body_id": 1, "agenda_item_id": rng.randrange(10**6), "pin_id": None,
             "title": text(9), "outcome": "approved", "wording": text(60), "reasons": f"{text(60)}\n\n{text(40)}",
             "alternatives": text(20), "basis": "meeting", "minute_number": "12", "decided_on": "2026-11-24",
             "date_stated": "", "recorded_at": AT, "recorded_by_id": 3, "replaces_id": None, "source": "",
@@ -61,8 +61,8 @@ def rows(chance: random.Random) -> Iterator[tuple[str, str, dict[str, Any]]]:
 
     def meeting() -> dict[str, Any]:
         return {
-            "id": chance.randrange(999), "body_id": 1, "starts_at": AT, "place": text(6), "state": "held",
-            "number": chance.randrange(99), "official_record_url": "", "modern_gov_id": None,
+            "id": rng.randrange(999), "body_id": 1, "starts_at": AT, "place": text(6), "state": "held",
+            "number": rng.randrange(99), "official_record_url": "", "modern_gov_id": None,
         }  # fmt: skip
 
     kinds = [
@@ -72,18 +72,18 @@ def rows(chance: random.Random) -> Iterator[tuple[str, str, dict[str, Any]]]:
         ("meeting.held", "meeting", meeting),
     ]
     while True:
-        action, kind, row = chance.choices(kinds, (8, 4, 3, 1))[0]
+        action, kind, row = rng.choices(kinds, (8, 4, 3, 1))[0]
         yield action, kind, row()
 
 
-def export(entries: int) -> tuple[bytes, list[bytes]]:
-    """An exported ledger, and all that is hashed in it."""
-    chance = random.Random(SEED)
+def generate_export(entries: int) -> tuple[bytes, list[bytes]]:
+    """Return an exported ledger and every byte string that is hashed in it."""
+    rng = random.Random(SEED)
     lines, hashed, previous = [], [], verify.BEFORE_THE_FIRST
-    for seq, (action, kind, row) in zip(range(1, entries + 1), rows(chance), strict=False):
-        payload = canonical({"row": row, "salt": f"{chance.getrandbits(128):032x}"})
+    for seq, (action, kind, row) in zip(range(1, entries + 1), generate_rows(rng), strict=False):
+        payload = canonical({"row": row, "salt": f"{rng.getrandbits(128):032x}"})
         entry = {
-            "version": 1, "seq": seq, "at": AT, "actor": f"person:{chance.randrange(1, 40)}", "action": action,
+            "version": 1, "seq": seq, "at": AT, "actor": f"person:{rng.randrange(1, 40)}", "action": action,
             "subject": f"{kind}:{row['id']}", "payload_digest": hashlib.sha256(payload).hexdigest(), "previous": previous,
         }  # fmt: skip
         hashed += [canonical(entry), payload]
@@ -100,16 +100,16 @@ def export(entries: int) -> tuple[bytes, list[bytes]]:
 
 def timed(work: Callable[[], object]) -> tuple[float, Any]:
     started = time.perf_counter()
-    answer = work()
-    return time.perf_counter() - started, answer
+    result = work()
+    return time.perf_counter() - started, result
 
 
-def hashing(parts: list[bytes]) -> None:
+def hash_parts(parts: list[bytes]) -> None:
     for part in parts:
         hashlib.sha256(part).hexdigest()
 
 
-def grown(leaves: list[bytes]) -> merkle.Tree:
+def build_tree(leaves: list[bytes]) -> merkle.Tree:
     tree = merkle.Tree()
     for leaf in leaves:
         tree.append(leaf)
@@ -117,7 +117,7 @@ def grown(leaves: list[bytes]) -> merkle.Tree:
 
 
 def main(entries: int) -> None:
-    data, parts = export(entries)
+    data, parts = generate_export(entries)
     print(f"{entries} entries, generated: {len(data) / 1e6:.0f} MB, {len(data) / entries:.0f} bytes an entry")
 
     verifying, alone = [], []
@@ -125,20 +125,20 @@ def main(entries: int) -> None:
         took, report = timed(lambda: verify.check(data))
         assert report.findings == []
         verifying.append(took)
-        alone.append(timed(lambda: hashing(parts))[0])
+        alone.append(timed(lambda: hash_parts(parts))[0])
     print(
         f"verifying: {entries / min(verifying):,.0f} entries a second ({min(verifying):.2f} s), "
         f"in {min(verifying) / min(alone):.1f} times the time of hashing alone ({min(alone):.2f} s)"
     )
 
-    leaves = [bytes.fromhex(each) for each in report.hashes]
-    growing, tree = timed(lambda: grown(leaves))
-    reading, root = timed(lambda: verify.root_of(leaves))
+    leaves = [bytes.fromhex(entry_hash) for entry_hash in report.hashes]
+    build_seconds, tree = timed(lambda: build_tree(leaves))
+    root_seconds, root = timed(lambda: verify.root_of(leaves))
     assert root == tree.root()
-    proving, _ = timed(lambda: [tree.inclusion(index) for index in range(0, entries, max(1, entries // 1000))])
+    proof_seconds, _ = timed(lambda: [tree.inclusion(index) for index in range(0, entries, max(1, entries // 1000))])
     print(
-        f"a checkpoint: {entries / growing:,.0f} entries a second to grow its tree, {entries / reading:,.0f} to compare "
-        f"it with an export; a proof of one decision in {proving / min(entries, 1000) * 1e6:.0f} microseconds"
+        f"a checkpoint: {entries / build_seconds:,.0f} entries a second to grow its tree, {entries / root_seconds:,.0f} to compare "
+        f"it with an export; a proof of one decision in {proof_seconds / min(entries, 1000) * 1e6:.0f} microseconds"
     )
 
 

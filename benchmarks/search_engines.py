@@ -1,19 +1,19 @@
-"""Our search beside what a Wagtail site would use otherwise, and beside what it is made of, in one run.
+"""Compare Signpost's search with Wagtail's search backend and with raw full-text indexes.
 
     python -m benchmarks.search_engines [documents ...]
 
-Every engine holds the same generated listings and answers the same questions in turn:
+Every engine indexes the same generated listings and runs the same queries in turn:
 
-- ours, embedded: the total, the counts of all facets, twenty ready cards; on the cluster too, when TEST_SEARCH_URL names one
-  (`make bench` brings its own)
-- ours, as a family asks: the question is also mended, understood, listened to for danger, and asked again with less
-- Wagtail's own (modelsearch) on SQLite after ANALYZE, and on PostgreSQL when TEST_DATABASE_URL names one (`make bench`
-  brings its own): the total, the counts of three facets, ten records
-- raw FTS5 and raw tantivy: the best ten ids and nothing else, which is the limit that an index of that kind sets
+- Ours, embedded: the total, all facet counts and 20 cards. Also on the cluster if TEST_SEARCH_URL is set (`make
+  bench` starts one).
+- Ours, full pipeline: adds spelling correction, query parsing, crisis detection and query relaxation.
+- Wagtail's modelsearch, on SQLite after ANALYZE, and on PostgreSQL if TEST_DATABASE_URL is set (`make bench` starts
+  one): the total, three facet counts and 10 records.
+- Raw FTS5 and raw tantivy: only the top 10 IDs, which is the upper bound for that type of index.
 
-Figures are medians of ratios of the two times of the same question, by the clock and, for what works inside this
-process, by processor time, which does not know how busy the machine is. A peer that takes long is asked less often.
-Each number of documents is measured by a process of its own. Modelsearch joins up to MODELSEARCH_UP_TO listings.
+Figures are medians of per-query time ratios. They use elapsed time and, for in-process engines, also CPU time, which
+machine load does not affect. A slow peer gets fewer queries. Each index size is measured in its own process.
+Modelsearch is included up to MODELSEARCH_UP_TO listings.
 """
 
 import os
@@ -39,13 +39,13 @@ from django.conf import settings
 
 DOCUMENTS = (1_000, 10_000, 100_000)
 MODELSEARCH_UP_TO = int(os.environ.get("MODELSEARCH_UP_TO", "100000"))
-QUESTIONS = 200
-SECONDS_A_PEER = 20
-SECONDS_A_QUESTION = 20
+QUERIES = 200
+SECONDS_PER_PEER = 20
+SECONDS_PER_QUERY = 20
 UPDATES = 30
 SEED = 7
 FACETS = {"need": 12, "topic": 15, "cost": 4}
-FEWEST_HITS = 10
+MIN_HITS = 10
 
 CLUSTER = os.environ.get("TEST_SEARCH_URL", "")
 
@@ -89,7 +89,7 @@ from search.query import SearchRequest  # noqa: E402
 
 
 class Listing(index.Indexed, models.Model):
-    """A listing as the peer indexes it."""
+    """A listing as a model that modelsearch can index."""
 
     title = models.CharField(max_length=200)
     body = models.TextField()
@@ -117,181 +117,187 @@ class Listing(index.Indexed, models.Model):
 
 
 @dataclass(frozen=True)
-class Question:
+class Query:
     words: str
     filters: dict[str, str] = field(default_factory=dict)
 
 
 @dataclass
 class Engine:
-    """Something that answers. `ask` gives the total, or None where it only finds the best ten; `put` keeps one changed
-    listing for good. `is_inside` says that it works in this process, so that its processor time can be measured."""
+    """An engine under test.
+
+    `ask` returns the total, or None if the engine only finds the top 10. `put` persists one changed listing. CPU
+    time can be measured only if `is_in_process` is true.
+    """
 
     name: str
-    ask: Callable[[Question], int | None]
+    ask: Callable[[Query], int | None]
     put: Callable[[Listing], object] | None = None
-    is_inside: bool = True
+    is_in_process: bool = True
     filters: bool = True
 
 
-def generated(documents: int) -> tuple[list[Listing], list[str]]:
-    """Listings of invented words, a few of them very common, and those words, commonest first."""
-    chance = random.Random(SEED)
+def generate_listings(documents: int) -> tuple[list[Listing], list[str]]:
+    """Return listings of made-up words with a Zipf distribution, and the words, most frequent first."""
+    rng = random.Random(SEED)
     syllables = [consonant + vowel for consonant in "bdfgklmnprtvz" for vowel in "aou"]
-    words = list(dict.fromkeys("".join(chance.choices(syllables, k=3)) for _ in range(8000)))
+    words = list(dict.fromkeys("".join(rng.choices(syllables, k=3)) for _ in range(8000)))
     weights = list(accumulate(1 / rank for rank in range(2, len(words) + 2)))
 
-    def some(number: int) -> str:
-        return " ".join(chance.choices(words, cum_weights=weights, k=number))
+    def random_text(number: int) -> str:
+        return " ".join(rng.choices(words, cum_weights=weights, k=number))
 
     def code(facet: str) -> str:
-        return f"{facet}-{chance.randrange(FACETS[facet])}"
+        return f"{facet}-{rng.randrange(FACETS[facet])}"
 
     listings = [
-        Listing(pk=number, title=some(4), body=some(60), **{facet: code(facet) for facet in FACETS})
+        Listing(pk=number, title=random_text(4), body=random_text(60), **{facet: code(facet) for facet in FACETS})
         for number in range(1, documents + 1)
     ]
     return listings, words
 
 
-def embedded(listings: list[Listing]) -> Engine:
+def build_embedded(listings: list[Listing]) -> Engine:
     engine = EmbeddedEngine(PATH / "search.sqlite3")
-    engine.replace_all(("listing", each.as_document()) for each in listings)
+    engine.replace_all(("listing", listing.as_document()) for listing in listings)
     return Engine(
         "ours, embedded",
-        lambda asked: engine.search(_request(asked)).total,
-        lambda each: engine.put("listing", [each.as_document()]),
+        lambda query: engine.search(_request(query)).total,
+        lambda listing: engine.put("listing", [listing.as_document()]),
     )
 
 
-def asked_by_a_family() -> Engine:
-    """The index of `embedded`, asked as the results page asks."""
+def build_full_pipeline() -> Engine:
+    """Query the index from `build_embedded()` as the results page does."""
     bootstrap.set_up()
     replace_area(demo_area.build_area())
     replace_place_names(read_place_names(demo_area.PLACE_NAMES))
 
-    def ask(asked: Question) -> int:
+    def ask(query: Query) -> int:
         with while_answering():
-            read = read_parameters(QueryDict(urlencode({"q": asked.words, **asked.filters})))
-            result = answer(read.request).result
-            relaxations(read, result)
+            parsed = read_parameters(QueryDict(urlencode({"q": query.words, **query.filters})))
+            result = answer(parsed.request).result
+            relaxations(parsed, result)
         return result.total
 
     return Engine("ours, as a family asks", ask)
 
 
-def cluster(listings: list[Listing]) -> Engine:
-    """Ours on the cluster of TEST_SEARCH_URL, in an index of its own."""
+def build_cluster(listings: list[Listing]) -> Engine:
+    """Build a separate index on the cluster at TEST_SEARCH_URL."""
     from search.backends.elasticsearch.backend import ClusterEngine  # noqa: PLC0415 only where a cluster is named
     from search.backends.elasticsearch.client import connect  # noqa: PLC0415 likewise
 
     engine = ClusterEngine(connect(CLUSTER.split(",")), "signpost-benchmark")
-    engine.replace_all(("listing", each.as_document()) for each in listings)
+    engine.replace_all(("listing", listing.as_document()) for listing in listings)
     return Engine(
         "ours, cluster",
-        lambda asked: engine.search(_request(asked)).total,
-        lambda each: engine.put("listing", [each.as_document()]),
-        is_inside=False,
+        lambda query: engine.search(_request(query)).total,
+        lambda listing: engine.put("listing", [listing.as_document()]),
+        is_in_process=False,
     )
 
 
-def _request(asked: Question) -> SearchRequest:
-    return SearchRequest(asked.words, filters={facet: (code,) for facet, code in asked.filters.items()})
+def _request(query: Query) -> SearchRequest:
+    return SearchRequest(query.words, filters={facet: (code,) for facet, code in query.filters.items()})
 
 
-def modelsearch(listings: list[Listing]) -> Engine:
+def build_modelsearch(listings: list[Listing]) -> Engine:
     with connection.schema_editor() as editor:
         editor.create_model(Listing)
     Listing.objects.bulk_create(listings, batch_size=500)
-    # What modelsearch does to the models of installed apps.
+    # modelsearch adds this relation only to the models of installed apps.
     TextIDGenericRelation(apps.get_model("modelsearch", "IndexEntry")).contribute_to_class(Listing, "index_entries")
     backend = get_search_backend()
-    its_index = backend.get_index_for_model(Listing)
+    model_index = backend.get_index_for_model(Listing)
     for start in range(0, len(listings), 1000):
-        its_index.add_items(Listing, listings[start : start + 1000])
+        model_index.add_items(Listing, listings[start : start + 1000])
     connection.cursor().execute("ANALYZE")
 
-    def ask(asked: Question) -> int:
-        results = backend.search(asked.words, Listing.objects.filter(**asked.filters))
+    def ask(query: Query) -> int:
+        results = backend.search(query.words, Listing.objects.filter(**query.filters))
         list(results[:10])
         for facet in FACETS:
             results.facet(facet)
         return int(results.count())
 
-    def put(each: Listing) -> None:
-        its_index.add_item(each)
+    def put(listing: Listing) -> None:
+        model_index.add_item(listing)
 
     if connection.vendor == "sqlite":
-        return Engine("modelsearch on SQLite", cut_short(ask), put)
-    connection.cursor().execute(f"SET statement_timeout = '{SECONDS_A_QUESTION}s'")
-    return Engine("modelsearch on PostgreSQL", ask, put, is_inside=False)
+        return Engine("modelsearch on SQLite", with_timeout(ask), put)
+    connection.cursor().execute(f"SET statement_timeout = '{SECONDS_PER_QUERY}s'")
+    return Engine("modelsearch on PostgreSQL", ask, put, is_in_process=False)
 
 
-def cut_short(ask: Callable[[Question], int]) -> Callable[[Question], int]:
-    """`ask`, interrupted by SQLite's own means when it takes too long."""
+def with_timeout(ask: Callable[[Query], int]) -> Callable[[Query], int]:
+    """Wrap `ask` so that SQLite interrupts a slow query, which then returns -1."""
 
-    def asking(asked: Question) -> int:
-        ends = time.monotonic() + SECONDS_A_QUESTION
-        link = connection.connection
-        link.set_progress_handler(lambda: time.monotonic() > ends, 100_000)
+    def wrapper(query: Query) -> int:
+        deadline = time.monotonic() + SECONDS_PER_QUERY
+        db = connection.connection
+        db.set_progress_handler(lambda: time.monotonic() > deadline, 100_000)
         try:
-            return ask(asked)
+            return ask(query)
         except OperationalError:
             return -1
         finally:
-            link.set_progress_handler(None, 0)
+            db.set_progress_handler(None, 0)
 
-    return asking
+    return wrapper
 
 
-def raw_fts5(listings: list[Listing]) -> Engine:
-    link = sqlite3.connect(PATH / "raw.sqlite3", isolation_level=None)
-    link.execute("PRAGMA journal_mode = WAL")
-    link.execute("PRAGMA mmap_size = 268435456")
-    link.execute("CREATE VIRTUAL TABLE raw USING fts5 (title, body, tokenize = 'ascii')")
-    link.execute("BEGIN")
-    stemmed = ((each.pk, *(" ".join(our_words.tokens(text)) for text in (each.title, each.body))) for each in listings)
-    link.executemany("INSERT INTO raw (rowid, title, body) VALUES (?, ?, ?)", stemmed)
-    link.execute("INSERT INTO raw (raw, rank) VALUES ('rank', 'bm25(8.0, 1.0)')")
-    link.execute("INSERT INTO raw (raw) VALUES ('optimize')")
-    link.execute("COMMIT")
+def build_raw_fts5(listings: list[Listing]) -> Engine:
+    db = sqlite3.connect(PATH / "raw.sqlite3", isolation_level=None)
+    db.execute("PRAGMA journal_mode = WAL")
+    db.execute("PRAGMA mmap_size = 268435456")
+    db.execute("CREATE VIRTUAL TABLE raw USING fts5 (title, body, tokenize = 'ascii')")
+    db.execute("BEGIN")
+    stemmed = (
+        (listing.pk, *(" ".join(our_words.tokens(text)) for text in (listing.title, listing.body)))
+        for listing in listings
+    )
+    db.executemany("INSERT INTO raw (rowid, title, body) VALUES (?, ?, ?)", stemmed)
+    db.execute("INSERT INTO raw (raw, rank) VALUES ('rank', 'bm25(8.0, 1.0)')")
+    db.execute("INSERT INTO raw (raw) VALUES ('optimize')")
+    db.execute("COMMIT")
 
-    def ask(asked: Question) -> None:
-        query = " AND ".join(f'"{token}"' for token in our_words.asked(asked.words))
-        link.execute("SELECT rowid FROM raw WHERE raw MATCH ? ORDER BY rank LIMIT 10", (query,)).fetchall()
+    def ask(query: Query) -> None:
+        expression = " AND ".join(f'"{token}"' for token in our_words.asked(query.words))
+        db.execute("SELECT rowid FROM raw WHERE raw MATCH ? ORDER BY rank LIMIT 10", (expression,)).fetchall()
 
     return Engine("raw FTS5, best ten", ask, filters=False)
 
 
-def raw_tantivy(listings: list[Listing]) -> Engine:
+def build_raw_tantivy(listings: list[Listing]) -> Engine:
     schema = tantivy.SchemaBuilder()
     schema.add_integer_field("id", stored=True)
     for name in ("title", "body"):
         schema.add_text_field(name, tokenizer_name="en_stem")
     (PATH / "tantivy").mkdir()
-    held = tantivy.Index(schema.build(), path=str(PATH / "tantivy"))
-    writer = held.writer(num_threads=1)
-    for each in listings:
-        writer.add_document(tantivy.Document(id=each.pk, title=each.title, body=each.body))
+    raw_index = tantivy.Index(schema.build(), path=str(PATH / "tantivy"))
+    writer = raw_index.writer(num_threads=1)
+    for listing in listings:
+        writer.add_document(tantivy.Document(id=listing.pk, title=listing.title, body=listing.body))
     writer.commit()
     writer.wait_merging_threads()
-    held.reload()
-    searcher = held.searcher()
+    raw_index.reload()
+    searcher = raw_index.searcher()
 
-    def ask(asked: Question) -> None:
-        every = " AND ".join(asked.words.split())
-        searcher.search(held.parse_query(every, ["title", "body"], field_boosts={"title": 8.0}), 10)
+    def ask(query: Query) -> None:
+        expression = " AND ".join(query.words.split())
+        searcher.search(raw_index.parse_query(expression, ["title", "body"], field_boosts={"title": 8.0}), 10)
 
     return Engine("raw tantivy, best ten", ask, filters=False)
 
 
-def questions(words: list[str], ours: Engine, *, filtered: bool) -> Iterator[Question]:
-    """One or two words that at least a pageful has together, with a filter or without."""
-    chance = random.Random(SEED)
+def generate_queries(words: list[str], ours: Engine, *, filtered: bool) -> Iterator[Query]:
+    """Yield queries of one or two words that match at least MIN_HITS listings, optionally with a filter."""
+    rng = random.Random(SEED)
     while True:
-        typed = " ".join(chance.sample(words[5:400], k=chance.choice((1, 1, 2))))
-        if (ours.ask(Question(typed)) or 0) >= FEWEST_HITS:
-            yield Question(typed, {"need": f"need-{chance.randrange(FACETS['need'])}"} if filtered else {})
+        text = " ".join(rng.sample(words[5:400], k=rng.choice((1, 1, 2))))
+        if (ours.ask(Query(text)) or 0) >= MIN_HITS:
+            yield Query(text, {"need": f"need-{rng.randrange(FACETS['need'])}"} if filtered else {})
 
 
 @dataclass
@@ -302,121 +308,122 @@ class Timed:
 
 def timed(work: Callable[[], object]) -> tuple[Timed, object]:
     wall, cpu = time.perf_counter(), time.process_time()
-    answer = work()
-    return Timed((time.perf_counter() - wall) * 1000, (time.process_time() - cpu) * 1000), answer
+    result = work()
+    return Timed((time.perf_counter() - wall) * 1000, (time.process_time() - cpu) * 1000), result
 
 
-def compare(mode: str, ours: Engine, peer: Engine, asked: Iterator[Question]) -> None:
-    """Asks both the same questions, first one then the other, until the time is up, and prints what came of it."""
+def compare(mode: str, ours: Engine, peer: Engine, queries: Iterator[Query]) -> None:
+    """Run the same queries on both engines, alternating which goes first, and print the comparison."""
     pairs: list[tuple[Timed, Timed]] = []
-    agreed, ends = 0, time.monotonic() + SECONDS_A_PEER
-    while len(pairs) < QUESTIONS and (time.monotonic() < ends or not pairs):
-        question = next(asked)
+    agreed, deadline = 0, time.monotonic() + SECONDS_PER_PEER
+    while len(pairs) < QUERIES and (time.monotonic() < deadline or not pairs):
+        query = next(queries)
         both = [ours, peer] if len(pairs) % 2 else [peer, ours]
-        took = {each.name: timed(lambda each=each: each.ask(question)) for each in both}  # noqa: B023 called at once
+        took = {each.name: timed(lambda each=each: each.ask(query)) for each in both}  # noqa: B023 called at once
         pairs.append((took[ours.name][0], took[peer.name][0]))
         agreed += took[ours.name][1] == took[peer.name][1]
     wall = statistics.median(theirs.wall / own.wall for own, theirs in pairs)
     cpu = statistics.median(theirs.cpu / own.cpu for own, theirs in pairs)
-    mine, its = (sorted(each[side].wall for each in pairs) for side in (0, 1))
+    our_times, peer_times = (sorted(each[side].wall for each in pairs) for side in (0, 1))
     print(
-        f"  {mode}, {ours.name} against {peer.name}: {_times(wall)}"
-        + (f", by processor time {_times(cpu)}" if peer.is_inside and ours.is_inside else "")
-        + f" (ours {spread(mine)} ms, peer {spread(its)} ms, {len(pairs)} pairs"
+        f"  {mode}, {ours.name} against {peer.name}: {_format_speedup(wall)}"
+        + (f", by processor time {_format_speedup(cpu)}" if peer.is_in_process and ours.is_in_process else "")
+        + f" (ours {format_percentiles(our_times)} ms, peer {format_percentiles(peer_times)} ms, {len(pairs)} pairs"
         + (f", {agreed} totals the same)" if peer.filters else ")"),
         flush=True,
     )
 
 
-def _times(ratio: float) -> str:
+def _format_speedup(ratio: float) -> str:
     return f"{ratio:.2f} times as fast" if ratio < 10 else f"{ratio:.0f} times as fast"
 
 
-def spread(times: list[float]) -> str:
+def format_percentiles(times: list[float]) -> str:
     return f"{statistics.median(times):.2f}/{times[int(0.95 * (len(times) - 1))]:.1f}"
 
 
 def compare_updates(ours: Engine, peer: Engine, listings: list[Listing]) -> None:
-    """One changed listing at a time, in turn: what an index adds to saving the record. Theirs is kept for good by itself;
-    ours by the note that is saved with the record."""
+    """Compare the time that each index adds to saving one listing.
+
+    The peer's index is durable by itself. Ours relies on the outbox entry saved with the record.
+    """
     assert ours.put
     assert peer.put
-    pairs, ends = [], time.monotonic() + SECONDS_A_PEER
-    for each in random.Random(SEED).sample(listings, min(UPDATES, len(listings))):
-        if pairs and time.monotonic() > ends:
+    pairs, deadline = [], time.monotonic() + SECONDS_PER_PEER
+    for item in random.Random(SEED).sample(listings, min(UPDATES, len(listings))):
+        if pairs and time.monotonic() > deadline:
             break
-        each.title += " changed"
-        each.save()
-        pairs.append((timed(lambda each=each: ours.put(each))[0], timed(lambda each=each: peer.put(each))[0]))
+        item.title += " changed"
+        item.save()
+        pairs.append((timed(lambda item=item: ours.put(item))[0], timed(lambda item=item: peer.put(item))[0]))
     wall = statistics.median(theirs.wall / own.wall for own, theirs in pairs)
     cpu = statistics.median(theirs.cpu / own.cpu for own, theirs in pairs)
-    by_processor = f", by processor time {_times(cpu)}" if peer.is_inside and ours.is_inside else ""
-    mine, its = (sorted(each[side].wall for each in pairs) for side in (0, 1))
-    print(f"  one update, {ours.name} against {peer.name}: {_times(wall)}{by_processor} (ours {spread(mine)} ms, peer {spread(its)} ms, {len(pairs)} pairs)", flush=True)  # fmt: skip
+    by_processor = f", by processor time {_format_speedup(cpu)}" if peer.is_in_process and ours.is_in_process else ""
+    our_times, peer_times = (sorted(item[side].wall for item in pairs) for side in (0, 1))
+    print(f"  one update, {ours.name} against {peer.name}: {_format_speedup(wall)}{by_processor} (ours {format_percentiles(our_times)} ms, peer {format_percentiles(peer_times)} ms, {len(pairs)} pairs)", flush=True)  # fmt: skip
 
 
-def memory(path: str) -> None:
-    """What answering adds to a process that has everything loaded, in a process of its own."""
-    _, words = generated(0)
-    before = resident()
+def measure_memory(path: str) -> None:
+    """Print the memory that searching adds to a fully loaded process. Runs in a subprocess."""
+    _, words = generate_listings(0)
+    before = resident_memory()
     engine = EmbeddedEngine(Path(path))
-    chance = random.Random(SEED)
+    rng = random.Random(SEED)
     for _ in range(100):
-        engine.search(SearchRequest(" ".join(chance.sample(words[5:400], k=2))))
+        engine.search(SearchRequest(" ".join(rng.sample(words[5:400], k=2))))
         engine.search(SearchRequest(filters={"need": ("need-1",)}))
-    private, shared = (after - held for after, held in zip(resident(), before, strict=True))
+    private, shared = (after - baseline for after, baseline in zip(resident_memory(), before, strict=True))
     print(f"  memory above the same worker without an index: {private:.0f} MB its own, and {shared:.0f} MB of the file, shared by all workers", flush=True)  # fmt: skip
 
 
-def resident() -> tuple[float, float]:
-    """Megabytes of this process: its own, and mapped from files."""
+def resident_memory() -> tuple[float, float]:
+    """Return this process's private and file-mapped memory, in megabytes."""
     lines = Path("/proc/self/status").read_text().splitlines()
-    held = {line.split(":")[0]: float(line.split()[1]) / 1024 for line in lines if line.startswith("Rss")}
-    return held["RssAnon"], held["RssFile"]
+    sizes = {line.split(":")[0]: float(line.split()[1]) / 1024 for line in lines if line.startswith("Rss")}
+    return sizes["RssAnon"], sizes["RssFile"]
 
 
 def measure(documents: int, database: str) -> None:
     call_command("migrate", verbosity=0)
-    listings, words = generated(documents)
-    ours = [embedded(listings), asked_by_a_family(), *([cluster(listings)] if CLUSTER else [])]
-    raw = [raw_fts5(listings), raw_tantivy(listings)] if database == "sqlite" else []
-    peers = [*raw, *([modelsearch(listings)] if documents <= MODELSEARCH_UP_TO else [])]
+    listings, words = generate_listings(documents)
+    ours = [build_embedded(listings), build_full_pipeline(), *([build_cluster(listings)] if CLUSTER else [])]
+    raw = [build_raw_fts5(listings), build_raw_tantivy(listings)] if database == "sqlite" else []
+    peers = [*raw, *([build_modelsearch(listings)] if documents <= MODELSEARCH_UP_TO else [])]
     for own in ours:
         for peer in peers:
-            compare("words and counts", own, peer, questions(words, own, filtered=False))
+            compare("words and counts", own, peer, generate_queries(words, own, filtered=False))
             if peer.filters:
-                compare("words, filter and counts", own, peer, questions(words, own, filtered=True))
+                compare("words, filter and counts", own, peer, generate_queries(words, own, filtered=True))
             if own.put and peer.put:
                 compare_updates(own, peer, listings)
     if database == "sqlite":
-        again("--memory", str(PATH / "search.sqlite3"))
+        run_in_subprocess("--memory", str(PATH / "search.sqlite3"))
 
 
-def again(*arguments: str) -> None:
-    """This program in a process of its own."""
+def run_in_subprocess(*arguments: str) -> None:
     subprocess.run([sys.executable, "-m", "benchmarks.search_engines", *arguments], check=True)
 
 
 def main(sizes: list[int]) -> None:
     for documents in sizes:
         print(f"{documents:,} listings, generated; SQLite {sqlite3.sqlite_version}", flush=True)
-        again("--measure", str(documents), "sqlite")
+        run_in_subprocess("--measure", str(documents), "sqlite")
         if "TEST_DATABASE_URL" in os.environ and documents <= MODELSEARCH_UP_TO:
-            again("--measure", str(documents), "postgresql")
+            run_in_subprocess("--measure", str(documents), "postgresql")
 
 
-def made(database: dict[str, object]) -> None:
-    """A PostgreSQL database for this process alone; it goes with its server."""
+def create_database(database: dict[str, object]) -> None:
+    """Create a PostgreSQL database for this process. It is discarded with the temporary server."""
     with psycopg.connect(os.environ["TEST_DATABASE_URL"], dbname="postgres", autocommit=True) as server:
         server.execute(f'CREATE DATABASE "{database["NAME"]}"')
 
 
 if __name__ == "__main__":
     if sys.argv[1:2] == ["--memory"]:
-        memory(sys.argv[2])
+        measure_memory(sys.argv[2])
     elif sys.argv[1:2] == ["--measure"]:
         if sys.argv[3] == "postgresql":
-            made(database)
+            create_database(database)
         measure(int(sys.argv[2]), sys.argv[3])
     else:
         main([int(size) for size in sys.argv[1:]] or list(DOCUMENTS))

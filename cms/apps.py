@@ -18,7 +18,7 @@ class CmsConfig(AppConfig):
         )
         from signpost import sqlite_lookups
 
-        csp_choosers.replace()
+        csp_choosers.install()
         spreadsheet_exports.install()
         sqlite_lookups.install()
         council_area.register()

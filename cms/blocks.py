@@ -51,7 +51,7 @@ class PrioritiesBlock(blocks.ListBlock):
 
     def render_basic(self, value: Any, context: Any = None) -> SafeString:
         rows = format_html_join(
-            "", "<li><strong>{}</strong><br>{}</li>", ((each["title"], each["text"]) for each in value)
+            "", "<li><strong>{}</strong><br>{}</li>", ((priority["title"], priority["text"]) for priority in value)
         )
         return format_html("<ol>{}</ol>", rows)
 
@@ -60,8 +60,10 @@ class PrioritiesBlock(blocks.ListBlock):
 
 
 class AttachmentBlock(DocumentChooserBlock):
-    """A file that belongs to the text. Its link leads to the list of files below the text, which shows
-    the file as it was when the text was pinned, whatever became of it since."""
+    """A file attached to the text.
+
+    It links to the file list below the text, which serves the snapshot's copy even if the file later changes.
+    """
 
     def render_basic(self, value: Any, context: Any = None) -> SafeString:
         if value is None:

@@ -18,25 +18,25 @@ from search.models import CrisisContact
 logger = logging.getLogger(__name__)
 
 
-def hindrance() -> str:
+def get_launch_blockers() -> str:
     """Return what blocks the first launch and how to fix it, or an empty string. A site without https always starts."""
     return _describe_problems() if settings.IS_HTTPS and not has_launched() else ""
 
 
 def _describe_problems() -> str:
-    return "\n".join((*_of_crisis_contacts(), *_of_mail()))
+    return "\n".join((*_check_crisis_contacts(), *_check_mail_sender()))
 
 
-def _of_crisis_contacts() -> Iterator[str]:
-    refusals = list(crisis_checks.refusals(CrisisContact.objects.all(), on=dates.today()))
-    if refusals:
+def _check_crisis_contacts() -> Iterator[str]:
+    errors = list(crisis_checks.refusals(CrisisContact.objects.all(), on=dates.today()))
+    if errors:
         yield "People in danger would be sent to numbers that may be wrong."
-        yield from refusals
+        yield from errors
         yield "Compare each number with the organisation's own website, then run: manage.py crisis_contacts --confirmed-by EMAIL"
 
 
-def _of_mail() -> Iterator[str]:
-    """Most servers refuse mail from an address that is nobody's, or file it as junk."""
+def _check_mail_sender() -> Iterator[str]:
+    """Most mail servers reject mail without a real sender, or treat it as spam."""
     if settings.EMAIL_HOST and "@" not in settings.MAIL_FROM:
         yield "Mail would leave without a sender. Set MAIL_FROM to an address of yours, such as local-offer@council.gov.uk."
 
@@ -47,9 +47,9 @@ def check() -> None:
         if has_launched():
             if problems := _describe_problems():
                 logger.warning(problems)
-        elif problems := hindrance():
+        elif problems := get_launch_blockers():
             raise ImproperlyConfigured(problems)
         elif settings.IS_HTTPS:
             SiteLaunch.objects.get_or_create(pk=1)
     finally:
-        connections.close_all()  # or processes that are forked from this one would share it
+        connections.close_all()  # otherwise forked workers would share the connection

@@ -1,4 +1,4 @@
-"""Whether each part that a page needs answers. One question a part, and only yes or no out."""
+"""Readiness checks. Each component reports only pass or fail."""
 
 import logging
 from collections.abc import Callable
@@ -12,33 +12,37 @@ from search.query import SearchRequest
 log = logging.getLogger(__name__)
 
 
-def _database() -> bool:
+def _check_database() -> bool:
     with connection.cursor() as cursor:
         cursor.execute("SELECT 1")
         return cursor.fetchone() == (1,)
 
 
-def _search() -> bool:
+def _check_search() -> bool:
     engine().search(SearchRequest())
     return True
 
 
-def _record() -> bool:
-    """The record's guards stand: without them nothing may be written."""
+def _check_triggers() -> bool:
+    """Check that the governance triggers are installed. Writes are not allowed without them."""
     return all(table.stands for table in triggers.tables()) and triggers.revisions_stand()
 
 
-PARTS: dict[str, Callable[[], bool]] = {"database": _database, "search": _search, "record": _record}
+CHECKS: dict[str, Callable[[], bool]] = {
+    "database": _check_database,
+    "search": _check_search,
+    "record": _check_triggers,
+}
 
 
-def parts() -> dict[str, bool]:
-    """Each part by name and whether it is well. What is wrong with one goes to the log, not to the asker."""
-    return {name: _is_well(name, ask) for name, ask in PARTS.items()}
+def run_checks() -> dict[str, bool]:
+    """Return each check's result by name. Errors are logged and not exposed to the client."""
+    return {name: _is_healthy(name, check) for name, check in CHECKS.items()}
 
 
-def _is_well(name: str, ask: Callable[[], bool]) -> bool:
+def _is_healthy(name: str, check: Callable[[], bool]) -> bool:
     try:
-        return ask()
+        return check()
     except Exception:
         log.exception("%s is not ready", name)
         return False

@@ -43,7 +43,7 @@ def live(request: HttpRequest) -> JsonResponse:
 def ready(request: HttpRequest) -> JsonResponse:
     """Whether visitors can be sent here: 200, or 503 with the names of the parts that are not well,
     and nothing more about them, since anyone may ask."""
-    parts = health.parts()
+    parts = health.run_checks()
     status = "ok" if all(parts.values()) else "not ready"
     said = {name: "ok" if well else "not ready" for name, well in parts.items()}
     return JsonResponse({"status": status, "parts": said}, status=200 if status == "ok" else 503)

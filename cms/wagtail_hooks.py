@@ -17,7 +17,7 @@ from cms.onboarding import checklist
 hooks.register("construct_main_menu", menu.arrange_main_menu)
 hooks.register("construct_settings_menu", menu.arrange_settings_menu)
 
-hooks.register("construct_reports_menu", workflow_reports.hide_from_the_menu)
+hooks.register("construct_reports_menu", workflow_reports.hide_report_menu_items)
 hooks.register("construct_homepage_panels", dashboard.add_crisis_contacts_warning)
 hooks.register("construct_homepage_panels", checklist.add_checklist_panel)
 hooks.register("register_log_actions", audit.register_log_actions)

@@ -172,26 +172,26 @@ def _copy_files(source: Path, target: Path) -> None:
 def site() -> None:
     """Fills a template with the tables, and with the pages, roles and vocabularies that every site has. What
     search knows of words and places, and governance of retention, is brought by the tests that are about it."""
-    from cms.accounts.groups import make_roles
-    from cms.bootstrap.legal_pages import make_legal_pages
-    from cms.bootstrap.site import make_home, make_strategies
+    from cms.accounts.groups import create_roles
+    from cms.bootstrap.legal_pages import create_legal_pages
+    from cms.bootstrap.site import create_home_page, create_strategies_page
     from cms.demo import area
     from localoffer.bootstrap import set_up
 
     call_command("migrate", verbosity=0, interactive=False)
-    home = make_home()
-    make_strategies(home)
-    make_legal_pages(home)
+    home = create_home_page()
+    create_strategies_page(home)
+    create_legal_pages(home)
     set_up()
-    make_roles()
+    create_roles()
     area.build_area().save()
     area.save_name()
 
 
 def demonstration() -> None:
     """Fills a copy of the site's template with what `set_up` and `demo` bring besides."""
-    from cms.bootstrap.site import fill
+    from cms.bootstrap.site import create_initial_data
     from cms.demo.loader import load
 
-    fill(lambda step: None)
+    create_initial_data(lambda step: None)
     load(lambda step: None)

@@ -1,5 +1,7 @@
-"""The groups that give people their screens. What a person may decide comes from an appointment
-(governance.Appointment), never from a group."""
+"""The groups that control access to admin views.
+
+Authority to decide comes from an appointment (`governance.Appointment`), never from a group.
+"""
 
 from collections.abc import Iterable
 from dataclasses import dataclass, field
@@ -8,15 +10,19 @@ from django.contrib.auth.models import Group, Permission
 from django.db.models import Q
 from wagtail.models import Collection, GroupCollectionPermission, GroupPagePermission, Page
 
-LOOK = ("view",)
-KEEP = ("view", "add", "change")
+VIEW = ("view",)
+EDIT = ("view", "add", "change")
 WRITE = ("add_page", "change_page")
 PUBLISH = (*WRITE, "publish_page", "lock_page", "unlock_page")
 
 
 @dataclass(frozen=True, slots=True)
 class Role:
-    """A group: verbs on the models of an app (or on one, as "app.model"; never on those of `without`), and what its members may do to pages under a slug."""
+    """A group and its permissions.
+
+    `models` maps an app label or "app.model" to permission actions, excluding the models in `without`. `pages` maps
+    a page slug to the page permissions for that subtree.
+    """
 
     name: str
     models: dict[str, tuple[str, ...]] = field(default_factory=dict)
@@ -29,85 +35,85 @@ ROLES = (
     Role(
         "Editor",
         {
-            "localoffer": (*KEEP, "delete"),
+            "localoffer": (*EDIT, "delete"),
             "cms.footersettings": ("view", "change"),
-            "search.crisiscontact": (*KEEP, "delete"),
-            "search.synonymgroup": (*KEEP, "delete"),
-            "search.practicequestion": (*KEEP, "delete"),
-            "search.unmetneed": LOOK,
+            "search.crisiscontact": (*EDIT, "delete"),
+            "search.synonymgroup": (*EDIT, "delete"),
+            "search.practicequestion": (*EDIT, "delete"),
+            "search.unmetneed": VIEW,
         },
         without=("localoffer.webhook", "localoffer.webhookmessage"),
         pages={"home": PUBLISH},
         uploads=True,
     ),
-    # Comments, also those passed to the safeguarding team; listings that must go at once; what providers change and claim.
+    # Moderates comments (including safeguarding referrals), urgent suspensions, and providers' changes and claims.
     Role(
         "Moderator",
         {
             "localoffer.comment": ("view", "change", "read"),
-            "localoffer.service": (*LOOK, "suspend"),
+            "localoffer.service": (*VIEW, "suspend"),
             "localoffer.patch": ("view", "change"),
             "localoffer.claim": ("view", "change"),
             "localoffer.provideraccess": ("view", "change"),
         },
     ),
-    Role("Governance officer", {"governance": LOOK}),
-    Role("Lead officer", {"governance": LOOK, "search.unmetneed": LOOK}, pages={"strategies": WRITE}, uploads=True),
-    Role("Chair", {"governance": LOOK}),
-    Role("Scrutiny officer", {"governance": LOOK}),
-    # Their own bodies' papers, what they were asked to do, and nothing else of the record.
-    Role("Board member", {"governance.paper": LOOK, "governance.meetingaction": LOOK}),
-    # What they were asked to do alone; and what waits for the answer of the body that they answer for.
-    Role("Action owner", {"governance.meetingaction": LOOK}),
-    Role("Responder", {"governance.meetingaction": LOOK}),
-    Role("Monitoring officer", {"governance": LOOK}),
-    Role("Data protection officer", {"governance": LOOK}),
-    Role("Auditor", {"governance": (*LOOK, "read"), "localoffer": LOOK, "search": LOOK, "cms": LOOK}),
+    Role("Governance officer", {"governance": VIEW}),
+    Role("Lead officer", {"governance": VIEW, "search.unmetneed": VIEW}, pages={"strategies": WRITE}, uploads=True),
+    Role("Chair", {"governance": VIEW}),
+    Role("Scrutiny officer", {"governance": VIEW}),
+    # Sees only their own bodies' papers and their assigned actions.
+    Role("Board member", {"governance.paper": VIEW, "governance.meetingaction": VIEW}),
+    # An action owner sees only their assigned actions. A responder sees those awaiting their body's response.
+    Role("Action owner", {"governance.meetingaction": VIEW}),
+    Role("Responder", {"governance.meetingaction": VIEW}),
+    Role("Monitoring officer", {"governance": VIEW}),
+    Role("Data protection officer", {"governance": VIEW}),
+    Role("Auditor", {"governance": (*VIEW, "read"), "localoffer": VIEW, "search": VIEW, "cms": VIEW}),
     # No permissions on groups: whoever can edit a group can give themselves any permission.
     Role(
         "Administrator",
         {
-            "cms": (*KEEP, "delete"),
-            "wagtailcore": LOOK,
-            "localoffer.reviewrule": KEEP,
-            "localoffer.webhook": (*KEEP, "delete"),
-            "localoffer.webhookmessage": LOOK,
+            "cms": (*EDIT, "delete"),
+            "wagtailcore": VIEW,
+            "localoffer.reviewrule": EDIT,
+            "localoffer.webhook": (*EDIT, "delete"),
+            "localoffer.webhookmessage": VIEW,
         },
     ),
 )
 
 
-def make_roles() -> None:
-    """Makes every group and gives it exactly the rights of its role; can be run again.
+def create_roles() -> None:
+    """Create each role's group and reset its permissions. Idempotent.
 
-    The pages named in `Role.pages` must exist: "home" is the site's root, others are its children.
+    The pages in `Role.pages` must exist: "home" is the site's root, and the others are its children.
     """
     for role in ROLES:
         group, _ = Group.objects.get_or_create(name=role.name)
-        group.permissions.set([*_access_to_the_admin(), *_permissions(role)])
-        _allow_on_pages(group, role.pages)
-        _allow_uploads(group, role.uploads)
+        group.permissions.set([*_admin_access_permissions(), *_permissions(role)])
+        _set_page_permissions(group, role.pages)
+        _set_upload_permissions(group, role.uploads)
 
 
-def _access_to_the_admin() -> Iterable[Permission]:
+def _admin_access_permissions() -> Iterable[Permission]:
     return Permission.objects.filter(content_type__app_label="wagtailadmin", codename="access_admin")
 
 
 def _permissions(role: Role) -> Iterable[Permission]:
-    wanted = Q(pk__in=[])
+    included = Q(pk__in=[])
     for name, verbs in role.models.items():
         app, _, model = name.partition(".")
-        of = Q(content_type__app_label=app) & (Q(content_type__model=model) if model else Q())
+        scope = Q(content_type__app_label=app) & (Q(content_type__model=model) if model else Q())
         for verb in verbs:
-            wanted |= of & Q(codename__startswith=f"{verb}_")
-    kept_out = Q(pk__in=[])
+            included |= scope & Q(codename__startswith=f"{verb}_")
+    excluded = Q(pk__in=[])
     for name in role.without:
         app, _, model = name.partition(".")
-        kept_out |= Q(content_type__app_label=app, content_type__model=model)
-    return Permission.objects.filter(wanted).exclude(kept_out).exclude(codename__contains="_historical")
+        excluded |= Q(content_type__app_label=app, content_type__model=model)
+    return Permission.objects.filter(included).exclude(excluded).exclude(codename__contains="_historical")
 
 
-def _allow_on_pages(group: Group, pages: dict[str, tuple[str, ...]]) -> None:
+def _set_page_permissions(group: Group, pages: dict[str, tuple[str, ...]]) -> None:
     GroupPagePermission.objects.filter(group=group).delete()
     for slug, codenames in pages.items():
         page = Page.objects.get(depth=2) if slug == "home" else Page.objects.get(depth=3, slug=slug)
@@ -115,7 +121,7 @@ def _allow_on_pages(group: Group, pages: dict[str, tuple[str, ...]]) -> None:
             GroupPagePermission.objects.create(group=group, page=page, permission=permission)
 
 
-def _allow_uploads(group: Group, uploads: bool) -> None:
+def _set_upload_permissions(group: Group, uploads: bool) -> None:
     GroupCollectionPermission.objects.filter(group=group).delete()
     if not uploads:
         return

@@ -1,6 +1,8 @@
-"""Wagtail starts its choosers with inline scripts written by code, which our policy forbids. Here they
-write what is to be started beside the input instead; cms/static/cms/admin.js starts it. (Where a template
-writes such a script, cms/templates/wagtailadmin has our own template.)"""
+"""Initialise Wagtail's choosers without inline scripts, which the Content Security Policy forbids.
+
+The widget writes the initialisation call to a data attribute, and cms/static/cms/admin.js runs it. Wagtail templates
+that contain inline scripts are overridden in cms/templates/wagtailadmin.
+"""
 
 from typing import Any
 
@@ -12,7 +14,7 @@ from wagtail.admin.widgets.chooser import BaseChooser
 def _render(
     self: BaseChooser, name: str, value: Any, attrs: dict[str, Any] | None = None, renderer: Any = None
 ) -> SafeString:
-    """What `BaseChooser.render` of Wagtail 8.0 does, but for the last line."""
+    """Match `BaseChooser.render` in Wagtail 8.0, except for the last line."""
     identifier = (attrs or {})["id"]
     value_data = self.get_value_data(value)
     html = mark_safe(self.render_html(name, value_data, attrs))  # noqa: S308 (rendered by Wagtail's own template)
@@ -20,6 +22,6 @@ def _render(
     return format_html('{}<span hidden data-starts="chooser" data-call="{}"></span>', html, call)
 
 
-def replace() -> None:
-    """Called once, when the program starts."""
+def install() -> None:
+    """Patch Wagtail's chooser widget. Called at start-up."""
     BaseChooser.render = _render

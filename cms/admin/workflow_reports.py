@@ -1,5 +1,7 @@
-"""Wagtail's reports of workflows. Here every workflow is the passage of an edition, so they are for those who
-see the record, also where somebody may write on the pages."""
+"""Restrict Wagtail's workflow reports to users who can view governance data.
+
+Every workflow is an edition's approval round, so permission to edit the pages is not enough.
+"""
 
 from typing import Any
 
@@ -16,8 +18,8 @@ from governance.documents.pages import SEES_RECORD
 REPORTS = ("workflow", "workflow_tasks")
 
 
-class OfTheRecord:
-    """A report that only those open who see the record."""
+class GovernanceAccessMixin:
+    """Require permission to view governance data."""
 
     def dispatch(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
         if not request.user.has_perm(SEES_RECORD):
@@ -25,22 +27,22 @@ class OfTheRecord:
         return super().dispatch(request, *args, **kwargs)  # type: ignore[misc]  # a mixin
 
 
-class PassagesView(OfTheRecord, WorkflowView):
+class WorkflowReportView(GovernanceAccessMixin, WorkflowView):
     pass
 
 
-class PassageTasksView(OfTheRecord, WorkflowTasksView):
+class WorkflowTasksReportView(GovernanceAccessMixin, WorkflowTasksView):
     pass
 
 
-def hide_from_the_menu(request: HttpRequest, items: list[MenuItem]) -> None:
+def hide_report_menu_items(request: HttpRequest, items: list[MenuItem]) -> None:
     if not request.user.has_perm(SEES_RECORD):
         items[:] = [item for item in items if not item.url.endswith(tuple(f"/{name}/" for name in REPORTS))]
 
 
-VIEWS: dict[str, type[View]] = dict(zip(REPORTS, (PassagesView, PassageTasksView), strict=True))
+VIEWS: dict[str, type[View]] = dict(zip(REPORTS, (WorkflowReportView, WorkflowTasksReportView), strict=True))
 
-# They stand before Wagtail's own, at the same addresses.
+# Included before Wagtail's patterns, to override the same URLs.
 urlpatterns = [
     path(f"{name}/{ending}", require_admin_access(view.as_view(results_only=bool(ending))))
     for name, view in VIEWS.items()

@@ -1,5 +1,4 @@
-"""The pages the law asks for, and the one for danger. A new site gets them with honest words to start from;
-from then on they are the council's own, and are never written over."""
+"""Starter text for the legally required pages and the urgent help page. Existing pages are never overwritten."""
 
 import yaml
 from django.utils import timezone
@@ -12,24 +11,24 @@ FOLDER = package_path("cms", "data/pages")
 SLUGS = ("accessibility", "privacy", "contact", "open-data", "help-now")
 
 
-def make_legal_pages(home: HomePage) -> None:
-    """Adds those of the pages that are not there yet, under `home`."""
+def create_legal_pages(home: HomePage) -> None:
+    """Add any missing pages under `home`."""
     present = set(home.get_children().values_list("slug", flat=True))
     for slug in SLUGS:
         if slug not in present:
-            home.add_child(instance=_written(slug))
+            home.add_child(instance=_build_page(slug))
 
 
-def _written(slug: str) -> StandardPage:
-    """The page in `<slug>.md`: front matter with the page's fields, then Markdown."""
-    _, front, words = (FOLDER / f"{slug}.md").read_text("utf-8").split("---\n", 2)
-    about = yaml.safe_load(front)
+def _build_page(slug: str) -> StandardPage:
+    """Build a page from `<slug>.md`: YAML front matter with the page's fields, then Markdown."""
+    _, front_matter, markdown = (FOLDER / f"{slug}.md").read_text("utf-8").split("---\n", 2)
+    fields = yaml.safe_load(front_matter)
     now = timezone.now()
     return StandardPage(
         slug=slug,
-        search_description=about["introduction"],
-        body=MarkdownIt().render(words),
+        search_description=fields["introduction"],
+        body=MarkdownIt().render(markdown),
         first_published_at=now,
         last_published_at=now,
-        **about,
+        **fields,
     )

@@ -15,32 +15,31 @@ import governance.bootstrap
 import localoffer.bootstrap
 import search.bootstrap
 import search.indexing.actions
-from cms.accounts.groups import make_roles
+from cms.accounts.groups import create_roles
 from cms.bootstrap import static_files
-from cms.bootstrap.legal_pages import make_legal_pages
+from cms.bootstrap.legal_pages import create_legal_pages
 from cms.models import HomePage, StrategiesPage
 
 Report = Callable[[str], None]
 
 
 def set_up(report: Report) -> None:
-    """Everything an empty site needs; `report` is told each step in a few words."""
+    """Prepare an empty site, calling `report` with the name of each step."""
     report("database")
     call_command("migrate", verbosity=0, interactive=False)
     report("static files")
     static_files.collect()
-    fill(report)
+    create_initial_data(report)
     report("search index")
     search.indexing.actions.bring_up_to_date()
 
 
-def fill(report: Report) -> None:
-    """What stands in the database of an empty site."""
+def create_initial_data(report: Report) -> None:
     report("pages")
     with transaction.atomic():
-        home = make_home()
-        make_strategies(home)
-        make_legal_pages(home)
+        home = create_home_page()
+        create_strategies_page(home)
+        create_legal_pages(home)
     report("vocabularies, terms and holidays")
     localoffer.bootstrap.set_up()
     report("postcodes and crisis contacts")
@@ -49,23 +48,23 @@ def fill(report: Report) -> None:
     governance.bootstrap.set_up()
     report("roles")
     with transaction.atomic():
-        make_roles()
+        create_roles()
 
 
-def make_home() -> HomePage:
-    """The home page, in place of Wagtail's welcome page; the site's address is SITE_URL's."""
+def create_home_page() -> HomePage:
+    """Replace Wagtail's welcome page with the home page, and set the site's host and port from SITE_URL."""
     home = HomePage.objects.first()
     if home is None:
-        _clear_what_wagtail_brings()
+        _delete_wagtail_defaults()
         Page.fix_tree()
         home = HomePage(title="Home", slug="home", locale=Locale.get_default())
         Page.get_first_root_node().add_child(instance=home)
-    address = urlsplit(settings.SITE_URL)
+    url = urlsplit(settings.SITE_URL)
     Site.objects.update_or_create(
         is_default_site=True,
         defaults={
-            "hostname": address.hostname,
-            "port": address.port or (443 if settings.IS_HTTPS else 80),
+            "hostname": url.hostname,
+            "port": url.port or (443 if settings.IS_HTTPS else 80),
             "root_page": home,
             "site_name": settings.WAGTAIL_SITE_NAME,
         },
@@ -73,15 +72,15 @@ def make_home() -> HomePage:
     return home
 
 
-def _clear_what_wagtail_brings() -> None:
-    """A new Wagtail has a welcome page, two groups and a workflow for them, none of which we use."""
+def _delete_wagtail_defaults() -> None:
+    """Delete the welcome page, groups and workflow that Wagtail's migrations create."""
     Page.objects.filter(depth=2).delete()
     Workflow.objects.all().delete()
     Task.objects.all().delete()
     Group.objects.filter(name__in=["Editors", "Moderators"]).delete()
 
 
-def make_strategies(home: HomePage) -> None:
-    """The page under which officers write the editions of governed documents."""
+def create_strategies_page(home: HomePage) -> None:
+    """Create the parent page for editions of governed documents."""
     if not StrategiesPage.objects.exists():
         home.add_child(instance=StrategiesPage(title="Strategies", slug="strategies", show_in_menus=True))

@@ -1,5 +1,4 @@
-"""Static files, collected where the site serves them from. To name each by what it holds and to compress it takes longer
-than all else at a start, so it is done only after one of them changed."""
+"""Run `collectstatic` only when a file has changed, because hashing and compression dominate start-up time."""
 
 import hashlib
 from collections.abc import Iterator
@@ -10,8 +9,8 @@ from django.core.management import call_command
 
 
 def collect() -> None:
-    """Collects them into STATIC_ROOT, unless those there are of the same files."""
-    state = hashlib.sha256("\n".join(_sources()).encode()).hexdigest()
+    """Collect static files into STATIC_ROOT, unless it is up to date."""
+    state = hashlib.sha256("\n".join(_fingerprints()).encode()).hexdigest()
     collected = settings.STATIC_ROOT.with_suffix(".collected")
     if collected.exists() and collected.read_text() == state and settings.STATIC_ROOT.exists():
         return
@@ -19,8 +18,8 @@ def collect() -> None:
     collected.write_text(state)
 
 
-def _sources() -> Iterator[str]:
-    """Each file as its system tells it from an earlier one, and how they are stored."""
+def _fingerprints() -> Iterator[str]:
+    """Yield the storage settings, then each file's path, size and modification time."""
     yield repr(settings.STORAGES["staticfiles"])
     for finder in get_finders():
         for path, storage in finder.list(None):

@@ -1,5 +1,4 @@
-"""Who can sign in to the demonstration. Passwords are made on the first run and stand only in
-DATA_DIR, in a file that its owner alone can read."""
+"""Demo accounts. Passwords are generated on the first run and saved to an owner-only file in DATA_DIR."""
 
 import os
 import secrets
@@ -13,7 +12,7 @@ from django.contrib.auth.models import Group
 
 @dataclass(frozen=True, slots=True)
 class Account:
-    """Somebody of the cast: `group` gives the screens."""
+    """A demo user and their role."""
 
     email: str
     first_name: str
@@ -22,7 +21,7 @@ class Account:
     does: str
 
 
-CAST = (
+ACCOUNTS = (
     Account("editor@example.org", "Edie", "Ashworth", "Editor", "keeps listings and guides true"),
     Account("moderator@example.org", "Mo", "Calloway", "Moderator", "answers comments, reads what may speak of danger"),
     Account("lead@example.org", "Leo", "Hartnell", "Lead officer", "writes the strategy and submits it"),
@@ -49,10 +48,10 @@ CAST = (
 )
 
 
-def make_accounts() -> None:
-    """Makes the accounts that are not there yet, each with a password of its own."""
-    passwords = kept_passwords()
-    for account in CAST:
+def create_accounts() -> None:
+    """Create any missing accounts, each with a random password."""
+    passwords = read_passwords()
+    for account in ACCOUNTS:
         user, is_new = get_user_model().objects.get_or_create(
             email=account.email, defaults={"first_name": account.first_name, "last_name": account.last_name}
         )
@@ -61,20 +60,20 @@ def make_accounts() -> None:
             user.set_password(passwords[account.email])
             user.save()
             user.groups.set([Group.objects.get(name=account.group)])
-    _keep(passwords)
+    _save_passwords(passwords)
 
 
-def kept_passwords() -> dict[str, str]:
-    """E-mail address to password, as made on the first run; empty before it."""
-    if not _file().exists():
+def read_passwords() -> dict[str, str]:
+    """Return the generated passwords by email address, or an empty dict before the first run."""
+    if not _passwords_path().exists():
         return {}
-    return dict(line.split(" ", 1) for line in _file().read_text().splitlines())
+    return dict(line.split(" ", 1) for line in _passwords_path().read_text().splitlines())
 
 
-def _keep(passwords: dict[str, str]) -> None:
-    with os.fdopen(os.open(_file(), os.O_CREAT | os.O_WRONLY | os.O_TRUNC, 0o600), "w") as file:
+def _save_passwords(passwords: dict[str, str]) -> None:
+    with os.fdopen(os.open(_passwords_path(), os.O_CREAT | os.O_WRONLY | os.O_TRUNC, 0o600), "w") as file:
         file.writelines(f"{email} {password}\n" for email, password in passwords.items())
 
 
-def _file() -> Path:
+def _passwords_path() -> Path:
     return Path(settings.DATA_DIR) / "demonstration-accounts.txt"

@@ -1,5 +1,7 @@
-"""Dates of the demonstration's files are relative to the day of loading, so that it never grows old:
-"@today+12" is twelve days after it, "@saturday+2" two weeks after the first Saturday on or after it."""
+"""Relative dates in demo files, which keep the data current.
+
+"@today+12" is 12 days after the load date. "@saturday+2" is two weeks after the first Saturday on or after it.
+"""
 
 import re
 from collections.abc import Iterator
@@ -15,7 +17,7 @@ _RELATIVE = re.compile(rf"@(today|{'|'.join(DAYS)})([+-]\d+)?")
 
 
 def resolve(value: Any, today: date) -> Any:
-    """`value` (JSON: lists and objects inside each other) with every relative date as an ISO date."""
+    """Replace every relative date in a JSON value with an ISO date, recursively."""
     if isinstance(value, dict):
         return {key: resolve(inner, today) for key, inner in value.items()}
     if isinstance(value, list):
@@ -26,7 +28,7 @@ def resolve(value: Any, today: date) -> Any:
 
 
 def resolve_text(text: str, today: date) -> str:
-    """`text` with every relative date in it as an ISO date."""
+    """Replace every relative date in `text` with an ISO date."""
     return _RELATIVE.sub(lambda match: _day(match[1], int(match[2] or 0), today).isoformat(), text)
 
 
@@ -44,8 +46,10 @@ def weekday(day: date) -> date:
 
 @contextmanager
 def as_of(moment: datetime) -> Iterator[None]:
-    """As if it were that moment: a story in which days must pass between its steps is loaded at one go. For this command
-    alone, which runs by itself."""
+    """Patch `timezone.now()`, so that steps which need days between them can be loaded in one run.
+
+    The patch is process-wide, so use it only in the demo command.
+    """
     real = timezone.now
     timezone.now = lambda: moment
     try:

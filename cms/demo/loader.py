@@ -1,4 +1,4 @@
-"""Loads the demonstration council: once, on top of a site that is set up."""
+"""Load the demo council into a site that has been set up."""
 
 import json
 import tempfile
@@ -60,7 +60,7 @@ NOTICE = (
 
 
 def load(report: Callable[[str], None]) -> bool:
-    """Loads everything, telling `report` each step; False when it had been loaded before."""
+    """Load the demo, calling `report` with the name of each step. Return False if it was already loaded."""
     site = SiteSettings.for_site(Site.objects.get(is_default_site=True))
     if site.demonstration:
         return False
@@ -83,13 +83,13 @@ def load(report: Callable[[str], None]) -> bool:
         site.contact_hours = "Monday to Friday, 9am to 5pm"
         site.contact_email = "send@example.org"
         site.save()
-    checkpoints.issue()  # so that each decision can be proved from the first day on
+    checkpoints.issue()  # so that every decision has an inclusion proof from the start
     return True
 
 
 def _load_records(report: Callable[[str], None]) -> None:
     report("accounts")
-    accounts.make_accounts()
+    accounts.create_accounts()
     report("listings")
     _load_listings(today())
     pictures.load()
@@ -113,19 +113,19 @@ def _load_records(report: Callable[[str], None]) -> None:
     report("indicators")
     indicators.load()
     report("boards, meetings and decisions")
-    on_the_clock = timezone.localdate()  # the record knows no other day, whatever TODAY says
+    real_today = timezone.localdate()  # governance always uses the real date and ignores the TODAY setting
     with mute_notifications():
-        boards.load(on_the_clock)
-        executive.load(on_the_clock)
-        oversight.load(on_the_clock)
-        meetings.load(on_the_clock)
-        scrutiny.load(on_the_clock)
+        boards.load(real_today)
+        executive.load(real_today)
+        oversight.load(real_today)
+        meetings.load(real_today)
+        scrutiny.load(real_today)
     report("evidence")
     evidence.load()
     report("co-production")
     engagement.load()
-    consultations.load(on_the_clock)
-    board_reports.load(on_the_clock)
+    consultations.load(real_today)
+    board_reports.load(real_today)
     report("short breaks, and last school year’s report")
     short_breaks.load(today())
     reports.load(today())
@@ -139,12 +139,12 @@ def _load_listings(day: date) -> None:
         for path in sorted((FILES / "services").glob("*.json"))
         for service in resolve(json.loads(path.read_text()), day)
     ]
-    refusals: list[str] = []
-    import_services(services, source=SOURCE, say=refusals.append)
-    if refusals:
-        raise ValueError("\n".join(refusals))
+    errors: list[str] = []
+    import_services(services, source=SOURCE, say=errors.append)
+    if errors:
+        raise ValueError("\n".join(errors))
     Source.objects.filter(name=SOURCE).update(title="Invented for the demonstration")
-    SchoolTerm.objects.confirm()  # they are as invented as the clubs
+    SchoolTerm.objects.confirm()  # estimated dates are good enough for invented listings
 
 
 def _load_guides(day: date) -> None:

@@ -1,5 +1,8 @@
-"""Decisions as search knows them. They are found by their words, and by people who ask about plans,
-boards or decisions; families looking for help are not shown them among the results."""
+"""Index decisions for search.
+
+They appear for queries that match their text or ask about plans, boards or decisions, but not in the results for
+families looking for help.
+"""
 
 from collections.abc import Collection, Iterator
 from typing import Any
@@ -23,11 +26,11 @@ PREFIX = "decision:"
 
 
 def register() -> None:
-    """Makes decisions findable, and every change of one known to search within its transaction."""
+    """Register decisions as a search source, and queue each change for reindexing in the same transaction."""
     registry.register_source(
         registry.DocumentSource(
             SOURCE,
-            documents=lambda: documents(decision_list.public_decisions().made()),
+            documents=lambda: build_documents(decision_list.public_decisions().made()),
             document=lambda id: next(documents_of([id]), None),
             documents_of=documents_of,
         )
@@ -43,25 +46,25 @@ def on_record_changed(sender: type[Model], pk: int, **kwargs: Any) -> None:
         changed = list(Decision.objects.filter(submission__passage__edition=pk).values_list("pk", flat=True))
     else:
         return
-    outbox.note(SOURCE, [f"{PREFIX}{each}" for each in changed])
+    outbox.note(SOURCE, [f"{PREFIX}{decision_id}" for decision_id in changed])
 
 
 def documents_of(ids: Collection[str]) -> Iterator[SearchDocument]:
-    """The documents of these ids; an id of no public decision gives none, nor one that nobody made."""
+    """Return the search documents for these IDs, skipping any that are not public decisions that were made."""
     numbers = [id.removeprefix(PREFIX) for id in ids]
-    found = decision_list.public_decisions().made()
-    return documents(found.filter(pk__in=[each for each in numbers if each.isdigit()]))
+    decisions = decision_list.public_decisions().made()
+    return build_documents(decisions.filter(pk__in=[number for number in numbers if number.isdigit()]))
 
 
-def documents(decisions: DecisionQuerySet) -> Iterator[SearchDocument]:
+def build_documents(decisions: DecisionQuerySet) -> Iterator[SearchDocument]:
     reading = reader.Reading()
     for decision in decisions:
         with reader.as_the_public(reading):
-            found = document(reader.redacted(decision, reading))
-        yield found
+            search_document = build_document(reader.redacted(decision, reading))
+        yield search_document
 
 
-def document(decision: Decision) -> SearchDocument:
+def build_document(decision: Decision) -> SearchDocument:
     edition = decision.submission.passage.edition if decision.submission else None
     return SearchDocument(
         id=f"{PREFIX}{decision.pk}",
@@ -73,11 +76,11 @@ def document(decision: Decision) -> SearchDocument:
         terms=decision.body.name,
         body=" ".join([decision.reasons, strip_tags(decision.pin.html) if decision.pin else ""]),
         reach="city",
-        card={"when": _when(decision)},
+        card={"when": _describe_date(decision)},
     )
 
 
-def _when(decision: Decision) -> str:
-    """The day, and whether it holds: a draft, or what was taken back, must not be read as what the body decided."""
-    standing = decision.taken_back or ("" if decision.is_settled else "draft, not yet confirmed")
-    return ", ".join(filter(None, (long_date(decision.decided_on) or decision.date_stated, standing)))
+def _describe_date(decision: Decision) -> str:
+    """Return the date and status, so that a draft or withdrawn decision is not mistaken for a final one."""
+    status = decision.taken_back or ("" if decision.is_settled else "draft, not yet confirmed")
+    return ", ".join(filter(None, (long_date(decision.decided_on) or decision.date_stated, status)))

@@ -1,4 +1,4 @@
-"""Whose paper governance prints on: the site's own name, and on a demonstration its mark."""
+"""Supply the letterhead for governance documents: the site's name, and the demo notice on a demo site."""
 
 from django.http import HttpRequest
 from wagtail.models import Site
@@ -8,10 +8,10 @@ from governance.exports.letterhead import Letterhead, register
 
 
 def register_site() -> None:
-    register(_of_site)
+    register(_get_letterhead)
 
 
-def _of_site(request: HttpRequest | None) -> Letterhead:
+def _get_letterhead(request: HttpRequest | None) -> Letterhead:
     site = (
         SiteSettings.for_request(request) if request else SiteSettings.for_site(Site.objects.get(is_default_site=True))
     )

@@ -1,5 +1,4 @@
-"""Puts a text that the Local Offer made where boards decide on it, prints it on the council's paper, and says how far the
-boards are. What the Local Offer asks for is `localoffer.reports.governance_port.Boards`."""
+"""Connect Local Offer reports to governance: create draft editions, report their approval status and render PDFs."""
 
 from collections.abc import Iterable, Iterator
 from typing import Any
@@ -25,25 +24,27 @@ from localoffer.lib.outline import Bullets, Heading, Paper, Paragraph, Part, Sai
 from localoffer.reports import governance_port
 from localoffer.reports.governance_port import NotPlacedError, Standing
 
-# The draft is put there by the site; whoever leads on the document submits it.
+# The system creates the draft, and the document's lead officer submits it.
 BY = System("local-offer")
 PDF = FORMS["pdf"]
 
 
 def register() -> None:
-    governance_port.register(GoverningPapers())
+    governance_port.register(GovernanceBoards())
 
 
-class GoverningPapers:
-    """What `localoffer.reports.governance_port.Boards` says."""
+class GovernanceBoards:
+    """Implements `localoffer.reports.governance_port.Boards`."""
 
     @transaction.atomic
     def place(self, kind: str, period: str, paper: Paper, by: AbstractBaseUser, *, follows: Page | None = None) -> Page:
-        """A new edition of the document of that kind, with a page of its own. Once it is adopted it takes the place of the
-        edition that it `follows`. Raises NotPlacedError."""
+        """Create a draft edition, with its page, for the document of this kind. Raises NotPlacedError.
+
+        Once adopted, it supersedes the edition whose page is `follows`.
+        """
         document = Document.objects.filter(kind=kind).order_by("pk").first()
-        shelf = StrategiesPage.objects.first()
-        if document is None or shelf is None:
+        index_page = StrategiesPage.objects.first()
+        if document is None or index_page is None:
             name = Document.Kind(kind).label
             raise NotPlacedError(
                 f"There is no “{name}” document yet. Ask a lead officer to add one in the Governance menu."
@@ -52,10 +53,10 @@ class GoverningPapers:
         slug = slugify(period.replace("/", "-"))
         page = model(title=paper.title, slug=f"{document.slug}-{slug}", live=False, owner=by)
         assert isinstance(page, EditionPage)
-        page.summary, page.body = paper.summary, page.body.stream_block.to_python(list(_blocks(paper.parts)))
-        if refusals := editions.refusals(document=document, slug=slug):
-            raise NotPlacedError(" ".join(refusals))
-        shelf.add_child(instance=page)
+        page.summary, page.body = paper.summary, page.body.stream_block.to_python(list(_to_blocks(paper.parts)))
+        if errors := editions.refusals(document=document, slug=slug):
+            raise NotPlacedError(" ".join(errors))
+        index_page.add_child(instance=page)
         page.save_revision(user=by)
         try:
             editions.create_edition(
@@ -67,8 +68,8 @@ class GoverningPapers:
                 period=period,
                 predecessor=document.editions.filter(page=follows).first() if follows else None,
             )
-        except ActionError as refused:
-            raise NotPlacedError(str(refused)) from refused
+        except ActionError as error:
+            raise NotPlacedError(str(error)) from error
         return page
 
     def standing(self, page: Page) -> Standing:
@@ -84,14 +85,14 @@ class GoverningPapers:
     def pdf(self, paper: Paper, standing: str, request: HttpRequest) -> bytes | None:
         if not PDF.is_possible():
             return None
-        parts = tuple(each for part in paper.parts for each in _printed(part))
+        parts = tuple(element for part in paper.parts for element in _to_outline(part))
         return PDF.written(outline.Outline(paper.title, paper.subtitle, parts, standing), letterhead.of(request))
 
     def can_print(self) -> bool:
         return PDF.is_possible()
 
 
-def _printed(part: Part) -> Iterator[outline.Part]:
+def _to_outline(part: Part) -> Iterator[outline.Part]:
     match part:
         case Heading(text, level):
             yield outline.Heading(text, level)
@@ -101,13 +102,15 @@ def _printed(part: Part) -> Iterator[outline.Part]:
             yield outline.Bullets(lines)
         case Table(caption, columns, rows):
             yield outline.Table(caption, columns, rows)
-        case Said(_, title, words):
+        case Said(_, title, fields):
             yield outline.Heading(title, 3)
-            yield from (each for label, text in words for each in outline.paragraphs(text, label=label))
+            yield from (paragraph for label, text in fields for paragraph in outline.paragraphs(text, label=label))
 
 
-def _blocks(parts: Iterable[Part]) -> Iterator[dict[str, Any]]:
-    """The parts as the blocks of a governed text: headings and tables by themselves, the rest in paragraphs."""
+def _to_blocks(parts: Iterable[Part]) -> Iterator[dict[str, Any]]:
+    """Convert parts to StreamField blocks. Top-level headings and tables get a block each; the rest becomes rich
+    text.
+    """
     text: list[SafeString] = []
     for part in parts:
         if isinstance(part, Table) or (isinstance(part, Heading) and part.level == 2):
@@ -115,7 +118,7 @@ def _blocks(parts: Iterable[Part]) -> Iterator[dict[str, Any]]:
             text = []
             yield _table(part) if isinstance(part, Table) else {"type": "heading", "value": part.text}
         else:
-            text.append(_html(part))
+            text.append(_to_html(part))
     yield from _paragraph(text)
 
 
@@ -124,23 +127,23 @@ def _paragraph(text: list[SafeString]) -> Iterator[dict[str, Any]]:
         yield {"type": "paragraph", "value": "".join(text)}
 
 
-def _html(part: Part) -> SafeString:
+def _to_html(part: Part) -> SafeString:
     match part:
         case Heading(text):
             return format_html("<h3>{}</h3>", text)
         case Bullets(lines):
             return format_html("<ul>{}</ul>", format_html_join("", "<li>{}</li>", ((line,) for line in lines)))
-        case Said(_, title, words):
-            said = ((f"{each.label}: " if each.label else "", each.text) for each in _lines(words))
-            return format_html("<h3>{}</h3>{}", title, format_html_join("", "<p><b>{}</b>{}</p>", said))
+        case Said(_, title, fields):
+            rows = ((f"{each.label}: " if each.label else "", each.text) for each in _lines(fields))
+            return format_html("<h3>{}</h3>{}", title, format_html_join("", "<p><b>{}</b>{}</p>", rows))
         case Paragraph(text):
             return format_html("<p>{}</p>", text)
         case Table():
             raise ValueError("A table is a block of its own.")
 
 
-def _lines(words: Iterable[tuple[str, str]]) -> Iterator[outline.Paragraph]:
-    for label, text in words:
+def _lines(fields: Iterable[tuple[str, str]]) -> Iterator[outline.Paragraph]:
+    for label, text in fields:
         yield from outline.paragraphs(text, label=label)
 
 

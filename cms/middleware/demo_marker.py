@@ -1,5 +1,4 @@
-"""Says on every piece of data that a demonstration site gives out that it is one, as the banner does on
-every page: data travels, and must not be taken for a council's."""
+"""Add the demo notice to a demo site's JSON responses, so that copied data is not mistaken for a council's."""
 
 import json
 from collections.abc import Callable
@@ -9,9 +8,9 @@ from django.http.response import HttpResponse, HttpResponseBase
 
 from cms.models import SiteSettings
 
-# Where the site gives out data; probes and the admin's own traffic are not data.
-DATA = ("/decisions", "/local-offer/", "/api/")
-LINES = "application/x-ndjson"
+# Paths that serve public data. Health checks and admin requests are not marked.
+DATA_PATHS = ("/decisions", "/local-offer/", "/api/")
+NDJSON = "application/x-ndjson"
 
 
 class MarkingMiddleware:
@@ -20,23 +19,23 @@ class MarkingMiddleware:
 
     def __call__(self, request: HttpRequest) -> HttpResponseBase:
         response = self.get_response(request)
-        kind = response.headers.get("Content-Type")
-        if not request.path.startswith(DATA) or kind not in ("application/json", LINES):
+        content_type = response.headers.get("Content-Type")
+        if not request.path.startswith(DATA_PATHS) or content_type not in ("application/json", NDJSON):
             return response
         site = SiteSettings.for_request(request)
         if not site.demonstration:
             return response
-        words = site.demonstration_words
+        notice = site.demonstration_words
         if isinstance(response, HttpResponse):
-            response.content = _marked(response.content, words)
-        elif isinstance(response, StreamingHttpResponse) and kind == LINES:
-            # What streams lines gives one at a time.
-            response.streaming_content = (_marked(line, words) + b"\n" for line in response)
+            response.content = _add_notice(response.content, notice)
+        elif isinstance(response, StreamingHttpResponse) and content_type == NDJSON:
+            # NDJSON responses stream one line per chunk.
+            response.streaming_content = (_add_notice(line, notice) + b"\n" for line in response)
         return response
 
 
-def _marked(content: bytes, words: str) -> bytes:
+def _add_notice(content: bytes, notice: str) -> bytes:
     payload = json.loads(content)
     if not isinstance(payload, dict):
         return content
-    return json.dumps({"demonstration": words, **payload}, ensure_ascii=False).encode()
+    return json.dumps({"demonstration": notice, **payload}, ensure_ascii=False).encode()

@@ -1,5 +1,7 @@
-"""What the browser is told about each answer: what a page may load, what it may ask the device for, and
-who may keep a copy. The strict policy for all pages is in the settings; what the admin needs beyond it is here."""
+"""Set Permissions-Policy, Cache-Control and the admin's additions to the Content Security Policy.
+
+The base policy is in the settings.
+"""
 
 from collections.abc import Callable
 
@@ -9,7 +11,7 @@ from django.http.response import HttpResponseBase
 
 from localoffer.shortlist import cookie
 
-# No page of the site asks for any of these; "self" is not given either, so that no injected script can.
+# No page needs these features. Even "self" is denied, so that an injected script cannot use them.
 PERMISSIONS_POLICY = ", ".join(
     f"{feature}=()"
     for feature in (
@@ -26,17 +28,17 @@ PERMISSIONS_POLICY = ", ".join(
     )
 )
 
-# What Wagtail's admin needs beyond the policy of the public pages, each with its reason.
+# Additions to the public policy that Wagtail's admin needs.
 ADMIN_POLICY: dict[str, list[str]] = {
-    # The rich-text editor writes its hints ("Write something...") as style elements, new words each time.
+    # The rich text editor writes its placeholders as style elements with varying content.
     "style-src": ["'self'", "'unsafe-inline'"],
-    # The upload page shows a picture before it is sent.
+    # The upload page previews an image before it is sent.
     "img-src": ["blob:"],
 }
 
 
 class HeadersMiddleware:
-    """Stands inside django-csp's middleware, which reads what is added to the policy here."""
+    """Must come after django-csp's middleware in MIDDLEWARE, which reads the policy updates set here."""
 
     def __init__(self, get_response: Callable[[HttpRequest], HttpResponseBase]) -> None:
         self.get_response = get_response
@@ -47,6 +49,6 @@ class HeadersMiddleware:
         if request.path.startswith("/admin/"):
             response._csp_update = ADMIN_POLICY  # type: ignore[attr-defined]  # django-csp's own way in
         if {settings.SESSION_COOKIE_NAME, cookie.COOKIE} & request.COOKIES.keys():
-            # Neither a proxy nor a shared computer may show one person's pages to the next.
+            # Stop proxies and shared computers from showing one user's pages to another.
             response.headers.setdefault("Cache-Control", "private, no-cache")
         return response

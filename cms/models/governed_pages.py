@@ -1,4 +1,4 @@
-"""The kinds of document that boards decide on: one page an edition, all written in the same way."""
+"""Page types for the documents that boards approve. Each page is one edition."""
 
 from typing import Any
 
@@ -13,7 +13,7 @@ from signpost.blocks import ContentField
 
 
 class EditionPage(GovernedPage):
-    """A title, a summary and the text."""
+    """Base page for an edition, with a title, summary and body."""
 
     parent_page_types = ["cms.StrategiesPage"]
     subpage_types: list[str] = []
@@ -74,7 +74,7 @@ class ActionPlanPage(EditionPage):
 
 
 class LocalOfferReportPage(EditionPage):
-    """The annual report of the Local Offer, as it stood when an editor froze it."""
+    """The Local Offer's annual report, as frozen by an editor."""
 
     document_kind = Document.Kind.LOCAL_OFFER_REPORT
 
@@ -83,7 +83,7 @@ class LocalOfferReportPage(EditionPage):
 
 
 class ShortBreaksStatementPage(EditionPage):
-    """The short breaks statement, as it stood when an editor put it before the boards."""
+    """The short breaks statement, as sent for approval by an editor."""
 
     document_kind = Document.Kind.SHORT_BREAKS
 

@@ -23,8 +23,8 @@ SEARCH = "/local-offer/search/"
 
 
 @dataclass(frozen=True, slots=True)
-class Way:
-    """A link: its words, where it leads, and one line that says what is there."""
+class NavigationLink:
+    """A home page link with a one-line description."""
 
     text: str
     href: str
@@ -32,46 +32,46 @@ class Way:
     count: int | None = None
 
 
-def _narrowed(**chosen: str | tuple[str, ...]) -> str:
-    return f"{SEARCH}?{urlencode(chosen, doseq=True)}"
+def _search_url(**filters: str | tuple[str, ...]) -> str:
+    return f"{SEARCH}?{urlencode(filters, doseq=True)}"
 
 
 THINGS_TO_DO = "Clubs, sport, music, days out and the holidays"
-OTHER_WAYS_ON = (
-    Way(
+FIXED_LINKS = (
+    NavigationLink(
         "Help and advice",
-        _narrowed(kind=("service", "support_group", "helpline")),
+        _search_url(kind=("service", "support_group", "helpline")),
         "Health, therapies, short breaks, and people to talk to",
     ),
-    Way(
+    NavigationLink(
         "Money, rights and how things work",
-        _narrowed(topic=("money-and-benefits", "your-rights-and-disagreements", "travel-and-transport")),
+        _search_url(topic=("money-and-benefits", "your-rights-and-disagreements", "travel-and-transport")),
         "EHC plans, benefits, travel, and what to do when you disagree",
     ),
-    Way(
+    NavigationLink(
         "Schools, colleges and childcare",
-        _narrowed(topic=("schools-and-colleges", "early-years-and-childcare", "alternative-provision")),
+        _search_url(topic=("schools-and-colleges", "early-years-and-childcare", "alternative-provision")),
         "Nurseries, schools, colleges and alternative provision",
     ),
-    Way(
+    NavigationLink(
         "For young people",
-        _narrowed(topic="preparing-for-adulthood-and-work"),
+        _search_url(topic="preparing-for-adulthood-and-work"),
         "About you: college, work, your own home, and being heard",
     ),
 )
 
 
-def ways_on(things_this_week: int) -> tuple[Way, ...]:
-    """The five ways on; in a week without dates, the first leads to all there is to do."""
+def get_navigation_links(things_this_week: int) -> tuple[NavigationLink, ...]:
+    """Return the five main links. If nothing is on this week, the first leads to all things to do."""
     first = (
-        Way("Things to do this week", reverse("localoffer:whats-on"), THINGS_TO_DO, things_this_week)
+        NavigationLink("Things to do this week", reverse("localoffer:whats-on"), THINGS_TO_DO, things_this_week)
         if things_this_week
-        else Way("Things to do", _narrowed(topic="things-to-do"), THINGS_TO_DO)
+        else NavigationLink("Things to do", _search_url(topic="things-to-do"), THINGS_TO_DO)
     )
-    return (first, *OTHER_WAYS_ON)
+    return (first, *FIXED_LINKS)
 
 
-SHOWN_OF_A_WEEKEND = 6
+MAX_WEEKEND_SESSIONS = 6
 
 
 class HomePage(Page):
@@ -98,14 +98,16 @@ class HomePage(Page):
 
     @while_answering()
     def get_context(self, request: HttpRequest, *args: Any, **kwargs: Any) -> dict[str, Any]:
-        """The page with its ways on, what is on, what changed last after a comment, and whom to call in danger."""
+        """Add the navigation links, this weekend's sessions, the latest "You said, we did" change and crisis
+        contacts.
+        """
         context: dict[str, Any] = super().get_context(request, *args, **kwargs)
         now, calendar = dates.now(), school_calendar()
         days = week(now, calendar)
         this_week = (session for day in days for session in day.sessions)
-        this_weekend = weekend(days, now.date())[:SHOWN_OF_A_WEEKEND]
+        this_weekend = weekend(days, now.date())[:MAX_WEEKEND_SESSIONS]
         return context | {
-            "ways_on": ways_on(things_this_week=len(tuple(each_once(this_week)))),
+            "ways_on": get_navigation_links(things_this_week=len(tuple(each_once(this_week)))),
             "ages": ages(),
             "needs": first_needs(),
             "areas": areas_of_need(),

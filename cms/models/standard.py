@@ -17,41 +17,43 @@ from signpost.blocks import ContentField, ContentStreamBlock
 from signpost.blocks.text import PARAGRAPH_FEATURES, ParagraphBlock
 from signpost.reserved_urls import OrdinaryPageMixin
 
-LONGEST = 500
+MAX_PATH_LENGTH = 500
 
 
 @dataclass(frozen=True, slots=True)
 class Subject:
-    """A page of ours by its name."""
+    """The name and path of the page that a contact link refers to."""
 
     name: str
     address: str
 
 
-def asked_about(address: str) -> Subject | None:
-    """The public page at the path `address`; None where there is none, or it has no name of its own. Only names
-    that we hold are given out: an address cannot put words on our pages."""
-    if not address.startswith("/") or len(address) > LONGEST:
+def find_subject(address: str) -> Subject | None:
+    """Return the public page at the path `address`, or None if there is none or it has no name.
+
+    The name comes from the database, so a crafted URL cannot inject text into the page.
+    """
+    if not address.startswith("/") or len(address) > MAX_PATH_LENGTH:
         return None
     try:
-        found = resolve(address)
+        match = resolve(address)
     except Resolver404:
         return None
-    name = _listing(found.kwargs["slug"]) if found.view_name == "localoffer:service" else _page(address)
+    name = _listing_name(match.kwargs["slug"]) if match.view_name == "localoffer:service" else _page_title(address)
     return Subject(name, address) if name else None
 
 
-def _listing(slug: str) -> str:
+def _listing_name(slug: str) -> str:
     listing = Service.objects.published().with_secrets().filter(slug=slug).first()
     return said_of(listing)(listing.name) if listing else ""
 
 
-def _page(address: str) -> str:
-    """The title of a page of Wagtail's; a governed page's own title may be one that nobody has approved."""
+def _page_title(url_path: str) -> str:
+    """Return a public Wagtail page's title. Governed pages are excluded because their titles may be unapproved."""
     site = Site.objects.filter(is_default_site=True).select_related("root_page").first()
-    if site is None or "\x00" in address:
+    if site is None or "\x00" in url_path:
         return ""
-    path = site.root_page.url_path + address.lstrip("/")
+    path = site.root_page.url_path + url_path.lstrip("/")
     page = Page.objects.live().public().filter(url_path=path, depth__gt=site.root_page.depth).first()
     return "" if page is None or issubclass(page.specific_class or Page, GovernedPage) else page.title
 
@@ -96,7 +98,7 @@ class StandardPage(OrdinaryPageMixin, Page):
         """Add the contacts shown above the body, and the child pages listed below it."""
         context: dict[str, Any] = super().get_context(request, *args, **kwargs)
         return context | {
-            "about": asked_about(request.GET.get("about", "")) if self.shows_contacts else None,
+            "about": find_subject(request.GET.get("about", "")) if self.shows_contacts else None,
             "child_pages": self.get_children().live().public().in_menu() if self.pk and self.numchild else (),
             "crisis_contacts": crisis_detection.contacts() if self.is_about_danger else (),
         }

@@ -1,4 +1,4 @@
-"""Where the pages of strategies and plans stand in the page tree."""
+"""The parent page for strategies and plans."""
 
 from typing import Any
 
@@ -10,12 +10,12 @@ from governance.documents.permissions import GovernedShelfPermissions
 
 
 class StrategiesPage(Page):
-    """The shelf of governed pages. The public list at /strategies/ is served from the record."""
+    """The parent of all governed pages. The public list at /strategies/ is served from the governance data."""
 
     max_count = 1
     may_use_reserved_urls = True
     parent_page_types = ["cms.HomePage"]
-    # It has no page of its own to be shown before it is published.
+    # It only redirects, so there is nothing to preview.
     preview_modes: list[tuple[str, str]] = []
     subpage_types = [
         "cms.StrategyPage",

@@ -1,5 +1,7 @@
-"""Who may sign in. A person of the record (governance.Person) is something else: most board
-members never sign in, and a record outlives the account."""
+"""User accounts.
+
+These are separate from `governance.Person`: most board members never sign in, and governance data outlives accounts.
+"""
 
 from django.contrib.auth.models import AbstractUser, BaseUserManager
 from django.db import models
@@ -7,7 +9,7 @@ from django.db import models
 
 class UserManager(BaseUserManager["User"]):
     def create_user(self, email: str, password: str | None = None, **fields: object) -> "User":
-        """A new account for `email`; without a password it can sign in only after a reset."""
+        """Create an account. Without a password, it can sign in only after a password reset."""
         user = self.model(email=self.normalize_email(email).lower(), **fields)
         user.set_password(password)
         user.save(using=self._db)
@@ -18,9 +20,9 @@ class UserManager(BaseUserManager["User"]):
 
 
 class User(AbstractUser):
-    """An account, named by its e-mail address."""
+    """An account identified by its email address."""
 
-    # Django's types know no account without a user name.
+    # Django's type stubs assume that every user has a username.
     username = None  # type: ignore[assignment]
     email = models.EmailField("email address", unique=True)
 

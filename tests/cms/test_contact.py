@@ -7,7 +7,7 @@ import pytest
 from bs4 import BeautifulSoup
 
 from cms.models import StandardPage
-from cms.models.standard import Subject, asked_about
+from cms.models.standard import Subject, find_subject
 from localoffer.models import Service, Status
 from search.crisis import detection as crisis_detection
 from search.models import CrisisContact
@@ -70,7 +70,7 @@ def test_a_listing_carries_its_name_into_the_contact_page(client, sunbeams):
      "/local-offer/services/no-such/", "/admin/", "/local-offer/search/", "/decisions/1/"],
 )  # fmt: skip
 def test_an_address_cannot_put_words_on_our_page(client, reachable, address):
-    assert asked_about(address) is None
+    assert find_subject(address) is None
     response = client.get("/contact/", {"about": address})
     assert response.status_code == 200
     assert "You came from" not in response.content.decode()
@@ -80,16 +80,16 @@ def test_a_listing_that_is_not_public_is_not_named(sunbeams):
     sunbeams.status = Status.INACTIVE
     sunbeams.save()
 
-    assert asked_about(sunbeams.get_absolute_url()) is None
+    assert find_subject(sunbeams.get_absolute_url()) is None
 
 
 def test_a_page_not_yet_published_is_not_named(reachable):
     page = StandardPage.objects.get(slug="privacy")
-    assert asked_about("/privacy/") == Subject("Privacy", "/privacy/")
+    assert find_subject("/privacy/") == Subject("Privacy", "/privacy/")
 
     page.unpublish()
 
-    assert asked_about("/privacy/") is None
+    assert find_subject("/privacy/") is None
 
 
 def test_whom_to_call_in_danger_stands_first_with_a_way_to_leave_at_once(client, home):

@@ -21,7 +21,7 @@ def test_a_part_that_fails_is_named_and_nothing_more_is_said(client, home, monke
     def fail():
         raise RuntimeError("/srv/secret/search.sqlite3 is not a database")
 
-    monkeypatch.setitem(health.PARTS, "search", fail)
+    monkeypatch.setitem(health.CHECKS, "search", fail)
     response = client.get("/health/ready")
 
     assert response.status_code == 503

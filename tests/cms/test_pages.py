@@ -10,9 +10,9 @@ from django.db import DatabaseError
 from django.test import Client
 from django.utils import timezone
 
-from cms.bootstrap.legal_pages import SLUGS, make_legal_pages
+from cms.bootstrap.legal_pages import SLUGS, create_legal_pages
 from cms.models import StandardPage, StrategiesPage
-from cms.models.home import ways_on
+from cms.models.home import get_navigation_links
 from cms.templating.filters import long_date
 from localoffer.models import Term
 from localoffer.search.browse import ages, first_needs
@@ -76,7 +76,7 @@ def test_words_the_council_changed_are_not_written_over(home):
     page.body = "<p>Our own words.</p>"
     page.save()
 
-    make_legal_pages(home)
+    create_legal_pages(home)
 
     assert str(StandardPage.objects.get(slug="privacy").body) == "<p>Our own words.</p>"
     assert StandardPage.objects.count() == len(SLUGS)
@@ -103,7 +103,7 @@ def test_a_site_of_its_own_does_not_call_itself_a_demonstration(client, home):
 def test_no_way_on_asks_what_the_search_does_not_know(home):
     facets = {facet: {term.code for term in registry.vocabulary(facet)} for facet in ("topic", "kind", "need")}
 
-    for address in (*(way.href for way in ways_on(0)), *(entry.href for entry in (*ages(), *first_needs()))):
+    for address in (*(way.href for way in get_navigation_links(0)), *(entry.href for entry in (*ages(), *first_needs()))):
         asked = parse_qs(urlsplit(address).query)
         assert set(asked) <= {"age", *facets}, address
         for facet, known in facets.items():

@@ -1,7 +1,7 @@
-"""The demonstration's boards, documents, meetings and decisions.
+"""Demo boards, documents, meetings and decisions.
 
-What is dated up to March 2025 comes from the council's public paper of 13 March 2025 and says so;
-everything else is invented and marked. Later dates are counted from the day of loading.
+Data dated up to March 2025 comes from the council's public paper of 13 March 2025 and cites it. The rest is invented
+and marked as such. Later dates are relative to the load date.
 """
 
 from collections.abc import Sequence
@@ -12,17 +12,17 @@ from zoneinfo import ZoneInfo
 
 from django.utils import timezone
 
-from cms.demo.accounts import CAST
+from cms.demo.accounts import ACCOUNTS
 from cms.demo.dates import as_of, weekday
 from cms.demo.governance import engagement, plan, workshops
 from cms.demo.governance.texts import (
     ACTION_PLAN,
     DRAFT_STRATEGY,
-    JSNA_IN_THE_PAPER,
-    PLAN_IN_THE_PAPER,
-    SCRUTINY_IS_ASKED_TO,
+    JSNA_EXCERPT,
+    PLAN_EXCERPT,
+    SCRUTINY_RECOMMENDATION,
     SEF_APPROVAL,
-    SEF_IN_THE_PAPER,
+    SEF_EXCERPT,
     Text,
 )
 from cms.demo.images import image_block
@@ -61,7 +61,7 @@ INVENTED = "Invented for the demonstration"
 COMMAND = Command("demo")
 LONDON = ZoneInfo("Europe/London")
 SINCE = date(2023, 9, 1)
-NO_ROUTE_IN_THE_PAPER = (
+ROUTE_ASSUMPTION = (
     "The paper says only that the draft will “then be presented for approval”. The two boards are those that "
     "approved the self-evaluation in 2024, and are assumed here."
 )
@@ -77,7 +77,7 @@ ORGANISATIONS = {
     Seat.VOLUNTARY: "Voluntary Sector Alliance (demonstration)",
 }
 
-# Who sits where: seat, post, and a name that belongs to nobody.
+# Seat, job title and an invented name.
 BOARD_SEATS = (
     (Seat.COUNCIL_OFFICER, "Director of Children’s Services", "Amara Linfield"),
     (Seat.COUNCIL_OFFICER, "Head of SEND", "Bernard Cole"),
@@ -109,25 +109,25 @@ HEALTH_SEATS = (
 
 
 def load(today: date) -> None:
-    """Everything governance shows, from the workshop of March 2025 to the meeting in three weeks."""
-    people = _people()
-    bodies = _bodies(people)
-    documents = _documents(bodies)
-    route = _route(bodies, name="Board, then Health and Wellbeing Board")
+    """Load the governance data, from the March 2025 workshop to a meeting three weeks from now."""
+    people = _create_people()
+    bodies = _create_bodies(people)
+    documents = _create_documents(bodies)
+    route = _create_route(bodies, name="Board, then Health and Wellbeing Board")
     assumed = default_route.create_default_route(
         workshop_body=bodies["workshop"],
         partnership_board=bodies["board"],
         health_board=bodies["health"],
-        assumption=NO_ROUTE_IN_THE_PAPER,
+        assumption=ROUTE_ASSUMPTION,
         by=COMMAND,
     )
-    _what_the_paper_says(bodies, documents, people)
-    _a_plan_in_force(bodies, documents, route, people, today)
-    _a_strategy_on_its_route(bodies, documents, assumed, people, today)
+    _load_historic_records(bodies, documents, people)
+    _load_approved_plan(bodies, documents, route, people, today)
+    _load_draft_strategy(bodies, documents, assumed, people, today)
 
 
-def _people() -> dict[str, Person]:
-    """A person for each account of the cast that takes part in governance, by e-mail's first word."""
+def _create_people() -> dict[str, Person]:
+    """Create a Person for each governance account, keyed by the local part of its email address."""
     return {
         account.email.split("@")[0]: registers.enter(
             row=Person(
@@ -137,15 +137,15 @@ def _people() -> dict[str, Person]:
             ),
             by=COMMAND,
         )
-        for account in CAST
+        for account in ACCOUNTS
         if account.group not in {"Editor", "Auditor", "Administrator"}
     }
 
 
-def _bodies(people: dict[str, Person]) -> dict[str, Body]:
+def _create_bodies(people: dict[str, Person]) -> dict[str, Body]:
     bodies = {
-        "workshop": _body("SEND strategy workshop", "send-strategy-workshop", LegalKind.WORKSHOP),
-        "board": _body(
+        "workshop": _create_body("SEND strategy workshop", "send-strategy-workshop", LegalKind.WORKSHOP),
+        "board": _create_body(
             "SEND and AP Partnership Board",
             "send-and-ap-partnership-board",
             LegalKind.PARTNERSHIP,
@@ -158,7 +158,7 @@ def _bodies(people: dict[str, Person]) -> dict[str, Body]:
                 ],
             },
         ),
-        "health": _body(
+        "health": _create_body(
             "Health and Wellbeing Board",
             "health-and-wellbeing-board",
             LegalKind.COUNCIL_COMMITTEE,
@@ -171,11 +171,11 @@ def _bodies(people: dict[str, Person]) -> dict[str, Body]:
                 ],
             },
         ),
-        "scrutiny": _body(
+        "scrutiny": _create_body(
             "Education and Children’s Services Scrutiny Board (2)", "scrutiny-board-2", LegalKind.SCRUTINY
         ),
-        "cabinet": _body("Cabinet Member", "cabinet-member", LegalKind.INDIVIDUAL_MEMBER),
-        "forum": _body(
+        "cabinet": _create_body("Cabinet Member", "cabinet-member", LegalKind.INDIVIDUAL_MEMBER),
+        "forum": _create_body(
             "Schools Forum",
             "schools-forum",
             LegalKind.COUNCIL_COMMITTEE,
@@ -183,8 +183,8 @@ def _bodies(people: dict[str, Person]) -> dict[str, Body]:
             official_record=Body.OfficialRecord.ELSEWHERE,
         ),
     }
-    _seat(bodies["board"], BOARD_SEATS, chair=people["chair"])
-    _seat(bodies["health"], HEALTH_SEATS, chair=people["hwb-chair"])
+    _seat_members(bodies["board"], BOARD_SEATS, chair=people["chair"])
+    _seat_members(bodies["health"], HEALTH_SEATS, chair=people["hwb-chair"])
     for person, post, body in (
         ("lead", Post.LEAD_OFFICER, "board"),
         ("clerk", Post.CLERK, "board"),
@@ -216,8 +216,8 @@ def _bodies(people: dict[str, Person]) -> dict[str, Body]:
     return bodies
 
 
-def _body(name: str, slug: str, kind: LegalKind, quorum_rule: dict | None = None, **particulars: Any) -> Body:
-    body = registers.enter(row=Body(name=name, slug=slug, **particulars), by=COMMAND)
+def _create_body(name: str, slug: str, kind: LegalKind, quorum_rule: dict | None = None, **fields: Any) -> Body:
+    body = registers.enter(row=Body(name=name, slug=slug, **fields), by=COMMAND)
     can_be_called_in = kind in (LegalKind.EXECUTIVE, LegalKind.INDIVIDUAL_MEMBER)
     appointments.agree_terms(
         body=body,
@@ -234,8 +234,8 @@ def _body(name: str, slug: str, kind: LegalKind, quorum_rule: dict | None = None
     return body
 
 
-def _seat(body: Body, seats: tuple[tuple[Seat, str, str], ...], *, chair: Person) -> None:
-    """Fills the seats with invented people; the chair has a seat too."""
+def _seat_members(body: Body, seats: tuple[tuple[Seat, str, str], ...], *, chair: Person) -> None:
+    """Seat the chair and the invented members."""
     seat_member = partial(appointments.seat_member, body=body, valid_from=SINCE, by=COMMAND)
     seat_member(person=chair, seat=Seat.COUNCILLOR, public_form=Membership.PublicForm.NAME)
     for seat, post_title, name in seats:
@@ -243,8 +243,8 @@ def _seat(body: Body, seats: tuple[tuple[Seat, str, str], ...], *, chair: Person
         seat_member(person=person, seat=seat, post_title=post_title)
 
 
-def _documents(bodies: dict[str, Body]) -> dict[str, Document]:
-    of = {
+def _create_documents(bodies: dict[str, Body]) -> dict[str, Document]:
+    definitions = {
         "strategy": (
             "SEND and Alternative Provision strategy",
             Document.Kind.STRATEGY,
@@ -280,18 +280,18 @@ def _documents(bodies: dict[str, Body]) -> dict[str, Document]:
             review_months=months,
             by=COMMAND,
         )
-        for slug, (title, kind, summary, months) in of.items()
+        for slug, (title, kind, summary, months) in definitions.items()
     }
 
 
-def _route(bodies: dict[str, Body], *, name: str) -> Route:
+def _create_route(bodies: dict[str, Body], *, name: str) -> Route:
     accepts = [Outcome.APPROVED, Outcome.APPROVED_WITH_CONDITIONS, Outcome.ENDORSED]
-    asked = [{"body": bodies[body], "accepts": accepts} for body in ("board", "health")]
-    return registers.enter_route(name=name, stages=asked, by=COMMAND)
+    stages = [{"body": bodies[body], "accepts": accepts} for body in ("board", "health")]
+    return registers.enter_route(name=name, stages=stages, by=COMMAND)
 
 
-def _what_the_paper_says(bodies: dict[str, Body], documents: dict[str, Document], people: dict[str, Person]) -> None:
-    """What the paper reports, and nothing more: what it does not state is not stated here."""
+def _load_historic_records(bodies: dict[str, Body], documents: dict[str, Document], people: dict[str, Person]) -> None:
+    """Load only the facts that the briefing note states."""
     historic.import_edition(
         document=documents["strategy"],
         slug="2019-to-2022",
@@ -309,7 +309,7 @@ def _what_the_paper_says(bodies: dict[str, Body], documents: dict[str, Document]
         title="SEND and AP Joint Strategic Needs Assessment 2024",
         state=EditionState.IN_FORCE,
         period="2024 (month not stated)",
-        excerpt=JSNA_IN_THE_PAPER,
+        excerpt=JSNA_EXCERPT,
         source=PAPER,
         by=COMMAND,
     )
@@ -319,7 +319,7 @@ def _what_the_paper_says(bodies: dict[str, Body], documents: dict[str, Document]
         title="Revised SEND and AP Self Evaluation Framework",
         state=EditionState.IN_FORCE,
         period="2024",
-        excerpt=SEF_IN_THE_PAPER,
+        excerpt=SEF_EXCERPT,
         source=PAPER,
         by=COMMAND,
     )
@@ -340,7 +340,7 @@ def _what_the_paper_says(bodies: dict[str, Body], documents: dict[str, Document]
         state=EditionState.IN_FORCE,
         period="2024/25",
         period_ends=date(2025, 8, 31),
-        excerpt=PLAN_IN_THE_PAPER,
+        excerpt=PLAN_EXCERPT,
         source=PAPER,
         by=COMMAND,
     )
@@ -351,19 +351,19 @@ def _what_the_paper_says(bodies: dict[str, Body], documents: dict[str, Document]
     agenda.list_item(
         meeting=scrutiny,
         title="SEND and Alternative Provision Strategy Refresh",
-        recommendation=SCRUTINY_IS_ASKED_TO,
+        recommendation=SCRUTINY_RECOMMENDATION,
         by=people["clerk"],
     )
 
 
-def _a_plan_in_force(
+def _load_approved_plan(
     bodies: dict[str, Body], documents: dict[str, Document], route: Route, people: dict[str, Person], today: date
 ) -> None:
-    """An invented plan that both boards approved: it stands in force with its pinned text."""
+    """Load an invented action plan that both boards have approved."""
     year = today.year if today.month >= 9 else today.year - 1
     first = today - timedelta(weeks=14)
     with as_of(moment(first - timedelta(weeks=3))):
-        edition = _draft(
+        edition = _create_draft(
             documents["action-plan"],
             ActionPlanPage,
             ACTION_PLAN,
@@ -377,7 +377,9 @@ def _a_plan_in_force(
         submit.submit_edition(edition=edition, route=route, by=people["lead"])
     for body, chair, day in (("board", "chair", first), ("health", "hwb-chair", first + timedelta(weeks=3))):
         submission = edition.passages.get().submissions.latest("stage")
-        item = _meeting_with(submission, bodies[body], day, people["clerk"], title=f"Approval of the {edition.title}")
+        item = _schedule_submission(
+            submission, bodies[body], day, people["clerk"], title=f"Approval of the {edition.title}"
+        )
         _decide(
             item, people["clerk"], people[chair], wording=f"That the {edition.title} be approved.", late_member=True
         )
@@ -394,13 +396,14 @@ def _illustrated_strategy() -> Text:
     return Text(DRAFT_STRATEGY.summary, body)
 
 
-def _a_strategy_on_its_route(
+def _load_draft_strategy(
     bodies: dict[str, Body], documents: dict[str, Document], route: Route, people: dict[str, Person], today: date
 ) -> None:
-    """The refresh: a workshop of March 2025 gathered its priorities, the Board approved the draft six weeks
-    ago, the next board meets in three weeks."""
+    """Load the new strategy: a workshop in March 2025, one approval six weeks ago, and the next board in three
+    weeks.
+    """
     with as_of(moment(today - timedelta(weeks=9))):
-        edition = _draft(
+        edition = _create_draft(
             documents["strategy"],
             StrategyPage,
             _illustrated_strategy(),
@@ -425,7 +428,7 @@ def _a_strategy_on_its_route(
         submission = submit.submit_edition(
             edition=edition, route=route, by=people["lead"], engagement_reason=engagement.GAP_REASON
         )
-    item = _meeting_with(
+    item = _schedule_submission(
         submission,
         bodies["board"],
         today - timedelta(weeks=6),
@@ -455,7 +458,7 @@ def _a_strategy_on_its_route(
         ],
     )
     submission = edition.passages.get().submissions.latest("stage")
-    _meeting_with(
+    _schedule_submission(
         submission,
         bodies["health"],
         today + timedelta(weeks=3),
@@ -465,7 +468,7 @@ def _a_strategy_on_its_route(
     )
 
 
-def _draft(
+def _create_draft(
     document: Document,
     page_type: type[GovernedPage],
     text: Text,
@@ -473,11 +476,11 @@ def _draft(
     slug: str,
     title: str,
     author: Person,
-    **of_edition: Any,
+    **edition_fields: Any,
 ) -> Edition:
-    """An edition with its page, written by `author`."""
-    shelf = StrategiesPage.objects.get()
-    page = shelf.add_child(
+    """Create an edition and its page, written by `author`."""
+    index_page = StrategiesPage.objects.get()
+    page = index_page.add_child(
         instance=page_type(
             title=title,
             slug=f"{document.slug}-{slug}",
@@ -496,7 +499,7 @@ def _draft(
         provenance=Edition.Provenance.INVENTED,
         source=INVENTED,
         by=COMMAND,
-        **of_edition,
+        **edition_fields,
     )
     record_health_inequalities(edition, author)
     return edition
@@ -515,7 +518,7 @@ def record_health_inequalities(edition: Edition, lead: Person) -> None:
     )
 
 
-def _meeting_with(
+def _schedule_submission(
     submission: Submission,
     body: Body,
     day: date,
@@ -525,9 +528,9 @@ def _meeting_with(
     is_held: bool = True,
     late_reason: str = "",
 ) -> AgendaItem:
-    """A meeting of `body` on that day with the submission on its agenda after two ordinary items.
+    """Schedule a meeting with two standing items and the submission, and return the submission's agenda item.
 
-    The papers of a held meeting were published in time, unless there is a `late_reason`.
+    The papers of a held meeting are published on time, unless there is a `late_reason`.
     """
     day = weekday(day)
     prepared_at = moment(day - timedelta(days=4 if late_reason else 16)) if is_held else timezone.now()
@@ -563,7 +566,7 @@ def _decide(
     interest: bool = False,
     conditions: Sequence[NewCondition] = (),
 ) -> None:
-    """The meeting held, attendance taken, the item taken, the decision recorded and confirmed."""
+    """Hold the meeting, record attendance, then record and confirm the item's decision."""
     with as_of(item.meeting.starts_at + timedelta(hours=3)):
         schedule.hold_meeting(meeting=item.meeting, by=clerk)
         item.refresh_from_db()

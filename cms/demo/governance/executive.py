@@ -1,5 +1,4 @@
-"""What one member of the executive decided alone in the demonstration: a key decision, told to the public in good time,
-published, called in by two councillors, and upheld by scrutiny; and one in private. All of it invented."""
+"""Invented decisions by a Cabinet Member: a key decision that is called in and upheld, and an exempt decision."""
 
 from datetime import date, timedelta
 
@@ -18,26 +17,26 @@ CLAUSE = f"Constitution, part 3: what the Cabinet Member decides. {INVENTED}"
 
 
 def load(today: date) -> None:
-    """After `boards.load`; each step on its own day, the last of them two weeks ago."""
+    """Run after `boards.load()`. Each step has its own date, the last about two weeks ago."""
     cabinet, scrutiny = (Body.objects.get(slug=slug) for slug in ("cabinet-member", "scrutiny-board-2"))
     clerk = Person.objects.get(appointments__post=Post.CLERK, appointments__body=cabinet)
     # Count from a Tuesday, so that the decision, the call-in and its hearing all fall on weekdays.
     today -= timedelta(days=(today.weekday() - 1) % 7)
     decided_on = today - timedelta(weeks=4)
     with as_of(moment(today - timedelta(weeks=10))):
-        planned = _tell_the_public(cabinet, decided_on, clerk)
+        planned = _give_notice(cabinet, decided_on, clerk)
     with as_of(moment(decided_on)):
         decision = _decide(cabinet, planned, clerk)
     called_in_on = decided_on + timedelta(days=2)
     with as_of(moment(called_in_on)):
         call_in = _call_in(decision, called_in_on, clerk)
     with as_of(moment(today - timedelta(weeks=2), hour=16)):
-        _hear(call_in, scrutiny, clerk)
+        _hold_call_in_hearing(call_in, scrutiny, clerk)
     with as_of(moment(today - timedelta(weeks=3))):
         _decide_in_private(cabinet, today - timedelta(weeks=3), clerk)
 
 
-def _tell_the_public(cabinet: Body, decided_on: date, clerk: Person) -> PlannedDecision:
+def _give_notice(cabinet: Body, decided_on: date, clerk: Person) -> PlannedDecision:
     planned = forward_plan_actions.plan_decision(
         body=cabinet,
         title=TITLE,
@@ -77,7 +76,7 @@ def _decide(cabinet: Body, planned: PlannedDecision, clerk: Person) -> Decision:
 
 
 def _decide_in_private(cabinet: Body, on: date, clerk: Person) -> None:
-    """What one provider is paid: anyone reads that it was agreed and on which ground, and nobody outside how much."""
+    """Record an exempt decision on a provider's fee. The public sees the outcome and the ground, but not the amount."""
     member = cabinet.memberships.get().person
     decision = delegated.decide_outside_a_meeting(
         body=cabinet,
@@ -105,19 +104,19 @@ def _decide_in_private(cabinet: Body, on: date, clerk: Person) -> None:
 
 
 def _call_in(decision: Decision, on: date, clerk: Person) -> CallIn:
-    """Two councillors who do not sit with the Cabinet Member ask for it."""
+    """Record a call-in by two councillors from another body."""
     others = Membership.objects.filter(seat=Seat.COUNCILLOR, body__slug="send-and-ap-partnership-board")
     call_in = call_in_actions.receive_call_in(
         decision=decision,
         received_at=moment(on),
         grounds="It does not say where the places are to be, so nobody can tell which families can reach them.",
-        signatories=[each.person for each in others.exclude(person__user__isnull=False).order_by("pk")[:2]],
+        signatories=[membership.person for membership in others.exclude(person__user__isnull=False).order_by("pk")[:2]],
         by=clerk,
     )
     return call_in_actions.accept_call_in(call_in=call_in, by=clerk)
 
 
-def _hear(call_in: CallIn, scrutiny: Body, clerk: Person) -> None:
+def _hold_call_in_hearing(call_in: CallIn, scrutiny: Body, clerk: Person) -> None:
     meeting = schedule.schedule_meeting(
         body=scrutiny,
         starts_at=call_in.received_at + timedelta(days=12),

@@ -1,5 +1,4 @@
-"""The boards' ordinary business in the demonstration: papers that are out, minutes, actions, what is planned, an item
-taken in private, a condition that was met. All of it invented."""
+"""Invented routine board business: papers, minutes, actions, forward plans, an exempt item and a condition."""
 
 from datetime import date, timedelta
 
@@ -30,12 +29,12 @@ ABOUT = {
     "scrutiny-board-2": "Councillors who ask questions about services for children, and recommend what should change.",
     "cabinet-member": "The councillor who decides for the council about education and children.",
 }
-ANYONE_MAY_COME = "Meetings are open. Ask the clerk two days before if you need a lift, a loop or an interpreter."
+HOW_TO_ATTEND = "Meetings are open. Ask the clerk two days before if you need a lift, a loop or an interpreter."
 
 
 def load(today: date) -> None:
-    """After `boards.load`, whose boards and meetings it is about."""
-    _introduce_the_bodies()
+    """Run after `boards.load()`."""
+    _describe_bodies()
     board = Body.objects.get(slug="send-and-ap-partnership-board")
     health = Body.objects.get(slug="health-and-wellbeing-board")
     clerk, lead, chair = (
@@ -43,25 +42,25 @@ def load(today: date) -> None:
         for post in (Post.CLERK, Post.LEAD_OFFICER, Post.CHAIR)
     )
     held = list(board.meetings.filter(state=MeetingState.HELD).order_by("starts_at"))
-    _meet_a_condition(clerk, chair, today)
-    _write_the_minutes(held, clerk)
-    _leave_things_to_do(held[-1], clerk, today)
-    _plan_ahead(board, Body.objects.get(slug="cabinet-member"), clerk, today)
-    _say_what_the_strategy_means(health, lead, clerk, today)
+    _discharge_condition(clerk, chair, today)
+    _write_minutes(held, clerk)
+    _assign_actions(held[-1], clerk, today)
+    _add_planned_items(board, Body.objects.get(slug="cabinet-member"), clerk, today)
+    _add_implications(health, lead, clerk, today)
     _submit_in_private(board, health, lead)
-    _send_out_the_papers(health.meetings.get(state=MeetingState.SCHEDULED), clerk)
+    _publish_papers(health.meetings.get(state=MeetingState.SCHEDULED), clerk)
     in_force = Edition.objects.filter(state=EditionState.IN_FORCE, pins__isnull=False).distinct().get()
     reviews.set_review(edition=in_force, review_by=today + timedelta(weeks=26), by=lead)
 
 
-def _introduce_the_bodies() -> None:
+def _describe_bodies() -> None:
     for body in Body.objects.filter(slug__in=ABOUT):
-        body.about, body.how_to_attend = ABOUT[body.slug], ANYONE_MAY_COME
+        body.about, body.how_to_attend = ABOUT[body.slug], HOW_TO_ATTEND
         registers.enter(row=body, by=Command("demo"))
 
 
-def _meet_a_condition(clerk: Person, chair: Person, today: date) -> None:
-    """The chair found the condition on the draft strategy met, two weeks after the Board set it."""
+def _discharge_condition(clerk: Person, chair: Person, today: date) -> None:
+    """Have the chair discharge a condition on the draft strategy, two weeks after the board set it."""
     condition = Condition.objects.get(number=1)
     met = conditions.discharge_condition(
         condition=condition,
@@ -74,8 +73,8 @@ def _meet_a_condition(clerk: Person, chair: Person, today: date) -> None:
     confirm.confirm_decision(decision=met, by=chair)
 
 
-def _write_the_minutes(held: list[Meeting], clerk: Person) -> None:
-    """The first meeting's minutes were confirmed at the second; those of the second are a draft."""
+def _write_minutes(held: list[Meeting], clerk: Person) -> None:
+    """Publish minutes for each meeting, and confirm the first meeting's at the second."""
     for meeting in held:
         draft = minutes_actions.write_minutes(meeting=meeting, text=begun(meeting), by=clerk)
         minutes_actions.publish_minutes(minutes=draft, by=clerk)
@@ -83,19 +82,19 @@ def _write_the_minutes(held: list[Meeting], clerk: Person) -> None:
     minutes_actions.confirm_minutes(minutes=first, at_meeting=second, by=clerk)
 
 
-def _leave_things_to_do(meeting: Meeting, clerk: Person, today: date) -> None:
+def _assign_actions(meeting: Meeting, clerk: Person, today: date) -> None:
     strategy = meeting.agenda.order_by("number").last()
     member, owner = (Person.objects.get(user__email=f"{who}@example.org") for who in ("member", "owner"))
-    for text, whose, owner_title, due_on in (
+    for text, assignee, owner_title, due_on in (
         ("Ask the youth forum what they think of the draft", member, "Voluntary sector", today - timedelta(weeks=1)),
         ("Send the draft to the head teachers’ group", owner, "Head of SEND", today + timedelta(weeks=2)),
     ):
         action_items.assign_action(
-            agenda_item=strategy, text=text, owner=whose, owner_title=owner_title, due_on=due_on, by=clerk
+            agenda_item=strategy, text=text, owner=assignee, owner_title=owner_title, due_on=due_on, by=clerk
         )
 
 
-def _plan_ahead(board: Body, cabinet: Body, clerk: Person, today: date) -> None:
+def _add_planned_items(board: Body, cabinet: Body, clerk: Person, today: date) -> None:
     for title, purpose, weeks in (
         ("Progress on the action plan", AgendaItem.Purpose.NOTE, 8),
         ("Yearly look at the self-evaluation", AgendaItem.Purpose.DECIDE, 12),
@@ -116,10 +115,10 @@ def _plan_ahead(board: Body, cabinet: Body, clerk: Person, today: date) -> None:
     forward_plan_actions.give_notice(planned=planned, by=clerk)
 
 
-def _say_what_the_strategy_means(health: Body, lead: Person, clerk: Person, today: date) -> None:
-    """The Health and Wellbeing Board asks what a strategy means for some things, and the lead officer has set it out."""
+def _add_implications(health: Body, lead: Person, clerk: Person, today: date) -> None:
+    """Add the implications that the Health and Wellbeing Board requires for a strategy."""
     edition = Edition.objects.get(slug="refresh")
-    for name, said, post in (
+    for name, fields, post in (
         (
             "Equality",
             {"text": "Disabled children gain most. A full assessment was made, and no group loses by it."},
@@ -135,12 +134,12 @@ def _say_what_the_strategy_means(health: Body, lead: Person, clerk: Person, toda
             signed_off_by_post=post,
             signed_off_on=today - timedelta(weeks=1),
             by=lead,
-            **said,
+            **fields,
         )
 
 
 def _submit_in_private(board: Body, health: Body, lead: Person) -> None:
-    """What waits for the Health and Wellbeing Board and only its people, the Board's and the council's officers read."""
+    """Submit an exempt edition to the Health and Wellbeing Board. Only the two boards and officers can read it."""
     document = editions.create_document(
         title="Places at the school on Larkspur Road",
         slug="places-at-larkspur-road",
@@ -149,7 +148,7 @@ def _submit_in_private(board: Body, health: Body, lead: Person) -> None:
         by=lead,
     )
     edition = editions.begin_edition(document=document, title="Offer for new places", period="2026 to 2028", by=lead)
-    assert edition.page is not None  # it was begun with one
+    assert edition.page is not None  # the edition is created with a page
     page = edition.page.specific
     page.summary = "What the owner of the site asks for, and what the council could pay."
     page.save_revision(user=lead.user)
@@ -173,8 +172,8 @@ def _submit_in_private(board: Body, health: Body, lead: Person) -> None:
     )
 
 
-def _send_out_the_papers(meeting: Meeting, clerk: Person) -> None:
-    """The Health and Wellbeing Board's papers are out, one item in private among them; one came off before that."""
+def _publish_papers(meeting: Meeting, clerk: Person) -> None:
+    """Publish the Health and Wellbeing Board's papers, with one exempt item and one item withdrawn beforehand."""
     mistake = agenda.list_item(meeting=meeting, title="School bus times", by=clerk)
     agenda.take_off_item(agenda_item=mistake, reason="It is for the Schools Forum, not for this board.", by=clerk)
     private = agenda.list_item(

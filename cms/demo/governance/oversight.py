@@ -1,5 +1,6 @@
-"""What officers do seldom, once each in the demonstration: two of them let one person do two duties, words are erased for
-good, a note says what is not right, and scrutiny waits for an answer. All of it invented."""
+"""Invented examples of rare tasks: a separation-of-duties override, an erasure, a rectification note and an overdue
+response to scrutiny.
+"""
 
 from datetime import date, datetime, time, timedelta
 from zoneinfo import ZoneInfo
@@ -27,7 +28,7 @@ LONDON = ZoneInfo("Europe/London")
 
 
 def load(today: date) -> None:
-    """After `boards.load`, on whose boards' meetings it happens, and before the condition is said to be met."""
+    """Run after `boards.load()` and before the condition is discharged."""
     board = Body.objects.get(slug="send-and-ap-partnership-board")
     clerk, lead = (
         Person.objects.get(appointments__post=post, appointments__body=board)
@@ -37,35 +38,37 @@ def load(today: date) -> None:
         Person.objects.get(appointments__post=post) for post in (Post.MONITORING_OFFICER, Post.DATA_PROTECTION_OFFICER)
     )
     first = board.meetings.filter(state=MeetingState.HELD).earliest("starts_at")
-    _one_person_does_two_duties(lead, monitoring)
-    _erase_what_names_a_child(first, clerk, protection, monitoring)
+    _override_separation_of_duties(lead, monitoring)
+    _erase_child_name(first, clerk, protection, monitoring)
     rectify.add_note(
         about=first,
         note="The school leader who sent apologies came at 3pm, and asked us to say so. It changes no decision.",
         asked_on=today - timedelta(weeks=2),
         by=protection,
     )
-    _scrutiny_waits(Body.objects.get(slug="scrutiny-board-2"), Body.objects.get(slug="cabinet-member"), clerk, today)
+    _add_overdue_recommendation(
+        Body.objects.get(slug="scrutiny-board-2"), Body.objects.get(slug="cabinet-member"), clerk, today
+    )
 
 
-def _one_person_does_two_duties(lead: Person, monitoring: Person) -> None:
-    """The chair saw to a condition and, with no vice chair appointed, is also who says that it is met."""
+def _override_separation_of_duties(lead: Person, monitoring: Person) -> None:
+    """Let the chair discharge a condition that they own, because there is no vice chair."""
     condition = Condition.objects.get(number=1)
     assert condition.owner is not None
     assert condition.decision.agenda_item is not None
     item = condition.decision.agenda_item
-    asked = duty_overrides.propose_override(
+    proposal = duty_overrides.propose_override(
         agenda_item=item,
         person=condition.owner,
         duty=Override.Duty.DISCHARGE,
         reason="The Board has no vice chair at present, so nobody else can say that the condition is met.",
         by=lead,
     )
-    duty_overrides.agree_override(agenda_item=item, proposal=asked, by=monitoring)
+    duty_overrides.agree_override(agenda_item=item, proposal=proposal, by=monitoring)
 
 
-def _erase_what_names_a_child(meeting: Meeting, clerk: Person, protection: Person, monitoring: Person) -> None:
-    """An action that named a child by mistake: withheld at once, then erased by two officers."""
+def _erase_child_name(meeting: Meeting, clerk: Person, dpo: Person, monitoring: Person) -> None:
+    """Add an action that names a child by mistake, redact it, then have two officers erase it."""
     item = meeting.agenda.latest("number")
     action = action_items.assign_action(
         agenda_item=item,
@@ -74,18 +77,18 @@ def _erase_what_names_a_child(meeting: Meeting, clerk: Person, protection: Perso
         by=clerk,
     )
     redaction_actions.withhold(subject=action, part="text", ground=Withholding.Ground.PERSONAL, by=monitoring)
-    asked = erase.ask_erasure(
+    request = erase.ask_erasure(
         subject=action,
         part="text",
         basis=ErasureRequest.Basis.PERSON,
         reason="A parent asked: an action of this meeting named a child.",
-        by=protection,
+        by=dpo,
     )
-    erase.agree_erasure(request=asked, by=monitoring)
+    erase.agree_erasure(request=request, by=monitoring)
 
 
-def _scrutiny_waits(scrutiny: Body, cabinet: Body, clerk: Person, today: date) -> None:
-    """Ten weeks ago scrutiny recommended something, and the two months to answer are over."""
+def _add_overdue_recommendation(scrutiny: Body, cabinet: Body, clerk: Person, today: date) -> None:
+    """Add a scrutiny recommendation from ten weeks ago, whose two-month response deadline has passed."""
     day = weekday(today - timedelta(weeks=10))
     meeting = schedule.schedule_meeting(
         body=scrutiny,

@@ -186,10 +186,10 @@ def load_2024(edition: Edition) -> None:
     priorities = _add_priorities(year, BY)
     for number, slug, figures, _ in MEASURES:
         _add_measure(priorities[number], slug, figures, BY)
-    for each in ACTIONS_2024:
-        action = _add_action(each, priorities[each.priority], date(2025, 7, 31), date(2025, 1, 31), None, BY)
-        _report(action, Status.GREEN, each.first_update, date(2025, 1, 24), BY, completes_milestone=True)
-        _report(action, each.status, each.latest_update, date(2025, 7, 18), BY)
+    for source in ACTIONS_2024:
+        action = _add_action(source, priorities[source.priority], date(2025, 7, 31), date(2025, 1, 31), None, BY)
+        _report(action, Status.GREEN, source.first_update, date(2025, 1, 24), BY, completes_milestone=True)
+        _report(action, source.status, source.latest_update, date(2025, 7, 18), BY)
 
 
 def draft_current_year(edition: Edition, start_year: int, today: date, people: dict[str, Person]) -> None:
@@ -201,23 +201,28 @@ def draft_current_year(edition: Edition, start_year: int, today: date, people: d
     for number, slug, _, figures in MEASURES:
         _add_measure(priorities[number], slug, figures, lead)
     recently = max(year.starts_on, today - timedelta(weeks=2))
-    for each in CURRENT_ACTIONS:
-        due_on = recently if each.status == Status.RED else year.ends_on
-        milestone_due_on = recently if each.latest_update else min(year.ends_on, today + timedelta(weeks=4))
-        owner = people["owner" if each.priority in (2, 6) else "lead"]
-        _add_action(each, priorities[each.priority], due_on, milestone_due_on, owner, lead)
+    for source in CURRENT_ACTIONS:
+        due_on = recently if source.status == Status.RED else year.ends_on
+        milestone_due_on = recently if source.latest_update else min(year.ends_on, today + timedelta(weeks=4))
+        owner = people["owner" if source.priority in (2, 6) else "lead"]
+        _add_action(source, priorities[source.priority], due_on, milestone_due_on, owner, lead)
 
 
 def report_current_year(edition: Edition, today: date) -> None:
     """Add progress to the approved plan. The demo's action owner is left with one update due."""
     actions = selectors.actions().filter(priority__year__edition=edition).select_related("owner")
-    for each, action in zip(CURRENT_ACTIONS, actions, strict=True):
+    for source, action in zip(CURRENT_ACTIONS, actions, strict=True):
         by = action.owner or BY
-        _report(action, Status.GREEN, each.first_update, today - timedelta(weeks=8), by)
-        if each.latest_update:
-            is_on_track = each.status == Status.GREEN
+        _report(action, Status.GREEN, source.first_update, today - timedelta(weeks=8), by)
+        if source.latest_update:
+            is_on_track = source.status == Status.GREEN
             _report(
-                action, each.status, each.latest_update, today - timedelta(weeks=1), by, completes_milestone=is_on_track
+                action,
+                source.status,
+                source.latest_update,
+                today - timedelta(weeks=1),
+                by,
+                completes_milestone=is_on_track,
             )
 
 

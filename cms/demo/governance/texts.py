@@ -1,16 +1,17 @@
-"""The words of the demonstration's governed documents: what the public paper of 13 March 2025 says,
-word for word, and two invented texts."""
+"""Text for the demo's governed documents: quotations from the public paper of 13 March 2025, and two invented
+drafts.
+"""
 
 from dataclasses import dataclass
 from typing import Any
 
-JSNA_IN_THE_PAPER = (
+JSNA_EXCERPT = (
     "Coventry SEND & AP Joint Strategic Needs Assessment 2024 (JSNA) was co-led by public health. The JSNA underpins the "
     "evidence base for commissioning across the partnership. It also informs the partnership self-evaluation framework "
     "(SEF) and supporting action plan. The refreshed JSNA took into account the 2021 census data. It is agreed that the "
     "JSNA will continue to be refreshed at two yearly intervals (paragraph 4.2)."
 )
-SEF_IN_THE_PAPER = (
+SEF_EXCERPT = (
     "Coventry’s Local Area revised SEND and AP Self Evaluation Framework (SEF) was co-produced with all partners, "
     "including children and families. The SEF is reviewed annually in readiness for the next academic year (paragraph 4.3)."
 )
@@ -18,11 +19,11 @@ SEF_APPROVAL = (
     "It was approved by the SEND and AP Partnership Board at its meeting in June 2024 and subsequently the Health and "
     "Well-being Board (paragraph 4.3)."
 )
-SCRUTINY_IS_ASKED_TO = (
+SCRUTINY_RECOMMENDATION = (
     "1) Consider the information provided to comment and/or raise questions. "
     "2) Identify any recommendations for the appropriate Cabinet Member."
 )
-PLAN_IN_THE_PAPER = """The six key thematic priorities drawn from the SEF, inform the joint local area SEND and AP action plan for the academic year 2024/25 (paragraph 4.5):
+PLAN_EXCERPT = """The six key thematic priorities drawn from the SEF, inform the joint local area SEND and AP action plan for the academic year 2024/25 (paragraph 4.5):
 
 Priority 1. School readiness - focus on child development in the pre-school years
 Priority 2. Workforce strategy
@@ -34,7 +35,7 @@ Priority 6. Expanding transition pathways into adulthood – focus supported int
 
 @dataclass(frozen=True, slots=True)
 class Text:
-    """What stands on a governed page: its summary, and its body as StreamField blocks."""
+    """A governed page's summary, and its body as StreamField data."""
 
     summary: str
     body: list[dict[str, Any]]

@@ -1,5 +1,4 @@
-"""What families of the demonstration said, and what the council answered: invented, and dated before the day of
-loading, which is why these rows are written as they stood and not by the acts that make new ones today."""
+"""Invented comments and responses. They are backdated, so they are saved directly instead of through the actions."""
 
 import json
 import secrets
@@ -17,16 +16,16 @@ DAYS = ("received_on", "answered_on", "act_by", "changed_on")
 
 
 def load(day: date) -> None:
-    """Names who answers, and adds the comments."""
+    """Set the comments' owner and add the comments."""
     rules = OfferSettings.load()
     rules.comments_owner = User.objects.get(email="editor@example.org")
     rules.safeguarding_email = "safeguarding@example.org"
     rules.save()
     for row in resolve(json.loads(FILE.read_text()), day):
-        _made(row, rules).save()
+        _build_comment(row, rules).save()
 
 
-def _made(row: dict[str, Any], rules: OfferSettings) -> Comment:
+def _build_comment(row: dict[str, Any], rules: OfferSettings) -> Comment:
     about = get_subject(**row.pop("about"))
     days = {name: date.fromisoformat(row.pop(name)) for name in DAYS if name in row}
     return Comment(

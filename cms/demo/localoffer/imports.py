@@ -1,4 +1,4 @@
-"""A neighbour's invented directory: one import that was applied, and the next one waiting to be chosen from."""
+"""A neighbouring council's invented directory, with one applied import and one awaiting review."""
 
 import json
 
@@ -13,7 +13,7 @@ FILE = package_path("cms.demo", "data/neighbour.json")
 
 
 def load() -> None:
-    """Reads it twice. In between an officer confirmed a listing, so that what differs in it is not taken by itself."""
+    """Import the feed twice. A listing is confirmed in between, so its changes are not applied automatically."""
     editor = User.objects.get(email="editor@example.org")
     feeds = json.loads(FILE.read_text())
     source = Source.objects.create(

@@ -1,4 +1,4 @@
-"""Links of the demonstration that led nowhere for some nights. Nothing was asked: its addresses are invented."""
+"""Demo broken links. The URLs are invented and are never requested."""
 
 from datetime import date, timedelta
 
@@ -6,6 +6,6 @@ from localoffer.models import Service, WebLink
 
 
 def load(day: date) -> None:
-    addresses = Service.objects.published().exclude(url="").order_by("name").values_list("url", flat=True)
-    for address in dict.fromkeys(addresses[:2]):
-        WebLink.objects.create(address=address, failures=3, answered="HTTP 404", checked_on=day - timedelta(days=1))
+    urls = Service.objects.published().exclude(url="").order_by("name").values_list("url", flat=True)
+    for url in dict.fromkeys(urls[:2]):
+        WebLink.objects.create(address=url, failures=3, answered="HTTP 404", checked_on=day - timedelta(days=1))

@@ -1,4 +1,4 @@
-"""What people without the internet asked for in the demonstration: one to send, one sent."""
+"""Demo print requests: one waiting and one sent."""
 
 from datetime import date, timedelta
 

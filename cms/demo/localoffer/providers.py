@@ -1,5 +1,4 @@
-"""A provider of the demonstration with a change that waits and one that took effect at once, and somebody else's claim.
-Invented."""
+"""An invented provider with a pending change request and a quick update, and another person's claim."""
 
 from datetime import date
 
@@ -9,14 +8,14 @@ from localoffer.providers import editable_fields
 from localoffer.providers.actions import changes, claims
 
 EMAIL = "provider@example.org"
-# Two organisations are one person's: the clubs whose listings these are.
+# One provider manages the organisations behind both listings.
 LISTINGS = ("Quiet swim with hoist and pool lift", "Brick-building club")
 CLAIMED = "Applepip childminding"
-WORDS = "The pool lift is by the shallow end, and somebody is always there to work it."
+ADDED_TEXT = "The pool lift is by the shallow end, and somebody is always there to work it."
 
 
 def load(day: date) -> None:
-    """On top of the listings and the accounts."""
+    """Run after the listings and accounts have been loaded."""
     provider = Provider.objects.create(email=EMAIL, joined_on=day, terms_accepted_on=day)
     listings = [Service.objects.get(name=name) for name in LISTINGS]
     for service in listings:
@@ -45,11 +44,11 @@ def load(day: date) -> None:
 
 
 def _propose(service: Service, provider: Provider) -> None:
-    """Words and a price, which wait."""
+    """Submit a change to the description and a price, which needs moderation."""
     price = f"price-{service.cost_options.order_by('pk')[0].pk}"
     old = editable_fields.read(service, price)
     page = [
-        ("description", service.description, f"{service.description}\n\n{WORDS}"),
+        ("description", service.description, f"{service.description}\n\n{ADDED_TEXT}"),
         (price, old, old | {"amount": "3.50"}),
     ]
     changes.put(service=service, provider=provider, page=page)

@@ -1,5 +1,7 @@
-"""Last school year in the demonstration: what families said and could not find, the review of the Offer, and the report
-of it, frozen and put before the boards. Invented; days are counted from 1 September of that year."""
+"""Invented comments, unmet needs, review and annual report for the last academic year.
+
+Days in the data file are counted from 1 September of that year.
+"""
 
 import json
 import secrets
@@ -22,15 +24,15 @@ FILE = package_path("cms.demo", "data/last_year.json")
 
 
 def load(day: date) -> None:
-    """On top of guides, boards and accounts."""
-    year, held = AcademicYear.of(day).before, json.loads(FILE.read_text())
-    for row in held["comments"]:
-        _comment(row, year).save()
-    for row in held["unmet_needs"]:
+    """Run after the guides, boards and accounts have been loaded."""
+    year, data = AcademicYear.of(day).before, json.loads(FILE.read_text())
+    for row in data["comments"]:
+        _build_comment(row, year).save()
+    for row in data["unmet_needs"]:
         codes = tuple((facet, code) for facet, _, code in (pair.partition(":") for pair in row["codes"].split()))
         asking = Asking(codes, row["age_band"], row["area"])
         count_unmet_need(asking=asking, month=months_before(year.first, -row["month"]), times=row["times"])
-    _review(held, year)
+    _create_reviews(data, year)
     editions.create_document(
         title="Local Offer annual report",
         slug="local-offer-report",
@@ -44,7 +46,7 @@ def load(day: date) -> None:
     report_actions.place(report_actions.freeze(year, by=editor), by=editor)
 
 
-def _comment(row: dict[str, Any], year: AcademicYear) -> Comment:
+def _build_comment(row: dict[str, Any], year: AcademicYear) -> Comment:
     about, owner = get_subject(**row.pop("about")), OfferSettings.load().comments_owner
     received, answered = (year.first + timedelta(days=row.pop(name)) for name in ("received", "answered"))
     days = {name: year.first + timedelta(days=row.pop(name)) for name in ("act_by", "changed_on") if name in row}
@@ -64,13 +66,13 @@ def _comment(row: dict[str, Any], year: AcademicYear) -> Comment:
     )
 
 
-def _review(held: dict[str, Any], year: AcademicYear) -> None:
-    looked = year.last - timedelta(days=50)
-    next_on = looked + timedelta(days=365)
-    review = OfferReview(begins=year.begins, reviewed_on=looked, next_on=next_on, **held["review"])
+def _create_reviews(data: dict[str, Any], year: AcademicYear) -> None:
+    reviewed_on = year.last - timedelta(days=50)
+    next_on = reviewed_on + timedelta(days=365)
+    review = OfferReview(begins=year.begins, reviewed_on=reviewed_on, next_on=next_on, **data["review"])
     groups = {group.code: group for group in ConsultedGroup.objects.all()}
-    for code, days, how, said in held["asked"]:
+    for code, days, how, feedback in data["asked"]:
         asked_on = year.first + timedelta(days=days)
-        review.consultations.add(Consultation(group=groups[code], asked_on=asked_on, how=how, said=said))
+        review.consultations.add(Consultation(group=groups[code], asked_on=asked_on, how=how, said=feedback))
     review.save()
     OfferReview.objects.create(begins=year.begins + 1, how_families_took_part="Two evenings so far.")

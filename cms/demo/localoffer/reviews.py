@@ -1,5 +1,4 @@
-"""How the demonstration keeps its listings true: who runs what, who said what is right and how, who was asked and did
-not answer. Invented, and dated before the day of loading."""
+"""Invented, backdated review data: sectors, confirmations, unanswered review requests, a flag and a suspension."""
 
 from datetime import date, timedelta
 
@@ -23,7 +22,7 @@ from localoffer.models import (
 from localoffer.reviews.actions.request import open_request, parties_to_ask
 from localoffer.reviews.tokens import new_link
 
-# Words in the names of its organisations; the first that fits says whose they are, and charities are the rest.
+# Keywords in organisation names. The first match sets the sector; the default is charity.
 SECTORS = {
     "City ": Sector.COUNCIL,
     "council": Sector.COUNCIL,
@@ -33,10 +32,10 @@ SECTORS = {
     "Nursery": Sector.SCHOOL,
     "Childminding": Sector.BUSINESS,
 }
-DOUBTED = "Brick-building club"
+FLAGGED = "Brick-building club"
 SUSPENDED = "Larkspring Sunday gymnastics"
-# What became of the first organisations that were asked: why we ring, e-mails sent, days since the last one.
-ASKED = (
+# For the first organisations due a review: reason to phone, emails sent, and days since the last email.
+REVIEW_REQUESTS = (
     (CallReason.NO_ANSWER, 3, 15),
     (CallReason.BOUNCED, 1, 12),
     ("", 2, 6),
@@ -45,20 +44,20 @@ ASKED = (
 
 
 def load(day: date) -> None:
-    """On top of the listings."""
-    _name_sectors()
-    _say_how()
-    _keep_secrets(day)
+    """Run after the listings have been loaded."""
+    _set_sectors()
+    _set_confirmation_methods()
+    _add_confidential_details(day)
     settings = ReviewSettings.load()
     settings.is_on, settings.reply_to = True, "send@example.org"
     settings.save()
-    for party, (reason, mails, days) in zip(parties_to_ask(load_rules(), day), ASKED, strict=False):
+    for party, (reason, mails, days) in zip(parties_to_ask(load_rules(), day), REVIEW_REQUESTS, strict=False):
         sent = day - timedelta(days=days)
         opened = sent - timedelta(days=settings.days_between * (mails - 1))
         request = open_request(party=party, today=opened)
         new_link(request, today=sent)
         ReviewRequest.objects.filter(pk=request.pk).update(mails_sent=mails, last_sent_on=sent, call_reason=reason)
-    _doubt(day)
+    _flag_listing(day)
     SavedView.objects.create(url_name="service:index", name="Overdue clubs", query="kind=activity&to_do=unconfirmed")
     suspend(
         service=Service.objects.get(name=SUSPENDED),
@@ -67,24 +66,24 @@ def load(day: date) -> None:
     )
 
 
-def _name_sectors() -> None:
+def _set_sectors() -> None:
     for organization in Organization.objects.all():
-        found = (sector for word, sector in SECTORS.items() if word in organization.name)
-        organization.sector = next(found, Sector.CHARITY)
+        matches = (sector for word, sector in SECTORS.items() if word in organization.name)
+        organization.sector = next(matches, Sector.CHARITY)
         organization.save()
 
 
-def _say_how() -> None:
-    """The files say who confirmed a listing and when; here it was not the files that said so."""
+def _set_confirmation_methods() -> None:
+    """Replace the import as the source of each confirmation with a realistic method."""
     Confirmation.objects.filter(by=CheckedBy.COUNCIL).update(way=Way.READING, source="")
-    said = Confirmation.objects.filter(by=CheckedBy.PROVIDER)
-    by_phone = list(said.order_by("on", "pk").values_list("pk", flat=True))[::4]
-    said.update(way=Way.LINK, source="")
-    said.filter(pk__in=by_phone).update(way=Way.PHONE)
+    by_provider = Confirmation.objects.filter(by=CheckedBy.PROVIDER)
+    by_phone = list(by_provider.order_by("on", "pk").values_list("pk", flat=True))[::4]
+    by_provider.update(way=Way.LINK, source="")
+    by_provider.filter(pk__in=by_phone).update(way=Way.PHONE)
 
 
-def _keep_secrets(day: date) -> None:
-    """A childminder whose own words say where she lives, and two people of whom one agreed to be named."""
+def _add_confidential_details(day: date) -> None:
+    """Add a confidential address to a description, and two personal contacts, one of whom agreed to publication."""
     service = Service.objects.filter(places__location__mask_exact_address=True).order_by("name").first()
     if service is None:
         raise ValueError("No listing of the demonstration has a secret address.")
@@ -105,8 +104,8 @@ def _keep_secrets(day: date) -> None:
     )
 
 
-def _doubt(day: date) -> None:
-    service = Service.objects.get(name=DOUBTED)
+def _flag_listing(day: date) -> None:
+    service = Service.objects.get(name=FLAGGED)
     service.flagged_on = day - timedelta(days=2)
     service.save()
     Flag.objects.create(

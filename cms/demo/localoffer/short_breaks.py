@@ -1,4 +1,4 @@
-"""The demonstration's short breaks statement: invented words, and which kind of break some listings give."""
+"""The demo's invented short breaks statement, and the types of break that some listings offer."""
 
 from datetime import date, timedelta
 
@@ -15,7 +15,7 @@ KINDS = {
     "Sit-In: a trained sitter in your own home": [ShortBreakKind.DAY, ShortBreakKind.EVENING],
     "Alongside befriending": [ShortBreakKind.WEEKEND, ShortBreakKind.ACTIVITY],
 }
-WORDS = {
+STATEMENT = {
     "about": "A short break is time when somebody else looks after your disabled child, or helps them do something they "
     "enjoy. Your child has a good time, and you get a rest.",
     "universal": "Anyone. You just book.",
@@ -34,13 +34,15 @@ WORDS = {
 
 
 def load(day: date) -> None:
-    """On top of listings and boards."""
+    """Run after the listings and boards have been loaded."""
     for name, kinds in KINDS.items():
         service = Service.objects.get(name=name)
         service.short_break_kinds = kinds
         service.save()
     reviewed_on = day - timedelta(days=70)
-    ShortBreaksStatement.objects.create(**WORDS, reviewed_on=reviewed_on, review_by=reviewed_on + timedelta(days=365))
+    ShortBreaksStatement.objects.create(
+        **STATEMENT, reviewed_on=reviewed_on, review_by=reviewed_on + timedelta(days=365)
+    )
     editions.create_document(
         title="Short breaks statement",
         slug="short-breaks",

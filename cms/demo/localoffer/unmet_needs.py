@@ -1,4 +1,4 @@
-"""What invented families could not find in the last half year."""
+"""Invented unmet needs for the last six months."""
 
 import csv
 from datetime import date

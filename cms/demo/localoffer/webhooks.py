@@ -1,5 +1,4 @@
-"""Who is told of changes in the demonstration: two invented neighbours, one of whom takes nothing any more. Nothing is
-sent anywhere: both are switched off."""
+"""Two invented webhooks, one stopped after repeated failures. Both are disabled, so nothing is sent."""
 
 from datetime import timedelta
 
@@ -11,10 +10,10 @@ from localoffer.webhooks.events import take_up
 
 
 def load() -> None:
-    """On top of everything that changes listings."""
+    """Run after everything that changes listings."""
     take_up()
     now = timezone.now()
-    told = Webhook.objects.create(
+    webhook = Webhook.objects.create(
         name="Spires health directory", address="https://spires.example.org/told", is_on=False
     )
     Webhook.objects.create(
@@ -24,18 +23,18 @@ def load() -> None:
         is_on=False,
         stopped_because="It took nothing for three days: HTTP 503",
     )
-    answers = (
+    deliveries = (
         (MessageState.DELIVERED, 1, "HTTP 204"),
         (MessageState.DELIVERED, 3, "HTTP 200"),
         (MessageState.GIVEN_UP, 10, "HTTP 503"),
     )
-    changes = ListingChange.objects.order_by("-pk")[: len(answers)]
-    for change, (state, attempts, answered) in zip(changes, answers, strict=False):
+    changes = ListingChange.objects.order_by("-pk")[: len(deliveries)]
+    for change, (state, attempts, response) in zip(changes, deliveries, strict=False):
         WebhookMessage.objects.create(
-            webhook=told,
+            webhook=webhook,
             change=change,
             state=state,
             attempts=attempts,
-            answered=answered,
+            answered=response,
             last_tried_at=now - timedelta(hours=attempts),
         )

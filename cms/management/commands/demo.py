@@ -1,4 +1,4 @@
-"""`manage.py demo`: the demonstration council on top of a site that is set up."""
+"""`manage.py demo`: load the demo council into a site that has been set up."""
 
 from typing import Any
 
@@ -8,7 +8,7 @@ from django.urls import reverse
 from tqdm import tqdm
 
 from cms.demo import area
-from cms.demo.accounts import CAST, kept_passwords
+from cms.demo.accounts import ACCOUNTS, read_passwords
 from cms.demo.loader import load
 from cms.demo.localoffer.providers import EMAIL
 from search.models import CouncilArea
@@ -25,17 +25,19 @@ class Command(BaseCommand):
             )
         with tqdm(disable=None, delay=1, bar_format="{desc}", leave=False) as bar:
             was_loaded = load(lambda step: bar.set_description_str(f"Loading the demonstration: {step}"))
-        self._say_who_can_sign_in()
+        self._print_accounts()
         self.stdout.write("The demonstration is loaded." if was_loaded else "The demonstration was loaded before.")
 
-    def _say_who_can_sign_in(self) -> None:
-        passwords = kept_passwords()
+    def _print_accounts(self) -> None:
+        passwords = read_passwords()
         self.stdout.write(f"\nThe site:  {settings.SITE_URL}/")
         self.stdout.write(f"Sign in:   {settings.SITE_URL}{reverse('account_login')}\n\n")
-        for account in CAST:
+        for account in ACCOUNTS:
             password = passwords.get(account.email, "(changed)")
             self.stdout.write(f"  {account.email:<24}{password:<20}{account.group}: {account.does}")
-        where = f"{settings.SITE_URL}{reverse('localoffer:providers')}"
-        self.stdout.write(f"\n  {EMAIL:<24}{'(a link by e-mail)':<20}Provider: looks after two clubs at {where}")
+        providers_url = f"{settings.SITE_URL}{reverse('localoffer:providers')}"
+        self.stdout.write(
+            f"\n  {EMAIL:<24}{'(a link by e-mail)':<20}Provider: looks after two clubs at {providers_url}"
+        )
         self.stdout.write(f"  {'':<24}{'':<20}The e-mail is printed here, unless EMAIL_URL sends it.")
         self.stdout.write("")

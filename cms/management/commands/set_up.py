@@ -65,8 +65,8 @@ class Command(BaseCommand):
             self.stdout.write(f"To sign in as {admin_email}, open this link within {days} days. It works once.\n{link}")
         elif admin_email:
             self.stdout.write(f"{admin_email} can already sign in at {settings.SITE_URL}{reverse('account_login')}")
-        if hindrance := checks.hindrance():
-            self.stdout.write(f"It does not start yet. {hindrance}")
+        if blockers := checks.get_launch_blockers():
+            self.stdout.write(f"It does not start yet. {blockers}")
 
     def _configure_area(self, codes: list[str], name: str, places: Path | None) -> None:
         before = current.read_area()

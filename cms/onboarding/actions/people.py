@@ -53,9 +53,9 @@ def add_people(*, body: Body, people: Sequence[NewPerson], valid_from: date, use
             try:
                 with chain.writing():
                     new_accounts += _add_person(body, details, valid_from, user=user, by=by)
-            except ActionError as refused:
+            except ActionError as error:
                 prefix = f"{details.source}: " if details.source else ""
-                pairs = zip(refused.reasons, refused.codes, strict=True)
+                pairs = zip(error.reasons, error.codes, strict=True)
                 errors += [ErrorDetail(prefix + reason, code=code) for reason, code in pairs]
         if errors:
             raise ActionError(errors)

@@ -199,7 +199,7 @@ def test_the_register_as_data_and_the_page_of_a_body_say_what_is_a_draft(client,
     drafted = record(send, item(send))
 
     assert "Draft, not yet confirmed" in client.get(f"/bodies/{send.body.slug}/").content.decode()
-    assert decision_search.document(drafted).card["when"].endswith(", draft, not yet confirmed")
+    assert decision_search.build_document(drafted).card["when"].endswith(", draft, not yet confirmed")
     assert client.get("/decisions.json").json()["decisions"][0]["notice"] == ["Draft, not yet confirmed."]
     assert "Draft, not yet confirmed." in client.get("/decisions.csv").content.decode()
 

@@ -15,7 +15,7 @@ from django.utils import timezone
 from hypothesis import given
 from hypothesis import strategies as st
 
-from cms.bootstrap.site import make_home
+from cms.bootstrap.site import create_home_page
 from cms.models import User
 from localoffer.exceptions import ActionError
 from localoffer.feedback.actions import respond, submit
@@ -537,7 +537,7 @@ def test_what_did_not_change_after_all_is_taken_back(client: Client, editor: Use
 
 
 def test_the_first_page_shows_the_last_change_and_leads_to_it(client: Client, editor: User) -> None:
-    make_home()
+    create_home_page()
     answered(a_comment("Nothing came of this yet."), editor)
     assert "You said, we did" not in text(read(client.get("/")).main)
     held = answered(a_comment(), editor)

@@ -15,8 +15,8 @@ from django.urls import reverse
 from django.utils import timezone
 
 import search.indexing.actions
-from cms.accounts.groups import make_roles
-from cms.bootstrap.site import make_home, make_strategies
+from cms.accounts.groups import create_roles
+from cms.bootstrap.site import create_home_page, create_strategies_page
 from cms.models import User
 from localoffer import urls
 from localoffer.bootstrap import set_up_change_rules
@@ -1545,8 +1545,8 @@ def test_a_new_listing_of_an_organisation_we_know_hands_over_no_other_of_its_lis
 
 @pytest.fixture
 def desk(council: None) -> Client:
-    make_strategies(make_home())
-    make_roles()
+    create_strategies_page(create_home_page())
+    create_roles()
     return role("Moderator")
 
 

@@ -13,8 +13,8 @@ from django.test import Client
 from hypothesis import given
 from hypothesis import strategies as st
 
-from cms.accounts.groups import make_roles
-from cms.bootstrap.site import make_home, make_strategies
+from cms.accounts.groups import create_roles
+from cms.bootstrap.site import create_home_page, create_strategies_page
 from cms.models import LocalOfferReportPage, StrategiesPage, User
 from governance.bodies.actions import registers
 from governance.documents.actions import editions
@@ -66,8 +66,8 @@ def offer(directory: None, settings) -> None:
 
 @pytest.fixture
 def editor(offer: None) -> Client:
-    make_strategies(make_home())
-    make_roles()
+    create_strategies_page(create_home_page())
+    create_roles()
     return signed_in("Editor")
 
 
@@ -101,7 +101,7 @@ def figures(year: AcademicYear = LAST) -> dict[tuple[str, str, str], str]:
 
 
 def a_document() -> Document:
-    make_strategies(make_home())
+    create_strategies_page(create_home_page())
     board = registers.enter(row=Body(name="Board", slug="board"), by=Command("test"))
     return editions.create_document(
         title="Local Offer annual report",
@@ -276,7 +276,7 @@ def test_its_text_is_the_draft_of_an_edition_that_can_go_on_its_route() -> None:
 
 
 def test_without_a_document_of_its_kind_the_report_says_whom_to_ask() -> None:
-    make_strategies(make_home())
+    create_strategies_page(create_home_page())
     reviewed()
     report = freeze(LAST, by=somebody())
 

@@ -6,8 +6,8 @@ import pytest
 from django.test import Client
 from jsonschema import Draft202012Validator
 
-from cms.accounts.groups import make_roles
-from cms.bootstrap.site import make_home, make_strategies
+from cms.accounts.groups import create_roles
+from cms.bootstrap.site import create_home_page, create_strategies_page
 from cms.models import ShortBreaksStatementPage, User
 from governance.bodies.actions import registers
 from governance.documents.actions import editions
@@ -53,7 +53,7 @@ def written() -> ShortBreaksStatement:
 
 
 def a_document() -> Document:
-    make_strategies(make_home())
+    create_strategies_page(create_home_page())
     board = registers.enter(row=Body(name="Board", slug="board"), by=Command("test"))
     return editions.create_document(
         title="Short breaks statement",
@@ -148,7 +148,7 @@ def test_before_the_boards_it_stays_as_it_was(offer: None) -> None:
 
 def test_an_editor_changes_its_words_and_reads_what_is_missing(offer: None) -> None:
     a_document()
-    make_roles()
+    create_roles()
     editor = signed_in("Editor")
     a_break("Loft Nights", "evening")
     assert "Add how to apply." in text(page(editor, SCREEN))
