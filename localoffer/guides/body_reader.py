@@ -1,4 +1,4 @@
-"""Read a guide's Markdown into blocks, with its images and documents. `docs/guides.md` describes the format."""
+"""Read a guide's Markdown into blocks, with its images and documents."""
 
 from pathlib import Path
 from typing import Any
@@ -21,7 +21,7 @@ from signpost.inputs.limits import LimitError
 
 
 class BodyReader(MarkdownConverter):
-    """Converts one guide. Raises Refused for an invalid block; lists images that it left out in `problems`."""
+    """Converter for one guide. Raises InvalidRowError for an invalid block, and lists skipped images in `problems`."""
 
     def __init__(self, folder: Path) -> None:
         self.folder = folder

@@ -1,4 +1,4 @@
-"""Write a guide's blocks as Markdown. `docs/guides.md` describes the format."""
+"""Write a guide's blocks as Markdown."""
 
 from collections.abc import Callable
 from typing import Any

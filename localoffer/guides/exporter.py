@@ -1,4 +1,4 @@
-"""Guides as a folder of Markdown files with front matter (interchange 2), which `import_guides` takes in again."""
+"""Export guides as Markdown files with front matter, in the format that `import_guides` reads."""
 
 from collections.abc import Callable
 from functools import partial
@@ -9,23 +9,25 @@ import yaml
 
 from localoffer.guides.body_writer import PathOf, write_body
 from localoffer.guides.files import UnreadableFileError, export_file, export_path
-from localoffer.imports.actions.run import Imported
+from localoffer.imports.actions.run import ImportCounts
 from localoffer.imports.formats.row import on_one_line
 from localoffer.models import GuidePage
 
 
-def export_guides(folder: Path, *, say: Callable[[str], None] = lambda line: None) -> Imported:
-    """Writes each guide the public can read to a file named after its address. A file whose guide is no longer here is
-    named, and stays. Raises OSError where nothing can be written."""
+def export_guides(folder: Path, *, say: Callable[[str], None] = lambda line: None) -> ImportCounts:
+    """Write each public guide to a file named after its slug.
+
+    Files for guides that no longer exist are reported but not deleted. Raises OSError if `folder` is not writable.
+    """
     folder.mkdir(parents=True, exist_ok=True)
-    outcome, written = Imported(), set()
+    outcome, written = ImportCounts(), set()
     for guide in GuidePage.objects.live().public().order_by("slug").prefetch_related("terms__term__vocabulary"):
-        path, text = folder / f"{guide.slug}.md", written_out(guide, partial(_copy, folder, guide, say))
+        path, text = folder / f"{guide.slug}.md", render_guide_file(guide, partial(_copy, folder, guide, say))
         before = path.read_bytes() if path.exists() else None
-        did = "added" if before is None else "unchanged" if before == text.encode() else "changed"
-        if did != "unchanged":
+        status = "added" if before is None else "unchanged" if before == text.encode() else "changed"
+        if status != "unchanged":
             path.write_bytes(text.encode())
-        setattr(outcome, did, getattr(outcome, did) + 1)
+        setattr(outcome, status, getattr(outcome, status) + 1)
         written.add(path)
     for path in sorted(set(folder.glob("*.md")) - written):
         if path.name.lower() != "readme.md":
@@ -44,9 +46,9 @@ def _copy(folder: Path, guide: GuidePage, say: Callable[[str], None], item: Any)
     return path
 
 
-def written_out(guide: GuidePage, path_of: PathOf) -> str:
-    """The text of its file. What is empty is left out."""
-    front: dict[str, Any] = {
+def render_guide_file(guide: GuidePage, path_of: PathOf) -> str:
+    """Return the Markdown file for a guide, omitting empty fields."""
+    front_matter: dict[str, Any] = {
         "title": guide.title,
         "summary": guide.summary,
         "kind": str(guide.kind),
@@ -60,8 +62,8 @@ def written_out(guide: GuidePage, path_of: PathOf) -> str:
         "review_by": guide.review_by,
         "owner": guide.looked_after_by,
     }
-    given = {name: value for name, value in front.items() if value not in (None, "", [])}
-    lines = yaml.safe_dump(given, allow_unicode=True, sort_keys=False, default_flow_style=None, width=10**9)
+    fields = {name: value for name, value in front_matter.items() if value not in (None, "", [])}
+    lines = yaml.safe_dump(fields, allow_unicode=True, sort_keys=False, default_flow_style=None, width=10**9)
     return f"---\n{lines}---\n{write_body(guide.body, path_of)}\n"
 
 

@@ -1,5 +1,4 @@
-"""Guides out of a folder of Markdown files with front matter (interchange 2), by Wagtail's own means:
-a page below the guides' shelf, a revision, and that revision published."""
+"""Import guides from Markdown files with front matter, publishing each as a revision under the guide index page."""
 
 import re
 from collections.abc import Callable
@@ -15,7 +14,7 @@ from wagtail.models import Page
 from localoffer.guides.body_reader import BodyReader
 from localoffer.guides.body_writer import write_body
 from localoffer.guides.files import fingerprint
-from localoffer.imports.actions.run import Imported
+from localoffer.imports.actions.run import ImportCounts
 from localoffer.imports.formats.row import Refused, on_one_line
 from localoffer.imports.term_mapping import Terms, vocabularies_for
 from localoffer.lib.safe_markdown import refusals
@@ -25,21 +24,21 @@ from signpost.inputs import bounded_readers, limits
 from signpost.inputs.limits import LimitError
 from signpost.transactions import batch_transaction
 
-FRONT = re.compile(
+FRONT_MATTER = re.compile(
     r"\A\ufeff?---[ \t]*\r?\n(?P<front>.*?)^---[ \t]*(?:\r?\n|\Z)(?P<body>.*)\Z", re.DOTALL | re.MULTILINE
 )
 FIELDS = ("title", "summary", "kind", "topics", "needs", "min_age", "max_age", "also_called", "statutory", "reviewed_on", "review_by", "owner")  # fmt: skip
 SLUG = re.compile(r"^[-a-z0-9_]+$")
-# The most commas in the name of a need or topic, and one.
-MOST_PARTS = 4
-NONE_OF_OURS = (
+# One more than the most commas in the name of a need or topic.
+MAX_NAME_PARTS = 4
+UNKNOWN_TERM_MESSAGE = (
     "is none of our needs or topics, so the guide came in without it. "
     "Say under Local Offer, Words of sources, what it means, and import again"
 )
 
 
 class _Loader(yaml.SafeLoader):
-    """YAML whose dates stay texts, so that a date that does not exist is refused by its field."""
+    """A YAML loader that leaves dates as strings, so that an invalid date is reported against its field."""
 
 
 _Loader.yaml_implicit_resolvers = {
@@ -48,13 +47,13 @@ _Loader.yaml_implicit_resolvers = {
 }
 
 
-class NoShelf(Exception):
-    """There is no page for guides to hang from."""
+class MissingIndexPageError(Exception):
+    """There is no guide index page to add guides to."""
 
 
 @dataclass(slots=True)
 class Guide:
-    """One guide as its file gives it; `unknown` are its needs and topics that are none of ours, each with its field."""
+    """A parsed guide file. `unknown` holds (field, name) for each unrecognised need or topic."""
 
     slug: str
     values: dict[str, Any]
@@ -62,31 +61,33 @@ class Guide:
     unknown: list[tuple[str, str]] = field(default_factory=list)
 
 
-def import_guides(folder: Path, *, say: Callable[[str], None] = lambda line: None, by: Any = None) -> Imported:
-    """Take in the Markdown files of `folder`. Each bad one is named with the field that is wrong; the
-    others are published, without the needs and topics that are none of ours, which are named too. A guide whose file is
-    missing stays: a folder may hold some of them only.
-    Raises NoShelf, or OSError when there is no such folder."""
-    shelf = GuideIndexPage.objects.live().order_by("path").first()
-    if shelf is None:
-        raise NoShelf("There is no page for guides yet: run `manage.py set_up` first.")
-    terms, outcome = Terms(), Imported()
+def import_guides(folder: Path, *, say: Callable[[str], None] = lambda line: None, by: Any = None) -> ImportCounts:
+    """Import and publish the Markdown files in `folder`.
+
+    Invalid files are reported and skipped, as are unrecognised needs and topics. Guides with no file are left alone,
+    because a folder may hold only some of them. Raises MissingIndexPageError, or OSError if the folder does not
+    exist.
+    """
+    index_page = GuideIndexPage.objects.live().order_by("path").first()
+    if index_page is None:
+        raise MissingIndexPageError("There is no page for guides yet: run `manage.py set_up` first.")
+    terms, outcome = Terms(), ImportCounts()
     for path in _files(folder):
         try:
-            guide = read(path.stem, _text_of(path), terms)
+            guide = parse_guide(path.stem, _read_text(path), terms)
             reader = BodyReader(folder)
             with batch_transaction():
                 guide.values["body"] = reader.blocks(guide.values["body"])
-                did = _publish(guide, shelf, terms, by)
-        except Refused as refused:
+                status = _publish(guide, index_page, terms, by)
+        except Refused as error:
             outcome.refused += 1
-            say(on_one_line(f"refused {path.stem}: {refused.field}: {refused.reason}"))
+            say(on_one_line(f"refused {path.stem}: {error.field}: {error.reason}"))
             continue
-        setattr(outcome, did, getattr(outcome, did) + 1)
+        setattr(outcome, status, getattr(outcome, status) + 1)
         for problem in reader.problems:
             say(on_one_line(f"image {path.stem}: {problem}. The guide has a reference to it instead of the image"))
-        for name, word in guide.unknown:
-            say(on_one_line(f"unknown {path.stem}: {name}: “{word[:60]}” {NONE_OF_OURS}"))
+        for name, term_name in guide.unknown:
+            say(on_one_line(f"unknown {path.stem}: {name}: “{term_name[:60]}” {UNKNOWN_TERM_MESSAGE}"))
     return outcome
 
 
@@ -98,7 +99,7 @@ def _files(folder: Path) -> list[Path]:
     ]
 
 
-def _text_of(path: Path) -> str:
+def _read_text(path: Path) -> str:
     try:
         text = bounded_readers.read_file(path, limits.MAX_GUIDE_BYTES).decode("utf-8")
         return text.replace("\r\n", "\n").replace("\r", "\n")
@@ -113,14 +114,14 @@ def _text_of(path: Path) -> str:
 # Reading
 
 
-def read(slug: str, text: str, terms: Terms) -> Guide:
-    """A guide out of the text of its file. Raises Refused, naming the field."""
+def parse_guide(slug: str, text: str, terms: Terms) -> Guide:
+    """Parse the text of a guide file. Raises InvalidRowError."""
     if not SLUG.match(slug) or len(slug) > 255:
         raise Refused("file name", "may hold small letters, digits and - only")
-    match = FRONT.match(text)
+    match = FRONT_MATTER.match(text)
     if match is None:
         raise Refused("front matter", "must stand between two lines of ---")
-    front = _front(match["front"])
+    front = _parse_front_matter(match["front"])
     if unknown := [name for name in front if name not in FIELDS]:
         raise Refused(str(unknown[0]), "is no field of a guide")
     guide = Guide(
@@ -133,8 +134,8 @@ def read(slug: str, text: str, terms: Terms) -> Guide:
             "max_age": _age(front, "max_age"),
             "also_called": _texts(front, "also_called"),
             "statutory": _texts(front, "statutory"),
-            "reviewed_on": _day(front, "reviewed_on"),
-            "review_by": _day(front, "review_by"),
+            "reviewed_on": _date(front, "reviewed_on"),
+            "review_by": _date(front, "review_by"),
             "looked_after_by": _text(front, "owner", 200),
             "body": match["body"].replace("\r\n", "\n").replace("\x00", "").strip() + "\n",
         },
@@ -145,12 +146,12 @@ def read(slug: str, text: str, terms: Terms) -> Guide:
             raise Refused(name, "is missing")
     if not guide.values["body"].strip():
         raise Refused("body", "is empty")
-    if refused := refusals(guide.values["body"]):
-        raise Refused("body", refused[0])
+    if errors := refusals(guide.values["body"]):
+        raise Refused("body", errors[0])
     return guide
 
 
-def _front(text: str) -> dict[Any, Any]:
+def _parse_front_matter(text: str) -> dict[Any, Any]:
     text = text.replace("\x00", "")
     try:
         bounded_readers.check_front_matter(text)
@@ -166,7 +167,7 @@ def _front(text: str) -> dict[Any, Any]:
     return front
 
 
-def _text(front: dict[Any, Any], name: str, longest: int = 10_000) -> str:
+def _text(front: dict[Any, Any], name: str, max_length: int = 10_000) -> str:
     value = front.get(name)
     if value is None:
         return ""
@@ -175,8 +176,8 @@ def _text(front: dict[Any, Any], name: str, longest: int = 10_000) -> str:
     if not isinstance(value, str):
         raise Refused(name, "must be text")
     value = on_one_line(legible(value))
-    if len(value) > longest:
-        raise Refused(name, f"is longer than {longest} characters")
+    if len(value) > max_length:
+        raise Refused(name, f"is longer than {max_length} characters")
     return value
 
 
@@ -193,9 +194,9 @@ def _texts(front: dict[Any, Any], name: str) -> list[str]:
         return []
     if isinstance(value, str):
         value = [value]
-    if not isinstance(value, list) or not all(isinstance(each, str | int) for each in value):
+    if not isinstance(value, list) or not all(isinstance(item, str | int) for item in value):
         raise Refused(name, "must be a list of texts, such as [one, two]")
-    return [text for each in value if (text := on_one_line(legible(str(each))))]
+    return [text for item in value if (text := on_one_line(legible(str(item))))]
 
 
 def _age(front: dict[Any, Any], name: str) -> float | None:
@@ -207,7 +208,7 @@ def _age(front: dict[Any, Any], name: str) -> float | None:
     return float(value)
 
 
-def _day(front: dict[Any, Any], name: str) -> date | None:
+def _date(front: dict[Any, Any], name: str) -> date | None:
     value = front.get(name)
     if value is None:
         return None
@@ -218,37 +219,37 @@ def _day(front: dict[Any, Any], name: str) -> date | None:
 
 
 def _terms(front: dict[Any, Any], terms: Terms) -> tuple[list[tuple[str, str]], list[tuple[str, str]]]:
-    """Our terms, and the words that are none of ours with their field, which says only where to look first."""
-    found: dict[tuple[str, str], None] = {}
+    """Return the matched terms, and (field, name) for the rest. The field only sets which vocabulary is tried first."""
+    matched: dict[tuple[str, str], None] = {}
     unknown = []
     for name in ("topics", "needs"):
-        words = _texts(front, name)
-        while words:
-            # “Parents, carers and siblings” is one topic, which YAML takes apart where it stands without quotation marks.
-            for parts in range(min(len(words), MOST_PARTS), 0, -1):
-                word = ", ".join(words[:parts])
-                if term := terms.find(word, vocabularies_for(name)):
-                    found[term] = None
+        names = _texts(front, name)
+        while names:
+            # YAML splits an unquoted name such as “Parents, carers and siblings” at the comma.
+            for parts in range(min(len(names), MAX_NAME_PARTS), 0, -1):
+                candidate = ", ".join(names[:parts])
+                if term := terms.find(candidate, vocabularies_for(name)):
+                    matched[term] = None
                     break
             else:
-                if not terms.is_told(word):
-                    unknown.append((name, word))
-            del words[:parts]
-    return list(found), unknown
+                if not terms.is_told(candidate):
+                    unknown.append((name, candidate))
+            del names[:parts]
+    return list(matched), unknown
 
 
 # Writing
 
 
-def _publish(guide: Guide, shelf: GuideIndexPage, terms: Terms, by: Any) -> str:
-    """Make or change the page and publish it; says which of the two it was, or that nothing differs."""
-    page = GuidePage.objects.child_of(shelf).filter(slug=guide.slug).first()
+def _publish(guide: Guide, index_page: GuideIndexPage, terms: Terms, by: Any) -> str:
+    """Create or update the page and publish it. Return "added", "changed" or "unchanged"."""
+    page = GuidePage.objects.child_of(index_page).filter(slug=guide.slug).first()
     is_new = page is None
     if page is None:
-        if Page.objects.child_of(shelf).filter(slug=guide.slug).exists():
+        if Page.objects.child_of(index_page).filter(slug=guide.slug).exists():
             raise Refused("file name", "is the address of another page")
         page = GuidePage(slug=guide.slug)
-    elif page.live and not page.has_unpublished_changes and _is_as(page, guide, terms):
+    elif page.live and not page.has_unpublished_changes and _is_unchanged(page, guide, terms):
         return "unchanged"
     for name, value in guide.values.items():
         setattr(page, name, value)
@@ -259,17 +260,17 @@ def _publish(guide: Guide, shelf: GuideIndexPage, terms: Terms, by: Any) -> str:
         name, reasons = next(iter(error.message_dict.items()))
         raise Refused(name, " ".join(reasons)) from None
     if is_new:
-        shelf.add_child(instance=page)
+        index_page.add_child(instance=page)
     page.save_revision(user=by, log_action=True).publish(user=by)
     return "added" if is_new else "changed"
 
 
-def _is_as(page: GuidePage, guide: Guide, terms: Terms) -> bool:
-    held = {link.term_id for link in page.terms.all()}
+def _is_unchanged(page: GuidePage, guide: Guide, terms: Terms) -> bool:
+    term_ids = {link.term_id for link in page.terms.all()}
     # Bodies are compared as Markdown, which leaves out block ids and the editor's own markup.
     body = GuidePage.body.field.to_python(guide.values["body"])
     return (
-        held == {terms.ids[code] for code in guide.terms}
+        term_ids == {terms.ids[code] for code in guide.terms}
         and all(getattr(page, name) == value for name, value in guide.values.items() if name != "body")
         and write_body(page.body, fingerprint) == write_body(body, fingerprint)
     )

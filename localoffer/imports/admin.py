@@ -1,4 +1,4 @@
-"""The editors' screens of imports: sources, what a reading would change, what was done, and taking it back."""
+"""Admin views for managing sources and for previewing, applying and undoing imports."""
 
 from collections import Counter
 from collections.abc import Callable, Iterable
@@ -27,9 +27,16 @@ from wagtail.admin.widgets.button import HeaderButton
 from localoffer.admin_base.forms import SourceForm
 from localoffer.admin_base.tables import DayColumn
 from localoffer.admin_base.views import AdminScreen, WorkListViewSet
-from localoffer.imports.actions.apply import NotNow, apply, choose
-from localoffer.imports.actions.plan import begin, discard, is_empty, keep_table, misses_much, read_into
-from localoffer.imports.actions.undo import ask_again, undo
+from localoffer.imports.actions.apply import PlanStateError, apply, set_row_choice
+from localoffer.imports.actions.plan import (
+    create_plan,
+    discard,
+    has_many_missing,
+    is_empty,
+    populate_plan,
+    store_remote_csv,
+)
+from localoffer.imports.actions.undo import reoffer_skipped_rows, undo
 from localoffer.imports.formats import csv_table
 from localoffer.imports.forms import ColumnsForm, ReadForm
 from localoffer.imports.reader import listing
@@ -41,9 +48,9 @@ from search.lib import dates
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.transactions import batch_transaction, batched, update_in_batches
 
-A_PAGE = 25
-# What of a plan is shown: the words of the link, and the rows.
-SHOWN: dict[str, tuple[str, Callable[[PlanRowQuerySet], PlanRowQuerySet]]] = {
+PAGE_SIZE = 25
+# The tabs on a plan's page: label and row filter.
+TABS: dict[str, tuple[str, Callable[[PlanRowQuerySet], PlanRowQuerySet]]] = {
     "add": ("To add", lambda rows: rows.filter(kind=RowKind.ADD, duplicates=[])),
     "duplicates": ("Possible duplicates", lambda rows: rows.probable_duplicates()),
     "change": ("To update", lambda rows: rows.filter(kind=RowKind.CHANGE, is_guarded=False)),
@@ -54,7 +61,7 @@ SHOWN: dict[str, tuple[str, Callable[[PlanRowQuerySet], PlanRowQuerySet]]] = {
 
 
 class ImportScreen(AdminScreen):
-    """A screen of imports. Whoever may change them may do what it offers."""
+    """Base view for imports. Requires the change permission."""
 
     model = ImportPlan
     header_icon = "download"
@@ -64,8 +71,8 @@ class ImportScreen(AdminScreen):
         return [(reverse("imports:index"), "Imports")]
 
 
-class ReadView(ImportScreen, FormView):
-    """Reads a source: its feed, or an upload."""
+class NewImportView(ImportScreen, FormView):
+    """Start an import from a source's feed or an uploaded file."""
 
     form_class = ReadForm
     template_name = "localoffer/admin/imports/upload.html"
@@ -77,20 +84,18 @@ class ReadView(ImportScreen, FormView):
     def form_valid(self, form: forms.Form) -> HttpResponse:
         source, file = form.cleaned_data["source"], form.cleaned_data["file"]
         place = file.name if file else source.feed
-        plan = begin(source=source, place=place, by=self.user, file=file or "")
-        anew = form.cleaned_data["asks_again"]
-        if anew:
-            keep_table(plan)
-        if plan.file and str(plan.file.name).endswith(csv_table.ENDINGS) and _asks_for_columns(plan, anew=anew):
+        plan = create_plan(source=source, place=place, by=self.user, file=file or "")
+        remap = form.cleaned_data["asks_again"]
+        if remap:
+            store_remote_csv(plan)
+        if plan.file and str(plan.file.name).endswith(csv_table.ENDINGS) and _needs_column_mapping(plan, remap=remap):
             plan.state = PlanState.COLUMNS
             plan.save()
             return redirect("imports:columns", plan.pk)
-        return _to_plan(self.request, read_into(plan))
+        return _redirect_to_plan(self.request, populate_plan(plan))
 
 
-class OnePlan(ImportScreen, SingleObjectMixin):
-    """A screen of one import."""
-
+class BasePlanView(ImportScreen, SingleObjectMixin):
     def setup(self, request: HttpRequest, *args: Any, **kwargs: Any) -> None:
         super().setup(request, *args, **kwargs)
         self.object = self.get_object()
@@ -105,39 +110,39 @@ class OnePlan(ImportScreen, SingleObjectMixin):
         return self.object.get_state_display()
 
 
-class ColumnsView(OnePlan, FormView):
-    """Says what the columns of a table hold, which is remembered for its source."""
+class ColumnsView(BasePlanView, FormView):
+    """Map a CSV file's columns to fields. The mapping is saved on the source."""
 
     template_name = "localoffer/admin/imports/columns.html"
     form_class = ColumnsForm
 
     def get_form_kwargs(self) -> dict[str, Any]:
-        given = super().get_form_kwargs() | {"remembered": self.object.source.columns, "columns": {}}
+        form_kwargs = super().get_form_kwargs() | {"remembered": self.object.source.columns, "columns": {}}
         if self.object.state == PlanState.COLUMNS and self.object.file:
             with self.object.file.open("rb") as file:
-                given["columns"] = csv_table.headings_of(file)
-        return given
+                form_kwargs["columns"] = csv_table.headings_of(file)
+        return form_kwargs
 
     def form_valid(self, form: forms.BaseForm) -> HttpResponse:
         assert isinstance(form, ColumnsForm)
         source = self.object.source
         source.columns |= form.columns()
         source.save(update_fields=["columns"])
-        return _to_plan(self.request, read_into(self.object))
+        return _redirect_to_plan(self.request, populate_plan(self.object))
 
 
-class PlanView(OnePlan, TemplateView):
-    """What the import would change, to be chosen from; once it is applied, what it did."""
+class PlanView(BasePlanView, TemplateView):
+    """Preview an import and choose its changes, or show the results once it is applied."""
 
     template_name = "localoffer/admin/imports/plan.html"
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         rows = self.object.rows.all()
         is_done = self.object.state in (PlanState.APPLIED, PlanState.UNDONE)
-        counts = {code: find(rows).count() for code, (_, find) in SHOWN.items()}
+        counts = {code: find(rows).count() for code, (_, find) in TABS.items()}
         show = self.shown(counts)
-        page = Paginator(SHOWN[show][1](rows), A_PAGE).get_page(self.request.GET.get("page"))
-        tabs = [(code, words, counts[code], code == show) for code, (words, _) in SHOWN.items() if counts[code]]
+        page = Paginator(TABS[show][1](rows), PAGE_SIZE).get_page(self.request.GET.get("page"))
+        tabs = [(code, label, counts[code], code == show) for code, (label, _) in TABS.items() if counts[code]]
         return super().get_context_data(
             rows=page,
             shown=self._with_summaries(page),
@@ -148,13 +153,13 @@ class PlanView(OnePlan, TemplateView):
             is_done=is_done,
             can_ask_again=is_done and rows.filter(outcome=Outcome.LEFT).exists(),
             is_left=rows.filter(outcome=Outcome.NOT_UNDONE).exists(),
-            misses_much=self.object.state == PlanState.WAITING and misses_much(self.object),
+            misses_much=self.object.state == PlanState.WAITING and has_many_missing(self.object),
             sums=self.sums(),
             **kwargs,
         )
 
     def _with_summaries(self, rows: Iterable[PlanRow]) -> list[tuple[PlanRow, list[tuple[str, str]]]]:
-        """Each row; of a new listing, which nothing here can be compared with, also what it says."""
+        """Pair each row with a summary. Only new listings have one, because they have no differences to show."""
         source, today = self.object.source.name, dates.today()
         terms = Terms(source=source)
         return [
@@ -165,15 +170,15 @@ class PlanView(OnePlan, TemplateView):
         ]
 
     def shown(self, counts: dict[str, int]) -> str:
-        asked = self.request.GET.get("show", "")
-        return asked if asked in SHOWN else next((code for code, count in counts.items() if count), "add")
+        requested = self.request.GET.get("show", "")
+        return requested if requested in TABS else next((code for code, count in counts.items() if count), "add")
 
     def sums(self) -> list[tuple[str, int]]:
-        """Of an import that was applied: how many rows came to what."""
-        found = Counter(self.object.rows.exclude(outcome="").values_list("kind", "outcome"))
-        rows = [PlanRow(kind=kind, outcome=outcome) for kind, outcome in sorted(found)]
+        """Return the number of rows for each kind and outcome."""
+        counts = Counter(self.object.rows.exclude(outcome="").values_list("kind", "outcome"))
+        rows = [PlanRow(kind=kind, outcome=outcome) for kind, outcome in sorted(counts)]
         return [
-            (f"{row.get_kind_display()}: {row.get_outcome_display().lower()}", found[row.kind, row.outcome])
+            (f"{row.get_kind_display()}: {row.get_outcome_display().lower()}", counts[row.kind, row.outcome])
             for row in rows
         ]
 
@@ -181,28 +186,28 @@ class PlanView(OnePlan, TemplateView):
         if self.object.state != PlanState.WAITING:
             messages.error(request, "This import is no longer awaiting review.")
             return redirect("imports:plan", self.object.pk)
-        sent = request.POST
-        show = sent.get("show", "")
-        if sent.get("all") and show in SHOWN:
-            _choose_all(SHOWN[show][1](self.object.rows.all()), takes=sent["all"] == "take")
+        data = request.POST
+        show = data.get("show", "")
+        if data.get("all") and show in TABS:
+            _choose_all(TABS[show][1](self.object.rows.all()), accept=data["all"] == "take")
         else:
-            _choose_sent(self.object.rows.filter(pk__in=sent.getlist("row")), sent)
+            _save_choices(self.object.rows.filter(pk__in=data.getlist("row")), data)
         ImportPlan.objects.filter(pk=self.object.pk).update(is_in_hand=True)
-        if "apply" in sent:
+        if "apply" in data:
             return redirect("imports:apply", self.object.pk)
         messages.success(request, "Your choices have been saved.")
-        page = sent.get("next_page") or sent.get("page") or "1"
+        page = data.get("next_page") or data.get("page") or "1"
         return redirect(f"{reverse('imports:plan', args=[self.object.pk])}?{urlencode({'show': show, 'page': page})}")
 
 
-class ActView(OnePlan, TemplateView):
-    """One thing to be done with an import, once it is asked and answered."""
+class PlanActionView(BasePlanView, TemplateView):
+    """Base view for an action on a plan, with a confirmation page."""
 
     template_name = "localoffer/admin/imports/action.html"
     button = ""
 
     def asks(self) -> list[str]:
-        """What will happen, a sentence each."""
+        """Return the sentences for the confirmation page."""
         raise NotImplementedError
 
     def does(self) -> HttpResponse:
@@ -214,21 +219,23 @@ class ActView(OnePlan, TemplateView):
     def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
         try:
             return self.does()
-        except NotNow as refused:
-            messages.error(request, str(refused))
+        except PlanStateError as error:
+            messages.error(request, str(error))
             return redirect("imports:plan", self.object.pk)
 
 
-class ApplyView(ActView):
+class ApplyView(PlanActionView):
     button = "Apply import"
 
     def asks(self) -> list[str]:
         rows = self.object.rows
         of_kind = Counter(rows.values_list("kind", "choice"))
         changes = rows.filter(kind=RowKind.CHANGE).exclude(choice=Choice.LEAVE).values_list("differences", flat=True)
-        taken = [[each for each in differences if each["taken"]] for differences in changes.iterator()]
-        guarded = sum(any(each["guard"] for each in differences) for differences in taken)
-        said = [
+        taken = [
+            [difference for difference in differences if difference["taken"]] for differences in changes.iterator()
+        ]
+        guarded = sum(any(difference["guard"] for difference in differences) for differences in taken)
+        effects = [
             (of_kind[RowKind.ADD, Choice.TAKE], "will be added"),
             (of_kind[RowKind.ADD, Choice.SAME], "will be linked to an existing listing, which will not change"),
             (sum(map(bool, taken)), "will be updated"),
@@ -236,7 +243,7 @@ class ApplyView(ActView):
             (of_kind[RowKind.GONE, Choice.TAKE], "will be marked as removed from the source"),
             (of_kind[RowKind.GONE, Choice.HIDE], "will be hidden from families"),
         ]
-        return [f"{count} {'listing' if count == 1 else 'listings'} {words}." for count, words in said if count]
+        return [f"{count} {'listing' if count == 1 else 'listings'} {text}." for count, text in effects if count]
 
     def does(self) -> HttpResponse:
         apply(plan=self.object, by=self.user)
@@ -244,7 +251,7 @@ class ApplyView(ActView):
         return redirect("imports:plan", self.object.pk)
 
 
-class UndoView(ActView):
+class UndoView(PlanActionView):
     button = "Undo import"
 
     def asks(self) -> list[str]:
@@ -260,7 +267,7 @@ class UndoView(ActView):
         return redirect("imports:plan", self.object.pk)
 
 
-class AskAgainView(ActView):
+class AskAgainView(PlanActionView):
     button = "Include skipped changes next time"
 
     def asks(self) -> list[str]:
@@ -269,12 +276,12 @@ class AskAgainView(ActView):
         ]
 
     def does(self) -> HttpResponse:
-        ask_again(plan=self.object, by=self.user)
+        reoffer_skipped_rows(plan=self.object, by=self.user)
         messages.success(self.request, "Skipped changes will be included in the next import from this source.")
         return redirect("imports:plan", self.object.pk)
 
 
-class DiscardView(ActView):
+class DiscardView(PlanActionView):
     button = "Discard import"
 
     def asks(self) -> list[str]:
@@ -282,7 +289,7 @@ class DiscardView(ActView):
 
     def does(self) -> HttpResponse:
         if self.object.state in (PlanState.APPLYING, PlanState.APPLIED, PlanState.UNDOING, PlanState.UNDONE):
-            raise NotNow("This import cannot be discarded because part of it has been applied.")
+            raise PlanStateError("This import cannot be discarded because part of it has been applied.")
         discard(self.object)
         messages.success(self.request, "Import discarded.")
         return redirect("imports:index")
@@ -301,7 +308,7 @@ class ImportIndexView(generic.IndexView):
 
 
 class ImportViewSet(WorkListViewSet):
-    """Imports are made by reading a source."""
+    """Imports are created from a source, so there is no add view."""
 
     model = ImportPlan
     name = "imports"
@@ -323,7 +330,7 @@ class ImportViewSet(WorkListViewSet):
 
     def get_urlpatterns(self) -> list[URLPattern]:
         views: tuple[tuple[str, str, type[ImportScreen]], ...] = (
-            ("read/", "read", ReadView),
+            ("read/", "read", NewImportView),
             ("<int:pk>/", "plan", PlanView),
             ("<int:pk>/columns/", "columns", ColumnsView),
             ("<int:pk>/apply/", "apply", ApplyView),
@@ -374,8 +381,8 @@ class SourceViewSet(ModelViewSet):
     )
 
 
-class UnknownWordsView(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateView):
-    """The words of sources that are none of ours, the commonest first, each with a way to say what it means."""
+class UnmappedTermsView(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateView):
+    """List unmapped source categories, most common first, with links to map them."""
 
     model = TermMapping
     page_title = "Unmapped categories"
@@ -384,22 +391,22 @@ class UnknownWordsView(PermissionCheckedMixin, WagtailAdminTemplateMixin, Templa
     template_name = "localoffer/admin/imports/unmapped_terms.html"
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        found: Counter[str] = Counter()
+        counts: Counter[str] = Counter()
         for terms in Service.objects.with_unmapped_terms().values_list("unmapped_terms", flat=True).iterator():
-            found.update({term["name"] for term in terms if term.get("name")})
+            counts.update({term["name"] for term in terms if term.get("name")})
         add = reverse("words:add")
-        words = [(word, count, f"{add}?{urlencode({'theirs': word})}") for word, count in found.most_common(200)]
+        words = [(word, count, f"{add}?{urlencode({'theirs': word})}") for word, count in counts.most_common(200)]
         return super().get_context_data(words=words, **kwargs)
 
 
-class WordIndexView(generic.IndexView):
+class TermMappingIndexView(generic.IndexView):
     @cached_property
     def header_buttons(self) -> list[Any]:
         unknown = HeaderButton("Unmapped categories", reverse("words:unknown"), icon_name="help")
         return [*super().header_buttons, unknown]
 
 
-class WordCreateView(generic.CreateView):
+class TermMappingCreateView(generic.CreateView):
     def get_initial_form_instance(self) -> TermMapping:
         return TermMapping(theirs=self.request.GET.get("theirs", "")[:255])
 
@@ -410,8 +417,8 @@ class TermMappingViewSet(ModelViewSet):
     icon = "tag"
     menu_label = "Import mappings"
     copy_view_enabled = False
-    index_view_class = WordIndexView
-    add_view_class = WordCreateView
+    index_view_class = TermMappingIndexView
+    add_view_class = TermMappingCreateView
     list_display = [
         "theirs",
         Column("term", label="Local category"),
@@ -422,21 +429,21 @@ class TermMappingViewSet(ModelViewSet):
     form_fields = ["theirs", "term", "source"]
 
     def get_urlpatterns(self) -> list[URLPattern]:
-        unknown = path("unknown/", self.construct_view(UnknownWordsView), name="unknown")
+        unknown = path("unknown/", self.construct_view(UnmappedTermsView), name="unknown")
         return [*super().get_urlpatterns(), unknown]
 
 
-def _asks_for_columns(plan: ImportPlan, *, anew: bool) -> bool:
-    """Whether somebody has to say first what the columns of the upload hold, or wants to."""
+def _needs_column_mapping(plan: ImportPlan, *, remap: bool) -> bool:
+    """Return whether to show the column mapping form before reading the upload."""
     try:
         with plan.file.open("rb") as file:
             headings = csv_table.headings_of(file)
     except UnreadableInputError:
         return False
-    return not csv_table.is_known(headings) and (anew or not headings.keys() <= plan.source.columns.keys())
+    return not csv_table.is_known(headings) and (remap or not headings.keys() <= plan.source.columns.keys())
 
 
-def _to_plan(request: HttpRequest, plan: ImportPlan) -> HttpResponse:
+def _redirect_to_plan(request: HttpRequest, plan: ImportPlan) -> HttpResponse:
     if plan.state == PlanState.COLUMNS:
         messages.error(request, "Choose the column that contains the listing name.")
         return redirect("imports:columns" if plan.file else "imports:plan", plan.pk)
@@ -448,27 +455,30 @@ def _to_plan(request: HttpRequest, plan: ImportPlan) -> HttpResponse:
     return redirect("imports:plan", plan.pk)
 
 
-def _choose_all(rows: PlanRowQuerySet, *, takes: bool) -> None:
-    """Take or leave every row that is shown. What a person checked is taken one by one only."""
-    update_in_batches(rows, choice=Choice.TAKE if takes else Choice.LEAVE, same_as=None)
+def _choose_all(rows: PlanRowQuerySet, *, accept: bool) -> None:
+    """Accept or skip all `rows`. Conflicts with local edits can only be accepted individually."""
+    update_in_batches(rows, choice=Choice.TAKE if accept else Choice.LEAVE, same_as=None)
     changed = []
     for row in rows.filter(kind=RowKind.CHANGE).iterator():
-        choose(row, choice=row.choice, taken={each["key"] for each in row.differences if takes and not each["guard"]})
+        set_row_choice(
+            row,
+            choice=row.choice,
+            taken={difference["key"] for difference in row.differences if accept and not difference["guard"]},
+        )
         changed.append(row)
     for batch in batched(changed, 200):
         with batch_transaction():
             PlanRow.objects.bulk_update(batch, ["differences"])
 
 
-def _choose_sent(rows: QuerySet[PlanRow], sent: Any) -> None:
-    """Note what was chosen on the page for each of its rows."""
+def _save_choices(rows: QuerySet[PlanRow], data: Any) -> None:
     chosen = []
     for row in rows:
-        choice = sent.get(f"choice-{row.pk}", Choice.TAKE)
+        choice = data.get(f"choice-{row.pk}", Choice.TAKE)
         same_as = None
         if choice not in Choice.values:
-            known = {each["id"] for each in row.duplicates}
+            known = {duplicate["id"] for duplicate in row.duplicates}
             choice, same_as = (Choice.SAME, UUID(choice)) if choice in known else (Choice.LEAVE, None)
-        choose(row, choice=choice, taken=set(sent.getlist(f"take-{row.pk}")), same_as=same_as)
+        set_row_choice(row, choice=choice, taken=set(data.getlist(f"take-{row.pk}")), same_as=same_as)
         chosen.append(row)
     PlanRow.objects.bulk_update(chosen, ["choice", "same_as", "differences"], batch_size=200)

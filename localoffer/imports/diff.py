@@ -1,4 +1,4 @@
-"""How what a source says differs from what stands here, in words an editor reads."""
+"""Describe the differences between source data and stored listings for editors."""
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
@@ -11,13 +11,13 @@ from django.utils.formats import date_format
 
 from localoffer.models import Term
 
-LONGEST = 2_000
-NOT_SHOWN = ("oruk_id", "id")
+MAX_DISPLAY_LENGTH = 2_000
+HIDDEN_FIELDS = ("oruk_id", "id")
 
 
 @dataclass(frozen=True, slots=True)
 class Difference:
-    """One field. `guard` says why it is left unless an editor takes it; empty where nothing speaks against it."""
+    """A changed field. `guard` is the reason it needs an editor's approval, or empty if it does not."""
 
     key: str
     label: str
@@ -26,7 +26,7 @@ class Difference:
     guard: str = ""
 
     def kept(self) -> dict[str, Any]:
-        """As a plan keeps it; taken unless something guards it."""
+        """Return the JSON stored in a plan row. A difference is accepted by default unless it is guarded."""
         return {
             "key": self.key,
             "label": self.label,
@@ -37,17 +37,16 @@ class Difference:
         }
 
 
-def name_of(model: type[models.Model], field: str) -> str:
-    words = str(model._meta.get_field(field).verbose_name)  # type: ignore[union-attr]  # a column's
-    return words[:1].upper() + words[1:]
+def field_label(model: type[models.Model], field: str) -> str:
+    label = str(model._meta.get_field(field).verbose_name)  # type: ignore[union-attr]  # a column's
+    return label[:1].upper() + label[1:]
 
 
-def shown(value: Any, field: models.Field | None = None) -> str:
-    """A value as a person reads it."""
+def format_value(value: Any, field: models.Field | None = None) -> str:
     if value in (None, "", [], {}):
         return ""
     choices = getattr(field, "among", None) or (field.flatchoices if field is not None else ())
-    named = {str(code): str(label) for code, label in choices}
+    labels = {str(code): str(label) for code, label in choices}
     match value:
         case bool():
             text = "Yes" if value else "No"
@@ -59,17 +58,17 @@ def shown(value: Any, field: models.Field | None = None) -> str:
             text = f"{value:g}" if isinstance(value, float) else str(value)
         case list():
             text = ", ".join(
-                shown(each) if isinstance(each, dict) else named.get(str(each), str(each)) for each in value
+                format_value(item) if isinstance(item, dict) else labels.get(str(item), str(item)) for item in value
             )
         case dict():
-            text = ", ".join(f"{name}: {shown(inner)}" for name, inner in value.items())
+            text = ", ".join(f"{name}: {format_value(inner)}" for name, inner in value.items())
         case _:
-            text = named.get(str(value), str(value))
-    return text if len(text) <= LONGEST else f"{text[:LONGEST]} …"
+            text = labels.get(str(value), str(value))
+    return text if len(text) <= MAX_DISPLAY_LENGTH else f"{text[:MAX_DISPLAY_LENGTH]} …"
 
 
-def part_shown(model: type[models.Model], rows: Iterable[Mapping[str, Any]]) -> str:
-    """The parts of a listing, a line each."""
+def format_rows(model: type[models.Model], rows: Iterable[Mapping[str, Any]]) -> str:
+    """Format a listing's child rows, one per line."""
     rows = list(rows)
     keys = {
         row.get(field.attname) for field in model._meta.concrete_fields if field.related_model is Term for row in rows
@@ -78,17 +77,21 @@ def part_shown(model: type[models.Model], rows: Iterable[Mapping[str, Any]]) -> 
     return "\n".join(_line(model, row, terms) for row in rows)
 
 
-def values_of(row: models.Model) -> dict[str, Any]:
+def field_values(row: models.Model) -> dict[str, Any]:
     return {field.attname: getattr(row, field.attname) for field in row._meta.concrete_fields}
 
 
 def _line(model: type[models.Model], row: Mapping[str, Any], terms: Mapping[Any, Term]) -> str:
-    said = []
+    parts = []
     for field in model._meta.concrete_fields:
         if field.related_model is Term:
-            said += [str(terms[key])] if (key := row.get(field.attname)) else []
-        elif not field.is_relation and field.name not in NOT_SHOWN and (text := shown(row.get(field.name), field)):
-            said.append(
+            parts += [str(terms[key])] if (key := row.get(field.attname)) else []
+        elif (
+            not field.is_relation
+            and field.name not in HIDDEN_FIELDS
+            and (text := format_value(row.get(field.name), field))
+        ):
+            parts.append(
                 text if field.name in ("name", "question", "answer", "number") else f"{field.verbose_name} {text}"
             )
-    return ", ".join(said)
+    return ", ".join(parts)

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from datetime import date
 from itertools import chain
 
-from localoffer.imports.diff import name_of, part_shown, shown
+from localoffer.imports.diff import field_label, format_rows, format_value
 from localoffer.imports.types import Listing, PlaceRow, Values
 from localoffer.lib.formatting import ages
 from localoffer.listings.cards import format_times
@@ -25,10 +25,10 @@ def summary(listing: Listing, *, today: date) -> Iterator[tuple[str, str]]:
         "Ages": ages(values.get("minimum_age"), values.get("maximum_age"), values.get("maximum_age_with_plan")),
         "Location": "\n".join(filter(None, map(_where, places))),
         "Times": _when([Schedule(**each) for each in _parts(listing, "schedules")], today),
-        "Prices": part_shown(CostOption, _parts(listing, "cost_options")),
+        "Prices": format_rows(CostOption, _parts(listing, "cost_options")),
         "Contacts": "\n".join(map(_contact, [*_parts(listing, "contacts"), *_parts(listing, "phones")])),
     }
-    said |= {name_of(Service, field): shown(values.get(field)) for field in FIELDS}
+    said |= {field_label(Service, field): format_value(values.get(field)) for field in FIELDS}
     for name, text in said.items():
         if text:
             yield name, text if len(text) <= LONGEST else f"{text[:LONGEST]} …"

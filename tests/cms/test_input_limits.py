@@ -155,7 +155,7 @@ def test_an_oversized_meeting_file_is_rejected(tmp_path, monkeypatch):
 )
 def test_front_matter_over_a_limit_is_rejected(front, message):
     with pytest.raises(Refused, match=message):
-        importer.read("guide", f"---\n{front}\n---\nText", terms=None)
+        importer.parse_guide("guide", f"---\n{front}\n---\nText", terms=None)
 
 
 def test_markdown_that_cannot_be_rendered_quickly_is_rejected():

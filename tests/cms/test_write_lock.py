@@ -19,7 +19,7 @@ from governance.imports.actions import decisions_csv, meetings
 from governance.models import AgendaItem, Body, Decision, Meeting
 from localoffer.imports.actions import apply, undo
 from localoffer.imports.actions import run as import_run
-from localoffer.imports.actions.plan import begin, read_into
+from localoffer.imports.actions.plan import create_plan, populate_plan
 from localoffer.imports.actions.run import import_services
 from localoffer.models import ImportPlan, Organization, ReviewRule, Sector, Service, Source
 from localoffer.reviews.actions import hide
@@ -106,7 +106,7 @@ def test_importing_services(counts_in_pauses):
 
 def test_applying_and_undoing_a_plan(counts_in_pauses):
     editor = User.objects.create_user(email="editor@example.org")
-    plan = read_into(begin(source=Source.objects.create(name="feed")), clubs())
+    plan = populate_plan(create_plan(source=Source.objects.create(name="feed")), clubs())
 
     assert counts_in_pauses(lambda: apply.apply(plan=plan, by=editor), Service) == [0, 2, 4, 5]
     assert counts_in_pauses(lambda: undo.undo(plan=plan, by=editor), Service) == [5, 3, 1, 0]

@@ -4,7 +4,7 @@ import json
 
 from cms.models import User
 from localoffer.imports.actions.apply import apply
-from localoffer.imports.actions.plan import begin, read_into
+from localoffer.imports.actions.plan import create_plan, populate_plan
 from localoffer.models import CheckedBy, Service, Source, Way
 from localoffer.reviews.actions.confirm import Confirmer, confirm
 from signpost.resources import package_path
@@ -23,10 +23,10 @@ def load() -> None:
         licence="Open Government Licence v3.0",
         licence_url="https://www.nationalarchives.gov.uk/doc/open-government-licence/version/3/",
     )
-    first = read_into(begin(source=source, place="avonford-1.json", by=editor), feeds["before"])
+    first = populate_plan(create_plan(source=source, place="avonford-1.json", by=editor), feeds["before"])
     apply(plan=first, by=editor)
     confirm(
         service=Service.objects.get(name="Model railway evenings"),
         confirmer=Confirmer(CheckedBy.PROVIDER, "Club secretary", Way.PHONE, editor),
     )
-    read_into(begin(source=source, place="avonford-2.json", by=editor), feeds["now"])
+    populate_plan(create_plan(source=source, place="avonford-2.json", by=editor), feeds["now"])

@@ -1,5 +1,8 @@
-"""A plan that an editor accepted, in part or whole, into the directory. What was changed here since the editor read
-the plan is left. It can be stopped and begun again: every batch is written with the note that it was."""
+"""Apply the accepted parts of an import plan.
+
+Values edited locally since the preview are skipped. Each batch is marked as done in its own transaction, so an
+interrupted run can be resumed.
+"""
 
 from collections.abc import Iterable
 from uuid import UUID
@@ -23,21 +26,21 @@ from search.lib import dates
 from signpost.transactions import batch_transaction, update_in_batches
 
 
-class NotNow(Exception):
-    """A plan with which this cannot be done as it stands, and why."""
+class PlanStateError(Exception):
+    """The plan's state does not allow the action."""
 
 
 def apply(*, plan: ImportPlan, by: AbstractBaseUser | None) -> ImportPlan:
-    """Do what was chosen, row by row. Raises NotNow unless the plan waits, or was begun and not finished."""
-    begun = ImportPlan.objects.filter(pk=plan.pk, state__in=(PlanState.WAITING, PlanState.APPLYING))
-    if not begun.update(state=PlanState.APPLYING, applied_by=by):
-        raise NotNow("This import is no longer awaiting review.")
+    """Apply the editor's choices. Raises PlanStateError unless the plan is awaiting review or partly applied."""
+    plans = ImportPlan.objects.filter(pk=plan.pk, state__in=(PlanState.WAITING, PlanState.APPLYING))
+    if not plans.update(state=PlanState.APPLYING, applied_by=by):
+        raise PlanStateError("This import is no longer awaiting review.")
     plan.refresh_from_db()
-    applying = _Applying(plan, by)
-    while applying.next_batch():
+    applier = _PlanApplier(plan, by)
+    while applier.next_batch():
         pass
-    left = plan.rows.filter(kind=RowKind.GONE).values("source_id")
-    records = SourceRecord.objects.of(plan.source.name).listed().exclude(source_id__in=left)
+    gone_ids = plan.rows.filter(kind=RowKind.GONE).values("source_id")
+    records = SourceRecord.objects.of(plan.source.name).listed().exclude(source_id__in=gone_ids)
     read_on = timezone.localdate(plan.made_at)
     update_in_batches(records.filter(last_seen__lt=read_on), last_seen=read_on)
     plan.state, plan.applied_at = PlanState.APPLIED, timezone.now()
@@ -45,7 +48,7 @@ def apply(*, plan: ImportPlan, by: AbstractBaseUser | None) -> ImportPlan:
     return plan
 
 
-class _Applying:
+class _PlanApplier:
     def __init__(self, plan: ImportPlan, by: AbstractBaseUser | None) -> None:
         self.plan = plan
         self.by = by
@@ -55,99 +58,101 @@ class _Applying:
         self.today = dates.today()
 
     def next_batch(self) -> bool:
-        """Do the next rows; whether there were any."""
+        """Apply the next batch of rows. Return False if none were left."""
         with batch_transaction():
             rows = list(self.plan.rows.to_apply().select_for_update().order_by("pk")[:LISTINGS_PER_TRANSACTION])
             try:
                 with transaction.atomic():
-                    self._do(rows)
+                    self._apply_rows(rows)
             except (DataError, IntegrityError):
                 for row in rows:
-                    self._do_alone(row)
-            _keep(rows)
+                    self._apply_single_row(row)
+            _save_rows(rows)
         return bool(rows)
 
-    def _do_alone(self, row: PlanRow) -> None:
+    def _apply_single_row(self, row: PlanRow) -> None:
         try:
             with transaction.atomic():
-                self._do([row])
+                self._apply_rows([row])
         except (DataError, IntegrityError) as error:
-            _refuse(row, f"Could not be saved: {on_one_line(str(error))[:200]}")
+            _reject(row, f"Could not be saved: {on_one_line(str(error))[:200]}")
 
-    def _do(self, rows: list[PlanRow]) -> None:
+    def _apply_rows(self, rows: list[PlanRow]) -> None:
         for row in rows:
-            # Begun anew, when the batch is tried one by one.
+            # Reset the row, in case a failed batch is being retried row by row.
             row.outcome, row.reason, row.journal = "", row.reason if row.kind == RowKind.GONE else "", []
-        standing = set(Service.objects.filter(pk__in=[row.service_id for row in rows]).values_list("pk", flat=True))
+        existing_ids = set(Service.objects.filter(pk__in=[row.service_id for row in rows]).values_list("pk", flat=True))
         listings: list[tuple[PlanRow, Listing]] = []
         for row in rows:
             if row.kind == RowKind.GONE:
-                self._note_gone(row)
+                self._mark_gone(row)
             elif row.kind == RowKind.ADD and row.choice == Choice.LEAVE:
                 row.outcome = Outcome.LEFT
             elif row.kind == RowKind.ADD and row.choice == Choice.SAME:
-                self._join(row)
-            elif (row.service_id in standing) == (row.kind == RowKind.ADD):
-                known = row.kind == RowKind.ADD
-                _refuse(row, "This listing has since been added." if known else "This listing has been deleted.")
-            elif found := self._read(row):
-                listings.append((row, found))
+                self._link_duplicate(row)
+            elif (row.service_id in existing_ids) == (row.kind == RowKind.ADD):
+                is_addition = row.kind == RowKind.ADD
+                _reject(row, "This listing has since been added." if is_addition else "This listing has been deleted.")
+            elif parsed := self._read(row):
+                listings.append((row, parsed))
         if listings:
             self._write(listings)
 
     def _read(self, row: PlanRow) -> Listing | None:
         try:
             return listing(row.row or {}, terms=self.terms, source=self.source)
-        except Refused as refused:
-            _refuse(row, str(refused))
+        except Refused as error:
+            _reject(row, str(error))
             return None
 
     def _write(self, listings: list[tuple[PlanRow, Listing]]) -> None:
         batch = Batch(
-            [found for _, found in listings],
+            [result for _, result in listings],
             source=self.source,
             terms=self.terms,
             on=self.today,
-            reviewed={row.source_id: reviewed(row) for row, _ in listings},
+            reviewed={row.source_id: get_review_choices(row) for row, _ in listings},
         )
         batch.compare()
         batch.write(self.reason, by=self.by)
         record_changes(batch.touched)
-        for (row, _), found in zip(listings, batch.found, strict=True):
-            row.outcome = Outcome.LEFT if found.outcome == UNCHANGED else Outcome.DONE
-            row.journal = [entry.kept() for entry in found.journal]
-            said = (
-                [f"Skipped because these were edited after the preview: {', '.join(found.overtaken)}."]
-                if found.overtaken
+        for (row, _), result in zip(listings, batch.found, strict=True):
+            row.outcome = Outcome.LEFT if result.outcome == UNCHANGED else Outcome.DONE
+            row.journal = [entry.kept() for entry in result.journal]
+            messages = (
+                [f"Skipped because these were edited after the preview: {', '.join(result.overtaken)}."]
+                if result.overtaken
                 else []
             )
-            row.reason = " ".join([*said, HIDDEN] if found.is_hidden else said)
+            row.reason = " ".join([*messages, HIDDEN] if result.is_hidden else messages)
 
-    def _join(self, row: PlanRow) -> None:
-        """Their listing is one that stands here: its words stay, and what its source changes from now on is proposed."""
-        found = self._read(row)
-        if found is None:
+    def _link_duplicate(self, row: PlanRow) -> None:
+        """Link the row to an existing listing without changing it. Later changes in the source are proposed as
+        usual.
+        """
+        parsed = self._read(row)
+        if parsed is None:
             return
         service = Service.objects.filter(pk=row.same_as).first() if row.same_as else None
         if service is None:
-            _refuse(row, "The listing it was matched to has been deleted.")
+            _reject(row, "The listing it was matched to has been deleted.")
             return
         record = SourceRecord.objects.create(
             service=service,
             source=self.source,
             source_id=row.source_id,
-            said=found.said(),
+            said=parsed.said(),
             first_seen=self.today,
             last_seen=self.today,
         )
         row.outcome, row.service_id, row.journal = Outcome.DONE, service.pk, [Made(record).kept()]
         row.reason = f"Linked to “{service}”, which is unchanged."
         with_parts = Service.objects.with_parts().get(pk=service.pk)
-        if hidden := keep_secret(with_parts, found.places or (), by=self.by, reason=self.reason):
+        if hidden := keep_secret(with_parts, parsed.places or (), by=self.by, reason=self.reason):
             record_changes(hidden)
             row.reason += f" {HIDDEN}"
 
-    def _note_gone(self, row: PlanRow) -> None:
+    def _mark_gone(self, row: PlanRow) -> None:
         record = SourceRecord.objects.of(self.source).filter(source_id=row.source_id).select_related("service").first()
         if row.choice == Choice.LEAVE or record is None:
             row.outcome = Outcome.LEFT
@@ -165,32 +170,32 @@ class _Applying:
         row.outcome = Outcome.DONE
 
 
-def reviewed(row: PlanRow) -> Reviewed:
-    """What an editor chose for one listing; a row that is left as a whole takes nothing."""
-    takes = [each for each in row.differences if each["taken"] and row.choice != Choice.LEAVE]
-    left = {each["key"] for each in row.differences} - {each["key"] for each in takes}
+def get_review_choices(row: PlanRow) -> Reviewed:
+    """Return the editor's choices for one listing. A skipped row accepts no differences."""
+    accepted = [difference for difference in row.differences if difference["taken"] and row.choice != Choice.LEAVE]
+    skipped = {difference["key"] for difference in row.differences} - {difference["key"] for difference in accepted}
     return Reviewed(
-        takes={each["key"]: each["old"] for each in takes},
-        left=frozenset(left),
-        though_guarded=frozenset(each["key"] for each in takes if each["guard"]),
+        takes={difference["key"]: difference["old"] for difference in accepted},
+        left=frozenset(skipped),
+        though_guarded=frozenset(difference["key"] for difference in accepted if difference["guard"]),
     )
 
 
-def _refuse(row: PlanRow, why: str) -> None:
-    row.outcome, row.reason = Outcome.REFUSED, why
+def _reject(row: PlanRow, message: str) -> None:
+    row.outcome, row.reason = Outcome.REFUSED, message
 
 
-def _keep(rows: Iterable[PlanRow]) -> None:
+def _save_rows(rows: Iterable[PlanRow]) -> None:
     at = timezone.now()
     for row in rows:
-        # What was read of people and places is not needed any more.
+        # The source data may include personal details and is no longer needed.
         row.row, row.done_at = None, at
     names = ["outcome", "reason", "row", "done_at", "journal", "service_id"]
     PlanRow.objects.bulk_update(rows, names, batch_size=100)
 
 
-def choose(row: PlanRow, *, choice: str, taken: set[str], same_as: UUID | None = None) -> None:
-    """Note what an editor chose for one listing: what to do with it, and which differences to take."""
+def set_row_choice(row: PlanRow, *, choice: str, taken: set[str], same_as: UUID | None = None) -> None:
+    """Set the editor's choice for one row and the differences to accept, without saving."""
     row.choice = choice
     row.same_as = same_as if choice == Choice.SAME else None
-    row.differences = [each | {"taken": each["key"] in taken} for each in row.differences]
+    row.differences = [difference | {"taken": difference["key"] in taken} for difference in row.differences]

@@ -1,6 +1,7 @@
-"""The way in for other people's listings: read, compare with what the source said last, write what
-changed in batches, and say in one line what happened (interchange 1.1). It is a plan applied at once: what was done
-stands under *Imports*, and can be undone there."""
+"""Import listings without a review step.
+
+The run is recorded as an applied plan, so it appears under Imports in the admin and can be undone there.
+"""
 
 from collections.abc import Callable, Iterable
 from contextlib import nullcontext
@@ -10,7 +11,7 @@ from typing import Any
 from django.db import DataError, IntegrityError
 from django.utils import timezone
 
-from localoffer.imports.actions.plan import refusal, row_of
+from localoffer.imports.actions.plan import build_error_row, build_plan_row
 from localoffer.imports.duplicates import Standing
 from localoffer.imports.formats.row import Refused, on_one_line
 from localoffer.imports.reader import BATCH, Reading
@@ -25,14 +26,12 @@ from localoffer.models import ImportPlan, Outcome, PlanRow, PlanState, RowKind, 
 from search.lib import dates
 from signpost.transactions import batch_transaction, batched, discard_writes, update_in_batches
 
-# How many refusals the report names; all are given to `say`.
-MOST_REFUSED = 1_000
+# The most errors stored in the report. All of them are passed to `say`.
+MAX_STORED_ERRORS = 1_000
 
 
 @dataclass(slots=True)
-class Imported:
-    """What an import did."""
-
+class ImportCounts:
     added: int = 0
     changed: int = 0
     unchanged: int = 0
@@ -55,34 +54,36 @@ def import_services(
     complete: bool = True,
     say: Callable[[str], None] = lambda line: None,
     place: str = "",
-) -> Imported:
-    """Take `rows` in as the listings of `source`. Each refusal and each listing that is gone is given
-    to `say` as one line. `complete` means that rows are all the source has, so that what is missing
-    is gone from it. A `dry_run` finds out the same and leaves nothing behind. `place` is where the rows come from,
-    as the report names it."""
-    run = _Run(source[:255], terms, dry_run, say, place)
+) -> ImportCounts:
+    """Import `rows` as the listings of `source`.
+
+    `say` is called with one line for each invalid row and each removed listing. `complete` means that `rows` is the
+    whole source, so missing listings are marked as removed. `dry_run` saves nothing. `place` is the path or URL to
+    show in the report.
+    """
+    run = _ImportRun(source[:255], terms, dry_run, say, place)
     with discard_writes() if dry_run else nullcontext():
         run.take(rows, complete)
     return run.outcome
 
 
-class _Run:
+class _ImportRun:
     def __init__(self, source: str, terms: Terms | None, dry_run: bool, say: Callable[[str], None], place: str) -> None:
         self.source = source
         self.terms = terms or Terms(source=source)
         self.dry_run = dry_run
         self.say = say
         self.place = place
-        self.outcome = Imported()
+        self.outcome = ImportCounts()
         self.today = dates.today()
         self.report: ImportPlan | None = None
         self.refused: list[tuple[str, Refused]] = []
 
     def take(self, rows: Iterable[Any], complete: bool) -> None:
-        reading = Reading(rows, source=self.source, terms=self.terms, refuse=self.refuse)
-        self.reading = reading
+        reader = Reading(rows, source=self.source, terms=self.terms, refuse=self.refuse)
+        self.reading = reader
         self.standing = Standing(self.source)
-        for batch in reading.batches():
+        for batch in reader.batches():
             for listings in batched((listing for _, listing in batch), LISTINGS_PER_TRANSACTION):
                 self.standing.prepare(listings)
                 self.write(listings)
@@ -98,7 +99,7 @@ class _Run:
             self.finish()
 
     def plan(self) -> ImportPlan:
-        """What is reported of this import, from the first thing on that there is to report."""
+        """Return the plan that records this run, creating it on first use."""
         if self.report is None:
             source, _ = Source.objects.get_or_create(name=self.source)
             place = self.place or self.source
@@ -106,10 +107,12 @@ class _Run:
         return self.report
 
     def finish(self) -> None:
-        """The report, if there is more to say than what was refused, which was said already."""
+        """Complete the report. A run with only errors has none, because errors are already passed to `say`."""
         if self.report is None:
             return
-        PlanRow.objects.bulk_create([refusal(self.report, *each) for each in self.refused], batch_size=BATCH)
+        PlanRow.objects.bulk_create(
+            [build_error_row(self.report, *rejected) for rejected in self.refused], batch_size=BATCH
+        )
         for name in ("added", "changed", "unchanged", "gone", "refused"):
             setattr(self.report, name, getattr(self.outcome, name))
         self.report.state, self.report.applied_at = PlanState.APPLIED, timezone.now()
@@ -117,27 +120,27 @@ class _Run:
 
     def refuse(self, name: str, refused: Refused) -> None:
         self.outcome.refused += 1
-        if len(self.refused) < MOST_REFUSED:
+        if len(self.refused) < MAX_STORED_ERRORS:
             self.refused.append((name, refused))
         self.say(on_one_line(f"refused {name}: {refused.field}: {refused.reason}"))
 
     def write(self, listings: list[Listing]) -> None:
-        """Write a batch; if the database refuses it, one by one, so that one bad row spoils no other."""
+        """Write a batch. If the database rejects it, retry row by row so that only the bad rows fail."""
         try:
             self.write_together(listings)
         except (DataError, IntegrityError):
-            for each in listings:
+            for listing in listings:
                 try:
-                    self.write_together([each])
+                    self.write_together([listing])
                 except (DataError, IntegrityError) as error:
-                    self.reading.seen.discard(each.source_id)
-                    self.refuse(each.source_id, Refused("row", f"cannot be kept: {on_one_line(str(error))[:120]}"))
+                    self.reading.seen.discard(listing.source_id)
+                    self.refuse(listing.source_id, Refused("row", f"cannot be kept: {on_one_line(str(error))[:120]}"))
 
     def write_together(self, listings: list[Listing]) -> None:
         with batch_transaction():
             batch = Batch(listings, source=self.source, terms=self.terms, on=self.today)
             batch.compare()
-            if any(found.says_something for found in batch.found):
+            if any(result.says_something for result in batch.found):
                 batch.write(reason(IMPORTED, self.source, self.plan().pk))
                 self.note(batch)
             else:
@@ -149,22 +152,22 @@ class _Run:
         self.outcome.unchanged += batch.count(UNCHANGED)
 
     def note(self, batch: Batch) -> None:
-        """What was done with each listing, and the way back."""
+        """Record the outcome and undo log for each listing."""
         at = timezone.now()
         rows = []
-        for found in batch.found:
-            row = row_of(found, self.plan(), self.standing, done_at=at)
+        for result in batch.found:
+            row = build_plan_row(result, self.plan(), self.standing, done_at=at)
             if row is None:
                 continue
-            row.outcome = Outcome.DONE if found.outcome != UNCHANGED else Outcome.LEFT
-            row.journal = [entry.kept() for entry in found.journal]
+            row.outcome = Outcome.DONE if result.outcome != UNCHANGED else Outcome.LEFT
+            row.journal = [entry.kept() for entry in result.journal]
             rows.append(row)
         PlanRow.objects.bulk_create(rows, batch_size=BATCH)
 
     def mark_gone(self) -> None:
-        """What this source listed last time and does not now: marked for an editor, never hidden."""
-        held = SourceRecord.objects.of(self.source).listed().values_list("pk", "source_id")
-        gone = [pk for pk, source_id in held.iterator() if not self.reading.lists(source_id)]
+        """Flag listings that the source no longer has, for an editor to review. They are never hidden automatically."""
+        records_listed = SourceRecord.objects.of(self.source).listed().values_list("pk", "source_id")
+        gone = [pk for pk, source_id in records_listed.iterator() if not self.reading.lists(source_id)]
         for start in range(0, len(gone), BATCH):
             records = list(SourceRecord.objects.filter(pk__in=gone[start : start + BATCH]).select_related("service"))
             rows = []

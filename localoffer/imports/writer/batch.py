@@ -9,7 +9,7 @@ from uuid import UUID
 from django.contrib.auth.base_user import AbstractBaseUser
 from django.db import models
 
-from localoffer.imports.diff import Difference, shown
+from localoffer.imports.diff import Difference, format_value
 from localoffer.imports.term_mapping import Terms
 from localoffer.imports.types import HIDDEN_ADDRESSES, Listing
 from localoffer.imports.writer.bulk_history import create_with_history, update_with_history
@@ -88,7 +88,7 @@ class Batch:
                 if record.gone_on is not None:
                     found.differences.append(
                         Difference(
-                            LISTED, "Status in the source", f"Removed on {shown(record.gone_on)}", "Listed again"
+                            LISTED, "Status in the source", f"Removed on {format_value(record.gone_on)}", "Listed again"
                         )
                     )
             if found.was_said != self.said[listing.source_id]:

@@ -8,7 +8,7 @@ from uuid import UUID
 
 from django.db import models
 
-from localoffer.imports.diff import Difference, name_of, part_shown, shown, values_of
+from localoffer.imports.diff import Difference, field_label, format_rows, format_value, field_values
 from localoffer.imports.types import Values
 from localoffer.imports.writer.results import Found, Reviewed
 from localoffer.imports.writer.stored_rows import StoredRows, group_by
@@ -95,8 +95,8 @@ class ChangeSet:
                 continue
             model_field = row._meta.get_field(name)
             assert isinstance(model_field, models.Field)
-            old, new = shown(held, model_field), shown(value, model_field)
-            if self.may(under + name, about + name_of(type(row), name), old, new, self.guard(row, name)):
+            old, new = format_value(held, model_field), format_value(value, model_field)
+            if self.may(under + name, about + field_label(type(row), name), old, new, self.guard(row, name)):
                 taken[name] = value
         self.put(row, taken)
 
@@ -155,8 +155,8 @@ class ChangeSet:
             parent[1],
             under,
             label,
-            part_shown(model, map(values_of, held)),
-            part_shown(model, wanted),
+            format_rows(model, map(field_values, held)),
+            format_rows(model, wanted),
         ):
             return False
         for existing, values in pairs:

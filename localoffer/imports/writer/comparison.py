@@ -7,7 +7,7 @@ from uuid import UUID
 
 from django.db import models
 
-from localoffer.imports.diff import shown
+from localoffer.imports.diff import format_value
 from localoffer.imports.term_mapping import Terms
 from localoffer.imports.types import Listing, PlaceRow, Values, digest
 from localoffer.imports.writer.change_set import ChangeSet
@@ -136,7 +136,7 @@ class Comparison:
         ours = service.organization
         guard = self.changes.guard(service, "organization_id")
         if self.changes.may(
-            "organisation", "Organisation", shown(ours and ours.name), shown(theirs and theirs.name), guard
+            "organisation", "Organisation", format_value(ours and ours.name), format_value(theirs and theirs.name), guard
         ):
             self.changes.put(service, {"organization_id": wanted})
 
@@ -297,7 +297,7 @@ def _confirmed_here(service: Service, said: dict[str, str]) -> str:
     if service.checked_on is None or said.get("checked_on") == digest(service.checked_on):
         return ""
     by = f" by {service.get_checked_by_display()}" if service.checked_by else ""
-    return f"Details confirmed{by} on {shown(service.checked_on)}"
+    return f"Details confirmed{by} on {format_value(service.checked_on)}"
 
 
 def _is_before(one: date | None, other: date | None) -> bool:

@@ -5,7 +5,7 @@ from typing import Any
 
 from django.db import models
 
-from localoffer.imports.diff import values_of
+from localoffer.imports.diff import field_values
 
 PLAIN = (str, int, float, bool, list, dict, type(None))
 
@@ -36,7 +36,7 @@ class Removed:
 
     def __init__(self, row: models.Model) -> None:
         self.row = row
-        self.values = _plainly(values_of(row))
+        self.values = _plainly(field_values(row))
 
     def kept(self) -> list[Any]:
         return ["removed", self.row._meta.model_name, self.values]

@@ -6,7 +6,7 @@ from typing import Any
 from django.core.management.base import BaseCommand, CommandParser
 
 from localoffer.guides.exporter import export_guides
-from localoffer.imports.actions.run import Imported
+from localoffer.imports.actions.run import ImportCounts
 
 
 class Command(BaseCommand):
@@ -20,6 +20,6 @@ class Command(BaseCommand):
             outcome = export_guides(options["folder"], say=self.stdout.write)
         except OSError as error:
             self.stderr.write(str(error))
-            self.stdout.write(str(Imported()))
+            self.stdout.write(str(ImportCounts()))
             raise SystemExit(2) from None
         self.stdout.write(str(outcome))

@@ -5,8 +5,8 @@ from typing import Any
 
 from django.core.management.base import BaseCommand, CommandParser
 
-from localoffer.guides.importer import NoShelf, import_guides
-from localoffer.imports.actions.run import Imported
+from localoffer.guides.importer import MissingIndexPageError, import_guides
+from localoffer.imports.actions.run import ImportCounts
 
 
 class Command(BaseCommand):
@@ -18,9 +18,9 @@ class Command(BaseCommand):
     def handle(self, *args: Any, **options: Any) -> None:
         try:
             outcome = import_guides(options["folder"], say=self.stdout.write)
-        except (OSError, NoShelf) as error:
+        except (OSError, MissingIndexPageError) as error:
             self.stderr.write(str(error))
-            self.stdout.write(str(Imported()))
+            self.stdout.write(str(ImportCounts()))
             raise SystemExit(2) from None
         self.stdout.write(str(outcome))
         if outcome.refused:

@@ -6,7 +6,7 @@ from typing import Any
 from django.core.management.base import BaseCommand, CommandParser
 from tqdm import tqdm
 
-from localoffer.imports.actions.run import Imported, import_services
+from localoffer.imports.actions.run import ImportCounts, import_services
 from localoffer.imports.sources import rows
 from localoffer.imports.term_mapping import BadMapping, Terms, mapping_from
 from localoffer.models import Source
@@ -42,7 +42,7 @@ class Command(BaseCommand):
             )
         except (UnreadableInputError, BadMapping) as error:
             self.stderr.write(f"{place}: {error}" if isinstance(error, UnreadableInputError) else str(error))
-            self.stdout.write(str(Imported()))
+            self.stdout.write(str(ImportCounts()))
             raise SystemExit(2) from None
         self.stdout.write(str(outcome))
         if outcome.refused:

@@ -9,7 +9,7 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 from wagtail.models import Revision
 
-from localoffer.guides.importer import import_guides, read
+from localoffer.guides.importer import import_guides, parse_guide
 from localoffer.imports.formats.row import Refused
 from localoffer.imports.term_mapping import Terms
 from localoffer.lib.safe_markdown import refusals
@@ -195,7 +195,7 @@ def test_a_guide_full_of_links_is_no_slow_one() -> None:
 def test_whatever_a_file_holds_it_is_a_guide_or_refused(front: str, body: str) -> None:
     terms = Terms({})
     with suppress(Refused):
-        assert read("guide", f"---\n{front}\n---\n{body}", terms).values["title"]
+        assert parse_guide("guide", f"---\n{front}\n---\n{body}", terms).values["title"]
 
 
 def test_a_published_guide_is_found_and_an_unpublished_one_is_not(tmp_path: Path) -> None:

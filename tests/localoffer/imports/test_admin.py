@@ -11,7 +11,7 @@ from django.urls import reverse
 
 from localoffer.imports import sources
 from localoffer.imports.actions import plan as plan_actions
-from localoffer.imports.actions.plan import begin, forget_old, read_into, read_what_is_due
+from localoffer.imports.actions.plan import create_plan, purge_old_import_data, populate_plan, plan_scheduled_imports
 from localoffer.imports.actions.run import import_services
 from localoffer.imports.forms import ReadForm
 from localoffer.models import ImportPlan, PlanState, Rhythm, Service, Source, SourceRecord, Term, TermMapping
@@ -108,7 +108,7 @@ def test_the_columns_of_a_table_behind_an_address_are_named_on_screen(
 
 def test_fields_are_chosen_one_by_one(editor: Client, source: Source) -> None:
     import_services([a_service(fees="£3", description="Music")], source="Avonford")
-    plan = read_into(begin(source=source), [a_service(fees="£4", description="Music and play")])
+    plan = populate_plan(create_plan(source=source), [a_service(fees="£4", description="Music and play")])
     row = plan.rows.get()
     page = BeautifulSoup(editor.get(reverse("imports:plan", args=[plan.pk])).content, "html.parser")
     assert [box["value"] for box in page.select("input[type=checkbox][checked]")] == [
@@ -127,7 +127,7 @@ def test_all_of_a_part_is_left_or_taken_at_once_but_for_what_a_person_checked(ed
     service = Service.objects.get()
     service.fees, service._history_user = "£3.50", editor.get("/admin/").wsgi_request.user
     service.save()
-    plan = read_into(begin(source=source), [a_service(fees="£4"), a_service("Two")])
+    plan = populate_plan(create_plan(source=source), [a_service(fees="£4"), a_service("Two")])
     address = reverse("imports:plan", args=[plan.pk])
 
     editor.post(address, {"show": "add", "all": "leave"})
@@ -139,8 +139,8 @@ def test_all_of_a_part_is_left_or_taken_at_once_but_for_what_a_person_checked(ed
 
 def test_a_duplicate_is_joined_on_screen(editor: Client, source: Source) -> None:
     import_services([a_service()], source="ours")
-    plan = read_into(
-        begin(source=source), [a_service("Saturday Sunbeams") | {"id": "7d0f4d0c-2f0e-5d53-9a0b-0b3f5f3a1c01"}]
+    plan = populate_plan(
+        create_plan(source=source), [a_service("Saturday Sunbeams") | {"id": "7d0f4d0c-2f0e-5d53-9a0b-0b3f5f3a1c01"}]
     )
     row, ours = plan.rows.get(), Service.objects.get()
     assert "Possible duplicate of" in editor.get(reverse("imports:plan", args=[plan.pk])).content.decode()
@@ -200,7 +200,7 @@ def test_what_changes_nothing_leaves_no_plan(editor: Client, source: Source) -> 
 
 @pytest.mark.parametrize("screen", ["plan", "apply", "undo", "ask_again", "discard", "columns"])
 def test_nobody_but_an_editor_sees_an_import(editor: Client, source: Source, screen: str) -> None:
-    plan = read_into(begin(source=source), [a_service()])
+    plan = populate_plan(create_plan(source=source), [a_service()])
 
     for role in ("Moderator", "Auditor"):
         answer = signed_in(role).post(reverse(f"imports:{screen}", args=[plan.pk]))
@@ -251,23 +251,23 @@ def fed(monkeypatch: pytest.MonkeyPatch, source: Source) -> list[Any]:
 
 def test_a_source_is_read_when_its_week_is_over_and_waits(fed: list[Any], settings: Any) -> None:
     settings.TODAY = date(2026, 11, 2)
-    [plan] = read_what_is_due(today=settings.TODAY)
+    [plan] = plan_scheduled_imports(today=settings.TODAY)
 
     assert plan.state == PlanState.WAITING
     assert not Service.objects.exists()
-    assert read_what_is_due(today=settings.TODAY + timedelta(days=6)) == []
-    assert len(read_what_is_due(today=settings.TODAY + timedelta(days=7))) == 1
+    assert plan_scheduled_imports(today=settings.TODAY + timedelta(days=6)) == []
+    assert len(plan_scheduled_imports(today=settings.TODAY + timedelta(days=7))) == 1
     assert ImportPlan.objects.count() == 1
 
 
 def test_what_an_editor_began_to_choose_from_is_not_read_anew(fed: list[Any], editor: Client, settings: Any) -> None:
     settings.TODAY = date(2026, 11, 2)
-    [plan] = read_what_is_due(today=settings.TODAY)
+    [plan] = plan_scheduled_imports(today=settings.TODAY)
     address = reverse("imports:plan", args=[plan.pk])
 
     editor.post(address, {"show": "add", "all": "leave"})
 
-    assert read_what_is_due(today=settings.TODAY + timedelta(days=7)) == []
+    assert plan_scheduled_imports(today=settings.TODAY + timedelta(days=7)) == []
     assert set(plan.rows.values_list("choice", flat=True)) == {"leave"}
 
 
@@ -277,7 +277,7 @@ def test_a_feed_that_does_not_answer_is_said_and_makes_nothing_gone(fed: list[An
     Source.objects.update(last_read_on=None)
     fed.clear()
 
-    [plan] = read_what_is_due(today=date(2026, 11, 2))
+    [plan] = plan_scheduled_imports(today=date(2026, 11, 2))
 
     assert (plan.state, plan.trouble) == (PlanState.UNREADABLE, "https://example.org/api answers 503")
     assert not SourceRecord.objects.gone().exists()
@@ -288,7 +288,7 @@ def test_old_imports_lose_what_they_read_and_cannot_be_undone(editor: Client, so
     plan = ImportPlan.objects.get()
     ImportPlan.objects.update(applied_at=plan.applied_at - timedelta(days=91))
 
-    assert forget_old(today=date(2026, 11, 2)) == 1
+    assert purge_old_import_data(today=date(2026, 11, 2)) == 1
 
     assert plan.rows.get().journal == []
     page = editor.post(reverse("imports:undo", args=[plan.pk]), follow=True)

@@ -10,10 +10,10 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
 from cms.models import User
-from localoffer.imports.actions.apply import NotNow, apply, choose
-from localoffer.imports.actions.plan import begin, is_empty, misses_much, read_into
+from localoffer.imports.actions.apply import PlanStateError, apply, set_row_choice
+from localoffer.imports.actions.plan import create_plan, is_empty, has_many_missing, populate_plan
 from localoffer.imports.actions.run import import_services
-from localoffer.imports.actions.undo import CHUNK, ask_again, undo
+from localoffer.imports.actions.undo import CHUNK, reoffer_skipped_rows, undo
 from localoffer.imports.reader import BATCH
 from localoffer.models import (
     AccessFact,
@@ -61,7 +61,7 @@ def by_phone(officer: User) -> Confirmer:
 
 def plan_of(rows: list[dict[str, Any]], source: str = "feed") -> ImportPlan:
     held, _ = Source.objects.get_or_create(name=source)
-    return read_into(begin(source=held, place="feed.json"), rows)
+    return populate_plan(create_plan(source=held, place="feed.json"), rows)
 
 
 def applied(rows: list[dict[str, Any]], by: User, source: str = "feed") -> ImportPlan:
@@ -131,7 +131,7 @@ def test_of_a_change_only_the_fields_that_are_taken_are_written_and_the_others_a
     new = [a_service(fees="£4", description="Music and play")]
     plan = plan_of(new)
     row = plan.rows.get()
-    choose(row, choice=Choice.TAKE, taken={"fees"})
+    set_row_choice(row, choice=Choice.TAKE, taken={"fees"})
     row.save()
 
     apply(plan=plan, by=editor)
@@ -160,7 +160,7 @@ def test_what_was_left_is_offered_again_once_an_editor_says_so(editor: User) -> 
     apply(plan=plan, by=editor)
     assert is_empty(plan_of(now))
 
-    ask_again(plan=plan, by=editor)
+    reoffer_skipped_rows(plan=plan, by=editor)
 
     again = plan_of(now)
     assert (again.added, again.changed, again.gone) == (1, 1, 1)
@@ -190,7 +190,7 @@ def test_what_a_person_confirmed_is_overwritten_by_choice(editor: User) -> None:
     confirm(service=Service.objects.get(), confirmer=by_phone(editor))
     plan = plan_of([a_service(fees="£4")])
     row = plan.rows.get()
-    choose(row, choice=Choice.TAKE, taken={"fees"})
+    set_row_choice(row, choice=Choice.TAKE, taken={"fees"})
     row.save()
 
     apply(plan=plan, by=editor)
@@ -242,7 +242,7 @@ def test_what_a_person_cancelled_stays_cancelled_when_a_source_says_another_time
     held.save()
     plan = plan_of(at("11:00"))
     row = plan.rows.get()
-    choose(row, choice=Choice.TAKE, taken={"parts.schedules"})
+    set_row_choice(row, choice=Choice.TAKE, taken={"parts.schedules"})
     row.save()
 
     apply(plan=plan, by=editor)
@@ -301,20 +301,20 @@ def test_a_listing_that_was_taken_away_meanwhile_does_not_come_back(editor: User
 def test_a_plan_is_applied_once(editor: User) -> None:
     plan = applied([a_service()], editor)
 
-    with pytest.raises(NotNow, match="no longer awaiting review"):
+    with pytest.raises(PlanStateError, match="no longer awaiting review"):
         apply(plan=plan, by=editor)
 
 
 def test_a_source_that_is_read_twice_at_once_leaves_one_whole_plan() -> None:
     source = Source.objects.create(name="feed")
-    first = begin(source=source, place="feed.json")
+    first = create_plan(source=source, place="feed.json")
 
     def rows_with_a_second_reading() -> Iterator[dict[str, Any]]:
         for number in range(BATCH + 1):
             yield a_service(f"Club {number}")
-        read_into(begin(source=source, place="feed.json"), [a_service("Club 0"), a_service("Club 1")])
+        populate_plan(create_plan(source=source, place="feed.json"), [a_service("Club 0"), a_service("Club 1")])
 
-    first = read_into(first, rows_with_a_second_reading())
+    first = populate_plan(first, rows_with_a_second_reading())
 
     waits = source.plans.get(state=PlanState.WAITING)
     assert (waits.added, waits.rows.count()) == (2, 2)
@@ -385,7 +385,7 @@ def test_a_duplicate_is_joined_and_later_changes_of_its_source_are_proposed_for_
     plan = plan_of([theirs])
     row = plan.rows.get()
     ours = Service.objects.get()
-    choose(row, choice=Choice.SAME, taken=set(), same_as=ours.pk)
+    set_row_choice(row, choice=Choice.SAME, taken=set(), same_as=ours.pk)
     row.save()
 
     apply(plan=plan, by=editor)
@@ -408,7 +408,7 @@ def test_an_address_is_secret_once_it_is_joined_with_a_source_that_keeps_it_so(e
     theirs = a_service(service_at_locations=at(told, mask_exact_address=True), **website)
     plan = plan_of([theirs | {"id": str(uuid5(NAMESPACE_URL, "theirs"))}])
     row = plan.rows.get()
-    choose(row, choice=Choice.SAME, taken=set(), same_as=Service.objects.get().pk)
+    set_row_choice(row, choice=Choice.SAME, taken=set(), same_as=Service.objects.get().pk)
     row.save()
 
     apply(plan=plan, by=editor)
@@ -433,7 +433,7 @@ def left(rows: list[dict[str, Any]], by: User, source: str = "feed") -> ImportPl
     """An import of which an editor took nothing."""
     plan = plan_of(rows, source)
     for row in plan.rows.all():
-        choose(row, choice=Choice.LEAVE, taken=set())
+        set_row_choice(row, choice=Choice.LEAVE, taken=set())
         row.save()
     return apply(plan=plan, by=by)
 
@@ -442,7 +442,7 @@ def joined(theirs: dict[str, Any], service: Service, by: User) -> ImportPlan:
     """An import of which an editor said that the one listing is `service`."""
     plan = plan_of([theirs])
     row = plan.rows.get()
-    choose(row, choice=Choice.SAME, taken=set(), same_as=service.pk)
+    set_row_choice(row, choice=Choice.SAME, taken=set(), same_as=service.pk)
     row.save()
     return apply(plan=plan, by=by)
 
@@ -636,8 +636,8 @@ def test_what_is_gone_and_left_is_not_asked_again_until_it_was_listed_once_more(
 def test_a_feed_that_misses_much_is_asked_about(editor: User) -> None:
     import_services([a_service("One"), a_service("Two"), a_service("Three")], source="feed")
 
-    assert misses_much(plan_of([a_service("One")]))
-    assert not misses_much(plan_of([a_service("One"), a_service("Two"), a_service("Three")]))
+    assert has_many_missing(plan_of([a_service("One")]))
+    assert not has_many_missing(plan_of([a_service("One"), a_service("Two"), a_service("Three")]))
 
 
 def test_what_is_listed_again_is_said(editor: User) -> None:
@@ -918,7 +918,7 @@ def test_a_place_that_somebody_else_uses_by_now_stays(editor: User) -> None:
 
 
 def test_an_import_that_was_not_applied_cannot_be_undone(editor: User) -> None:
-    with pytest.raises(NotNow, match="applied"):
+    with pytest.raises(PlanStateError, match="applied"):
         undo(plan=plan_of([a_service()]), by=editor)
 
 
@@ -927,7 +927,7 @@ def test_after_undoing_what_a_person_wrote_is_theirs_again(editor: User) -> None
     by_hand(Service.objects.get(), editor, fees="£3.50")
     plan = plan_of([a_service(fees="£4")])
     row = plan.rows.get()
-    choose(row, choice=Choice.TAKE, taken={"fees"})
+    set_row_choice(row, choice=Choice.TAKE, taken={"fees"})
     row.save()
     apply(plan=plan, by=editor)
 

@@ -16,7 +16,7 @@ from django.db import connection
 from django.db.migrations.executor import MigrationExecutor
 
 from localoffer.imports.actions.run import import_services
-from localoffer.imports.diff import values_of
+from localoffer.imports.diff import field_values
 from localoffer.imports.sources import rows
 from localoffer.imports.term_mapping import BadMapping, Terms
 from localoffer.imports.writer.tables import ORDER
@@ -136,7 +136,7 @@ def test_the_history_of_each_row_keeps_every_field_as_it_came_in_and_as_it_was_c
         for model in (each for each in ORDER if each._default_manager.exists()):
             for row in model._default_manager.all():
                 kept = model.history.filter(id=row.pk).latest("history_id")  # type: ignore[attr-defined]
-                assert values_of(kept) | values_of(row) == values_of(kept), model.__name__
+                assert field_values(kept) | field_values(row) == field_values(kept), model.__name__
                 assert (kept.history_type, kept.history_user_id) == (act if model is Service else "+", None)
                 assert kept.history_change_reason.startswith("Imported from feed (import ")
 
