@@ -345,10 +345,10 @@ class DecisionInspect(Inspect):
         parts = [("decision", decision)]
         parts += [("condition", each) for each in (*decision.conditions.all(), *_found_met_by(decision))]
         parts += [("call-in", each) for each in decision.call_ins.all()]
-        found = follow_up.of(decision)
+        found = follow_up.for_decision(decision)
         return super().get_context_data(
             found=found,
-            since=follow_up.sentences(found),
+            since=follow_up.describe(found),
             acts=[(part, possible) for kind, part in parts if (possible := action_registry.possible(kind, part, by))],
             **kwargs,
         )

@@ -1,4 +1,4 @@
-"""All that the word on a decision makes final, as whoever gives it reads it first: the same by mail and signed in."""
+"""The summary that is read before confirming a decision, whether by link or signed in."""
 
 from collections.abc import Iterator
 
@@ -10,30 +10,29 @@ from governance.rules import attendance, exempt_information, voting
 from governance.states import Outcome
 from signpost.dates import format_date
 
-NOT_WRITTEN = "Not recorded"
+NOT_RECORDED = "Not recorded"
 
 
-def made_final(decision: Decision) -> list[tuple[str, str]]:
-    """What was recorded, each part with its name. Of what a chair would miss, it says that nothing is written down."""
-    found = shortfalls.describe(decision)
-    warning = [("Procedural shortfall", " ".join(found))] if found else []
+def build_summary(decision: Decision) -> list[tuple[str, str]]:
+    """Return (label, value) rows. Rows that a chair expects are included even if nothing was recorded."""
+    sentences = shortfalls.describe(decision)
+    warning = [("Procedural shortfall", " ".join(sentences))] if sentences else []
     always = [
-        ("Date", format_date(decision.decided_on) if decision.decided_on else NOT_WRITTEN),
+        ("Date", format_date(decision.decided_on) if decision.decided_on else NOT_RECORDED),
         ("Outcome", decision.get_outcome_display()),
         ("Motion" if decision.outcome == Outcome.REJECTED else "Resolution", decision.wording),
-        ("Reasons", decision.reasons or NOT_WRITTEN),
-        ("Attendance", " ".join(decision.quorum.get("sentences", [])) or NOT_WRITTEN),
-        ("Vote", voting.in_words(decision) or NOT_WRITTEN),
-        ("Interests", " ".join(attendance.interests_in(decision)) or NOT_WRITTEN),
+        ("Reasons", decision.reasons or NOT_RECORDED),
+        ("Attendance", " ".join(decision.quorum.get("sentences", [])) or NOT_RECORDED),
+        ("Vote", voting.in_words(decision) or NOT_RECORDED),
+        ("Interests", " ".join(attendance.interests_in(decision)) or NOT_RECORDED),
     ]
-    owed = decision.conditions.select_related("owner", "discharger")
-    conditions = [(f"Condition {each.number}", _condition(each)) for each in owed]
-    formal = [(name, words) for name, words in _formal(decision) if words]
-    return [*warning, *_about(decision), *always, *conditions, *formal]
+    queryset = decision.conditions.select_related("owner", "discharger")
+    conditions = [(f"Condition {condition.number}", _describe_condition(condition)) for condition in queryset]
+    formal = [(name, value) for name, value in _optional_rows(decision) if value]
+    return [*warning, *_earlier_decision_rows(decision), *always, *conditions, *formal]
 
 
-def _about(decision: Decision) -> Iterator[tuple[str, str]]:
-    """What it is about, where that is an earlier decision."""
+def _earlier_decision_rows(decision: Decision) -> Iterator[tuple[str, str]]:
     earlier = decision.concerns
     if earlier and decision.kind != Decision.Kind.RESOLUTION:
         day = f" on {format_date(earlier.decided_on)}" if earlier.decided_on else ""
@@ -41,28 +40,26 @@ def _about(decision: Decision) -> Iterator[tuple[str, str]]:
         yield "Decision type", f"{decision.get_kind_display()}. This relates to {was}."
 
 
-def _why_private(decision: Decision) -> str:
-    """On which ground it is private, and why that outweighs the public interest; empty for one that is open."""
+def _privacy_reason(decision: Decision) -> str:
+    """Return the exemption ground and public interest reason, or "" for a public decision."""
     ground = exempt_information.reason(decision)
-    # Of what is not for publication the ground says why.
+    # For a "not for publication" item, the ground already includes the reason.
     return ground if decision.closed_reason in ground else f"{ground} {decision.closed_reason}"
 
 
-def _condition(condition: Condition) -> str:
-    """Its words, who must meet it and by when, who says that it is met, and whether the text waits."""
+def _describe_condition(condition: Condition) -> str:
     owner = condition.owner_title or str(condition.owner or "not assigned")
     due = f", by {format_date(condition.due_on)}" if condition.due_on else ", with no due date"
-    says = str(condition.discharger or condition.get_discharging_display())
+    discharger = str(condition.discharger or condition.get_discharging_display())
     waits = (
         "The document cannot proceed until it is met."
         if condition.suspensive
         else "The document can proceed before it is met."
     )
-    return f"{condition.text.rstrip('.')}. Owner: {owner}{due}. Signed off by: {says}. {waits}"
+    return f"{condition.text.rstrip('.')}. Owner: {owner}{due}. Signed off by: {discharger}. {waits}"
 
 
-def _formal(decision: Decision) -> Iterator[tuple[str, str]]:
-    """What most decisions have none of."""
+def _optional_rows(decision: Decision) -> Iterator[tuple[str, str]]:
     if decision.pin:
         yield "Document", f"“{decision.pin.title}”, version saved {when(decision.pin.pinned_at)}"
     if decision.kind == Decision.Kind.CORRECTION:
@@ -85,6 +82,6 @@ def _formal(decision: Decision) -> Iterator[tuple[str, str]]:
         yield "Key decision", f"Yes.{agreed}"
     yield "Conflicts of interest", decision.conflicts
     yield "Dispensations", decision.dispensations
-    yield "Taken in private", _why_private(decision)
+    yield "Taken in private", _privacy_reason(decision)
     yield "Public title", decision.public_title
     yield "Public summary", decision.public_wording

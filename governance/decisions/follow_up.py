@@ -1,5 +1,7 @@
-"""What became of a decision: published, called in, rescinded, corrected, decided again, its conditions met. Read for
-the pages of a decision and the registers."""
+"""The later status of a decision, for its page and the registers.
+
+Covers publication, call-in, rescission, correction, reconsideration and conditions.
+"""
 
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
@@ -19,12 +21,12 @@ DRAFT = "Draft, not yet confirmed."
 
 
 @dataclass(frozen=True, slots=True)
-class Aftermath:
-    """What came after one decision was recorded. Days that nobody stated are None."""
+class FollowUp:
+    """Events after a decision was recorded. Unknown dates are None."""
 
     decision: Decision
     published_at: datetime | None
-    # From when it has effect; None while that is not known, or when it has none.
+    # None if the date is not yet known or the decision has no effect.
     effective_on: date | None
     window: CallInWindow | None
     call_ins: tuple[CallIn, ...]
@@ -33,12 +35,12 @@ class Aftermath:
     rescinded_by: Decision | None
     corrected_by: Decision | None
     decided_again_by: Decision | None
-    # How many days after it was decided it was recorded, when that is late.
+    # Days between the decision and its recording, if that was late.
     days_late: int | None
 
     @property
     def is_suspended(self) -> bool:
-        """Whether a call-in that came in time waits for its answer."""
+        """Whether a call-in made in time is still unresolved."""
         return effective_dates.is_suspended(self.decision)
 
     @property
@@ -47,26 +49,25 @@ class Aftermath:
 
     @property
     def is_struck_through(self) -> bool:
-        """Whether it no longer holds: it stays to be read, struck through."""
+        """Whether the decision no longer applies, and so is shown struck through."""
         return self.rescinded_by is not None or self.corrected_by is not None or self.is_sent_back
 
     @property
     def ended_by(self) -> Decision | None:
-        """The later decision that rescinded or corrected it, or was made in its place after a call-in."""
+        """The later decision that rescinded or corrected it, or replaced it after a call-in."""
         return self.rescinded_by or self.corrected_by or (self.decided_again_by if self.is_sent_back else None)
 
     @property
     def is_draft(self) -> bool:
-        """Whether it is published as a draft: nobody has confirmed it yet."""
+        """Whether the decision is still unconfirmed."""
         return not self.decision.is_settled
 
 
-def of(decision: Decision, *, on: date | None = None) -> Aftermath:
-    """What became of the decision, as the record has it now."""
+def for_decision(decision: Decision, *, on: date | None = None) -> FollowUp:
     notice = DecisionNotice.objects.filter(decision=decision).first()
     holds = Decision.objects.holding().filter(pk=decision.pk).exists()
-    item, later = decision.agenda_item, _later(decision)
-    return Aftermath(
+    item, later = decision.agenda_item, _later_decisions(decision)
+    return FollowUp(
         decision=decision,
         published_at=notice.published_at if notice else None,
         effective_on=effective_dates.starts_on(decision) if holds and decision.decided_on else None,
@@ -75,119 +76,122 @@ def of(decision: Decision, *, on: date | None = None) -> Aftermath:
         conditions=tuple(decision.conditions.select_related("discharge", "owner", "discharger").for_the_public()),
         overrides=tuple(item.overrides.select_related("person", "asked_by", "agreed_by")) if item else (),
         rescinded_by=_rescinded_by(later),
-        corrected_by=_first(later, Decision.Kind.CORRECTION),
+        corrected_by=_first_of_kind(later, Decision.Kind.CORRECTION),
         decided_again_by=_decided_again_by(decision),
         days_late=days_late(decision),
     )
 
 
 def days_late(decision: Decision) -> int | None:
-    """How many days after its meeting a decision was recorded, if that is late; None when it was not, or when no
-    day is stated."""
+    """Return how many days after it was taken the decision was recorded, or None if on time or undated."""
     if decision.decided_on is None or decision.basis == Basis.IMPORTED or decision.is_mistake:
         return None
     late = timezone.localdate(decision.recorded_at) - decision.decided_on
     return late.days if late > LATE_AFTER else None
 
 
-def sentences(found: Aftermath) -> list[str]:
-    """The same in sentences, for readers: nothing in them that a private item keeps."""
-    said = []
+def describe(found: FollowUp) -> list[str]:
+    """Return the status as sentences for the public. They reveal nothing from a private item."""
+    messages = []
     if found.is_draft:
-        said.append(DRAFT)
+        messages.append(DRAFT)
     if found.decision.is_for_information:
-        said.append("Noted for information. No decision was taken.")
+        messages.append("Noted for information. No decision was taken.")
     if found.decision.delegates:
         until = found.decision.delegates_until
-        said.append(
+        messages.append(
             f"This decision delegates authority to act for the {found.decision.body} between meetings "
             f"({Basis(found.decision.delegates).label.lower()}), "
             f"{f'until {format_date(until)}' if until else 'until revoked'}."
         )
     for override in found.overrides:
-        said.append(
+        messages.append(
             f"On {format_date(timezone.localdate(override.at))}, two officers approved a separation of duties "
             f"exception, allowing someone with another role in this decision to {override.get_duty_display()}."
         )
     if found.days_late:
-        said.append(f"This decision was recorded {found.days_late} days after it was taken.")
+        messages.append(f"This decision was recorded {found.days_late} days after it was taken.")
     if found.corrected_by:
         replaces = "replaced" if found.rescinded_by else "replaces"
-        said.append(
-            f"The minutes were corrected on {_on(found.corrected_by)}. The correction {replaces} this decision."
+        messages.append(
+            f"The minutes were corrected on {_format_decision_date(found.corrected_by)}. The correction {replaces} this decision."
         )
     if found.rescinded_by:
-        said.append(f"The {found.rescinded_by.body_name} rescinded this decision on {_on(found.rescinded_by)}.")
-    said += _of_call_in(found)
+        messages.append(
+            f"The {found.rescinded_by.body_name} rescinded this decision on {_format_decision_date(found.rescinded_by)}."
+        )
+    messages += _describe_call_ins(found)
     is_mistake = found.decision.outcome == Outcome.ENTERED_BY_MISTAKE
     if found.effective_on and found.effective_on != found.decision.decided_on and not is_mistake:
-        said.append(f"It takes effect on {format_date(found.effective_on)}.")
-    return said
+        messages.append(f"It takes effect on {format_date(found.effective_on)}.")
+    return messages
 
 
-def _of_call_in(found: Aftermath) -> list[str]:
-    said = []
-    if _waits_for_its_notice(found):
-        said.append("This decision is not yet in effect. The call-in period starts when the clerk publishes it.")
-    still_to_come = all(each.state == CallInState.REFUSED for each in found.call_ins)
-    if found.window and still_to_come and found.window.is_open(timezone.now()):
-        closes = timezone.localtime(found.window.closes)
-        said.append(f"It can be called in until {closes:%H:%M} on {format_date(closes.date())}.")
-    for call_in in found.call_ins:
+def _describe_call_ins(status: FollowUp) -> list[str]:
+    messages = []
+    if _awaits_notice(status):
+        messages.append("This decision is not yet in effect. The call-in period starts when the clerk publishes it.")
+    still_to_come = all(request.state == CallInState.REFUSED for request in status.call_ins)
+    if status.window and still_to_come and status.window.is_open(timezone.now()):
+        closes = timezone.localtime(status.window.closes)
+        messages.append(f"It can be called in until {closes:%H:%M} on {format_date(closes.date())}.")
+    for call_in in status.call_ins:
         match call_in.state:
             case CallInState.REFUSED:
                 # The reason may say what a private decision was about.
-                why = "" if exempt_information.covers(found.decision) else f": {call_in.answer.strip().rstrip('.')}"
-                said.append(f"A call-in request was ruled invalid{why}.")
+                reason = "" if exempt_information.covers(status.decision) else f": {call_in.answer.strip().rstrip('.')}"
+                messages.append(f"A call-in request was ruled invalid{reason}.")
             case CallInState.RECEIVED if not effective_dates.came_in_time(call_in):
-                said.append(
+                messages.append(
                     "A call-in request was received outside the call-in period and does not delay this decision."
                 )
             case CallInState.RECEIVED | CallInState.ACCEPTED | CallInState.TO_COUNCIL:
-                said.append("This decision has been called in and cannot be implemented until the call-in is resolved.")
+                messages.append(
+                    "This decision has been called in and cannot be implemented until the call-in is resolved."
+                )
             case CallInState.UPHELD if call_in.heard_at is None:
-                said.append("This decision was called in and stands. The call-in ended without a hearing.")
+                messages.append("This decision was called in and stands. The call-in ended without a hearing.")
             case CallInState.UPHELD:
-                said.append("This decision was called in and upheld.")
+                messages.append("This decision was called in and upheld.")
             case CallInState.REFERRED_BACK:
-                again = found.decided_again_by
-                then = f". It was replaced by the decision of {_on(again)}" if again else ""
-                said.append(
+                again = status.decided_again_by
+                then = f". It was replaced by the decision of {_format_decision_date(again)}" if again else ""
+                messages.append(
                     f"Not implemented: this decision was called in and referred back for reconsideration{then}."
                 )
-    return said
+    return messages
 
 
-def _waits_for_its_notice(found: Aftermath) -> bool:
-    """Whether it holds and only its notice is missing: whatever else was confirmed has a day from which it has effect."""
-    is_dated = found.decision.decided_on is not None
-    holds = is_dated and not found.is_draft and not found.is_struck_through
-    return holds and found.published_at is None and found.effective_on is None
+def _awaits_notice(status: FollowUp) -> bool:
+    """Return whether only the notice is missing. Every other confirmed decision has an effective date."""
+    is_dated = status.decision.decided_on is not None
+    holds = is_dated and not status.is_draft and not status.is_struck_through
+    return holds and status.published_at is None and status.effective_on is None
 
 
-def _later(decision: Decision) -> list[Decision]:
-    """What counts of what was decided about it, the latest first."""
+def _later_decisions(decision: Decision) -> list[Decision]:
+    """Return the confirmed decisions about this one, newest first."""
     return list(Decision.objects.settled().filter(concerns=decision).order_by("-pk"))
 
 
 def _decided_again_by(decision: Decision) -> Decision | None:
-    """What was resolved in its place on the same text, or on none as it was."""
+    """Return the resolution that replaced this one, on the same snapshot (or on none)."""
     again = Decision.objects.settled().made().filter(concerns=decision, kind=Decision.Kind.RESOLUTION)
     return again.filter(pin=decision.pin_id).order_by("-pk").first()
 
 
 def _rescinded_by(later: Iterable[Decision]) -> Decision | None:
-    """What rescinded the decision itself, or as it was corrected."""
-    rescission = _first(later, Decision.Kind.RESCISSION, lambda each: each.outcome in GRANTING)
-    correction = None if rescission else _first(later, Decision.Kind.CORRECTION)
-    return _rescinded_by(_later(correction)) if correction else rescission
+    """Return the rescission of the decision or of its correction."""
+    rescission = _first_of_kind(later, Decision.Kind.RESCISSION, lambda decision: decision.outcome in GRANTING)
+    correction = None if rescission else _first_of_kind(later, Decision.Kind.CORRECTION)
+    return _rescinded_by(_later_decisions(correction)) if correction else rescission
 
 
-def _first(
+def _first_of_kind(
     later: Iterable[Decision], kind: Decision.Kind, is_meant: Callable[[Decision], bool] = lambda each: True
 ) -> Decision | None:
     return next((each for each in later if each.kind == kind and is_meant(each)), None)
 
 
-def _on(decision: Decision) -> str:
+def _format_decision_date(decision: Decision) -> str:
     return format_date(decision.decided_on) if decision.decided_on else "an unknown date"

@@ -70,13 +70,13 @@ def _find_late_papers(item: AgendaItem, meeting: Meeting) -> list[str]:
         if paper.published_at != agenda_at:
             published.append((f"Paper {paper.number} was", paper.published_at))
 
-    required, found = papers.days_needed(meeting), []
+    required, messages = papers.days_needed(meeting), []
     for subject, published_at in published:
         if published_at is None or published_at > meeting.starts_at:
-            found.append(f"{subject} not published on this website before the meeting.")
+            messages.append(f"{subject} not published on this website before the meeting.")
         elif (given := papers.COUNTING.given(published_at, attendance.day_of(meeting))) < required:
-            found.append(
+            messages.append(
                 f"{subject} published {given} clear day{pluralize(given)} before the meeting, "
                 f"instead of the {required} required."
             )
-    return found
+    return messages

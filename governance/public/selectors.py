@@ -186,7 +186,7 @@ def _summary(decision: Decision, reading: Reading | None, *, record: str) -> dic
 
 
 def public_record(
-    decision: Decision, came_of_it: follow_up.Aftermath | None = None, reading: Reading | None = None
+    decision: Decision, came_of_it: follow_up.FollowUp | None = None, reading: Reading | None = None
 ) -> dict[str, Any]:
     """A decision in full, as `/decisions/<id>.json`; with what came of it and what anyone may read of its edition, where
     that is known already."""
@@ -196,7 +196,7 @@ def public_record(
         "basis": decision.basis,
         "quorum": decision.quorum,
         "since": _since(decision, reading),
-        "notice": _notices(decision, came_of_it or follow_up.of(decision)),
+        "notice": _notices(decision, came_of_it or follow_up.for_decision(decision)),
     }
     named = {
         "reasons": decision.reasons,
@@ -231,7 +231,7 @@ def public_part(decision: Decision) -> dict[str, Any]:
         "ground": exempt_information.reason(decision),
         "wording": decision.public_wording,
         "basis": decision.basis,
-        "notice": follow_up.sentences(follow_up.of(decision)),
+        "notice": follow_up.describe(follow_up.for_decision(decision)),
     }
     if decision.shortfalls:
         part["shortfalls"] = decision.shortfalls
@@ -396,9 +396,9 @@ def _since(decision: Decision, reading: Reading | None) -> list[str]:
     return came
 
 
-def _notices(decision: Decision, came_of_it: follow_up.Aftermath) -> list[str]:
+def _notices(decision: Decision, came_of_it: follow_up.FollowUp) -> list[str]:
     """What a reader must know to read the record rightly: how it stands comes first."""
-    notices = follow_up.sentences(came_of_it)
+    notices = follow_up.describe(came_of_it)
     if decision.basis == Basis.IMPORTED:
         notices.append(f"This comes from an earlier record: {decision.source}")
     if decision.pin and attendance.is_after(decision.pin.pinned_at, decision):

@@ -281,7 +281,7 @@ def why_not_recorded(
         "decided_on": timezone.localdate(agenda_item.meeting.starts_at),
     }
     resolution = Resolution(**usual | resolved) if resolved else None
-    return record_actions.refusals(agenda_item=agenda_item, by=by, replaces=replaces, resolution=resolution)
+    return record_actions.validate_decision(agenda_item=agenda_item, by=by, replaces=replaces, resolution=resolution)
 
 
 def decide_between_meetings(

@@ -199,7 +199,7 @@ def test_what_is_recorded_while_others_are_reminded_stands(send, submission, mon
         making.settle(send, found)
 
     monkeypatch.setattr(emails, "tell", tell)
-    assert reminders.remind(by=making.BY).conditions == 1
+    assert reminders.send_reminders(by=making.BY).conditions == 1
 
     second.refresh_from_db()
     assert second.state == ConditionState.MET

@@ -118,10 +118,10 @@ def test_scenario_04_recorded_three_weeks_late_the_call_in_runs_from_publication
         late = record(executive, agenda_item, reasons="It is needed.", alternatives="None.")
         publish.publish_notice(decision=late, by=executive.clerk)
 
-        found = follow_up.of(late)
+        found = follow_up.for_decision(late)
         assert late.decided_on == held_on.date()
         assert found.days_late == 21
-        assert "This decision was recorded 21 days after it was taken." in follow_up.sentences(found)
+        assert "This decision was recorded 21 days after it was taken." in follow_up.describe(found)
         assert found.window.closes == datetime(2026, 3, 30, 16, tzinfo=LONDON)
 
 
@@ -268,7 +268,7 @@ def test_scenario_12_reversed_after_a_call_in_both_decisions_stay(db):
 
     assert list(Decision.objects.standing().order_by("pk")) == [first, second]
     assert second.concerns == first
-    assert follow_up.of(first).is_struck_through
+    assert follow_up.for_decision(first).is_struck_through
     assert CallIn.objects.get().state == CallInState.REFERRED_BACK
     assert approval_status.adopted_pin(edition) is None
 
@@ -314,7 +314,7 @@ def test_scenario_14_a_wrong_outcome_is_corrected_and_stays_struck_through(send)
         ),
     )
 
-    assert follow_up.of(wrong).corrected_by == right
+    assert follow_up.for_decision(wrong).corrected_by == right
     assert (right.outcome, right.reasons) == (Outcome.APPROVED, "The clerk misheard.")
 
 
@@ -363,7 +363,7 @@ def test_scenario_17_what_is_exempt_is_in_no_public_list(db):
     decision = settle(committee, record(committee, private))
 
     assert decision not in Decision.objects.open()
-    assert "public_summary_required" in error_codes(publish.refusals(decision=decision, by=committee.clerk))
+    assert "public_summary_required" in error_codes(publish.validate_publication(decision=decision, by=committee.clerk))
 
 
 @pytest.mark.slow

@@ -272,7 +272,7 @@ def _outcomes(bodies: list[Body], clerk: Person) -> Iterator[Due]:
     ordered = items.select_related("meeting__body", "submission__pin").order_by("meeting__starts_at", "number")
     for _, of_meeting in groupby(ordered, key=lambda item: item.meeting_id):
         waiting = list(of_meeting)
-        item = next((each for each in waiting if not record.refusals(agenda_item=each, by=clerk)), None)
+        item = next((each for each in waiting if not record.validate_decision(agenda_item=each, by=clerk)), None)
         if item:
             more = f" and of {_others(len(waiting) - 1)}" if len(waiting) > 1 else ""
             sentence = f"Record the outcome of item {item.number}, {item.title}{more}: {item.meeting}"
@@ -320,7 +320,7 @@ def _to_confirm(bodies: list[Body], person: Person) -> Iterator[Due]:
     """What the chair's word is asked for, or that of whoever decided it between meetings."""
     theirs = Decision.objects.unconfirmed().filter(Q(body__in=bodies) | Q(decided_by=person))
     for decision in theirs.select_related("body", "agenda_item__meeting", "pin"):
-        if not confirm.refusals_to_confirm(decision=decision, by=person):
+        if not confirm.validate_confirmation(decision=decision, by=person):
             sentence = f"Confirm the decision on {decision.title}: {decision.get_outcome_display().lower()}"
             yield Due(timezone.localdate(decision.recorded_at), sentence, "Confirm", decision)
 
@@ -355,7 +355,7 @@ def _conditions(bodies: list[Body], on: date) -> Iterator[Due]:
 def _to_publish(bodies: list[Body], clerk: Person) -> Iterator[Due]:
     """What can be called in: the time for that begins when the clerk publishes it."""
     for decision in effective_dates.unpublished(bodies):
-        if not publish.refusals(decision=decision, by=clerk):
+        if not publish.validate_publication(decision=decision, by=clerk):
             sentence = f"Publish the decision of the {decision.body_name} to start the call-in period: {decision.title}"
             yield Due(effective_dates.day_of(decision), sentence, "Publish", decision)
 
@@ -366,7 +366,7 @@ def _links(bodies: list[Body], clerk: Person, on: date) -> Iterator[Due]:
         body__in=bodies, recorded_at__date__gte=on - decision_selectors.CONFIRM_WITHIN, confirmation_links=None
     )
     for decision in fresh.select_related("body", "agenda_item"):
-        if not confirm.refusals_to_send_link(decision=decision, by=clerk):
+        if not confirm.validate_send_link(decision=decision, by=clerk):
             sentence = f"Send a sign-off link to the chair of the {decision.body_name}: {decision.title}"
             yield Due(timezone.localdate(decision.recorded_at), sentence, "Send", decision)
 
@@ -425,7 +425,7 @@ def _sent_back(bodies: list[Body]) -> Iterator[Due]:
 
 def _second_officer(person: Person) -> Iterator[Due]:
     """What one officer asked for and another must agree to."""
-    for proposal in duty_overrides.waiting_for(person):
+    for proposal in duty_overrides.proposals_awaiting(person):
         item = proposal.agenda_item
         sentence = f"Review a separation-of-duties override request: {item.title}, {item.meeting}"
         yield Due(timezone.localdate(proposal.expires_at), sentence, "Review", item)

@@ -109,7 +109,7 @@ class OfDecisionForm(ActForm):
     says = "You are confirming that this is an accurate record. It cannot be changed afterwards."
 
     def choose(self, about: Decision) -> None:
-        self.made_final = confirmation_summary.made_final(about)
+        self.made_final = confirmation_summary.build_summary(about)
 
 
 class ConfirmForm(OfDecisionForm):
@@ -192,7 +192,7 @@ class CorrectionForm(ActForm):
         newest = amendments.newest_of(about)
         offer(self, "amended", newest.amended_by.all() if newest else Pin.objects.none())
         # An officer can be given it by any body that decides; a chair or a member where the law leaves it to them.
-        given = delegated.lawful(about.body, timezone.localdate()) | {Basis.DELEGATED}
+        given = delegated.lawful_bases(about.body, timezone.localdate()) | {Basis.DELEGATED}
         offer_choices(self, "basis", [(each.value, each.label) for each in BY_ONE_PERSON if each in given])
 
 
@@ -392,7 +392,7 @@ class BetweenMeetingsForm(ActForm):
         if not any(self.shortfalls.values()):
             del self.fields["shortfall_reason"]
         # What a body of that kind leaves to somebody, and who that can be.
-        given = delegated.lawful(about, timezone.localdate())
+        given = delegated.lawful_bases(about, timezone.localdate())
         offer_choices(self, "basis", [(each.value, each.label) for each in OUTSIDE_A_MEETING if each in given])
         if Basis.WRITTEN_PROCEDURE not in given:
             for name in ANSWERS:

@@ -92,7 +92,7 @@ class ItemPanel:
     @property
     def cautions(self) -> list[str]:
         """What the clerk should know before recording, though nothing forbids it."""
-        return [] if self.decision else record_actions.cautions(agenda_item=self.item)
+        return [] if self.decision else record_actions.find_warnings(agenda_item=self.item)
 
     @property
     def public_part_missing(self) -> list[str]:
@@ -118,7 +118,7 @@ class ItemPanel:
     @property
     def since(self) -> list[str]:
         """What became of the decision, in sentences: published, to be called in until when, called in."""
-        return follow_up.sentences(follow_up.of(self.decision)) if self.decision else []
+        return follow_up.describe(follow_up.for_decision(self.decision)) if self.decision else []
 
     @property
     def ground(self) -> str:
@@ -161,7 +161,7 @@ def forms_of(item: AgendaItem, by: Person | None, data: Any = None, *, presence_
 def _replaceable(item: AgendaItem, by: Person | None) -> Decision | None:
     """The decision that stands and that `by`, who recorded it, may still record anew."""
     last = Decision.objects.standing().filter(agenda_item=item).first()
-    if by is None or last is None or record_actions.refusals(agenda_item=item, by=by, replaces=last):
+    if by is None or last is None or record_actions.validate_decision(agenda_item=item, by=by, replaces=last):
         return None
     return last
 
@@ -186,7 +186,7 @@ def validate_recording(*, agenda_item: AgendaItem, by: Person, replaces: Decisio
         item = copy(agenda_item)
         item.meeting = copy(agenda_item.meeting)
         item.meeting.state = MeetingState.HELD
-    return record_actions.refusals(agenda_item=item, by=by, replaces=replaces)
+    return record_actions.validate_decision(agenda_item=item, by=by, replaces=replaces)
 
 
 def record(typed: ItemForms, by: Person, *, replaces: str) -> Decision:
@@ -237,7 +237,7 @@ def panel(
         replaces=mine,
         to_write_up=why_not(attendance.refusals_to_write_up, agenda_item=item, by=by),
         to_record=why_not(validate_recording, agenda_item=item, by=by, replaces=mine),
-        to_confirm=why_not(confirm.refusals_to_confirm, decision=decision, by=by) if decision else [],
+        to_confirm=why_not(confirm.validate_confirmation, decision=decision, by=by) if decision else [],
         refused=list(refused) if is_sent_back else [],
         acts=acts,
         is_sent_back=is_sent_back,

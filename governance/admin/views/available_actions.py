@@ -161,7 +161,7 @@ def _confirm(submission: Submission, by: Person | None) -> Iterator[Possibility]
         yield from _meet_conditions(decision, by)
     elif decision and decision.agenda_item:
         url = reverse("governance_admin:decision-confirm", args=[decision.pk])
-        refusals = why_not(confirm.refusals_to_confirm, decision=decision, by=by)
+        refusals = why_not(confirm.validate_confirmation, decision=decision, by=by)
         note = f"Recorded: {decision.get_outcome_display().lower()}."
         yield Possibility("Confirm decision", refusals, url, note=note)
 

@@ -81,7 +81,7 @@ def due_lines(request: HttpRequest) -> list[tuple[desks.Due, str, str]]:
 def _shortcut(due: desks.Due, person: Person) -> str:
     """Return the URL of the confirmation or scheduling screen if that is the task, otherwise an empty string."""
     match due.subject:
-        case Decision() as decision if not confirm.refusals_to_confirm(decision=decision, by=person):
+        case Decision() as decision if not confirm.validate_confirmation(decision=decision, by=person):
             return reverse("governance_admin:decision-confirm", args=[decision.pk])
         case Submission() as submission if available_actions.needs_meeting(submission):
             return available_actions.schedule_url(submission)

@@ -1,6 +1,8 @@
-"""The word that a recorded decision is what was resolved. A body's terms say how it is given: its chair signs in, or
-uses a link that works once, or a second officer compares it with the signed sheet. What follows from the
-decision happens at once. Who recorded it does not confirm it."""
+"""Confirm that a decision was recorded correctly.
+
+The terms of reference set the method: the chair signs in, the chair uses a one-time link, or a second officer checks
+the signed sheet. Confirming applies the decision at once. The recorder cannot confirm their own entry.
+"""
 
 import hashlib
 import secrets
@@ -47,70 +49,69 @@ from governance.rules.resolutions import refusals_to_put_off, refusals_to_rescin
 from governance.signals import record_changed
 from signpost.errors import ErrorDetail, error_codes
 
-LINK_HOLDS = timedelta(days=7)
+LINK_LIFETIME = timedelta(days=7)
 # These errors say "you" to the chair, so they are reworded for the clerk who sends the link.
 CONFLICTS = {
     "author_conflict": "{person} helped to write this document, so someone else must confirm the decision.",
     "interest_conflict": "{person} declared an interest in this item, so someone else must confirm the decision.",
 }
-# Without those that are taken for one another: 32 in all, five bits each.
-_LETTERS = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ"
-# Who may compare a record with the signed sheet.
+# 32 characters (five bits each), omitting those that are easily confused.
+_CODE_ALPHABET = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ"
+# Posts that may check a decision against the signed sheet.
 OFFICERS = (Post.CLERK, Post.LEAD_OFFICER, Post.SCRUTINY_OFFICER, Post.MONITORING_OFFICER)
 
 
 def confirm_decision(*, decision: Decision, by: Person) -> Confirmation:
-    """The chair, signed in, or who decided between meetings, says that this is what was resolved."""
+    """Confirm a decision as the signed-in chair, or as the person who took it between meetings."""
     with chain.writing():
         decision = Decision.objects.select_for_update().get(pk=decision.pk)
-        raise_if_errors(refusals_to_confirm(decision=decision, by=by))
+        raise_if_errors(validate_confirmation(decision=decision, by=by))
         return _confirm(decision, Terms.Confirming.CHAIR, by=by)
 
 
-def refusals_to_confirm(*, decision: Decision, by: Person) -> list[str]:
-    """Why `by` may not confirm this decision, signed in."""
-    return _not_the_manner(decision, Terms.Confirming.CHAIR) + _refusals_of_chair(decision, by)
+def validate_confirmation(*, decision: Decision, by: Person) -> list[str]:
+    return _validate_method(decision, Terms.Confirming.CHAIR) + _validate_chair_confirmation(decision, by)
 
 
-def _refusals_of_chair(decision: Decision, by: Person) -> list[str]:
-    """Why it is not for `by` to confirm, in whichever manner a chair does."""
-    return _not_the_chair(decision, by) + _not_to_be_confirmed(decision, by)
+def _validate_chair_confirmation(decision: Decision, by: Person) -> list[str]:
+    return _validate_confirmer(decision, by) + _validate_confirmable(decision, by)
 
 
 def confirm_against_sheet(*, decision: Decision, sheet: KeptFile, by: Person) -> Confirmation:
-    """A second officer has compared the record with the signed sheet, which is kept with it."""
+    """Confirm a decision as a second officer who has checked the signed sheet, which is stored with it."""
     with chain.writing():
         decision = Decision.objects.select_for_update().get(pk=decision.pk)
-        raise_if_errors(refusals_to_confirm_against_sheet(decision=decision, by=by, sheet=sheet))
+        raise_if_errors(validate_sheet_confirmation(decision=decision, by=by, sheet=sheet))
         return _confirm(decision, Terms.Confirming.SHEET, by=by, sheet=sheet)
 
 
-def refusals_to_confirm_against_sheet(*, decision: Decision, by: Person, sheet: KeptFile | None = None) -> list[str]:
-    """Why `by` may not confirm the decision from a signed sheet."""
-    found = _not_the_manner(decision, Terms.Confirming.SHEET)
+def validate_sheet_confirmation(*, decision: Decision, by: Person, sheet: KeptFile | None = None) -> list[str]:
+    errors = _validate_method(decision, Terms.Confirming.SHEET)
     today = timezone.localdate()
     if not any(permissions.holds(by, post=post, body=decision.body, on=today) for post in OFFICERS):
-        found.append(
+        errors.append(
             ErrorDetail(
                 f"Only an officer of the {decision.body} can check the decision against the signed sheet.",
                 code="not_an_officer",
             )
         )
     return (
-        found
+        errors
         + (validators.refusals(decision=decision, sheet=sheet) if sheet else [])
-        + _not_to_be_confirmed(decision, by)
+        + _validate_confirmable(decision, by)
     )
 
 
 def send_link(*, decision: Decision, person: Person, by: Person) -> ConfirmationLink:
-    """Mails `person` a link that confirms the decision once, with the code that the page behind it asks for. The code
-    stands in the mail and nowhere else: what an address holds, logs and mail scanners read."""
+    """Email `person` a one-time confirmation link and its code.
+
+    The code appears only in the email body, because logs and mail scanners read URLs.
+    """
     with chain.writing():
         decision = Decision.objects.select_for_update().get(pk=decision.pk)
-        raise_if_errors(refusals_to_send_link(decision=decision, by=by, person=person))
+        raise_if_errors(validate_send_link(decision=decision, by=by, person=person))
         code, now = _new_code(), timezone.now()
-        for earlier in _unused(decision):
+        for earlier in _unused_links(decision):
             earlier.expires_at = now
             chain.keep(earlier, action="link.ended", by=by)
         link = ConfirmationLink(
@@ -118,62 +119,61 @@ def send_link(*, decision: Decision, person: Person, by: Person) -> Confirmation
             person=person,
             secret_sha256=_digest(code),
             sent_at=now,
-            expires_at=now + LINK_HOLDS,
+            expires_at=now + LINK_LIFETIME,
         )
         chain.keep(link, action="link.sent", by=by)
-        transaction.on_commit(lambda: _mail(link, code))
+        transaction.on_commit(lambda: _email_link(link, code))
         return link
 
 
-def refusals_to_send_link(*, decision: Decision, by: Person, person: Person | None = None) -> list[str]:
-    """Why no link can be sent: the clerk sends it, to a chair whose address is that of an account here."""
-    found = permissions.lacks(by, post=Post.CLERK, body=decision.body, on=timezone.localdate())
-    found += _not_the_manner(decision, Terms.Confirming.LINK)
+def validate_send_link(*, decision: Decision, by: Person, person: Person | None = None) -> list[str]:
+    """Check that a clerk is sending the link to a chair whose account has an email address."""
+    errors = permissions.lacks(by, post=Post.CLERK, body=decision.body, on=timezone.localdate())
+    errors += _validate_method(decision, Terms.Confirming.LINK)
     if person is None:
-        return found
+        return errors
     if person.user is None or not person.user.email:
-        found.append(
+        errors.append(
             ErrorDetail(
                 f"{person} does not have an account with an email address, so the link cannot be sent. Create an "
                 "account for them first.",
                 code="no_email_address",
             )
         )
-    errors = _refusals_of_chair(decision, person)
-    return found + [
+    chair_errors = _validate_chair_confirmation(decision, person)
+    return errors + [
         ErrorDetail(CONFLICTS[code].format(person=person), code=code) if code in CONFLICTS else error
-        for error, code in zip(errors, error_codes(errors), strict=True)
+        for error, code in zip(chair_errors, error_codes(chair_errors), strict=True)
     ]
 
 
-def link_for(number: int, code: str) -> ConfirmationLink | None:
-    """The link with that number, used or not, as long as it holds and the code is its own."""
-    found = ConfirmationLink.objects.filter(pk=number, secret_sha256=_digest(code), expires_at__gt=timezone.now())
-    return found.select_related("decision__body", "person").first()
+def find_link(number: int, code: str) -> ConfirmationLink | None:
+    """Return the unexpired link with this ID and code, whether or not it has been used, or None."""
+    links = ConfirmationLink.objects.filter(pk=number, secret_sha256=_digest(code), expires_at__gt=timezone.now())
+    return links.select_related("decision__body", "person").first()
 
 
 def confirm_by_link(*, link: ConfirmationLink, by: Person) -> Confirmation:
-    """Who the link was sent to confirms the decision; the link is used up."""
+    """Confirm the decision as the link's recipient, and mark the link as used."""
     with chain.writing():
         link = ConfirmationLink.objects.select_for_update().get(pk=link.pk)
         decision = Decision.objects.select_for_update().get(pk=link.decision_id)
-        raise_if_errors(refusals_to_confirm_by_link(link=link, by=by))
+        raise_if_errors(validate_link_confirmation(link=link, by=by))
         link.used_at = timezone.now()
         chain.keep(link, action="link.used", by=by)
         return _confirm(decision, Terms.Confirming.LINK, by=by)
 
 
-def refusals_to_confirm_by_link(*, link: ConfirmationLink, by: Person) -> list[str]:
-    """Why the link confirms nothing: it works once, for a time, for one person."""
-    found: list[str] = []
+def validate_link_confirmation(*, link: ConfirmationLink, by: Person) -> list[str]:
+    errors: list[str] = []
     if link.used_at is not None:
-        found.append(ErrorDetail(f"This link was used {when(link.used_at)}.", code="link_used"))
+        errors.append(ErrorDetail(f"This link was used {when(link.used_at)}.", code="link_used"))
     elif link.expires_at <= timezone.now():
-        found.append(ErrorDetail("This link has expired. Ask the clerk for a new one.", code="link_expired"))
+        errors.append(ErrorDetail("This link has expired. Ask the clerk for a new one.", code="link_expired"))
     if link.person_id != by.pk:
-        found.append(ErrorDetail("This link was sent to someone else.", code="link_for_someone_else"))
-    found += _not_the_manner(link.decision, Terms.Confirming.LINK)
-    return found + _refusals_of_chair(link.decision, by)
+        errors.append(ErrorDetail("This link was sent to someone else.", code="link_for_someone_else"))
+    errors += _validate_method(link.decision, Terms.Confirming.LINK)
+    return errors + _validate_chair_confirmation(link.decision, by)
 
 
 def _confirm(
@@ -189,14 +189,14 @@ def _confirm(
     )
     chain.keep(confirmation, action="decision.confirmed", by=by)
     advance.apply_decision(decision=decision, by=by)
-    for each in filter(None, (decision, decision.concerns)):
-        record_changed.send(sender=Decision, pk=each.pk)
+    for changed in filter(None, (decision, decision.concerns)):
+        record_changed.send(sender=Decision, pk=changed.pk)
     emails.is_confirmed(decision)
     return confirmation
 
 
-def without_a_chair(body: Body) -> list[str]:
-    """Why no chair can sign in to confirm what the body decided, whoever asks; empty when one can."""
+def validate_chair_available(body: Body) -> list[str]:
+    """Return errors if the body has no chair who can sign in to confirm its decisions."""
     chairs = delegated.chairs(body, timezone.localdate())
     if not chairs:
         return [
@@ -214,12 +214,12 @@ def without_a_chair(body: Body) -> list[str]:
     )
 
 
-def _not_the_chair(decision: Decision, by: Person) -> list[str]:
+def _validate_confirmer(decision: Decision, by: Person) -> list[str]:
     if delegated.is_chair(by, decision.body, timezone.localdate()):
         return []
     if decision.decided_by_id is None:
-        who = ErrorDetail(f"Only the chair of the {decision.body} can confirm this decision.", code="not_chair")
-        return [who, *without_a_chair(decision.body)]
+        error = ErrorDetail(f"Only the chair of the {decision.body} can confirm this decision.", code="not_chair")
+        return [error, *validate_chair_available(decision.body)]
     if decision.decided_by_id != by.pk:
         return [
             ErrorDetail(
@@ -231,7 +231,7 @@ def _not_the_chair(decision: Decision, by: Person) -> list[str]:
     return []
 
 
-def _not_the_manner(decision: Decision, manner: Terms.Confirming) -> list[str]:
+def _validate_method(decision: Decision, manner: Terms.Confirming) -> list[str]:
     given = terms_of_reference.manner_of_confirming(decision.body, effective_dates.day_of(decision))
     if given == manner:
         return []
@@ -244,37 +244,37 @@ def _not_the_manner(decision: Decision, manner: Terms.Confirming) -> list[str]:
     ]
 
 
-def _not_to_be_confirmed(decision: Decision, by: Person) -> list[str]:
-    found: list[str] = []
+def _validate_confirmable(decision: Decision, by: Person) -> list[str]:
+    errors: list[str] = []
     if Confirmation.objects.filter(decision=decision).exists():
-        found.append(
+        errors.append(
             ErrorDetail(
                 f"The chair already confirmed this decision {when(decision.confirmation.confirmed_at)}.",
                 code="already_confirmed",
             )
         )
     elif decision.is_settled:
-        found.append(
+        errors.append(
             ErrorDetail(
                 "This decision was imported from an earlier record and does not need to be confirmed.",
                 code="imported_decision",
             )
         )
     if Decision.objects.filter(replaces=decision).exists():
-        found.append(
+        errors.append(
             ErrorDetail("This decision has been re-recorded. Confirm the new record.", code="decision_re_recorded")
         )
     is_rescission = decision.kind == Decision.Kind.RESCISSION
     if is_rescission and Decision.objects.rescinding_what_was_corrected().filter(pk=decision.pk).exists():
-        found.append(
+        errors.append(
             ErrorDetail(
                 "The minutes of the earlier decision have since been corrected. The clerk must re-record this "
                 "decision against the correction.",
                 code="rescinded_decision_corrected",
             )
         )
-    elif _lost_its_ground(decision):
-        found.append(
+    elif _has_lost_basis(decision):
+        errors.append(
             ErrorDetail(
                 "The earlier decision has since been rescinded, corrected or referred back, so there is nothing to "
                 "confirm.",
@@ -283,7 +283,7 @@ def _not_to_be_confirmed(decision: Decision, by: Person) -> list[str]:
         )
     item = decision.agenda_item
     if item and exempt_information.is_private(item) and not decision.public_wording.strip():
-        found.append(
+        errors.append(
             ErrorDetail(
                 "This decision was taken in private and has no public summary. The clerk must re-record it with one.",
                 code="public_wording_required",
@@ -292,53 +292,53 @@ def _not_to_be_confirmed(decision: Decision, by: Person) -> list[str]:
     if decision.recorded_by_id == by.pk and not separation_of_duties.is_overridden(
         by, duty=Override.Duty.CONFIRM, item=item
     ):
-        found.append(
+        errors.append(
             ErrorDetail(
                 "This decision must be confirmed by someone other than the person who recorded it.",
                 code="confirmer_is_recorder",
             )
         )
-    found += separation_of_duties.refusals_to_confirm_own(by, decision)
+    errors += separation_of_duties.refusals_to_confirm_own(by, decision)
     if decision.pin:
-        found += snapshots.faults(decision.pin)
-    # Who wrote a text does not confirm either that nobody decided on it.
+        errors += snapshots.faults(decision.pin)
+    # An author of the text cannot confirm a voided record of it either.
     text = decision.pin or decision_base.snapshot_decided_on(decision.submission, None)
     return (
-        found
-        + _no_longer_possible(decision)
-        + _counted_otherwise(decision)
+        errors
+        + _revalidate_decision(decision)
+        + _validate_attendance_unchanged(decision)
         + separation_of_duties.refusals(by, duty=Override.Duty.CONFIRM, pin=text, item=item)
     )
 
 
-def _lost_its_ground(decision: Decision) -> bool:
+def _has_lost_basis(decision: Decision) -> bool:
     if decision.concerns_id is None or decision.is_settled:
         return False
     return Decision.objects.without_ground().filter(pk=decision.pk).exists()
 
 
-def _no_longer_possible(decision: Decision) -> list[str]:
-    """What was recorded before these were rules, or before the edition was in force."""
-    found = refusals_to_rescind(decision.kind, decision.outcome)
+def _revalidate_decision(decision: Decision) -> list[str]:
+    """Repeat checks that may have passed, or not existed, when the decision was recorded."""
+    errors = refusals_to_rescind(decision.kind, decision.outcome)
     if decision.agenda_item:
-        found += refusals_without_quorum(decision.kind, decision.quorum.get("met"))
+        errors += refusals_without_quorum(decision.kind, decision.quorum.get("met"))
     if decision.kind == Decision.Kind.CORRECTION and decision.concerns:
-        found += refusals_to_put_off(decision.concerns, decision.effective_on)
+        errors += refusals_to_put_off(decision.concerns, decision.effective_on)
     return [
         ErrorDetail(f"{error} The clerk must re-record the decision.", code=code)
-        for error, code in zip(found, error_codes(found), strict=True)
+        for error, code in zip(errors, error_codes(errors), strict=True)
     ]
 
 
-def _counted_otherwise(decision: Decision) -> list[str]:
-    """What is confirmed is what the record says of who was there: the persons, not only how many."""
+def _validate_attendance_unchanged(decision: Decision) -> list[str]:
+    """Check that the same people, not just the same number, count as present as when it was recorded."""
     item = decision.agenda_item
     if item is None:
         return []
-    counted = [each.pk for each in attendance.entitled(item)]
-    # Of a decision recorded before the persons were, only the figures can be compared.
-    differing = _others(decision.counted, counted) if decision.counted is not None else ""
-    differing = differing or _other_figures(decision.quorum, quorum.for_item(item).as_json())
+    counted = [membership.pk for membership in attendance.entitled(item)]
+    # Older decisions store only the totals.
+    differing = _describe_attendee_changes(decision.counted, counted) if decision.counted is not None else ""
+    differing = differing or _describe_quorum_changes(decision.quorum, quorum.for_item(item).as_json())
     if not differing:
         return []
     return [
@@ -350,58 +350,58 @@ def _counted_otherwise(decision: Decision) -> list[str]:
     ]
 
 
-def _others(then: list[int], now: list[int]) -> str:
-    """Who counted then and does not now, and who does now, in words."""
+def _describe_attendee_changes(then: list[int], now: list[int]) -> str:
     names = {
-        each.pk: each.person.name for each in Membership.objects.filter(pk__in=[*then, *now]).select_related("person")
+        membership.pk: membership.person.name
+        for membership in Membership.objects.filter(pk__in=[*then, *now]).select_related("person")
     }
-    gone = sorted(names[pk] for pk in set(then) - set(now) if pk in names)
-    come = sorted(names[pk] for pk in set(now) - set(then) if pk in names)
-    told = [f"No longer counted as present: {', '.join(gone)}."] if gone else []
-    return " ".join([*told, *([f"Now counted as present: {', '.join(come)}."] if come else [])])
+    removed = sorted(names[pk] for pk in set(then) - set(now) if pk in names)
+    added = sorted(names[pk] for pk in set(now) - set(then) if pk in names)
+    messages = [f"No longer counted as present: {', '.join(removed)}."] if removed else []
+    return " ".join([*messages, *([f"Now counted as present: {', '.join(added)}."] if added else [])])
 
 
-def _other_figures(then: dict[str, Any], now: dict[str, Any]) -> str:
-    said = {
+def _describe_quorum_changes(then: dict[str, Any], now: dict[str, Any]) -> str:
+    labels = {
         "present": "Members present",
         "members": "Voting members",
         "required": "Quorum",
         "met": "Quorate",
     }
     differing = [
-        f"{words}: was {_figure(then.get(name))}, now {_figure(now[name])}"
-        for name, words in said.items()
+        f"{label}: was {_format_figure(then.get(name))}, now {_format_figure(now[name])}"
+        for name, label in labels.items()
         if now[name] != then.get(name)
     ]
     return f"{'; '.join(differing)}." if differing else ""
 
 
-def _figure(value: int | bool | None) -> str:
+def _format_figure(value: int | bool | None) -> str:
     if value is None:
         return "not known"
     return ("yes" if value else "no") if isinstance(value, bool) else str(value)
 
 
-def _unused(decision: Decision) -> list[ConfirmationLink]:
+def _unused_links(decision: Decision) -> list[ConfirmationLink]:
     return list(ConfirmationLink.objects.filter(decision=decision, used_at=None, expires_at__gt=timezone.now()))
 
 
 def _new_code() -> str:
-    """Eighty bits in four groups that can be read out and typed on a phone."""
-    drawn = "".join(secrets.choice(_LETTERS) for _ in range(16))
+    """Return an 80-bit code in four groups, easy to read out or type on a phone."""
+    drawn = "".join(secrets.choice(_CODE_ALPHABET) for _ in range(16))
     return "-".join(drawn[at : at + 4] for at in range(0, 16, 4))
 
 
 def _digest(code: str) -> str:
-    """Of the code as it is meant, however it was typed."""
-    typed = "".join(each for each in code.upper() if each.isalnum())
-    return hashlib.sha256(typed.encode()).hexdigest()
+    """Hash the code, ignoring case, spaces and punctuation."""
+    normalised = "".join(char for char in code.upper() if char.isalnum())
+    return hashlib.sha256(normalised.encode()).hexdigest()
 
 
-def _mail(link: ConfirmationLink, code: str) -> None:
-    """Nothing of the decision stands in the mail: what is exempt must not travel by it."""
-    address = f"{settings.WAGTAILADMIN_BASE_URL}{reverse('governance:decision-confirm', args=[link.pk])}"
-    context = {"link": link, "body": link.decision.body_name, "address": address, "code": code}
+def _email_link(link: ConfirmationLink, code: str) -> None:
+    """Send the link. The email has no details of the decision, which may be exempt."""
+    url = f"{settings.WAGTAILADMIN_BASE_URL}{reverse('governance:decision-confirm', args=[link.pk])}"
+    context = {"link": link, "body": link.decision.body_name, "address": url, "code": code}
     send_mail(
         subject=f"Please confirm a decision of the {link.decision.body_name}",
         message=render_to_string("governance/mail/confirmation_link.txt", context),

@@ -1,6 +1,8 @@
-"""Somebody decides for a body between its meetings: an officer, its chair, a member of the executive, or all its
-members in writing. It rests on a resolution held here or on a clause of the constitution, and is put before the body's
-next meeting to be noted."""
+"""Record decisions taken between meetings.
+
+The decision maker is an officer, the chair, an executive member or all members in writing. The authority is a
+recorded resolution or a clause of the constitution. The decision is reported to the next meeting for noting.
+"""
 
 from datetime import date
 
@@ -48,28 +50,26 @@ from governance.states import DELEGATING, GRANTING, MeetingState, Outcome, Submi
 from signpost.dates import format_date
 from signpost.errors import ErrorDetail
 
-# What the law leaves to somebody between the meetings of a body, by its legal kind. A committee of the council acts
-# together or through an officer (section 101 of the Local Government Act 1972), an executive also through one of its
-# members (section 9E of the Local Government Act 2000); a partnership as its own terms say.
-_BY_ITS_TERMS = frozenset({Basis.DELEGATED, Basis.CHAIRS_ACTION, Basis.WRITTEN_PROCEDURE})
-LAWFUL: dict[LegalKind | None, frozenset[Basis]] = {
+# The lawful bases for each kind of body. A council committee acts collectively or through an officer (Local
+# Government Act 1972, section 101). An executive can also act through one member (Local Government Act 2000, section
+# 9E). A partnership follows its own terms of reference.
+_PARTNERSHIP_BASES = frozenset({Basis.DELEGATED, Basis.CHAIRS_ACTION, Basis.WRITTEN_PROCEDURE})
+LAWFUL_BASES: dict[LegalKind | None, frozenset[Basis]] = {
     LegalKind.COUNCIL_COMMITTEE: frozenset({Basis.DELEGATED}),
     LegalKind.SCRUTINY: frozenset({Basis.DELEGATED}),
     LegalKind.EXECUTIVE: frozenset({Basis.DELEGATED, Basis.INDIVIDUAL_EXECUTIVE}),
     LegalKind.INDIVIDUAL_MEMBER: frozenset({Basis.DELEGATED, Basis.INDIVIDUAL_EXECUTIVE}),
     LegalKind.OFFICER: frozenset({Basis.DELEGATED}),
-    LegalKind.PARTNERSHIP: _BY_ITS_TERMS,
-    LegalKind.ORGANISATION: _BY_ITS_TERMS,
+    LegalKind.PARTNERSHIP: _PARTNERSHIP_BASES,
+    LegalKind.ORGANISATION: _PARTNERSHIP_BASES,
     LegalKind.WORKSHOP: frozenset(),
-    None: _BY_ITS_TERMS,
+    None: _PARTNERSHIP_BASES,
 }
 CHAIRS = (Post.CHAIR, Post.VICE_CHAIR)
-# Posts that no officer holds.
-NO_OFFICERS = frozenset(CHAIRS)
+NON_OFFICER_POSTS = frozenset(CHAIRS)
 NO_QUORUM = "It was decided outside a meeting, so no quorum applies."
-# What is read of a decision that nobody made.
-MISTAKEN = "Nothing was decided: this was entered by mistake."
-NOBODY = "Nobody decided this."
+VOID_WORDING = "Nothing was decided: this was entered by mistake."
+VOID_QUORUM_NOTE = "Nobody decided this."
 
 
 def decide_outside_a_meeting(
@@ -83,13 +83,15 @@ def decide_outside_a_meeting(
     privacy: Privacy = OPEN,
     replaces: Decision | None = None,
 ) -> Decision:
-    """The clerk records what was decided for the body: by whom and on what power (`mandate`), and what. Of one taken in
-    private (`privacy`) everyone reads its public title and wording, and the ground."""
+    """Record a decision taken between meetings. `mandate` gives the decision maker and their authority.
+
+    For a private decision, only the public title, public wording and exemption ground are published.
+    """
     with chain.writing():
         if submission:
             submission = Submission.objects.select_for_update().get(pk=submission.pk)
         raise_if_errors(
-            refusals(
+            validate_delegated_decision(
                 body=body,
                 mandate=mandate,
                 resolution=resolution,
@@ -111,7 +113,7 @@ def decide_outside_a_meeting(
                 "members": None,
                 "required": None,
                 "met": None,
-                "sentences": [_who_answered(body, mandate, resolution)],
+                "sentences": [_describe_responses(body, mandate, resolution)],
             },
             shortfalls=shortfalls.find_missing_implications(submission),
             replaces=replaces,
@@ -122,7 +124,7 @@ def decide_outside_a_meeting(
         if replaces is None:
             _list_for_noting(decision, by=by)
         else:
-            _note_in_its_place(decision, by=by)
+            _update_noting_item(decision, by=by)
             redaction_actions.tell(replaces)
         if submission and privacy.access in CLOSED:
             for name, value in columns(privacy).items():
@@ -135,7 +137,7 @@ def decide_outside_a_meeting(
         return decision
 
 
-def record_anew(
+def rerecord_decision(
     *,
     replaces: Decision,
     mandate: Mandate,
@@ -144,8 +146,8 @@ def record_anew(
     title: str = "",
     privacy: Privacy = OPEN,
 ) -> Decision:
-    """Until it is confirmed, who recorded such a decision puts it right; both entries stay."""
-    raise_if_errors(refusals_to_record_anew(replaces=replaces, by=by))
+    """Replace an unconfirmed decision taken between meetings, keeping both records."""
+    raise_if_errors(validate_rerecord(replaces=replaces, by=by))
     return decide_outside_a_meeting(
         body=replaces.body,
         mandate=mandate,
@@ -158,55 +160,55 @@ def record_anew(
     )
 
 
-def strike_out(*, replaces: Decision, reason: str, by: Person) -> Decision:
-    """Until it is confirmed, who recorded such a decision says that nobody made it: on the wrong text, or by a slip. Both
-    entries stay. Its text is as public as before at once, and waits for the body as before once whoever was to confirm the
-    first confirms this."""
+def void_decision(*, replaces: Decision, reason: str, by: Person) -> Decision:
+    """Void an unconfirmed decision that was recorded in error, keeping both records.
+
+    The text's previous visibility is restored at once. It goes back to awaiting the body when the person who would
+    have confirmed the original confirms this record.
+    """
     with chain.writing():
         replaces = Decision.objects.select_for_update().get(pk=replaces.pk)
-        raise_if_errors(refusals_to_strike_out(replaces=replaces, by=by, reason=reason))
+        raise_if_errors(validate_void(replaces=replaces, by=by, reason=reason))
         is_private = replaces.access in CLOSED
         decision = Decision(
             body=replaces.body,
-            # Of no text: nobody decided on one.
+            # No snapshot is set, because no text was decided on.
             submission=replaces.submission,
             title=replaces.title,
             basis=replaces.basis,
-            # Who is said to have decided it knows that they did not.
+            # The supposed decision maker can confirm that they did not take it.
             decided_by=replaces.decided_by,
             access=replaces.access,
             exempt_paragraph=replaces.exempt_paragraph,
             closed_reason=replaces.closed_reason,
-            quorum={"present": None, "members": None, "required": None, "met": None, "sentences": [NOBODY]},
+            quorum={"present": None, "members": None, "required": None, "met": None, "sentences": [VOID_QUORUM_NOTE]},
             replaces=replaces,
         )
         resolution = Resolution(
             outcome=Outcome.ENTERED_BY_MISTAKE,
-            wording=MISTAKEN,
+            wording=VOID_WORDING,
             reasons=reason,
-            # The day under which it was to be found.
+            # Keep the original date, so that it is listed in the same place.
             decided_on=replaces.decided_on or timezone.localdate(replaces.recorded_at),
             public_title=replaces.public_title,
-            public_wording=MISTAKEN if is_private else "",
+            public_wording=VOID_WORDING if is_private else "",
         )
         decision_base.save_decision(decision=decision, resolution=resolution, by=by)
-        _note_in_its_place(decision, by=by)
+        _update_noting_item(decision, by=by)
         private_session.read_text_as_before(mistake=decision, by=by)
         return decision
 
 
-def refusals_to_strike_out(*, replaces: Decision, by: Person, reason: str | None = None) -> list[str]:
-    """Why `by` may not say that nobody made the decision."""
-    found = refusals_to_record_anew(replaces=replaces, by=by)
+def validate_void(*, replaces: Decision, by: Person, reason: str | None = None) -> list[str]:
+    errors = validate_rerecord(replaces=replaces, by=by)
     if replaces.is_mistake:
-        found.append(ErrorDetail("This record has already been voided.", code="already_void"))
+        errors.append(ErrorDetail("This record has already been voided.", code="already_void"))
     if reason is not None and not reason.strip():
-        found.append(ErrorDetail("Enter a reason for voiding this record.", code="reason_required"))
-    return found
+        errors.append(ErrorDetail("Enter a reason for voiding this record.", code="reason_required"))
+    return errors
 
 
-def refusals_to_record_anew(*, replaces: Decision, by: Person) -> list[str]:
-    """Why `by` may not record it anew as a decision between meetings."""
+def validate_rerecord(*, replaces: Decision, by: Person) -> list[str]:
     if replaces.basis not in OUTSIDE_A_MEETING:
         return [
             ErrorDetail(
@@ -221,10 +223,10 @@ def refusals_to_record_anew(*, replaces: Decision, by: Person) -> list[str]:
                 code="concerns_other_decision",
             )
         ]
-    return refusals(body=replaces.body, by=by, submission=replaces.submission, replaces=replaces)
+    return validate_delegated_decision(body=replaces.body, by=by, submission=replaces.submission, replaces=replaces)
 
 
-def refusals(
+def validate_delegated_decision(
     *,
     body: Body,
     by: Person,
@@ -235,28 +237,27 @@ def refusals(
     privacy: Privacy = OPEN,
     replaces: Decision | None = None,
 ) -> list[str]:
-    """Why `by` may not record this decision of the body between its meetings. What is not given is not judged, so that
-    a screen can ask before the form is filled in."""
+    """Validate a decision between meetings. Omitted arguments are skipped, so views can check before the form."""
     text = decision_base.snapshot_decided_on(submission, resolution)
-    found = permissions.lacks(by, post=Post.CLERK, body=body, on=timezone.localdate())
-    found += separation_of_duties.refusals(by, duty=Override.Duty.RECORD, pin=text, item=None)
-    found += decision_base.validate_replacement(replaces, by=by)
+    errors = permissions.lacks(by, post=Post.CLERK, body=body, on=timezone.localdate())
+    errors += separation_of_duties.refusals(by, duty=Override.Duty.RECORD, pin=text, item=None)
+    errors += decision_base.validate_replacement(replaces, by=by)
     if mandate is not None:
         day = resolution.decided_on if resolution else timezone.localdate()
-        found += refusals_of_mandate(
+        errors += validate_mandate(
             body, mandate, on=day, text=text, concerns=resolution.concerns if resolution else None
         )
         if mandate.decided_by == by:
-            found.append(
+            errors.append(
                 ErrorDetail(
                     "You took this decision, so another officer must record it.", code="recorder_is_decision_maker"
                 )
             )
     if resolution is None:
-        return found
+        return errors
     if mandate is not None:
-        found += _not_agreed_so(body, mandate, resolution)
-    found += exempt_information.refusals_between_meetings(
+        errors += _validate_votes(body, mandate, resolution)
+    errors += exempt_information.refusals_between_meetings(
         body,
         privacy,
         public_title=resolution.public_title,
@@ -264,13 +265,13 @@ def refusals(
         on=resolution.decided_on,
     )
     if not _title(title, submission, resolution):
-        found.append(ErrorDetail("Enter a title for the decision.", code="title_required"))
+        errors.append(ErrorDetail("Enter a title for the decision.", code="title_required"))
     if submission is None and replaces is None:
-        found += _recorded_before(body, _title(title, submission, resolution), resolution, mandate)
+        errors += _validate_not_duplicate(body, _title(title, submission, resolution), resolution, mandate)
     if submission:
-        found += _not_waiting(submission, body, resolution.outcome, replaces)
+        errors += _validate_submission_open(submission, body, resolution.outcome, replaces)
         if submission.access in CLOSED and privacy.access not in CLOSED:
-            found.append(
+            errors.append(
                 ErrorDetail(
                     "The text is exempt or confidential, so the decision must be too. Select the exemption ground, or "
                     "make the text public first.",
@@ -279,11 +280,11 @@ def refusals(
             )
         stage = approval_routes.stage(submission.passage, submission.stage)
         if resolution.outcome not in approval_routes.outcomes(stage, quorum_met=None):
-            found.append(cannot(body, resolution.outcome))
-    return found + decision_base.validate_resolution(body=body, resolution=resolution, replaces=replaces)
+            errors.append(cannot(body, resolution.outcome))
+    return errors + decision_base.validate_resolution(body=body, resolution=resolution, replaces=replaces)
 
 
-def _not_agreed_so(body: Body, mandate: Mandate, resolution: Resolution) -> list[str]:
+def _validate_votes(body: Body, mandate: Mandate, resolution: Resolution) -> list[str]:
     votes, outcome = resolution.votes, Outcome(resolution.outcome)
     if mandate.basis == Basis.WRITTEN_PROCEDURE:
         return voting.refusals_in_writing(body=body, votes=votes, outcome=outcome, on=resolution.decided_on)
@@ -299,28 +300,30 @@ def _not_agreed_so(body: Body, mandate: Mandate, resolution: Resolution) -> list
     )
 
 
-def _who_answered(body: Body, mandate: Mandate, resolution: Resolution) -> str:
+def _describe_responses(body: Body, mandate: Mandate, resolution: Resolution) -> str:
     if mandate.basis != Basis.WRITTEN_PROCEDURE:
         return NO_QUORUM
     return voting.answers_in_words(body, resolution.votes, resolution.decided_on)
 
 
-def refusals_of_mandate(
+def validate_mandate(
     body: Body, mandate: Mandate, *, on: date, text: Pin | None = None, concerns: Decision | None = None
 ) -> list[str]:
-    """Why nobody had that power on the day: who decides on which basis, what gives it, and since when. What a decision
-    itself leaves to somebody (a condition, a slip in its text) it authorises by that."""
-    basis, rests_on = Basis(mandate.basis), mandate.authorised_by
+    """Check that the decision maker had the authority on that date.
+
+    A decision is sufficient authority for discharging its own conditions and correcting errors in its text.
+    """
+    basis, authority = Basis(mandate.basis), mandate.authorised_by
     if basis not in OUTSIDE_A_MEETING:
         return [
             ErrorDetail(f"“{basis.label}” is not a valid basis for a decision between meetings.", code="invalid_basis")
         ]
-    is_left_to_them = rests_on is not None and rests_on == concerns
-    found = _not_in_terms(body, on) or ([] if is_left_to_them else _not_by_law(body, basis, on))
-    found += _not_theirs_to_decide(body, mandate, on, is_left_to_them=is_left_to_them)
-    found += _not_authorised(body, mandate, on, is_left_to_them=is_left_to_them)
+    is_left_to_them = authority is not None and authority == concerns
+    errors = _validate_terms_started(body, on) or ([] if is_left_to_them else _validate_lawful_basis(body, basis, on))
+    errors += _validate_decision_maker(body, mandate, on, is_left_to_them=is_left_to_them)
+    errors += _validate_authority(body, mandate, on, is_left_to_them=is_left_to_them)
     if text and timezone.localdate(text.pinned_at) > on:
-        found.append(
+        errors.append(
             ErrorDetail(
                 f"This version was submitted on {format_date(timezone.localdate(text.pinned_at))}, so it cannot "
                 f"have been decided on {format_date(on)}. Correct the date, or take the decision again.",
@@ -328,8 +331,8 @@ def refusals_of_mandate(
             )
         )
     if mandate.decided_by:
-        found += _not_theirs_to_judge(mandate.decided_by, text)
-    return found
+        errors += _validate_not_author(mandate.decided_by, text)
+    return errors
 
 
 def _title(title: str, submission: Submission | None, resolution: Resolution) -> str:
@@ -338,8 +341,8 @@ def _title(title: str, submission: Submission | None, resolution: Resolution) ->
     return title.strip() or about
 
 
-def _recorded_before(body: Body, title: str, resolution: Resolution, mandate: Mandate | None) -> list[str]:
-    """What is sent twice is recorded once. Two slips in one text may be corrected in the same words."""
+def _validate_not_duplicate(body: Body, title: str, resolution: Resolution, mandate: Mandate | None) -> list[str]:
+    """Reject a repeated submission. The snapshot is compared because two corrections can share their wording."""
     same = Decision.objects.standing().filter(
         body=body,
         basis__in=OUTSIDE_A_MEETING,
@@ -366,45 +369,47 @@ def _recorded_before(body: Body, title: str, resolution: Resolution, mandate: Ma
 
 
 def _safe_title(decision: Decision) -> str:
-    """The agenda is public, whatever was decided in private."""
+    """Return a title that is safe to show on a public agenda."""
     return exempt_information.safe_title(decision) if exempt_information.covers(decision) else decision.title
 
 
 def _list_for_noting(decision: Decision, *, by: Person) -> None:
-    """The body hears at its next meeting what was decided for it."""
-    to_come = Meeting.objects.filter(body=decision.body_id, state=MeetingState.SCHEDULED, starts_at__gt=timezone.now())
+    """Add the decision to the work programme, to be noted at the body's next meeting."""
+    upcoming = Meeting.objects.filter(body=decision.body_id, state=MeetingState.SCHEDULED, starts_at__gt=timezone.now())
     work_programme.plan_item(
         body=decision.body,
-        title=_noted_as(decision),
+        title=_noting_title(decision),
         purpose=AgendaItem.Purpose.NOTE,
-        meeting=to_come.order_by("starts_at").first(),
+        meeting=upcoming.order_by("starts_at").first(),
         note=f"{decision.get_basis_display()}. See {decision.get_absolute_url()}.",
         decision=decision,
         by=by,
     )
 
 
-def _note_in_its_place(decision: Decision, *, by: Person) -> None:
-    """What was recorded anew may be private now: then so is what was planned, and no agenda to come says what it was
-    called. On those that are there everyone reads its public title (`made_private`). Of what nobody decided there is
-    nothing to note."""
-    was_struck_out = decision.replaces is not None and decision.replaces.is_mistake
+def _update_noting_item(decision: Decision, *, by: Person) -> None:
+    """Point the work programme item at the re-recorded decision, or drop it if the decision is void.
+
+    The title is refreshed because the decision may now be private. Existing agendas show its public title (see
+    `made_private`).
+    """
+    was_void = decision.replaces is not None and decision.replaces.is_mistake
     for planned in WorkItem.objects.filter(decision=decision.replaces):
         planned.decision = decision
         if decision.is_mistake and planned.state == WorkItem.State.PLANNED:
             planned.state = WorkItem.State.DROPPED
-        elif was_struck_out and planned.state == WorkItem.State.DROPPED:
+        elif was_void and planned.state == WorkItem.State.DROPPED:
             planned.state = WorkItem.State.PLANNED
         if planned.state == WorkItem.State.PLANNED:
-            planned.title = _noted_as(decision)
+            planned.title = _noting_title(decision)
         chain.keep(planned, action="work.renamed", by=by)
 
 
-def _noted_as(decision: Decision) -> str:
+def _noting_title(decision: Decision) -> str:
     return f"Decided between meetings: {_safe_title(decision)}"[:255]
 
 
-def _not_in_terms(body: Body, day: date) -> list[str]:
+def _validate_terms_started(body: Body, day: date) -> list[str]:
     first = body.terms.order_by("valid_from").first()
     if first is None or day >= first.valid_from:
         return []
@@ -417,33 +422,35 @@ def _not_in_terms(body: Body, day: date) -> list[str]:
     ]
 
 
-def _not_by_law(body: Body, basis: Basis, day: date) -> list[str]:
-    """What the legal kind of the body leaves to somebody between its meetings."""
+def _validate_lawful_basis(body: Body, basis: Basis, day: date) -> list[str]:
     in_force = terms_of_reference.in_force(body, day)
     kind = LegalKind(in_force.legal_kind) if in_force else None
-    if basis in lawful(body, day):
+    if basis in lawful_bases(body, day):
         return []
     if basis == Basis.CHAIRS_ACTION:
-        why = (
+        explanation = (
             "Its chair cannot take decisions alone. Record the officer who took the decision, or take it to a meeting."
         )
     elif basis == Basis.WRITTEN_PROCEDURE:
-        why = (
+        explanation = (
             "It cannot take decisions by written procedure. Record the officer who took the decision, or take "
             "it to a meeting."
         )
     elif basis == Basis.INDIVIDUAL_EXECUTIVE:
-        why = "Only a member of the executive can take a decision alone (section 9E of the Local Government Act 2000)."
+        explanation = (
+            "Only a member of the executive can take a decision alone (section 9E of the Local Government Act 2000)."
+        )
     else:
-        why = "It has no powers to delegate to an officer."
+        explanation = "It has no powers to delegate to an officer."
     named = f"the {body} is a {kind.label.lower()}" if kind else f"the legal status of the {body} has not been recorded"
     return [
-        ErrorDetail(f"“{basis.label}” is not available because {named}. {why}", code=f"unlawful_{basis.name.lower()}")
+        ErrorDetail(
+            f"“{basis.label}” is not available because {named}. {explanation}", code=f"unlawful_{basis.name.lower()}"
+        )
     ]
 
 
-def _not_theirs_to_decide(body: Body, mandate: Mandate, day: date, *, is_left_to_them: bool) -> list[str]:
-    """Who decides on which basis."""
+def _validate_decision_maker(body: Body, mandate: Mandate, day: date, *, is_left_to_them: bool) -> list[str]:
     basis, decided_by = mandate.basis, mandate.decided_by
     if basis == Basis.WRITTEN_PROCEDURE:
         return (
@@ -486,32 +493,33 @@ def _not_theirs_to_decide(body: Body, mandate: Mandate, day: date, *, is_left_to
     return []
 
 
-def lawful(body: Body, day: date) -> frozenset[Basis]:
-    """On which bases somebody may decide for the body on the day."""
+def lawful_bases(body: Body, day: date) -> frozenset[Basis]:
+    """Return the bases on which a decision may be taken for the body between meetings on `day`."""
     in_force = terms_of_reference.in_force(body, day)
-    return LAWFUL[LegalKind(in_force.legal_kind) if in_force else None]
+    return LAWFUL_BASES[LegalKind(in_force.legal_kind) if in_force else None]
 
 
 def is_officer(person: Person, body: Body, day: date) -> bool:
-    """Whether `person` held a post of an officer at the body, or for the whole council, on the day."""
-    return any(permissions.holds(person, post=post, body=body, on=day) for post in Post if post not in NO_OFFICERS)
+    """Return whether `person` held an officer's post, at the body or council-wide, on `day`."""
+    return any(
+        permissions.holds(person, post=post, body=body, on=day) for post in Post if post not in NON_OFFICER_POSTS
+    )
 
 
 def is_chair(person: Person, body: Body, day: date) -> bool:
-    """Whether `person` chairs the body on the day, or in the chair's place."""
+    """Return whether `person` is the chair or a vice-chair on `day`."""
     return any(permissions.holds(person, post=post, body=body, on=day) for post in CHAIRS)
 
 
 def chairs(body: Body, day: date) -> list[Person]:
-    """Everyone who chairs the body on the day, or in the chair's place."""
+    """Return the body's chairs and vice-chairs on `day`."""
     held = Appointment.objects.on(day).filter(body=body, post__in=CHAIRS)
     return list(Person.objects.filter(appointments__in=held).select_related("user").distinct().order_by("name"))
 
 
-def _not_authorised(body: Body, mandate: Mandate, day: date, *, is_left_to_them: bool) -> list[str]:
-    """Why the resolution or the clause gives no such power on the day."""
-    rests_on = mandate.authorised_by
-    if rests_on is None:
+def _validate_authority(body: Body, mandate: Mandate, day: date, *, is_left_to_them: bool) -> list[str]:
+    authority = mandate.authorised_by
+    if authority is None:
         if mandate.clause.strip():
             return []
         return [
@@ -528,51 +536,50 @@ def _not_authorised(body: Body, mandate: Mandate, day: date, *, is_left_to_them:
                 code="two_authorities",
             )
         ]
-    found: list[str] = []
-    if rests_on.body_id != body.pk:
-        found.append(
+    errors: list[str] = []
+    if authority.body_id != body.pk:
+        errors.append(
             ErrorDetail(
-                f"That is a resolution of the {rests_on.body}, which cannot delegate the powers of the {body}. "
+                f"That is a resolution of the {authority.body}, which cannot delegate the powers of the {body}. "
                 "Choose one of its own resolutions, or enter the clause of the constitution.",
                 code="delegation_by_other_body",
             )
         )
-    if not _held_on(rests_on, day):
-        found.append(
+    if not _was_in_effect(authority, day):
+        errors.append(
             ErrorDetail(
                 "The delegating resolution has not been confirmed or is no longer in effect.",
                 code="delegation_not_in_effect",
             )
         )
-    if rests_on.outcome not in (GRANTING if is_left_to_them else DELEGATING):
-        found.append(
+    if authority.outcome not in (GRANTING if is_left_to_them else DELEGATING):
+        errors.append(
             ErrorDetail(
-                f"The outcome of that resolution was “{rests_on.get_outcome_display().lower()}”, so it does not "
+                f"The outcome of that resolution was “{authority.get_outcome_display().lower()}”, so it does not "
                 "delegate any power. Choose one that was approved.",
                 code="delegation_not_approved",
             )
         )
-    since = max(filter(None, (rests_on.decided_on, rests_on.effective_on)), default=None)
+    since = max(filter(None, (authority.decided_on, authority.effective_on)), default=None)
     if since is not None and day < since:
-        found.append(
+        errors.append(
             ErrorDetail(
                 f"That delegation starts on {format_date(since)}, after the date of this decision.",
                 code="delegation_not_started",
             )
         )
-    return found if is_left_to_them else found + _not_delegated(rests_on, mandate.basis, day)
+    return errors if is_left_to_them else errors + _validate_delegation_scope(authority, mandate.basis, day)
 
 
-def _held_on(resolution: Decision, day: date) -> bool:
-    """A body that takes a power back takes back nothing that was decided under it before."""
+def _was_in_effect(resolution: Decision, day: date) -> bool:
+    """Return whether the delegation applied on `day`. Rescinding it does not affect earlier decisions."""
     if Decision.objects.holding().filter(pk=resolution.pk).exists():
         return True
     rescinded = resolution.later.settled().filter(kind=Decision.Kind.RESCISSION, outcome__in=GRANTING).first()
     return resolution.fate == Fate.RESCINDED and bool(rescinded and rescinded.decided_on and day < rescinded.decided_on)
 
 
-def _not_delegated(resolution: Decision, basis: Basis, day: date) -> list[str]:
-    """A resolution delegates what it says that it delegates, and for as long."""
+def _validate_delegation_scope(resolution: Decision, basis: Basis, day: date) -> list[str]:
     if not resolution.delegates:
         return [
             ErrorDetail(
@@ -600,7 +607,7 @@ def _not_delegated(resolution: Decision, basis: Basis, day: date) -> list[str]:
     return []
 
 
-def _not_theirs_to_judge(decided_by: Person, pin: Pin | None) -> list[str]:
+def _validate_not_author(decided_by: Person, pin: Pin | None) -> list[str]:
     if separation_of_duties.refusals_of_author(decided_by, duty=Override.Duty.RECORD, pin=pin, item=None):
         return [
             ErrorDetail(
@@ -611,18 +618,20 @@ def _not_theirs_to_judge(decided_by: Person, pin: Pin | None) -> list[str]:
     return []
 
 
-def _not_waiting(submission: Submission, body: Body, outcome: Outcome, replaces: Decision | None) -> list[str]:
-    """Between meetings a body decides on what is on no agenda yet; its chair may also let go what is on one."""
-    found = decision_base.validate_submitted_text(submission)
+def _validate_submission_open(
+    submission: Submission, body: Body, outcome: Outcome, replaces: Decision | None
+) -> list[str]:
+    """Check that the submission is open and not on an agenda. One on an agenda can only be withdrawn."""
+    errors = decision_base.validate_submitted_text(submission)
     if submission.body_id != body.pk:
-        found.append(
+        errors.append(
             ErrorDetail(f"This was submitted to the {submission.body}, not the {body}.", code="submitted_to_other_body")
         )
     if replaces is not None:
-        return found
+        return errors
     waiting = OPEN_STATES if outcome == Outcome.WITHDRAWN else (SubmissionState.PROPOSED,)
     if submission.state in OPEN_STATES and submission.state not in waiting:
-        found.append(
+        errors.append(
             ErrorDetail(
                 f"This is on the agenda for a meeting of the {body}. To decide it between meetings, remove it from "
                 "the agenda first.",
@@ -632,10 +641,10 @@ def _not_waiting(submission: Submission, body: Body, outcome: Outcome, replaces:
     elif submission.state not in waiting:
         last = submission.decisions.standing().order_by("-pk").first()
         outcome_then = f": {last.get_outcome_display().lower()}, recorded {when(last.recorded_at)}" if last else ""
-        found.append(
+        errors.append(
             ErrorDetail(
                 f"This submission is no longer open. Its status is “{submission.get_state_display()}”{outcome_then}.",
                 code="submission_closed",
             )
         )
-    return found
+    return errors

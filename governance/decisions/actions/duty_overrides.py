@@ -1,5 +1,8 @@
-"""In a small council one person must sometimes do two duties. One officer asks for it, another agrees, each signed in,
-for one item and with the reason; every page of the decision says so for good."""
+"""Separation-of-duties overrides, for small councils where one person must sometimes have two roles.
+
+One signed-in officer requests an override for a single item, with a reason, and another approves it. It is shown
+permanently on the decision's pages.
+"""
 
 from datetime import timedelta
 
@@ -15,16 +18,16 @@ from governance.signals import record_changed
 from signpost.errors import ErrorDetail
 
 OFFICERS = (Post.CLERK, Post.LEAD_OFFICER, Post.SCRUTINY_OFFICER, Post.MONITORING_OFFICER)
-# For how long another officer can agree.
-STANDS_FOR = timedelta(days=7)
+# How long a request stays open for approval.
+PROPOSAL_LIFETIME = timedelta(days=7)
 
 
 def propose_override(
     *, agenda_item: AgendaItem, person: Person, duty: Override.Duty, reason: str, by: Person
 ) -> OverrideProposal:
-    """The first of two officers asks that `person` may do a duty on an item in spite of another they had."""
+    """Request that `person` may carry out `duty` on an item despite having another role in it."""
     with chain.writing():
-        raise_if_errors(refusals_to_propose(agenda_item=agenda_item, person=person, duty=duty, reason=reason, by=by))
+        raise_if_errors(validate_proposal(agenda_item=agenda_item, person=person, duty=duty, reason=reason, by=by))
         now = timezone.now()
         proposal = OverrideProposal(
             agenda_item=agenda_item,
@@ -33,12 +36,12 @@ def propose_override(
             reason=reason,
             asked_by=by,
             asked_at=now,
-            expires_at=now + STANDS_FOR,
+            expires_at=now + PROPOSAL_LIFETIME,
         )
         return chain.keep(proposal, action="duty.override_asked", by=by)
 
 
-def refusals_to_propose(
+def validate_proposal(
     *,
     agenda_item: AgendaItem,
     by: Person,
@@ -46,36 +49,35 @@ def refusals_to_propose(
     duty: Override.Duty | None = None,
     reason: str | None = None,
 ) -> list[str]:
-    """Why `by` may not ask for it."""
-    found = _not_an_officer(by, agenda_item) + agenda.refusals(agenda_item)
+    errors = _validate_officer(by, agenda_item) + agenda.refusals(agenda_item)
     if person == by:
-        found.append(
+        errors.append(
             ErrorDetail(
                 "You cannot request an override for yourself. Two other officers must request and approve it.",
                 code="override_for_self",
             )
         )
     if reason is not None and not reason.strip():
-        found.append(ErrorDetail("Enter why no one else can carry out this duty.", code="reason_required"))
-    found += _done_already(agenda_item, duty) if duty else []
+        errors.append(ErrorDetail("Enter why no one else can carry out this duty.", code="reason_required"))
+    errors += _validate_still_needed(agenda_item, duty) if duty else []
     if person and duty:
-        found += _agreed_before(agenda_item, person, duty)
+        errors += _validate_not_approved(agenda_item, person, duty)
         if open_proposals(agenda_item).filter(person=person, duty=duty).exists():
-            found.append(
+            errors.append(
                 ErrorDetail(
                     f"An override allowing {person} to {Override.Duty(duty).label} has already been requested. Another "
                     "officer must approve it.",
                     code="override_already_requested",
                 )
             )
-    return found
+    return errors
 
 
 def agree_override(*, agenda_item: AgendaItem, proposal: OverrideProposal, by: Person) -> Override:
-    """The second officer agrees to what the first asked for; from now on `person` may do both."""
+    """Approve another officer's override request."""
     with chain.writing():
         AgendaItem.objects.select_for_update().get(pk=agenda_item.pk)
-        raise_if_errors(refusals_to_agree(agenda_item=agenda_item, proposal=proposal, by=by))
+        raise_if_errors(validate_approval(agenda_item=agenda_item, proposal=proposal, by=by))
         override = Override(
             agenda_item=agenda_item,
             person=proposal.person,
@@ -91,39 +93,38 @@ def agree_override(*, agenda_item: AgendaItem, proposal: OverrideProposal, by: P
         return override
 
 
-def refusals_to_agree(*, agenda_item: AgendaItem, by: Person, proposal: OverrideProposal | None = None) -> list[str]:
-    """Why the duties stay apart."""
-    found = _not_an_officer(by, agenda_item) + agenda.refusals(agenda_item)
+def validate_approval(*, agenda_item: AgendaItem, by: Person, proposal: OverrideProposal | None = None) -> list[str]:
+    errors = _validate_officer(by, agenda_item) + agenda.refusals(agenda_item)
     if proposal is None:
         return (
-            found
+            errors
             if open_proposals(agenda_item).exists()
             else [
-                *found,
+                *errors,
                 ErrorDetail("No override has been requested, or the request has expired.", code="no_override_request"),
             ]
         )
     if proposal.agenda_item_id != agenda_item.pk:
-        found.append(ErrorDetail("That override was requested for a different item.", code="override_for_other_item"))
+        errors.append(ErrorDetail("That override was requested for a different item.", code="override_for_other_item"))
     if proposal.expires_at <= timezone.now():
-        found.append(
+        errors.append(
             ErrorDetail(
                 "This request has expired. Another officer must request the override again.",
                 code="override_request_expired",
             )
         )
     if proposal.asked_by == by:
-        found.append(
+        errors.append(
             ErrorDetail(
                 "You requested this override, so another officer must approve it.", code="approver_is_requester"
             )
         )
     if proposal.person == by:
-        found.append(
+        errors.append(
             ErrorDetail("This override is for you, so another officer must approve it.", code="approver_is_subject")
         )
     if not _is_officer(proposal.asked_by, agenda_item):
-        found.append(
+        errors.append(
             ErrorDetail(
                 f"{proposal.asked_by}, who requested this override, is no longer an officer of the "
                 f"{agenda_item.meeting.body}.",
@@ -131,26 +132,28 @@ def refusals_to_agree(*, agenda_item: AgendaItem, by: Person, proposal: Override
             )
         )
     duty = Override.Duty(proposal.duty)
-    return found + _agreed_before(agenda_item, proposal.person, duty) + _done_already(agenda_item, duty)
+    return (
+        errors + _validate_not_approved(agenda_item, proposal.person, duty) + _validate_still_needed(agenda_item, duty)
+    )
 
 
 def open_proposals(agenda_item: AgendaItem) -> QuerySet[OverrideProposal]:
-    """What was asked for on the item, is not agreed and can still be."""
+    """Return the item's unexpired requests that have not been approved."""
     agreed = Override.objects.filter(agenda_item=agenda_item, person=OuterRef("person"), duty=OuterRef("duty"))
     return OverrideProposal.objects.filter(~Exists(agreed), agenda_item=agenda_item, expires_at__gt=timezone.now())
 
 
-def waiting_for(officer: Person) -> list[OverrideProposal]:
-    """What another officer asked for and this one can agree to now, the first to run out first."""
+def proposals_awaiting(officer: Person) -> list[OverrideProposal]:
+    """Return the requests that `officer` can approve now, soonest to expire first."""
     proposals = OverrideProposal.objects.filter(expires_at__gt=timezone.now()).order_by("expires_at")
     return [
-        each
-        for each in proposals.select_related("agenda_item__meeting__body", "person")
-        if not refusals_to_agree(agenda_item=each.agenda_item, proposal=each, by=officer)
+        proposal
+        for proposal in proposals.select_related("agenda_item__meeting__body", "person")
+        if not validate_approval(agenda_item=proposal.agenda_item, proposal=proposal, by=officer)
     ]
 
 
-def _agreed_before(item: AgendaItem, person: Person, duty: Override.Duty) -> list[str]:
+def _validate_not_approved(item: AgendaItem, person: Person, duty: Override.Duty) -> list[str]:
     if not Override.objects.filter(agenda_item=item, person=person, duty=duty).exists():
         return []
     return [
@@ -161,10 +164,10 @@ def _agreed_before(item: AgendaItem, person: Person, duty: Override.Duty) -> lis
     ]
 
 
-def _done_already(item: AgendaItem, duty: Override.Duty) -> list[str]:
-    """Once it is confirmed nobody records or confirms it any more; its page would say for good that one person did both."""
-    standing = Decision.objects.standing().filter(agenda_item=item).first()
-    if duty == Override.Duty.DISCHARGE or standing is None or not standing.is_settled:
+def _validate_still_needed(item: AgendaItem, duty: Override.Duty) -> list[str]:
+    """Reject an override after confirmation: the page would wrongly say that one person had both roles."""
+    decision = Decision.objects.standing().filter(agenda_item=item).first()
+    if duty == Override.Duty.DISCHARGE or decision is None or not decision.is_settled:
         return []
     return [
         ErrorDetail(
@@ -174,7 +177,7 @@ def _done_already(item: AgendaItem, duty: Override.Duty) -> list[str]:
     ]
 
 
-def _not_an_officer(person: Person, item: AgendaItem) -> list[str]:
+def _validate_officer(person: Person, item: AgendaItem) -> list[str]:
     if _is_officer(person, item):
         return []
     return [

@@ -1,4 +1,4 @@
-"""A decision is published: from then on it can be called in, for as long as the body's terms say."""
+"""Publish a decision notice, which starts the call-in period set by the body's terms of reference."""
 
 from django.utils import timezone
 
@@ -13,11 +13,10 @@ from signpost.errors import ErrorDetail
 
 
 def publish_notice(*, decision: Decision, by: Person) -> DecisionNotice:
-    """The clerk publishes a decision. It need not be confirmed yet: then it is published as a draft, and the time for
-    calling it in runs all the same."""
+    """Publish a decision. An unconfirmed one is published as a draft, and its call-in period still starts."""
     with chain.writing():
         decision = Decision.objects.select_for_update().get(pk=decision.pk)
-        raise_if_errors(refusals(decision=decision, by=by))
+        raise_if_errors(validate_publication(decision=decision, by=by))
         notice = DecisionNotice(decision=decision, published_at=timezone.now(), published_by=by)
         chain.keep(notice, action="decision.published", by=by)
         if decision.submission:
@@ -26,27 +25,26 @@ def publish_notice(*, decision: Decision, by: Person) -> DecisionNotice:
         return notice
 
 
-def refusals(*, decision: Decision, by: Person) -> list[str]:
-    """Why the decision is not published."""
-    found = permissions.lacks(by, post=Post.CLERK, body=decision.body, on=timezone.localdate())
+def validate_publication(*, decision: Decision, by: Person) -> list[str]:
+    errors = permissions.lacks(by, post=Post.CLERK, body=decision.body, on=timezone.localdate())
     if notice := DecisionNotice.objects.filter(decision=decision).first():
-        found.append(
+        errors.append(
             ErrorDetail(
                 f"This decision was published on {timezone.localtime(notice.published_at):%-d %B %Y at %H:%M}.",
                 code="already_published",
             )
         )
     if Decision.objects.filter(replaces=decision).exists():
-        found.append(
+        errors.append(
             ErrorDetail("This decision has been re-recorded. Publish the new record.", code="decision_re_recorded")
         )
     if item := decision.agenda_item:
-        found += exempt_information.refusals_to_publish_outcome(item)
+        errors += exempt_information.refusals_to_publish_outcome(item)
         if exempt_information.is_private(item) and not decision.public_wording.strip():
-            found.append(
+            errors.append(
                 ErrorDetail(
                     "This decision was taken in private. Add a public summary of the resolution before publishing it.",
                     code="public_wording_required",
                 )
             )
-    return found
+    return errors

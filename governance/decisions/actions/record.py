@@ -1,5 +1,7 @@
-"""The clerk records what a body resolved at its meeting; `decisions.actions.delegated` what was decided for it between meetings, and
-`decisions.actions.confirm` says that it is right. Who wrote the text and who records what was decided on it are two persons."""
+"""Record a decision taken at a meeting. The recorder cannot be an author of the text.
+
+See `delegated` for decisions between meetings and `confirm` for the sign-off.
+"""
 
 from dataclasses import replace
 
@@ -57,12 +59,14 @@ def record_decision(
     submission: Submission | None = None,
     replaces: Decision | None = None,
 ) -> Decision:
-    """What a body resolved on one agenda item, with the quorum as computed for that item. Until it
-    is confirmed, its recorder may record it again with `replaces`; both stay."""
+    """Record the decision on an agenda item, with that item's quorum.
+
+    Until it is confirmed, the recorder can re-record it by passing `replaces`. Both records are kept.
+    """
     with chain.writing():
         item = AgendaItem.objects.select_for_update().get(pk=agenda_item.pk)
         raise_if_errors(
-            refusals(agenda_item=item, by=by, resolution=resolution, submission=submission, replaces=replaces)
+            validate_decision(agenda_item=item, by=by, resolution=resolution, submission=submission, replaces=replaces)
         )
         corrected = resolution.concerns if resolution.kind == Decision.Kind.CORRECTION else None
         submission = corrected.submission if corrected else item.submission
@@ -73,9 +77,9 @@ def record_decision(
             submission=submission,
             pin=text or (corrected.pin if corrected else None),
             title=corrected.title if corrected else item.title,
-            # Of a correction too: the body that puts its minutes right must be able to (`quorum_of_outcome`: the first).
+            # A correction needs its own quorum. `quorum_of_outcome` gives that of the original decision.
             quorum=quorum.for_item(item).as_json(),
-            counted=[each.pk for each in attendance.entitled(item)],
+            counted=[membership.pk for membership in attendance.entitled(item)],
             shortfalls=shortfalls.find_for_item(item),
             replaces=replaces,
         )
@@ -87,7 +91,7 @@ def record_decision(
         return decision
 
 
-def refusals(
+def validate_decision(
     *,
     agenda_item: AgendaItem,
     by: Person,
@@ -95,46 +99,47 @@ def refusals(
     submission: Submission | None = None,
     replaces: Decision | None = None,
 ) -> list[str]:
-    """Why `by` may not record this decision. Without a `resolution` only what is known before is judged, so that a
-    screen can ask before the form is filled in."""
+    """Validate a decision. Omit `resolution` to run only the checks that apply before the form is filled in."""
     item, body = agenda_item, agenda_item.meeting.body
     amended = resolution.amended if resolution else None
-    found = agenda.refusals(item) + _not_held(item)
-    found += permissions.lacks(by, post=Post.CLERK, body=body, on=timezone.localdate())
-    found += exempt_information.refusals_to_record(item, resolution.public_wording if resolution else None)
-    found += _recorded_before(item, by=by, replaces=replaces)
+    errors = agenda.refusals(item) + _validate_meeting_held(item)
+    errors += permissions.lacks(by, post=Post.CLERK, body=body, on=timezone.localdate())
+    errors += exempt_information.refusals_to_record(item, resolution.public_wording if resolution else None)
+    errors += _validate_not_recorded(item, by=by, replaces=replaces)
     if submission and submission.pk != item.submission_id:
-        found.append(ErrorDetail("That edition is not the subject of this item.", code="edition_not_for_item"))
+        errors.append(ErrorDetail("That edition is not the subject of this item.", code="edition_not_for_item"))
     text = decision_base.snapshot_decided_on(item.submission, resolution)
-    found += separation_of_duties.refusals(by, duty=Override.Duty.RECORD, pin=text, item=item)
-    found += _not_before_the_body(item.submission, replaces) + _as_open_as_its_text(item)
-    found += _not_as_pinned(item, amended)
-    found += _put_right_from_its_condition(replaces, resolution)
+    errors += separation_of_duties.refusals(by, duty=Override.Duty.RECORD, pin=text, item=item)
+    errors += _validate_submission_state(item.submission, replaces) + _validate_item_privacy(item)
+    errors += _validate_amendment(item, amended)
+    errors += _validate_stays_discharge(replaces, resolution)
     if resolution is None:
-        return found
+        return errors
     if item.submission and resolution.kind != Decision.Kind.RESOLUTION:
-        found.append(
+        errors.append(
             ErrorDetail(
                 "This item is for a decision on an edition. Record this under a separate agenda item.",
                 code="separate_item_required",
             )
         )
-    found += _not_possible(item, resolution)
-    found += _holds_up_what_went_on(resolution) + _went_on_since_it_was_met(resolution)
-    found += _says_what_is_private(item, resolution.concerns)
-    found += voting.refusals(item=item, votes=resolution.votes, outcome=resolution.outcome)
+    errors += _validate_outcome(item, resolution)
+    errors += _validate_no_new_suspension(resolution) + _validate_condition_stays_met(resolution)
+    errors += _validate_related_privacy(item, resolution.concerns)
+    errors += voting.refusals(item=item, votes=resolution.votes, outcome=resolution.outcome)
     met_on = attendance.day_of(item.meeting)
-    return found + decision_base.validate_resolution(body=body, resolution=resolution, met_on=met_on, replaces=replaces)
+    return errors + decision_base.validate_resolution(
+        body=body, resolution=resolution, met_on=met_on, replaces=replaces
+    )
 
 
-def cautions(*, agenda_item: AgendaItem) -> list[str]:
-    """What nothing forbids, and the clerk should know before recording: everyone will read it of the decision."""
+def find_warnings(*, agenda_item: AgendaItem) -> list[str]:
+    """Return non-blocking warnings about things that will appear on the decision's public page."""
     pin = agenda_item.submission.pin if agenda_item.submission else None
     if pin is None:
         return []
-    found: list[str] = []
+    warnings: list[str] = []
     if snapshots.is_as_erased(pin):
-        found.append(
+        warnings.append(
             ErrorDetail(
                 "Personal data has been erased from this text since it was submitted, and readers will see a "
                 "notice in its place. To approve a version without the notice, record the outcome as referred back.",
@@ -143,7 +148,7 @@ def cautions(*, agenda_item: AgendaItem) -> list[str]:
         )
     if attendance.comes_after(pin.pinned_at, agenda_item):
         pinned = timezone.localtime(pin.pinned_at)
-        found.append(
+        warnings.append(
             ErrorDetail(
                 f"This version was submitted on {format_date(pinned.date())} at {pinned:%H:%M}, after the item was "
                 "taken. The public page will say so. If members considered a different version, ask for that "
@@ -151,11 +156,11 @@ def cautions(*, agenda_item: AgendaItem) -> list[str]:
                 code="snapshot_after_item",
             )
         )
-    return found
+    return warnings
 
 
-def _as_open_as_its_text(item: AgendaItem) -> list[str]:
-    """A decision at a meeting is as private as its item, whatever becomes of the text later."""
+def _validate_item_privacy(item: AgendaItem) -> list[str]:
+    """Require a private item for a private text: the decision follows the item, even if the text is released."""
     if item.submission is None or item.submission.access not in CLOSED or exempt_information.is_private(item):
         return []
     return [
@@ -167,9 +172,11 @@ def _as_open_as_its_text(item: AgendaItem) -> list[str]:
     ]
 
 
-def _says_what_is_private(item: AgendaItem, concerns: Decision | None) -> list[str]:
-    """What is about a private decision is private with it. What is about that again is taken in private itself, so that
-    nobody has to look further back than `ABOUT` does."""
+def _validate_related_privacy(item: AgendaItem, concerns: Decision | None) -> list[str]:
+    """Limit inherited privacy to one step, which is as far back as the `ABOUT` lookup goes.
+
+    A decision about a private one inherits its privacy. A decision about that one must itself be taken in private.
+    """
     if concerns is None or exempt_information.is_private(item) or not exempt_information.covers(concerns):
         return []
     if exempt_information.was_taken_in_private(concerns):
@@ -182,16 +189,18 @@ def _says_what_is_private(item: AgendaItem, concerns: Decision | None) -> list[s
     ]
 
 
-def _holds_up_what_went_on(resolution: Resolution) -> list[str]:
-    """A correction lets no edition wait that was let go on: only a condition that was met before is written down again."""
-    first = resolution.concerns
-    if resolution.kind != Decision.Kind.CORRECTION or first is None or first.submission is None:
+def _validate_no_new_suspension(resolution: Resolution) -> list[str]:
+    """Reject a correction that adds a suspensive condition after the edition has advanced, unless already met."""
+    original = resolution.concerns
+    if resolution.kind != Decision.Kind.CORRECTION or original is None or original.submission is None:
         return []
-    stage = approval_routes.stage(first.submission.passage, first.submission.stage)
-    went_on = approval_routes.lets_go_on(stage, outcome=first.outcome, quorum_met=first.quorum_of_outcome.get("met"))
-    if not went_on or approval_status.waits_for_conditions(first):
+    stage = approval_routes.stage(original.submission.passage, original.submission.stage)
+    had_advanced = approval_routes.lets_go_on(
+        stage, outcome=original.outcome, quorum_met=original.quorum_of_outcome.get("met")
+    )
+    if not had_advanced or approval_status.waits_for_conditions(original):
         return []
-    met = list(first.conditions.filter(state=ConditionState.MET))
+    met = list(original.conditions.filter(state=ConditionState.MET))
     return [
         ErrorDetail(
             f"Condition {number}: the edition has already moved on, so it cannot be held for this condition. If "
@@ -199,13 +208,13 @@ def _holds_up_what_went_on(resolution: Resolution) -> list[str]:
             "wait for it, or ask the committee or board to rescind the decision.",
             code="condition_cannot_suspend",
         )
-        for number, each in enumerate(resolution.conditions, start=1)
-        if each.suspensive and not any(condition.says(each.text) for condition in met)
+        for number, new in enumerate(resolution.conditions, start=1)
+        if new.suspensive and not any(condition.says(new.text) for condition in met)
     ]
 
 
-def _went_on_since_it_was_met(resolution: Resolution) -> list[str]:
-    """An edition that waited for a condition rests on its being met, once nothing else held it up."""
+def _validate_condition_stays_met(resolution: Resolution) -> list[str]:
+    """Reject reopening a suspensive condition once the edition has advanced because it was met."""
     if resolution.concerns is None:
         return []
     met = Condition.objects.filter(discharge=resolution.concerns, state=ConditionState.MET)
@@ -224,7 +233,7 @@ def _went_on_since_it_was_met(resolution: Resolution) -> list[str]:
     ]
 
 
-def _not_held(item: AgendaItem) -> list[str]:
+def _validate_meeting_held(item: AgendaItem) -> list[str]:
     meeting = item.meeting
     match meeting.state:
         case MeetingState.HELD:
@@ -249,8 +258,8 @@ def _not_held(item: AgendaItem) -> list[str]:
     ]
 
 
-def _recorded_before(item: AgendaItem, *, by: Person, replaces: Decision | None) -> list[str]:
-    """One decision an item; the recorder may replace the last one until it is confirmed."""
+def _validate_not_recorded(item: AgendaItem, *, by: Person, replaces: Decision | None) -> list[str]:
+    """Allow one decision per item. The recorder can replace it until it is confirmed."""
     last = Decision.objects.standing().filter(agenda_item=item).first()
     if last is None:
         return (
@@ -268,8 +277,8 @@ def _recorded_before(item: AgendaItem, *, by: Person, replaces: Decision | None)
     return decision_base.validate_is_latest(last, replaces) or decision_base.validate_replacement(last, by=by)
 
 
-def _put_right_from_its_condition(replaces: Decision | None, resolution: Resolution | None) -> list[str]:
-    """What says whether a condition is met stays that, whatever its recorder puts right in it."""
+def _validate_stays_discharge(replaces: Decision | None, resolution: Resolution | None) -> list[str]:
+    """Check that a discharge is only replaced by another discharge."""
     if replaces is None or replaces.kind != Decision.Kind.DISCHARGE:
         return []
     if resolution and resolution.kind == Decision.Kind.DISCHARGE:
@@ -283,31 +292,30 @@ def _put_right_from_its_condition(replaces: Decision | None, resolution: Resolut
     ]
 
 
-def _not_before_the_body(submission: Submission | None, replaces: Decision | None) -> list[str]:
+def _validate_submission_state(submission: Submission | None, replaces: Decision | None) -> list[str]:
     if submission is None:
         return []
     expected = (SubmissionState.DECIDED,) if replaces else ON_AN_AGENDA
-    found: list[str] = []
+    errors: list[str] = []
     if submission.state not in expected:
-        found.append(
+        errors.append(
             ErrorDetail(
                 f"A decision cannot be recorded because the submission’s status is “{submission.get_state_display()}”.",
                 code="submission_not_on_agenda",
             )
         )
-    return found + decision_base.validate_submitted_text(submission)
+    return errors + decision_base.validate_submitted_text(submission)
 
 
-def _not_as_pinned(item: AgendaItem, amended: Pin | None) -> list[str]:
-    """Why the body cannot have changed the wording to that text."""
+def _validate_amendment(item: AgendaItem, amended: Pin | None) -> list[str]:
     if amended is None:
         return []
     submission = item.submission
     if submission is None:
         return [] if amended.amends_id else [ErrorDetail("That version is not an amendment.", code="not_an_amendment")]
-    found = snapshots.faults(amended)
+    errors = snapshots.faults(amended)
     if amended.amends_id != submission.pin_id:
-        found.append(
+        errors.append(
             ErrorDetail(
                 "That amendment is not based on the version considered at the meeting. Save the amended version again.",
                 code="amendment_of_other_version",
@@ -315,31 +323,31 @@ def _not_as_pinned(item: AgendaItem, amended: Pin | None) -> list[str]:
         )
     stage = approval_routes.stage(submission.passage, submission.stage)
     if stage.amending == RouteStage.Amending.NO:
-        found.append(
+        errors.append(
             ErrorDetail(
                 f"The approval route does not allow the {item.meeting.body} to amend the text. Record the outcome "
                 "as referred back.",
                 code="amendment_not_allowed",
             )
         )
-    return found
+    return errors
 
 
-def _not_possible(item: AgendaItem, resolution: Resolution) -> list[str]:
-    """What the route does not let the body resolve, or too few members."""
+def _validate_outcome(item: AgendaItem, resolution: Resolution) -> list[str]:
+    """Check that the route and the quorum allow the outcome."""
     stage = approval_routes.stage(item.submission.passage, item.submission.stage) if item.submission else None
     if resolution.kind == Decision.Kind.RESOLUTION and resolution.outcome not in approval_routes.outcomes(
         stage, quorum_met=None
     ):
         return [cannot(item.meeting.body, resolution.outcome)]
-    return _no_quorum(item, resolution)
+    return _validate_quorum(item, resolution)
 
 
-def _no_quorum(item: AgendaItem, resolution: Resolution) -> list[str]:
-    """Too few to resolve anything note it for information or put it off, and do not resolve what was recommended."""
+def _validate_quorum(item: AgendaItem, resolution: Resolution) -> list[str]:
+    """Allow an inquorate meeting only to note or defer the item, and not to agree the recommendation."""
     present = quorum.for_item(item)
-    if found := refusals_without_quorum(resolution.kind, present.met):
-        return [*found, *present.sentences]
+    if errors := refusals_without_quorum(resolution.kind, present.met):
+        return [*errors, *present.sentences]
     if present.met is not False or resolution.outcome in OUTCOMES_WITHOUT_QUORUM:
         recommended = item.recommendation.strip()
         if present.met is False and recommended and resolution.wording.strip() == recommended:

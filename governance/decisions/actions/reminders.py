@@ -1,5 +1,7 @@
-"""Reminders of what is overdue or falls due: what meetings asked for, and conditions. At most one a week for each, and
-one a day however often the command runs; each stands in the ledger."""
+"""Email reminders for overdue meeting actions and for conditions that are due.
+
+Each gets at most one reminder a week, however often the command runs. Reminders are written to the ledger.
+"""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -19,14 +21,13 @@ from governance.states import ConditionState
 from signpost.dates import format_date
 from signpost.errors import ErrorDetail
 
-# How long nobody is reminded of the same thing again.
-REST = timedelta(days=7)
+REMINDER_INTERVAL = timedelta(days=7)
 CHASED = "condition.chased"
 
 
 @dataclass(frozen=True, slots=True)
-class Reminded:
-    """How many were reminded, and how many have no account to write to."""
+class ReminderCounts:
+    """The number of reminders sent, and of owners who have no email address."""
 
     actions: int
     conditions: int
@@ -39,36 +40,40 @@ class Reminded:
         )
 
 
-def remind(*, by: Actor) -> Reminded:
-    """Reminds each owner who has an account here."""
+def send_reminders(*, by: Actor) -> ReminderCounts:
     today = timezone.localdate()
-    actions = [_of_action(each, by) for each in _overdue(today) if not refusals(owed=each, on=today)]
+    actions = [
+        _remind_about_action(item, by) for item in _overdue_actions(today) if not validate_reminder(owed=item, on=today)
+    ]
     due = decision_selectors.conditions_due(within=timedelta(days=7), on=today)
-    conditions = [_of_condition(each.condition, by) for each in due if not refusals(owed=each.condition, on=today)]
-    return Reminded(actions.count(True), conditions.count(True), [*actions, *conditions].count(False))
+    conditions = [
+        _remind_about_condition(item.condition, by)
+        for item in due
+        if not validate_reminder(owed=item.condition, on=today)
+    ]
+    return ReminderCounts(actions.count(True), conditions.count(True), [*actions, *conditions].count(False))
 
 
-def refusals(*, owed: MeetingAction | Condition, on: date) -> list[str]:
-    """Why nobody is reminded of it now."""
+def validate_reminder(*, owed: MeetingAction | Condition, on: date) -> list[str]:
     last = owed.chased_on if isinstance(owed, MeetingAction) else _last_reminder(owed)
     return (
         [ErrorDetail("The owner has been sent a reminder in the last 7 days.", code="recently_reminded")]
-        if last and on - last < REST
+        if last and on - last < REMINDER_INTERVAL
         else []
     )
 
 
-def _overdue(on: date) -> Iterator[MeetingAction]:
-    found = MeetingAction.objects.filter(state=MeetingAction.State.OPEN, due_on__lt=on, answered_on=None)
-    yield from found.select_related("owner__user", "body", "asked_of").order_by(F("due_on"), "pk")
+def _overdue_actions(on: date) -> Iterator[MeetingAction]:
+    actions = MeetingAction.objects.filter(state=MeetingAction.State.OPEN, due_on__lt=on, answered_on=None)
+    yield from actions.select_related("owner__user", "body", "asked_of").order_by(F("due_on"), "pk")
 
 
-def _of_action(action: MeetingAction, by: Actor) -> bool | None:
-    """Whether who is to do it can be told; None when it was done while others were."""
-    today, asked = timezone.localdate(), [action.owner] if action.owner else []
+def _remind_about_action(action: MeetingAction, by: Actor) -> bool | None:
+    """Return True if sent, False if nobody can be emailed, or None if the action was completed meanwhile."""
+    today, recipients = timezone.localdate(), [action.owner] if action.owner else []
     if action.asked_of:
-        asked = list(permissions.holders(post=Post.RESPONDER, body=action.asked_of, on=today))
-    if not any(_can_be_told(each) for each in asked):
+        recipients = list(permissions.holders(post=Post.RESPONDER, body=action.asked_of, on=today))
+    if not any(_can_be_emailed(person) for person in recipients):
         return False
     with chain.writing():
         action = MeetingAction.objects.select_for_update().get(pk=action.pk)
@@ -76,15 +81,15 @@ def _of_action(action: MeetingAction, by: Actor) -> bool | None:
             return None
         action.chased_on = today
         chain.keep(action, action="action.chased", by=by)
-        where = emails.address(reverse("governance_admin:own-papers"))
-        how = f"Please update its progress here, or contact the clerk:\n\n{where}"
-        emails.tell(asked, f"Overdue action: {action.body}", f"{_day(action.due_on)}{how}")
+        url = emails.address(reverse("governance_admin:own-papers"))
+        instructions = f"Please update its progress here, or contact the clerk:\n\n{url}"
+        emails.tell(recipients, f"Overdue action: {action.body}", f"{_due_sentence(action.due_on)}{instructions}")
     return True
 
 
-def _of_condition(condition: Condition, by: Actor) -> bool | None:
-    """The same of a condition."""
-    if not _can_be_told(condition.owner):
+def _remind_about_condition(condition: Condition, by: Actor) -> bool | None:
+    """Return True if sent, False if the owner cannot be emailed, or None if it was discharged meanwhile."""
+    if not _can_be_emailed(condition.owner):
         return False
     with chain.writing():
         condition = Condition.objects.select_for_update().get(pk=condition.pk)
@@ -94,20 +99,20 @@ def _of_condition(condition: Condition, by: Actor) -> bool | None:
         emails.tell(
             [condition.owner] if condition.owner else [],
             f"A condition assigned to you is due: {condition.decision.body}",
-            f"{_day(condition.due_on)}Please send the clerk a progress update.",
+            f"{_due_sentence(condition.due_on)}Please send the clerk a progress update.",
         )
     return True
 
 
-def _day(due_on: date | None) -> str:
+def _due_sentence(due_on: date | None) -> str:
     return f"The due date is {format_date(due_on)}. " if due_on else ""
 
 
-def _can_be_told(owner: Person | None) -> bool:
+def _can_be_emailed(owner: Person | None) -> bool:
     return bool(owner and owner.user and owner.user.is_active and owner.user.email)
 
 
 def _last_reminder(condition: Condition) -> date | None:
-    since = instant(timezone.now() - REST)
-    found = LedgerEntry.objects.filter(subject=subject_of(condition), action=CHASED, at__gte=since)
-    return timezone.localdate() if found.exists() else None
+    since = instant(timezone.now() - REMINDER_INTERVAL)
+    entries = LedgerEntry.objects.filter(subject=subject_of(condition), action=CHASED, at__gte=since)
+    return timezone.localdate() if entries.exists() else None

@@ -15,7 +15,7 @@ class Command(BaseCommand):
     )
 
     def handle(self, *args: Any, **options: Any) -> None:
-        summary = str(reminders.remind(by=Actor("remind")))
+        summary = str(reminders.send_reminders(by=Actor("remind")))
         if owners := plan_reminders.remind_owners(by=Actor("remind")):
             summary += f", {owners} reminded of a plan update"
         self.stdout.write(summary)

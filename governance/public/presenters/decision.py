@@ -5,7 +5,7 @@ from enum import Enum
 from typing import Any
 
 from governance.decisions import follow_up, shortfalls
-from governance.decisions.follow_up import Aftermath
+from governance.decisions.follow_up import FollowUp
 from governance.documents import selectors as document_selectors
 from governance.documents import text_diff
 from governance.documents.actions import snapshots
@@ -53,7 +53,7 @@ class DecisionPage:
     edition: Edition | None
     published: Edition | None
     comparison: Comparison | None
-    aftermath: Aftermath
+    aftermath: FollowUp
     # What anyone may read of the edition.
     reading: Reading | None
     # How many, in what way, and who had an interest: each a sentence for anyone.
@@ -141,7 +141,7 @@ def read(decision: Decision) -> DecisionPage:
         edition=edition,
         published=on_the_shelf.in_force if on_the_shelf else None,
         comparison=_compared(decision.pin, on_the_shelf) if decision.pin and on_the_shelf else None,
-        aftermath=follow_up.of(decision),
+        aftermath=follow_up.for_decision(decision),
         reading=on_the_shelf.readings.get(edition.pk) if edition and on_the_shelf else None,
         agreed=voting.in_words(decision),
         interests=attendance.interests_in(decision),

@@ -33,7 +33,7 @@ def confirm(request: HttpRequest, number: int) -> HttpResponse:
         return _page(
             request, "governance/decisions/confirm_code.html", {"refusals": rests}, HTTPStatus.TOO_MANY_REQUESTS
         )
-    link = confirm_actions.link_for(number, code)
+    link = confirm_actions.find_link(number, code)
     if link is None:
         throttling.count_wrong(address)
         return _page(
@@ -41,7 +41,7 @@ def confirm(request: HttpRequest, number: int) -> HttpResponse:
         )
     throttling.forget(address)
     if "confirms" not in request.POST:
-        return _shown(request, link, code, confirm_actions.refusals_to_confirm_by_link(link=link, by=link.person))
+        return _shown(request, link, code, confirm_actions.validate_link_confirmation(link=link, by=link.person))
     try:
         confirm_actions.confirm_by_link(link=link, by=link.person)
     except ActionError as refused:
@@ -64,7 +64,7 @@ def _shown(
         "code": code,
         "refusals": refusals,
         "is_done": is_done,
-        "made_final": confirmation_summary.made_final(link.decision),
+        "made_final": confirmation_summary.build_summary(link.decision),
     }
     return _page(request, "governance/decisions/confirm.html", context, status)
 

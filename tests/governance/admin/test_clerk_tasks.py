@@ -280,14 +280,14 @@ def test_what_can_be_called_in_is_due_until_it_is_published(db):
     edition.refresh_from_db()
     assert [each.subject for each in todo.due(executive.clerk) if each.action == "Publish"] == [decision]
     assert "has not been published" in blockers.of(edition)[0]
-    assert "not yet in effect" in " ".join(follow_up.sentences(follow_up.of(decision)))
+    assert "not yet in effect" in " ".join(follow_up.describe(follow_up.for_decision(decision)))
 
     publish.publish_notice(decision=decision, by=executive.clerk)
 
     edition.refresh_from_db()
     assert told(executive.clerk) == []
     assert "It waits for" in blockers.of(edition)[0]
-    assert "not yet in effect" not in " ".join(follow_up.sentences(follow_up.of(decision)))
+    assert "not yet in effect" not in " ".join(follow_up.describe(follow_up.for_decision(decision)))
 
 
 def test_a_chair_who_confirms_by_a_link_is_sent_one(db):

@@ -362,7 +362,7 @@ class TestASlip:
             write(edition, words, author=send.lead)
             decision = self.corrected(wellbeing, approved, amend_actions.amend_under(decision=approved, by=send.lead))
 
-        refusals = delegated.refusals_to_record_anew(replaces=decision, by=wellbeing.clerk)
+        refusals = delegated.validate_rerecord(replaces=decision, by=wellbeing.clerk)
 
         assert error_codes(refusals) == ["concerns_other_decision"]
 

@@ -409,7 +409,7 @@ class TestWhoWasThere:
         )
         attend(agenda_item, three.clerk, third)
 
-        (sentence,) = confirm.refusals_to_confirm(decision=decision, by=three.chair)
+        (sentence,) = confirm.validate_confirmation(decision=decision, by=three.chair)
         assert f"No longer counted as present: {second.person.name}." in sentence
         assert f"Now counted as present: {third.person.name}." in sentence
         assert sentence.code == "attendance_changed"

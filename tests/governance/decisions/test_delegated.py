@@ -380,10 +380,10 @@ def test_whatever_is_let_through_had_the_power(every_kind, data):
     day = timezone.localdate() - timedelta(days=data.draw(st.integers(-2, 4000)))
     mandate = Mandate(basis=basis, decided_by=decider, clause=clause)
 
-    if delegated_actions.refusals_of_mandate(before.body, mandate, on=day):
+    if delegated_actions.validate_mandate(before.body, mandate, on=day):
         return
 
-    assert basis in delegated_actions.lawful(before.body, day)
+    assert basis in delegated_actions.lawful_bases(before.body, day)
     assert day >= LONG_AGO
     assert clause.strip()
     assert {

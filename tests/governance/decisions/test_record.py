@@ -410,9 +410,9 @@ def test_the_clerk_is_told_before_recording_that_the_text_was_pinned_after_the_i
     late = on_the_agenda(send, submission, days_ago=3)
     other = on_the_agenda(send)
 
-    (sentence,) = record_actions.cautions(agenda_item=late)
+    (sentence,) = record_actions.find_warnings(agenda_item=late)
     assert sentence.code == "snapshot_after_item"
-    assert record_actions.cautions(agenda_item=other) == []
+    assert record_actions.find_warnings(agenda_item=other) == []
 
 
 def test_t02_a_workshop_on_a_draft_moves_nothing(send):

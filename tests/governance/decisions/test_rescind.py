@@ -170,7 +170,7 @@ def test_what_was_recorded_without_a_quorum_before_that_was_refused_is_not_confi
         before.setattr(resolutions, "refusals_to_rescind", lambda *_: [])
         old = record(three, quorate(three, 0), Outcome.NOTED, **about(first, RESCISSION))
 
-    found = confirm.refusals_to_confirm(decision=old, by=three.chair)
+    found = confirm.validate_confirmation(decision=old, by=three.chair)
 
     assert error_codes(found) == ["rescission_outcome_invalid", "inquorate"]
 
@@ -190,9 +190,9 @@ class TestRescission:
         second = later(send, first, RESCISSION)
 
         assert list(Decision.objects.standing().filter(pk__in=[first.pk, second.pk]).order_by("pk")) == [first, second]
-        found = follow_up.of(first)
+        found = follow_up.for_decision(first)
         assert (found.rescinded_by, found.is_struck_through) == (second, True)
-        assert any("SEND Board rescinded this decision on" in sentence for sentence in follow_up.sentences(found))
+        assert any("SEND Board rescinded this decision on" in sentence for sentence in follow_up.describe(found))
 
     def test_while_another_body_has_the_edition_it_goes_back_to_its_authors(self, send, wellbeing, edition, submission):
         first = decide(send, edition)
@@ -317,7 +317,7 @@ class TestRescission:
         edition.refresh_from_db()
         assert edition.state == EditionState.DRAFTING
         assert approval_status.acceptances(submission.passage) == {}
-        assert follow_up.of(first).rescinded_by == again
+        assert follow_up.for_decision(first).rescinded_by == again
         assert todo.due(send.clerk) == []
 
 
@@ -329,7 +329,7 @@ class TestCorrection:
 
         right = later(send, wrong, CORRECTION, Outcome.REJECTED)
 
-        found = follow_up.of(wrong)
+        found = follow_up.for_decision(wrong)
         assert (found.corrected_by, found.is_struck_through) == (right, True)
         assert approval_status.acceptances(submission.passage) == {}
 

@@ -69,7 +69,7 @@ def decided(before, **changed):
 
 
 def struck_out(before, decision):
-    return delegated.strike_out(replaces=decision, reason=WHY, by=before.clerk)
+    return delegated.void_decision(replaces=decision, reason=WHY, by=before.clerk)
 
 
 def corrected(before, decision):
@@ -108,15 +108,15 @@ def test_its_text_waits_for_the_body_as_before_once_that_is_confirmed(send, well
 def test_its_recorder_says_so_and_who_is_said_to_have_decided_confirms_it(send, submission):
     decision = decided(send, submission=submission)
 
-    refused("not_clerk", delegated.strike_out, replaces=decision, reason=WHY, by=send.lead)
-    refused("reason_required", delegated.strike_out, replaces=decision, reason=" ", by=send.clerk)
+    refused("not_clerk", delegated.void_decision, replaces=decision, reason=WHY, by=send.lead)
+    refused("reason_required", delegated.void_decision, replaces=decision, reason=" ", by=send.clerk)
     mistake = struck_out(send, decision)
 
     refused("confirmer_is_recorder", confirm.confirm_decision, decision=mistake, by=send.clerk)
     refused("decision_re_recorded", confirm.confirm_decision, decision=decision, by=send.chair)
-    refused("already_void", delegated.strike_out, replaces=mistake, reason=WHY, by=send.clerk)
+    refused("already_void", delegated.void_decision, replaces=mistake, reason=WHY, by=send.clerk)
     settle(send, mistake)
-    refused("decision_confirmed", delegated.strike_out, replaces=mistake, reason=WHY, by=send.clerk)
+    refused("decision_confirmed", delegated.void_decision, replaces=mistake, reason=WHY, by=send.clerk)
 
 
 def test_who_wrote_the_text_does_not_confirm_it(send, wellbeing, route):
@@ -126,12 +126,12 @@ def test_who_wrote_the_text_does_not_confirm_it(send, wellbeing, route):
         send, decided(send, submission=submit(text, route, send), basis=Basis.WRITTEN_PROCEDURE, decided_by=None)
     )
 
-    assert "author_conflict" in error_codes(confirm.refusals_to_confirm(decision=mistake, by=send.chair))
+    assert "author_conflict" in error_codes(confirm.validate_confirmation(decision=mistake, by=send.chair))
 
 
 def test_what_a_meeting_decided_or_its_chair_confirmed_is_not_struck_out(send):
-    refused("decided_at_meeting", delegated.strike_out, replaces=record(send, item(send)), reason=WHY, by=send.clerk)
-    refused("decision_confirmed", delegated.strike_out, replaces=settle(send, decided(send)), reason=WHY, by=send.clerk)
+    refused("decided_at_meeting", delegated.void_decision, replaces=record(send, item(send)), reason=WHY, by=send.clerk)
+    refused("decision_confirmed", delegated.void_decision, replaces=settle(send, decided(send)), reason=WHY, by=send.clerk)
 
 
 def test_everyone_reads_that_nobody_decided_it(client, send, submission):
@@ -142,7 +142,7 @@ def test_everyone_reads_that_nobody_decided_it(client, send, submission):
 
     page = officers.text(client.get(decision.get_absolute_url(), follow=True))
     assert "SEND Board did not decide this: Strategy 2026" in page
-    assert delegated.MISTAKEN in page
+    assert delegated.VOID_WORDING in page
     assert WHY in page
     assert "Chair’s action" not in page
     register = officers.text(client.get(f"/decisions/?year={timezone.localdate().year}"))

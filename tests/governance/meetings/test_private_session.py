@@ -662,7 +662,7 @@ def test_what_is_decided_between_meetings_on_a_private_text_says_on_which_ground
     submission = submit_in_private(committee, making.draft(committee, SECRET, titled=SECRET))
     resolution = Resolution(outcome=Outcome.APPROVED, wording="Yes.", decided_on=timezone.localdate())
 
-    refusals = delegated.refusals(body=committee.body, submission=submission, resolution=resolution, by=committee.clerk)
+    refusals = delegated.validate_delegated_decision(body=committee.body, submission=submission, resolution=resolution, by=committee.clerk)
 
     assert "exemption_ground_required" in error_codes(refusals)
 

@@ -574,9 +574,9 @@ def test_nothing_more_is_done_to_an_item_that_was_taken_off(send):
         attendance.refusals_to_write_up,
         private_session.refusals,
         private_session.refusals_to_summarise,
-        record_actions.refusals,
-        duty_overrides.refusals_to_propose,
-        duty_overrides.refusals_to_agree,
+        record_actions.validate_decision,
+        duty_overrides.validate_proposal,
+        duty_overrides.validate_approval,
         work_programme.refusals_to_refer,
     ):
         assert "item_removed" in error_codes(refusals(agenda_item=off, by=send.clerk)), refusals

@@ -285,7 +285,7 @@ def test_a_text_has_its_title_back_when_what_closed_it_is_struck_out(client, sen
     anew = between_meetings(send, submission=submission, replaces=first, privacy=exempt, **safe)
     assert where(read(client), edition.title) == []
 
-    delegated.strike_out(replaces=anew, reason="It was about another text.", by=send.clerk)
+    delegated.void_decision(replaces=anew, reason="It was about another text.", by=send.clerk)
 
     said = read(client)
     assert where(said, f"On its route: {edition.title}")

@@ -88,10 +88,10 @@ def test_the_recorder_may_then_confirm(send):
 
 def test_it_is_said_of_the_decision_for_good_and_in_a_register(send, written_by_the_clerk):
     override = overridden(send, written_by_the_clerk)
-    found = follow_up.of(record(send, written_by_the_clerk))
+    found = follow_up.for_decision(record(send, written_by_the_clerk))
 
     assert found.overrides == (override,)
-    said = " ".join(follow_up.sentences(found))
+    said = " ".join(follow_up.describe(found))
     assert "two officers approved" in said
     assert "Clerk" not in said, "names are inside only"
     assert list(decision_selectors.overrides(body=send.body)) == [override]
@@ -175,8 +175,8 @@ def test_nothing_is_said_of_a_decision_that_two_persons_made_already(send, writt
         proposal=proposal,
         by=other,
     )
-    assert follow_up.of(decision).overrides == ()
-    assert duty_overrides.waiting_for(other) == []
+    assert follow_up.for_decision(decision).overrides == ()
+    assert duty_overrides.proposals_awaiting(other) == []
 
 
 def test_who_asked_must_still_be_an_officer(send, written_by_the_clerk):

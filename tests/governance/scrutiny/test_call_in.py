@@ -248,7 +248,7 @@ class TestARequest:
 
         assert edition_of(published).effective_on == may(9).date()
         with clock(may(7)):
-            told = follow_up.sentences(follow_up.of(published))
+            told = follow_up.describe(follow_up.for_decision(published))
         assert "A call-in request was ruled invalid: One signature." in told
         assert "It can be called in until 16:00 on 8 May 2026." in told
 
@@ -376,13 +376,13 @@ class TestTheAnswer:
         edition.refresh_from_db()
         assert again.concerns == published
         assert (edition.state, edition.effective_on) == (EditionState.IN_FORCE, may(20).date())
-        found = follow_up.of(Decision.objects.get(pk=published.pk))
+        found = follow_up.for_decision(Decision.objects.get(pk=published.pk))
         assert found.is_struck_through
         assert any(
             sentence.startswith("Not implemented: this decision was called in")
-            for sentence in follow_up.sentences(found)
+            for sentence in follow_up.describe(found)
         )
-        assert follow_up.of(again).effective_on == may(20).date()
+        assert follow_up.for_decision(again).effective_on == may(20).date()
         assert integrity.verify().is_whole
 
     @pytest.mark.slow
@@ -494,7 +494,7 @@ class TestTheAnswer:
             again = settle(executive, record(executive, agenda_item, concerns=lease, replaces=drafted, **WHY))
 
             assert error_codes(effective_dates.why_not_called_in(again)) == ["already_reconsidered"]
-            assert follow_up.of(lease).decided_again_by == again
+            assert follow_up.for_decision(lease).decided_again_by == again
             refused("already_reconsidered", another)
 
     @pytest.mark.slow
@@ -601,7 +601,7 @@ class TestTheAnswer:
             refused("reason_required", call_in_actions.end_call_in, call_in=call_in, reason=" ", by=executive.clerk)
             call_in_actions.end_call_in(call_in=call_in, reason="Both withdrew it.", by=executive.clerk)
 
-            told = follow_up.sentences(follow_up.of(published))
+            told = follow_up.describe(follow_up.for_decision(published))
 
         edition = edition_of(published)
         assert (edition.state, edition.effective_on) == (EditionState.IN_FORCE, may(12).date())

@@ -37,24 +37,24 @@ DECISION = {
         "Confirmed: {about}.",
         confirm.confirm_decision,
         "decision",
-        confirm.refusals_to_confirm,
+        confirm.validate_confirmation,
         form=act_forms.ConfirmForm,
     ),
     "anew": GovernanceAction(
         "Re-record decision",
         "Re-recorded: {about}.",
-        delegated.record_anew,
+        delegated.rerecord_decision,
         "replaces",
-        delegated.refusals_to_record_anew,
+        delegated.validate_rerecord,
         form=act_forms.RecordAnewForm,
         reads=_between_meetings,
     ),
     "strike-out": GovernanceAction(
         "Void decision",
         "Voided as entered by mistake: {about}.",
-        delegated.strike_out,
+        delegated.void_decision,
         "replaces",
-        delegated.refusals_to_strike_out,
+        delegated.validate_void,
         form=act_forms.StrikeOutForm,
     ),
     "put-right": GovernanceAction(
@@ -66,14 +66,14 @@ DECISION = {
         form=act_forms.PutRightForm,
     ),
     "publish": GovernanceAction(
-        "Publish decision", "Published: {about}.", publish.publish_notice, "decision", publish.refusals
+        "Publish decision", "Published: {about}.", publish.publish_notice, "decision", publish.validate_publication
     ),
     "link": GovernanceAction(
         "Send sign-off link to chair",
         "Link sent to the chair: {about}.",
         confirm.send_link,
         "decision",
-        confirm.refusals_to_send_link,
+        confirm.validate_send_link,
         form=act_forms.LinkForm,
     ),
     "sheet": GovernanceAction(
@@ -81,7 +81,7 @@ DECISION = {
         "Confirmed from the signed sheet: {about}.",
         confirm.confirm_against_sheet,
         "decision",
-        confirm.refusals_to_confirm_against_sheet,
+        confirm.validate_sheet_confirmation,
         form=act_forms.SheetForm,
         reads=with_files,
     ),
@@ -190,7 +190,7 @@ ITEM = {
         "Override requested: {about}.",
         duty_overrides.propose_override,
         "agenda_item",
-        duty_overrides.refusals_to_propose,
+        duty_overrides.validate_proposal,
         form=act_forms.OverrideForm,
     ),
     "agree-override": GovernanceAction(
@@ -198,7 +198,7 @@ ITEM = {
         "Override approved: {about}.",
         duty_overrides.agree_override,
         "agenda_item",
-        duty_overrides.refusals_to_agree,
+        duty_overrides.validate_approval,
         form=act_forms.AgreeForm,
     ),
 }
@@ -209,7 +209,7 @@ BODY = {
         "Decision recorded for the {about}.",
         delegated.decide_outside_a_meeting,
         "body",
-        delegated.refusals,
+        delegated.validate_delegated_decision,
         form=act_forms.BetweenMeetingsForm,
         reads=_between_meetings,
     ),

@@ -52,7 +52,7 @@ def _after_start(
     for line in items:
         if line.decision is None:
             continue
-        if not line.decision.is_settled and not confirm.refusals_to_confirm(decision=line.decision, by=by):
+        if not line.decision.is_settled and not confirm.validate_confirmation(decision=line.decision, by=by):
             url = reverse("governance_admin:decision-confirm", args=[line.decision.pk])
             yield Possibility(f"Confirm decision for item {line.item.number}", [], url)
         names = ("sheet",) if line.decision.confirmation_links.exists() else ("link", "sheet")

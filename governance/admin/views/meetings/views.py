@@ -258,8 +258,8 @@ def confirm(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
         decision=decision,
         edition=edition,
         is_public=edition is not None and approval_status.is_public(edition),
-        made_final=confirmation_summary.made_final(decision),
-        refusals=why_not(confirm_actions.refusals_to_confirm, decision=decision, by=by),
+        made_final=confirmation_summary.build_summary(decision),
+        refusals=why_not(confirm_actions.validate_confirmation, decision=decision, by=by),
     )
 
 
@@ -269,7 +269,7 @@ def _who_confirms(item: AgendaItem) -> str:
     manner = terms_of_reference.manner_of_confirming(body, attendance_rules.day_of(item.meeting))
     if manner == Terms.Confirming.SHEET:
         return "Another officer can confirm it from the signed sheet now."
-    if missing := confirm_actions.without_a_chair(body):
+    if missing := confirm_actions.validate_chair_available(body):
         return " ".join(missing)
     if manner == Terms.Confirming.LINK:
         return "Send the chair a confirmation link."
