@@ -11,7 +11,7 @@ from wagtail.documents.blocks import DocumentChooserBlock
 from wagtail.images.blocks import ImageChooserBlock
 
 from localoffer.guides.files import UnreadableFileError, import_document, import_image
-from localoffer.imports.formats.row import Refused
+from localoffer.imports.formats.row import InvalidRowError
 from localoffer.lib.markdown_blocks import MarkdownConverter, RawBlock
 from localoffer.lib.safe_markdown import refusals, to_html
 from localoffer.lib.text import legible
@@ -47,9 +47,9 @@ class BodyReader(MarkdownConverter):
             raw = self._raw(block, yaml.load(source, Loader=yaml.BaseLoader))  # noqa: S506
             cleaned = block.clean(block.to_python(raw))
         except (yaml.YAMLError, LimitError, UnreadableFileError, ValueError) as error:
-            raise Refused("body", f"the {name} block cannot be read: {error}") from None
+            raise InvalidRowError("body", f"the {name} block cannot be read: {error}") from None
         except ValidationError as error:
-            raise Refused("body", f"the {name} block is not valid: {_describe(error)}") from None
+            raise InvalidRowError("body", f"the {name} block is not valid: {_describe(error)}") from None
         return {"type": name, "value": block.get_prep_value(cleaned)}
 
     def _raw(self, block: blocks.Block, data: Any) -> Any:

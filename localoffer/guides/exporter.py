@@ -10,7 +10,7 @@ import yaml
 from localoffer.guides.body_writer import PathOf, write_body
 from localoffer.guides.files import UnreadableFileError, export_file, export_path
 from localoffer.imports.actions.run import ImportCounts
-from localoffer.imports.formats.row import on_one_line
+from localoffer.imports.formats.row import collapse_whitespace
 from localoffer.models import GuidePage
 
 
@@ -32,7 +32,7 @@ def export_guides(folder: Path, *, say: Callable[[str], None] = lambda line: Non
     for path in sorted(set(folder.glob("*.md")) - written):
         if path.name.lower() != "readme.md":
             outcome.gone += 1
-            say(on_one_line(f"gone {path.stem}"))
+            say(collapse_whitespace(f"gone {path.stem}"))
     return outcome
 
 
@@ -42,7 +42,7 @@ def _copy(folder: Path, guide: GuidePage, say: Callable[[str], None], item: Any)
     try:
         export_file(item, folder / path)
     except UnreadableFileError as error:
-        say(on_one_line(f"file {guide.slug}: “{item.title}” {error}"))
+        say(collapse_whitespace(f"file {guide.slug}: “{item.title}” {error}"))
     return path
 
 

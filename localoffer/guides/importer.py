@@ -15,7 +15,7 @@ from localoffer.guides.body_reader import BodyReader
 from localoffer.guides.body_writer import write_body
 from localoffer.guides.files import fingerprint
 from localoffer.imports.actions.run import ImportCounts
-from localoffer.imports.formats.row import Refused, on_one_line
+from localoffer.imports.formats.row import InvalidRowError, collapse_whitespace
 from localoffer.imports.term_mapping import Terms, vocabularies_for
 from localoffer.lib.safe_markdown import refusals
 from localoffer.lib.text import legible
@@ -79,15 +79,15 @@ def import_guides(folder: Path, *, say: Callable[[str], None] = lambda line: Non
             with batch_transaction():
                 guide.values["body"] = reader.blocks(guide.values["body"])
                 status = _publish(guide, index_page, terms, by)
-        except Refused as error:
+        except InvalidRowError as error:
             outcome.refused += 1
-            say(on_one_line(f"refused {path.stem}: {error.field}: {error.reason}"))
+            say(collapse_whitespace(f"refused {path.stem}: {error.field}: {error.reason}"))
             continue
         setattr(outcome, status, getattr(outcome, status) + 1)
         for problem in reader.problems:
-            say(on_one_line(f"image {path.stem}: {problem}. The guide has a reference to it instead of the image"))
+            say(collapse_whitespace(f"image {path.stem}: {problem}. The guide has a reference to it instead of the image"))
         for name, term_name in guide.unknown:
-            say(on_one_line(f"unknown {path.stem}: {name}: “{term_name[:60]}” {UNKNOWN_TERM_MESSAGE}"))
+            say(collapse_whitespace(f"unknown {path.stem}: {name}: “{term_name[:60]}” {UNKNOWN_TERM_MESSAGE}"))
     return outcome
 
 
@@ -104,11 +104,11 @@ def _read_text(path: Path) -> str:
         text = bounded_readers.read_file(path, limits.MAX_GUIDE_BYTES).decode("utf-8")
         return text.replace("\r\n", "\n").replace("\r", "\n")
     except LimitError as error:
-        raise Refused("file", str(error)) from None
+        raise InvalidRowError("file", str(error)) from None
     except OSError as error:
-        raise Refused("file", f"cannot be read: {error.strerror}") from None
+        raise InvalidRowError("file", f"cannot be read: {error.strerror}") from None
     except UnicodeDecodeError:
-        raise Refused("file", "is not UTF-8 text") from None
+        raise InvalidRowError("file", "is not UTF-8 text") from None
 
 
 # Reading
@@ -117,13 +117,13 @@ def _read_text(path: Path) -> str:
 def parse_guide(slug: str, text: str, terms: Terms) -> Guide:
     """Parse the text of a guide file. Raises InvalidRowError."""
     if not SLUG.match(slug) or len(slug) > 255:
-        raise Refused("file name", "may hold small letters, digits and - only")
+        raise InvalidRowError("file name", "may hold small letters, digits and - only")
     match = FRONT_MATTER.match(text)
     if match is None:
-        raise Refused("front matter", "must stand between two lines of ---")
+        raise InvalidRowError("front matter", "must stand between two lines of ---")
     front = _parse_front_matter(match["front"])
     if unknown := [name for name in front if name not in FIELDS]:
-        raise Refused(str(unknown[0]), "is no field of a guide")
+        raise InvalidRowError(str(unknown[0]), "is no field of a guide")
     guide = Guide(
         slug,
         {
@@ -143,11 +143,11 @@ def parse_guide(slug: str, text: str, terms: Terms) -> Guide:
     )
     for name in ("title", "summary"):
         if not guide.values[name]:
-            raise Refused(name, "is missing")
+            raise InvalidRowError(name, "is missing")
     if not guide.values["body"].strip():
-        raise Refused("body", "is empty")
+        raise InvalidRowError("body", "is empty")
     if errors := refusals(guide.values["body"]):
-        raise Refused("body", errors[0])
+        raise InvalidRowError("body", errors[0])
     return guide
 
 
@@ -157,13 +157,13 @@ def _parse_front_matter(text: str) -> dict[Any, Any]:
         bounded_readers.check_front_matter(text)
         front = yaml.load(text, Loader=_Loader)  # noqa: S506 (a SafeLoader, see above)
     except LimitError as error:
-        raise Refused("front matter", str(error)) from None
+        raise InvalidRowError("front matter", str(error)) from None
     except (yaml.YAMLError, ValueError) as error:
         mark = getattr(error, "problem_mark", None)
         where = f" in line {mark.line + 2}" if mark else ""
-        raise Refused("front matter", f"is not YAML{where}: {getattr(error, 'problem', None) or error}") from None
+        raise InvalidRowError("front matter", f"is not YAML{where}: {getattr(error, 'problem', None) or error}") from None
     if not isinstance(front, dict):
-        raise Refused("front matter", "must be fields, one a line")
+        raise InvalidRowError("front matter", "must be fields, one a line")
     return front
 
 
@@ -174,17 +174,17 @@ def _text(front: dict[Any, Any], name: str, max_length: int = 10_000) -> str:
     if isinstance(value, int | float) and not isinstance(value, bool):
         value = str(value)
     if not isinstance(value, str):
-        raise Refused(name, "must be text")
-    value = on_one_line(legible(value))
+        raise InvalidRowError(name, "must be text")
+    value = collapse_whitespace(legible(value))
     if len(value) > max_length:
-        raise Refused(name, f"is longer than {max_length} characters")
+        raise InvalidRowError(name, f"is longer than {max_length} characters")
     return value
 
 
 def _choice(front: dict[Any, Any], name: str, choices: list[str]) -> str:
     value = _text(front, name).casefold()
     if value and value not in choices:
-        raise Refused(name, f"“{value[:40]}” is none of {', '.join(choices)}")
+        raise InvalidRowError(name, f"“{value[:40]}” is none of {', '.join(choices)}")
     return value
 
 
@@ -195,8 +195,8 @@ def _texts(front: dict[Any, Any], name: str) -> list[str]:
     if isinstance(value, str):
         value = [value]
     if not isinstance(value, list) or not all(isinstance(item, str | int) for item in value):
-        raise Refused(name, "must be a list of texts, such as [one, two]")
-    return [text for item in value if (text := on_one_line(legible(str(item))))]
+        raise InvalidRowError(name, "must be a list of texts, such as [one, two]")
+    return [text for item in value if (text := collapse_whitespace(legible(str(item))))]
 
 
 def _age(front: dict[Any, Any], name: str) -> float | None:
@@ -204,7 +204,7 @@ def _age(front: dict[Any, Any], name: str) -> float | None:
     if value is None:
         return None
     if isinstance(value, bool) or not isinstance(value, int | float) or not 0 <= value <= 150:
-        raise Refused(name, "must be a number of years")
+        raise InvalidRowError(name, "must be a number of years")
     return float(value)
 
 
@@ -215,7 +215,7 @@ def _date(front: dict[Any, Any], name: str) -> date | None:
     try:
         return date.fromisoformat(value)
     except (TypeError, ValueError):
-        raise Refused(name, f"“{str(value)[:40]}” is not a date, such as 2026-09-01") from None
+        raise InvalidRowError(name, f"“{str(value)[:40]}” is not a date, such as 2026-09-01") from None
 
 
 def _terms(front: dict[Any, Any], terms: Terms) -> tuple[list[tuple[str, str]], list[tuple[str, str]]]:
@@ -247,7 +247,7 @@ def _publish(guide: Guide, index_page: GuideIndexPage, terms: Terms, by: Any) ->
     is_new = page is None
     if page is None:
         if Page.objects.child_of(index_page).filter(slug=guide.slug).exists():
-            raise Refused("file name", "is the address of another page")
+            raise InvalidRowError("file name", "is the address of another page")
         page = GuidePage(slug=guide.slug)
     elif page.live and not page.has_unpublished_changes and _is_unchanged(page, guide, terms):
         return "unchanged"
@@ -258,7 +258,7 @@ def _publish(guide: Guide, index_page: GuideIndexPage, terms: Terms, by: Any) ->
         page.full_clean(exclude=["path", "depth", "url_path"] if is_new else None)
     except ValidationError as error:
         name, reasons = next(iter(error.message_dict.items()))
-        raise Refused(name, " ".join(reasons)) from None
+        raise InvalidRowError(name, " ".join(reasons)) from None
     if is_new:
         index_page.add_child(instance=page)
     page.save_revision(user=by, log_action=True).publish(user=by)

@@ -38,8 +38,8 @@ from localoffer.imports.actions.plan import (
 )
 from localoffer.imports.actions.undo import reoffer_skipped_rows, undo
 from localoffer.imports.formats import csv_table
-from localoffer.imports.forms import ColumnsForm, ReadForm
-from localoffer.imports.reader import listing
+from localoffer.imports.forms import ColumnsForm, NewImportForm
+from localoffer.imports.reader import parse_listing
 from localoffer.imports.summary import summary
 from localoffer.imports.term_mapping import Terms
 from localoffer.models import Choice, ImportPlan, Outcome, PlanRow, PlanState, RowKind, Service, Source, TermMapping
@@ -74,7 +74,7 @@ class ImportScreen(AdminScreen):
 class NewImportView(ImportScreen, FormView):
     """Start an import from a source's feed or an uploaded file."""
 
-    form_class = ReadForm
+    form_class = NewImportForm
     template_name = "localoffer/admin/imports/upload.html"
     page_title = "New import"
 
@@ -88,7 +88,7 @@ class NewImportView(ImportScreen, FormView):
         remap = form.cleaned_data["asks_again"]
         if remap:
             store_remote_csv(plan)
-        if plan.file and str(plan.file.name).endswith(csv_table.ENDINGS) and _needs_column_mapping(plan, remap=remap):
+        if plan.file and str(plan.file.name).endswith(csv_table.EXTENSIONS) and _needs_column_mapping(plan, remap=remap):
             plan.state = PlanState.COLUMNS
             plan.save()
             return redirect("imports:columns", plan.pk)
@@ -120,7 +120,7 @@ class ColumnsView(BasePlanView, FormView):
         form_kwargs = super().get_form_kwargs() | {"remembered": self.object.source.columns, "columns": {}}
         if self.object.state == PlanState.COLUMNS and self.object.file:
             with self.object.file.open("rb") as file:
-                form_kwargs["columns"] = csv_table.headings_of(file)
+                form_kwargs["columns"] = csv_table.sample_columns(file)
         return form_kwargs
 
     def form_valid(self, form: forms.BaseForm) -> HttpResponse:
@@ -163,7 +163,7 @@ class PlanView(BasePlanView, TemplateView):
         source, today = self.object.source.name, dates.today()
         terms = Terms(source=source)
         return [
-            (row, list(summary(listing(row.row, terms=terms, source=source), today=today)))
+            (row, list(summary(parse_listing(row.row, terms=terms, source=source), today=today)))
             if row.kind == RowKind.ADD and row.row
             else (row, [])
             for row in rows
@@ -437,10 +437,10 @@ def _needs_column_mapping(plan: ImportPlan, *, remap: bool) -> bool:
     """Return whether to show the column mapping form before reading the upload."""
     try:
         with plan.file.open("rb") as file:
-            headings = csv_table.headings_of(file)
+            headings = csv_table.sample_columns(file)
     except UnreadableInputError:
         return False
-    return not csv_table.is_known(headings) and (remap or not headings.keys() <= plan.source.columns.keys())
+    return not csv_table.is_outpost_export(headings) and (remap or not headings.keys() <= plan.source.columns.keys())
 
 
 def _redirect_to_plan(request: HttpRequest, plan: ImportPlan) -> HttpResponse:

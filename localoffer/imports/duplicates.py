@@ -1,4 +1,4 @@
-"""Listings that are probably one: alike in name, and in a postcode, a phone number or a web address."""
+"""Find probable duplicates by name, postcode, phone number and URL."""
 
 from collections import defaultdict
 from collections.abc import Iterable
@@ -10,15 +10,15 @@ from localoffer.match_keys import plain_address, plain_phones, plain_postcode
 from localoffer.models import Contact, Phone, Service, ServiceAtLocation, SourceRecord
 from search.backends.duplicates import short_name
 
-# Of the words of both names, how many they share.
-ALIKE = 0.5
-MOST = 5
+# Minimum Jaccard similarity between the words of two names.
+MIN_NAME_SIMILARITY = 0.5
+MAX_DUPLICATES = 5
 
-Signs = dict[str, frozenset[str]]
+MatchKeys = dict[str, frozenset[str]]
 
 
-class Standing:
-    """The listings here that a source does not list itself, by what tells them apart. Read once an import."""
+class DuplicateFinder:
+    """An index of match keys for the listings that do not come from `source`. Loaded once per import."""
 
     def __init__(self, source: str) -> None:
         self.source = source
@@ -30,9 +30,11 @@ class Standing:
 
     def prepare(self, listings: list[Listing]) -> None:
         """Find the duplicates of new listings in advance, so that the search does not run inside a transaction."""
-        records = SourceRecord.objects.of(self.source).filter(source_id__in=[each.source_id for each in listings])
+        records = SourceRecord.objects.of(self.source).filter(source_id__in=[listing.source_id for listing in listings])
         known = set(records.values_list("source_id", flat=True))
-        self.prepared = {each.source_id: self.probably(each) for each in listings if each.source_id not in known}
+        self.prepared = {
+            listing.source_id: self.find_duplicates(listing) for listing in listings if listing.source_id not in known
+        }
 
     def _load(self) -> dict[UUID, str]:
         own = SourceRecord.objects.of(self.source).values("service_id")
@@ -53,14 +55,14 @@ class Standing:
                 self._add(pk, "phone", number)
         return names
 
-    def _add(self, pk: UUID, sign: str, value: str) -> bool:
+    def _add(self, pk: UUID, key_type: str, value: str) -> bool:
         if not value or not self.names or pk not in self.names:
             return False
-        self.signs[sign, value].add(pk)
+        self.signs[key_type, value].add(pk)
         return True
 
-    def probably(self, listing: Listing) -> list[dict[str, Any]]:
-        """The listings here that it probably is, the surest first, and what they share."""
+    def find_duplicates(self, listing: Listing) -> list[dict[str, Any]]:
+        """Return probable duplicates of `listing`, best first, with the match keys they share."""
         if listing.source_id in self.prepared:
             return self.prepared[listing.source_id]
         names = self._load() if self.names is None else self.names
@@ -68,34 +70,36 @@ class Standing:
             return []
         words = short_name(listing.name)
         shared: dict[UUID, list[str]] = {pk: [] for pk in self.by_name.get(words, ())}
-        said = signs_of_listing(listing)
-        for sign, values in said.items():
-            for pk in {pk for value in values for pk in self.signs.get((sign, value), ())}:
-                shared.setdefault(pk, []).append(sign)
-        found = []
+        match_keys = get_match_keys(listing)
+        for key_type, values in match_keys.items():
+            for pk in {pk for value in values for pk in self.signs.get((key_type, value), ())}:
+                shared.setdefault(pk, []).append(key_type)
+        matches = []
         for pk, common in shared.items():
-            theirs = short_name(names[pk])
-            if theirs == words:
-                # One name in two places may well be two clubs of one body.
-                elsewhere = bool(said["postcode"]) and pk in self.postcodes and not common
-                found += [] if elsewhere else [(len(common) + 2, pk, ["name", *common])]
-            elif common and len(words & theirs) / len(words | theirs) >= ALIKE:
-                found.append((len(common), pk, ["similar name", *common]))
-        found.sort(key=lambda each: (-each[0], names[each[1]]))
-        return [{"id": str(pk), "name": names[pk], "signs": common} for _, pk, common in found[:MOST]]
+            other_words = short_name(names[pk])
+            if other_words == words:
+                # The same name at different postcodes may be two branches of one organisation.
+                elsewhere = bool(match_keys["postcode"]) and pk in self.postcodes and not common
+                matches += [] if elsewhere else [(len(common) + 2, pk, ["name", *common])]
+            elif common and len(words & other_words) / len(words | other_words) >= MIN_NAME_SIMILARITY:
+                matches.append((len(common), pk, ["similar name", *common]))
+        matches.sort(key=lambda match: (-match[0], names[match[1]]))
+        return [{"id": str(pk), "name": names[pk], "signs": common} for _, pk, common in matches[:MAX_DUPLICATES]]
 
 
-def signs_of_listing(listing: Listing) -> Signs:
+def get_match_keys(listing: Listing) -> MatchKeys:
     places = listing.places or ()
     parts = [listing.parts, *(place.parts for place in places)]
-    phones = [row.get("phone", "") for each in parts for row in each.get("contacts", ())]
-    phones += [row.get("number", "") for each in parts for row in each.get("phones", ())]
+    phones = [row.get("phone", "") for owner_parts in parts for row in owner_parts.get("contacts", ())]
+    phones += [row.get("number", "") for owner_parts in parts for row in owner_parts.get("phones", ())]
     return {
-        "postcode": _plain(map(plain_postcode, [(place.location or {}).get("postal_code", "") for place in places])),
+        "postcode": _non_empty(
+            map(plain_postcode, [(place.location or {}).get("postal_code", "") for place in places])
+        ),
         "phone": plain_phones(phones),
-        "web address": _plain([plain_address(listing.values.get("url") or "")]),
+        "web address": _non_empty([plain_address(listing.values.get("url") or "")]),
     }
 
 
-def _plain(values: Iterable[str]) -> frozenset[str]:
+def _non_empty(values: Iterable[str]) -> frozenset[str]:
     return frozenset(values) - {""}

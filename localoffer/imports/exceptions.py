@@ -1,10 +1,10 @@
-"""What goes wrong with a file or a feed."""
+"""Errors in import files and feeds."""
 
 from dataclasses import dataclass
 
 
 @dataclass(frozen=True, slots=True)
-class Broken:
-    """A row that is not JSON."""
+class BrokenRow:
+    """Placeholder for a row that could not be parsed."""
 
     reason: str

@@ -1,4 +1,4 @@
-"""The forms of imports: what to read, and what the columns of a table hold."""
+"""Forms for starting an import and mapping CSV columns."""
 
 from typing import Any
 
@@ -9,11 +9,11 @@ from localoffer.models import Source
 from signpost.inputs import limits
 from signpost.inputs.uploads import FileSizeValidator
 
-KINDS = (".json", ".ndjson", ".jsonl", *csv_table.ENDINGS)
+ALLOWED_EXTENSIONS = (".json", ".ndjson", ".jsonl", *csv_table.EXTENSIONS)
 
 
-class ReadForm(forms.Form):
-    """Whose listings, and from where: an upload, or the address the source has."""
+class NewImportForm(forms.Form):
+    """Choose a source, and upload a file or use the source's feed URL."""
 
     source = forms.ModelChoiceField(Source.objects.all(), help_text="If the source is not listed, add it first.")
     file = forms.FileField(
@@ -32,20 +32,20 @@ class ReadForm(forms.Form):
     def clean(self) -> dict[str, Any]:
         values = self.cleaned_data
         file, source = values.get("file"), values.get("source")
-        if file and not file.name.lower().endswith(KINDS):
-            self.add_error("file", f"The file name must end with one of {', '.join(KINDS)}.")
+        if file and not file.name.lower().endswith(ALLOWED_EXTENSIONS):
+            self.add_error("file", f"The file name must end with one of {', '.join(ALLOWED_EXTENSIONS)}.")
         elif source and not file and not source.feed and not self.has_error("file"):
             self.add_error("file", "Choose a file. This source has no feed URL.")
         return values
 
 
 class ColumnsForm(forms.Form):
-    """What each column of a table holds."""
+    """Map each CSV column to a field."""
 
     def __init__(self, *args: Any, columns: dict[str, list[str]], remembered: dict[str, str], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.headings = list(columns)
-        guessed = csv_table.guessed(self.headings)
+        guessed = csv_table.guess_mapping(self.headings)
         choices = [
             (csv_table.KEEP, "Other: store but do not publish"),
             (csv_table.SKIP, "Do not import"),

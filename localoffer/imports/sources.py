@@ -1,5 +1,4 @@
-"""Rows out of a file or a feed, one at a time, however it is wrapped. A file that breaks half-way is
-found out before its first row is taken in."""
+"""Stream rows from a file or feed. A malformed file is detected before its first row is yielded."""
 
 import codecs
 import hashlib
@@ -12,35 +11,37 @@ from io import BytesIO, TextIOWrapper
 from pathlib import Path
 from typing import IO, Any
 
-from localoffer.imports.exceptions import Broken
+from localoffer.imports.exceptions import BrokenRow
 from localoffer.imports.formats import csv_table
 from localoffer.lib import safe_http
 from signpost.inputs import bounded_json, limits
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.limits import LimitError, format_size
 
-AGENT = "Signpost importer (Open Referral UK)"
-MOST_PAGES = 10_000
-# A page may come twice by mistake; when several in a row do, the feed has begun anew or stands still.
-MOST_REPEATED = 2
-SECONDS_A_PAGE = 120
+USER_AGENT = "Signpost importer (Open Referral UK)"
+MAX_PAGES = 10_000
+# A page may repeat by mistake. Several repeats in a row mean that the feed has looped or is stuck.
+MAX_REPEATED_PAGES = 2
+PAGE_TIMEOUT_SECONDS = 120
 ENVELOPES = ("contents", "content", "services")
-LINES = (".ndjson", ".jsonl")
+NDJSON_EXTENSIONS = (".ndjson", ".jsonl")
 
 
 def rows(place: str, *, source: str = "", columns: Mapping[str, str] | None = None) -> Iterator[Any]:
-    """The rows of the file at a path, or of the feed at an address. `columns` says what the columns of a table of
-    `source` hold. Raises UnreadableInputError, also of a table whose columns nobody named (`csv_table.ColumnsUnknown`)."""
+    """Yield the rows at a file path or feed URL. `columns` is the source's CSV column mapping.
+
+    Raises UnreadableInputError, or its subclass UnmappedColumnsError.
+    """
     if place.lower().startswith(("http://", "https://")):
-        with tempfile.TemporaryFile() as kept:
+        with tempfile.TemporaryFile() as buffer:
             if _is_table(urllib.parse.urlsplit(place).path):
-                kept.write(_body(place))
-                kept.seek(0)
-                yield from csv_table.rows(kept, source=source, columns=columns or {})
+                buffer.write(_fetch(place))
+                buffer.seek(0)
+                yield from csv_table.rows(buffer, source=source, columns=columns or {})
             else:
-                _walk(place, kept)
-                kept.seek(0)
-                yield from _lines(kept)
+                _download_feed(place, buffer)
+                buffer.seek(0)
+                yield from _lines(buffer)
         return
     path = Path(place)
     try:
@@ -49,14 +50,14 @@ def rows(place: str, *, source: str = "", columns: Mapping[str, str] | None = No
             if _is_table(place):
                 yield from csv_table.rows(file, source=source, columns=columns or {})
             else:
-                yield from _lines(_without_mark(file)) if path.suffix.lower() in LINES else _document(file)
+                yield from _lines(_skip_bom(file)) if path.suffix.lower() in NDJSON_EXTENSIONS else _document(file)
     except OSError as error:
         raise UnreadableInputError(f"{place}: {error.strerror or error}") from None
 
 
-def table_at(address: str) -> bytes:
-    """The table at an address of the web; nothing where no table stands there. Raises UnreadableInputError."""
-    return _body(address) if _is_table(urllib.parse.urlsplit(address).path) else b""
+def download_csv(address: str) -> bytes:
+    """Return the CSV file at a URL, or empty bytes if the URL is not for one. Raises UnreadableInputError."""
+    return _fetch(address) if _is_table(urllib.parse.urlsplit(address).path) else b""
 
 
 def _check_total_size(size: int) -> None:
@@ -65,11 +66,10 @@ def _check_total_size(size: int) -> None:
 
 
 def _is_table(path: str) -> bool:
-    return path.lower().endswith(csv_table.ENDINGS)
+    return path.lower().endswith(csv_table.EXTENSIONS)
 
 
-def _without_mark(file: IO[bytes]) -> IO[bytes]:
-    """`file` past the byte order mark, if it has one."""
+def _skip_bom(file: IO[bytes]) -> IO[bytes]:
     start = file.read(4)
     if start.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
         raise UnreadableInputError("it is UTF-16; save it as UTF-8")
@@ -84,7 +84,7 @@ def _lines(file: IO[bytes]) -> Iterator[Any]:
     with TextIOWrapper(file, encoding="latin-1") as text:
         while line := text.readline(longest + 1):
             if len(line) > longest:
-                yield Broken(f"is longer than {format_size(longest)}")
+                yield BrokenRow(f"is longer than {format_size(longest)}")
                 while line and not line.endswith("\n"):
                     line = text.readline(longest)
             elif data := line.encode("latin-1").strip():
@@ -95,14 +95,14 @@ def _value(line: bytes) -> Any:
     try:
         return bounded_json.parse_record(line)
     except LimitError as error:
-        return Broken(str(error))
+        return BrokenRow(str(error))
     except bounded_json.PARSE_ERRORS as error:
-        return Broken(f"is not JSON: {_why(error)}")
+        return BrokenRow(f"is not JSON: {_describe_error(error)}")
 
 
 def _document(file: IO[bytes]) -> Iterator[Any]:
-    """The rows of one JSON document: a list, a page (`contents`), or one service."""
-    _without_mark(file)
+    """Yield the rows of a JSON document: a list, a page envelope or a single service."""
+    _skip_bom(file)
     start = file.tell()
     prefix = _prefix(file)
     file.seek(start)
@@ -110,7 +110,7 @@ def _document(file: IO[bytes]) -> Iterator[Any]:
 
 
 def _prefix(file: IO[bytes]) -> str:
-    """Where the rows are. Reads to the end, so that a broken file gives no row at all."""
+    """Return the JSON path of the rows. Reads the whole file, so that a malformed one yields no rows."""
     start = file.tell()
     if not file.read(1000).strip():
         raise UnreadableInputError("it is empty")
@@ -122,7 +122,7 @@ def _prefix(file: IO[bytes]) -> str:
     except bounded_json.PARSE_ERRORS as error:
         if "trailing garbage" in str(error) and _is_lines(file, start):
             raise UnreadableInputError("it holds one JSON object a line; name it .ndjson") from None
-        raise UnreadableInputError(f"it is not JSON: {_why(error)}") from None
+        raise UnreadableInputError(f"it is not JSON: {_describe_error(error)}") from None
     if prefix is None:
         raise UnreadableInputError("it holds a single value, not services")
     return prefix
@@ -130,51 +130,52 @@ def _prefix(file: IO[bytes]) -> str:
 
 def _is_lines(file: IO[bytes], start: int) -> bool:
     file.seek(start)
-    return not isinstance(next(_lines(file)), Broken)
+    return not isinstance(next(_lines(file)), BrokenRow)
 
 
-def _why(error: Exception) -> str:
+def _describe_error(error: Exception) -> str:
     if isinstance(error, ArithmeticError):
         return "a number is out of range"
     return " ".join(str(error).split())[:120] or type(error).__name__
 
 
-def _walk(base: str, kept: IO[bytes]) -> None:
-    """Write every row of a feed to `kept`, a line each. Neither the number of pages nor of services
-    that a feed states is believed: it ends with a page that is empty or missing, or when only pages
-    that are known already follow."""
+def _download_feed(base: str, buffer: IO[bytes]) -> None:
+    """Write a feed's rows to `buffer` as NDJSON.
+
+    The feed's own totals are not trusted. It ends at an empty or missing page, or when pages keep repeating.
+    """
     seen: set[bytes] = set()
     repeated = 0
-    for number in range(1, MOST_PAGES + 1):
+    for number in range(1, MAX_PAGES + 1):
         page = _page(base, number)
         if page is None:
             return
-        found, has_pages = _rows_of(*page)
-        if found is None and number == 1:
-            # Perhaps an apology. It must not make everything seem gone.
+        records, has_pages = _rows_of(*page)
+        if records is None and number == 1:
+            # It may be an error page, which must not mark every listing as removed.
             raise UnreadableInputError("its first page has no list of services")
         lines = bytearray()
-        for row in found or ():
+        for row in records or ():
             lines += _line(row) + b"\n"
         digest = hashlib.sha256(lines).digest()
         repeated = repeated + 1 if digest in seen else 0
-        if not lines or repeated > MOST_REPEATED:
+        if not lines or repeated > MAX_REPEATED_PAGES:
             return
         if not repeated:
             seen.add(digest)
-            _check_total_size(kept.tell() + len(lines))
-            kept.write(lines)
+            _check_total_size(buffer.tell() + len(lines))
+            buffer.write(lines)
         if not has_pages:
             return
-    raise UnreadableInputError(f"it has more than {MOST_PAGES} pages")
+    raise UnreadableInputError(f"it has more than {MAX_PAGES} pages")
 
 
 def _line(row: Any) -> bytes:
-    """A row on one line; what no line can hold becomes one that is refused."""
+    """Serialise a row as one line. If that fails, return a line that is later reported as invalid."""
     try:
         return json.dumps(row, default=float).encode()
     except (RecursionError, ValueError, OverflowError) as error:
-        return f"unreadable: {_why(error)}".encode()
+        return f"unreadable: {_describe_error(error)}".encode()
 
 
 def _rows_of(body: bytes, prefix: str) -> tuple[Iterable[Any] | None, bool]:
@@ -191,10 +192,10 @@ def _rows_of(body: bytes, prefix: str) -> tuple[Iterable[Any] | None, bool]:
 
 def _page(base: str, number: int) -> tuple[bytes, str] | None:
     """Fetch and check one page of a feed. Return its body and the prefix of its rows, or None if there is no such page."""
-    address = _address(base, number)
+    url = _page_url(base, number)
     try:
-        body = _body(address)
-    except _Answered as error:
+        body = _fetch(url)
+    except _HTTPStatusError as error:
         if error.code in (400, 404, 410) and number > 1:
             return None
         raise
@@ -202,38 +203,37 @@ def _page(base: str, number: int) -> tuple[bytes, str] | None:
     try:
         prefix = bounded_json.find_records(BytesIO(body), ENVELOPES)
     except LimitError as error:
-        raise UnreadableInputError(f"{address} {error}") from None
+        raise UnreadableInputError(f"{url} {error}") from None
     except bounded_json.PARSE_ERRORS as error:
-        raise UnreadableInputError(f"{address} is not JSON: {_why(error)}") from None
+        raise UnreadableInputError(f"{url} is not JSON: {_describe_error(error)}") from None
     if prefix is None:
         raise UnreadableInputError("a page holds a single value, not services")
     return body, prefix
 
 
-class _Answered(UnreadableInputError):
-    """A server that answers with an error."""
-
+class _HTTPStatusError(UnreadableInputError):
     def __init__(self, address: str, code: int) -> None:
         super().__init__(f"{address} returned HTTP {code}")
         self.code = code
 
 
-def _body(address: str) -> bytes:
-    """What stands at an address."""
-    headers = {"User-Agent": AGENT, "Accept": "application/json, text/csv"}
+def _fetch(url: str) -> bytes:
+    headers = {"User-Agent": USER_AGENT, "Accept": "application/json, text/csv"}
     try:
-        said = safe_http.get(address, headers=headers, most=limits.MAX_FEED_PAGE_BYTES + 1, patience=SECONDS_A_PAGE)
+        response = safe_http.get(
+            url, headers=headers, most=limits.MAX_FEED_PAGE_BYTES + 1, patience=PAGE_TIMEOUT_SECONDS
+        )
     except safe_http.NotReachedError as error:
-        raise UnreadableInputError(f"{address} cannot be read: {_why(error)}") from None
-    if said.status >= 300:
-        raise _Answered(address, said.status)
-    if len(said.body) > limits.MAX_FEED_PAGE_BYTES:
-        raise UnreadableInputError(f"{address} is larger than {format_size(limits.MAX_FEED_PAGE_BYTES)}")
-    return said.body
+        raise UnreadableInputError(f"{url} cannot be read: {_describe_error(error)}") from None
+    if response.status >= 300:
+        raise _HTTPStatusError(url, response.status)
+    if len(response.body) > limits.MAX_FEED_PAGE_BYTES:
+        raise UnreadableInputError(f"{url} is larger than {format_size(limits.MAX_FEED_PAGE_BYTES)}")
+    return response.body
 
 
-def _address(base: str, number: int) -> str:
-    """The address of a page: `base` is the feed's root or its list of services."""
+def _page_url(base: str, number: int) -> str:
+    """Return the URL of a page. `base` is the feed's root or its services endpoint."""
     parts = urllib.parse.urlsplit(base)
     path = parts.path.rstrip("/")
     if not path.endswith("/services") and not path.endswith(".json"):

@@ -21,8 +21,8 @@ from governance.imports import moderngov
 from governance.imports.actions import decisions_csv
 from localoffer.guides import importer
 from localoffer.imports import sources
-from localoffer.imports.formats.row import Refused
-from localoffer.imports.forms import ReadForm
+from localoffer.imports.formats.row import InvalidRowError
+from localoffer.imports.forms import NewImportForm
 from localoffer.imports.term_mapping import BadMapping, mapping_from
 from localoffer.lib import safe_http, safe_markdown
 from localoffer.models import Service
@@ -154,7 +154,7 @@ def test_an_oversized_meeting_file_is_rejected(tmp_path, monkeypatch):
     ids=["deep", "long", "aliases"],
 )
 def test_front_matter_over_a_limit_is_rejected(front, message):
-    with pytest.raises(Refused, match=message):
+    with pytest.raises(InvalidRowError, match=message):
         importer.parse_guide("guide", f"---\n{front}\n---\nText", terms=None)
 
 
@@ -184,7 +184,7 @@ def test_a_word_file_that_unpacks_to_too_much_xml_is_not_parsed(monkeypatch):
 
 
 @pytest.mark.django_db
-@pytest.mark.parametrize(("form", "size"), [(ReadForm, 50 * MB), (ImportForm, MB), (None, 50 * MB)])
+@pytest.mark.parametrize(("form", "size"), [(NewImportForm, 50 * MB), (ImportForm, MB), (None, 50 * MB)])
 def test_upload_forms_reject_an_oversized_file_with_one_error(form, size):
     form = form or get_document_form(get_document_model())
 

@@ -113,7 +113,7 @@ def test_applying_and_undoing_a_plan(counts_in_pauses):
 
 
 def test_a_dry_run_never_takes_the_lock_and_reports_what_the_import_does(monkeypatch):
-    monkeypatch.setattr("localoffer.imports.reader.BATCH", 2)
+    monkeypatch.setattr("localoffer.imports.reader.BATCH_SIZE", 2)
     organisation = a_service("Trust")["id"]
     import_services(clubs(organization={"id": organisation, "name": "Old name"}), source="feed")
     # The rename counts as one change only if later batches see what the first one wrote.

@@ -11,8 +11,8 @@ from django.contrib.auth.base_user import AbstractBaseUser
 from django.db import DataError, IntegrityError, transaction
 from django.utils import timezone
 
-from localoffer.imports.formats.row import Refused, on_one_line
-from localoffer.imports.reader import listing
+from localoffer.imports.formats.row import InvalidRowError, collapse_whitespace
+from localoffer.imports.reader import parse_listing
 from localoffer.imports.term_mapping import Terms
 from localoffer.imports.types import Listing
 from localoffer.imports.writer.batch import LISTINGS_PER_TRANSACTION, Batch
@@ -75,7 +75,7 @@ class _PlanApplier:
             with transaction.atomic():
                 self._apply_rows([row])
         except (DataError, IntegrityError) as error:
-            _reject(row, f"Could not be saved: {on_one_line(str(error))[:200]}")
+            _reject(row, f"Could not be saved: {collapse_whitespace(str(error))[:200]}")
 
     def _apply_rows(self, rows: list[PlanRow]) -> None:
         for row in rows:
@@ -100,8 +100,8 @@ class _PlanApplier:
 
     def _read(self, row: PlanRow) -> Listing | None:
         try:
-            return listing(row.row or {}, terms=self.terms, source=self.source)
-        except Refused as error:
+            return parse_listing(row.row or {}, terms=self.terms, source=self.source)
+        except InvalidRowError as error:
             _reject(row, str(error))
             return None
 

@@ -13,11 +13,11 @@ from django.db.models import F, OuterRef, Q, Subquery
 from django.utils import timezone
 
 from localoffer.imports.diff import format_value
-from localoffer.imports.duplicates import Standing
-from localoffer.imports.formats.csv_table import ColumnsUnknown
-from localoffer.imports.formats.row import Refused, on_one_line
-from localoffer.imports.reader import BATCH, Reading
-from localoffer.imports.sources import rows, table_at
+from localoffer.imports.duplicates import DuplicateFinder
+from localoffer.imports.formats.csv_table import UnmappedColumnsError
+from localoffer.imports.formats.row import InvalidRowError, collapse_whitespace
+from localoffer.imports.reader import BATCH_SIZE, ListingReader
+from localoffer.imports.sources import rows, download_csv
 from localoffer.imports.term_mapping import Terms
 from localoffer.imports.writer.batch import Batch
 from localoffer.imports.writer.results import Found
@@ -58,7 +58,7 @@ def delete_upload(plan: ImportPlan) -> None:
 def store_remote_csv(plan: ImportPlan) -> None:
     """Download the plan's CSV URL and store it as an upload, so that its columns can be mapped."""
     with suppress(UnreadableInputError):
-        if not plan.file and (content := table_at(plan.place)):
+        if not plan.file and (content := download_csv(plan.place)):
             plan.file.save("table.csv", ContentFile(content), save=False)
 
 
@@ -73,7 +73,7 @@ def populate_plan(plan: ImportPlan, found: Iterable[Any] | None = None, *, terms
             place = plan.file.path if plan.file else plan.place
             found = rows(place, source=source.name, columns=source.columns)
         _PlanBuilder(plan, terms or Terms(source=source.name)).take(found)
-    except ColumnsUnknown:
+    except UnmappedColumnsError:
         plan.state = PlanState.COLUMNS
         store_remote_csv(plan)
     except UnreadableInputError as error:
@@ -133,7 +133,7 @@ def compute_digest(value: Any) -> str:
     return hashlib.blake2b(text.encode("utf-8", "replace"), digest_size=16).hexdigest()
 
 
-def build_plan_row(found: Found, plan: ImportPlan, standing: Standing, **values: Any) -> PlanRow | None:
+def build_plan_row(found: Found, plan: ImportPlan, standing: DuplicateFinder, **values: Any) -> PlanRow | None:
     """Return the plan row for a compared listing, or None if nothing changed."""
     if not found.says_something:
         return None
@@ -144,15 +144,15 @@ def build_plan_row(found: Found, plan: ImportPlan, standing: Standing, **values:
         service_id=found.listing.id,
         name=found.listing.name,
         differences=[difference.kept() for difference in found.differences],
-        duplicates=standing.probably(found.listing) if found.is_new else [],
+        duplicates=standing.find_duplicates(found.listing) if found.is_new else [],
         is_guarded=any(difference.guard for difference in found.differences),
         **values,
     )
 
 
-def build_error_row(plan: ImportPlan, name: str, refused: Refused) -> PlanRow:
+def build_error_row(plan: ImportPlan, name: str, refused: InvalidRowError) -> PlanRow:
     return PlanRow(
-        plan=plan, kind=RowKind.REFUSED, name=name[:255], reason=on_one_line(f"{refused.field}: {refused.reason}")
+        plan=plan, kind=RowKind.REFUSED, name=name[:255], reason=collapse_whitespace(f"{refused.field}: {refused.reason}")
     )
 
 
@@ -164,8 +164,8 @@ class _PlanBuilder:
         self.refused: list[PlanRow] = []
 
     def take(self, found: Iterable[Any]) -> None:
-        reader = Reading(found, source=self.source, terms=self.terms, refuse=self._refuse)
-        duplicate_finder = Standing(self.source)
+        reader = ListingReader(found, source=self.source, terms=self.terms, refuse=self._refuse)
+        duplicate_finder = DuplicateFinder(self.source)
         for parsed in reader.batches():
             batch = Batch(
                 [listing for _, listing in parsed], source=self.source, terms=self.terms, on=dates.today(), lock=False
@@ -204,10 +204,10 @@ class _PlanBuilder:
                 row.choice = Choice.LEAVE
         return [row for row in planned if (row.source_id, row.digest) not in skipped]
 
-    def _refuse(self, name: str, error: Refused) -> None:
+    def _refuse(self, name: str, error: InvalidRowError) -> None:
         self.plan.refused += 1
         self.refused.append(build_error_row(self.plan, name, error))
-        if len(self.refused) >= BATCH:
+        if len(self.refused) >= BATCH_SIZE:
             self._flush_refused()
 
     def _keep(self, rows: list[PlanRow]) -> None:
@@ -215,13 +215,13 @@ class _PlanBuilder:
         with batch_transaction():
             if not ImportPlan.objects.select_for_update().filter(pk=self.plan.pk).exists():
                 raise UnreadableInputError(SUPERSEDED_MESSAGE)
-            PlanRow.objects.bulk_create(rows, batch_size=BATCH)
+            PlanRow.objects.bulk_create(rows, batch_size=BATCH_SIZE)
 
     def _flush_refused(self) -> None:
         self._keep(self.refused)
         self.refused = []
 
-    def _find_gone(self, reader: Reading) -> None:
+    def _find_gone(self, reader: ListingReader) -> None:
         skipped = PlanRow.objects.filter(
             plan__source=self.plan.source, kind=RowKind.GONE, source_id=OuterRef("source_id"), outcome=Outcome.LEFT
         )
@@ -248,6 +248,6 @@ class _PlanBuilder:
                     reason=f"Last seen in the source on {format_value(record.last_seen)}.",
                 )
             )
-        for batch in batched(gone, BATCH):
+        for batch in batched(gone, BATCH_SIZE):
             self._keep(batch)
         self.plan.gone = len(gone)

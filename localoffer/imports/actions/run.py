@@ -12,9 +12,9 @@ from django.db import DataError, IntegrityError
 from django.utils import timezone
 
 from localoffer.imports.actions.plan import build_error_row, build_plan_row
-from localoffer.imports.duplicates import Standing
-from localoffer.imports.formats.row import Refused, on_one_line
-from localoffer.imports.reader import BATCH, Reading
+from localoffer.imports.duplicates import DuplicateFinder
+from localoffer.imports.formats.row import InvalidRowError, collapse_whitespace
+from localoffer.imports.reader import BATCH_SIZE, ListingReader
 from localoffer.imports.term_mapping import Terms
 from localoffer.imports.types import Listing
 from localoffer.imports.writer.batch import LISTINGS_PER_TRANSACTION, Batch
@@ -77,12 +77,12 @@ class _ImportRun:
         self.outcome = ImportCounts()
         self.today = dates.today()
         self.report: ImportPlan | None = None
-        self.refused: list[tuple[str, Refused]] = []
+        self.refused: list[tuple[str, InvalidRowError]] = []
 
     def take(self, rows: Iterable[Any], complete: bool) -> None:
-        reader = Reading(rows, source=self.source, terms=self.terms, refuse=self.refuse)
+        reader = ListingReader(rows, source=self.source, terms=self.terms, refuse=self.refuse)
         self.reading = reader
-        self.standing = Standing(self.source)
+        self.standing = DuplicateFinder(self.source)
         for batch in reader.batches():
             for listings in batched((listing for _, listing in batch), LISTINGS_PER_TRANSACTION):
                 self.standing.prepare(listings)
@@ -111,18 +111,18 @@ class _ImportRun:
         if self.report is None:
             return
         PlanRow.objects.bulk_create(
-            [build_error_row(self.report, *rejected) for rejected in self.refused], batch_size=BATCH
+            [build_error_row(self.report, *rejected) for rejected in self.refused], batch_size=BATCH_SIZE
         )
         for name in ("added", "changed", "unchanged", "gone", "refused"):
             setattr(self.report, name, getattr(self.outcome, name))
         self.report.state, self.report.applied_at = PlanState.APPLIED, timezone.now()
         self.report.save()
 
-    def refuse(self, name: str, refused: Refused) -> None:
+    def refuse(self, name: str, refused: InvalidRowError) -> None:
         self.outcome.refused += 1
         if len(self.refused) < MAX_STORED_ERRORS:
             self.refused.append((name, refused))
-        self.say(on_one_line(f"refused {name}: {refused.field}: {refused.reason}"))
+        self.say(collapse_whitespace(f"refused {name}: {refused.field}: {refused.reason}"))
 
     def write(self, listings: list[Listing]) -> None:
         """Write a batch. If the database rejects it, retry row by row so that only the bad rows fail."""
@@ -134,7 +134,7 @@ class _ImportRun:
                     self.write_together([listing])
                 except (DataError, IntegrityError) as error:
                     self.reading.seen.discard(listing.source_id)
-                    self.refuse(listing.source_id, Refused("row", f"cannot be kept: {on_one_line(str(error))[:120]}"))
+                    self.refuse(listing.source_id, InvalidRowError("row", f"cannot be kept: {collapse_whitespace(str(error))[:120]}"))
 
     def write_together(self, listings: list[Listing]) -> None:
         with batch_transaction():
@@ -162,14 +162,14 @@ class _ImportRun:
             row.outcome = Outcome.DONE if result.outcome != UNCHANGED else Outcome.LEFT
             row.journal = [entry.kept() for entry in result.journal]
             rows.append(row)
-        PlanRow.objects.bulk_create(rows, batch_size=BATCH)
+        PlanRow.objects.bulk_create(rows, batch_size=BATCH_SIZE)
 
     def mark_gone(self) -> None:
         """Flag listings that the source no longer has, for an editor to review. They are never hidden automatically."""
         records_listed = SourceRecord.objects.of(self.source).listed().values_list("pk", "source_id")
         gone = [pk for pk, source_id in records_listed.iterator() if not self.reading.lists(source_id)]
-        for start in range(0, len(gone), BATCH):
-            records = list(SourceRecord.objects.filter(pk__in=gone[start : start + BATCH]).select_related("service"))
+        for start in range(0, len(gone), BATCH_SIZE):
+            records = list(SourceRecord.objects.filter(pk__in=gone[start : start + BATCH_SIZE]).select_related("service"))
             rows = []
             for record in records:
                 self.say(f"gone {record.source_id}: {record.service.name}")
@@ -187,6 +187,6 @@ class _ImportRun:
                 )
                 record.gone_on = self.today
             with batch_transaction():
-                SourceRecord.objects.bulk_update(records, ["gone_on"], batch_size=BATCH)
-                PlanRow.objects.bulk_create(rows, batch_size=BATCH)
+                SourceRecord.objects.bulk_update(records, ["gone_on"], batch_size=BATCH_SIZE)
+                PlanRow.objects.bulk_create(rows, batch_size=BATCH_SIZE)
             self.outcome.gone += len(records)

@@ -1,4 +1,4 @@
-"""What the mappers of all formats share: the row they read, and what it says besides what we have a place for."""
+"""Base class for the format mappers."""
 
 from uuid import UUID
 
@@ -8,7 +8,7 @@ from localoffer.imports.types import Values
 
 
 class Mapper:
-    """Reads one row as a listing. What nothing reads is kept, under the path of the object it stands in."""
+    """Map one row to a listing. Unread fields are stored in `extra`, keyed by the path of their object."""
 
     def __init__(self, row: Row, key: UUID, terms: Terms) -> None:
         self.row = row
@@ -17,11 +17,11 @@ class Mapper:
         self.extra: Values = {}
 
     def note(self, row: Row) -> None:
-        """Keep what a nested object holds besides."""
+        """Store the unread fields of a nested object."""
         if extra := row.extra():
             self.extra[row.path] = extra
 
-    def said_besides(self) -> Values:
-        """All that was kept, and what the row itself holds besides, as values of the listing. Call it last."""
+    def extra_values(self) -> Values:
+        """Return all unread fields as the listing's `extra` value. Call this last."""
         extra = self.row.extra() | self.extra
         return {"extra": extra} if extra else {}

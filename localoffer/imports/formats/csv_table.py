@@ -1,4 +1,4 @@
-"""A CSV table as rows: Outpost's own, whose columns are known, and anybody's, whose columns an editor names once."""
+"""Read CSV files: Outpost exports, and any other table once an editor has mapped its columns."""
 
 import codecs
 import io
@@ -11,7 +11,7 @@ from statistics import median
 from typing import IO, Any
 from uuid import NAMESPACE_URL, uuid5
 
-from localoffer.imports.exceptions import Broken
+from localoffer.imports.exceptions import BrokenRow
 from localoffer.imports.term_mapping import key
 from localoffer.lib import parsers
 from localoffer.lib.formatting import pounds
@@ -22,33 +22,33 @@ from signpost.inputs import bounded_readers, limits
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.limits import LimitError
 
-ENDINGS = (".csv", ".tsv", ".txt")
+EXTENSIONS = (".csv", ".tsv", ".txt")
 SAMPLES = 3
-# The first lines say what separates the cells, and which of them holds the headings.
+# Lines sampled to detect the delimiter and the header row.
 FIRST_LINES = 20
 SAMPLED_LINES = 1_000
 QUOTED = re.compile(r'"[^"]*(?:"|\Z)')
-# What names a table of Outpost's.
+# Headings that identify an Outpost export.
 OUTPOST = {"import_id", "import_id_reference", "name"}
 LISTS = re.compile(r"\s*[;|]\s*|\s*,\s*|\n+")
 TRUE = {"true", "yes", "y", "1", "t"}
 ALL_AGES = {"all ages", "any age", "all", "any"}
 BARE_PRICE = re.compile(r"\d{1,5}(?:[.,]\d{1,2})?")
-# What a spreadsheet shows in a cell whose sum went wrong.
+# Spreadsheet formula errors.
 ERRORS = {"#N/A", "#REF!", "#VALUE!", "#NAME?", "#DIV/0!", "#NUM!", "#NULL!"}
-# A spreadsheet that takes a phone number for a sum leaves out its first 0.
-WITHOUT_ITS_0 = re.compile(r"[1-35789]\d{9}")
-# What says no in a column that says yes or no.
+# Spreadsheets drop the leading 0 when they treat a phone number as a number.
+MISSING_LEADING_ZERO = re.compile(r"[1-35789]\d{9}")
+# False values in a yes/no column.
 NO = ("", "no", "n", "false", "f", "0", "none")
 
 
-class ColumnsUnknown(UnreadableInputError):
-    """A table of which nobody has said what its columns hold."""
+class UnmappedColumnsError(UnreadableInputError):
+    """The table's columns have not been mapped to fields."""
 
 
 @dataclass(frozen=True, slots=True)
 class Field:
-    """What a column may hold: how it is named on screen, and headings that say so by themselves."""
+    """A field that a column can be mapped to, with the headings that map to it automatically."""
 
     code: str
     label: str
@@ -87,7 +87,7 @@ FIELDS = (
     Field("languages", "Languages", ("language", "languages")),
 )  # fmt: skip
 CODES = {field.code for field in FIELDS}
-# Where a field is a text of the listing: what Open Referral UK calls it.
+# Open Referral UK names for the plain text fields.
 TEXTS = {
     "id": "id at the source",
     "alternate_name": "alternate_name",
@@ -99,34 +99,33 @@ TEXTS = {
     "application": "application_process",
     "wait": "wait_time",
 }
-# A column that is kept, out of sight; and one that is passed over, such as a name that is nobody's business.
+# Mappings for a column that is stored but not published, and one that is not imported (such as personal data).
 KEEP, SKIP = "", "skip"
 
 
 class Cells(list[str]):
-    """A line of a table; `row` is where a spreadsheet shows it."""
+    """A CSV row. `row` is its row number in a spreadsheet."""
 
     row = 0
 
 
 class TableRow(dict[str, Any]):
-    """A line of a table as a service. `row` is where a spreadsheet shows it; `has_key` says whether the table gives it a
-    number or code of its own."""
+    """A CSV row as a service. `row` is its spreadsheet row number, and `has_key` is whether it has its own ID."""
 
     row = 0
     has_key = False
 
 
 def rows(file: IO[bytes], *, source: str, columns: Mapping[str, str]) -> Iterator[Any]:
-    """The rows of a table: Outpost's in the shape of its JSON, others in that of Open Referral UK."""
-    with _opened(file) as text:
+    """Yield services in Outpost's JSON format for an Outpost export, otherwise in Open Referral UK format."""
+    with _open_text(file) as text:
         headings, lines = _table(text)
         if {heading.casefold() for heading in headings} >= OUTPOST:
             yield from _outpost(lines, [heading.casefold() for heading in headings])
             return
-        known = {heading: columns.get(heading, KEEP) for heading in headings} if columns else guessed(headings)
+        known = {heading: columns.get(heading, KEEP) for heading in headings} if columns else guess_mapping(headings)
         if "name" not in known.values():
-            raise ColumnsUnknown(
+            raise UnmappedColumnsError(
                 "the column that contains the listing name has not been chosen. Map the columns in the "
                 "admin, under Local Offer, Data sharing, Imports"
             )
@@ -136,45 +135,46 @@ def rows(file: IO[bytes], *, source: str, columns: Mapping[str, str]) -> Iterato
             yield service
 
 
-def headings_of(file: IO[bytes]) -> dict[str, list[str]]:
-    """The columns of a table, with what stands in the first rows. Raises UnreadableInputError."""
-    with _opened(file) as text:
+def sample_columns(file: IO[bytes]) -> dict[str, list[str]]:
+    """Return each heading with sample values. Raises UnreadableInputError."""
+    with _open_text(file) as text:
         headings, lines = _table(text)
         samples: dict[str, list[str]] = {heading: [] for heading in headings}
         for cells in islice(lines, SAMPLED_LINES):
             for heading, cell in zip(headings, cells, strict=False):
                 if cell and len(samples[heading]) < SAMPLES:
                     samples[heading].append(" ".join(cell.split())[:80])
-            if all(len(found) >= SAMPLES for found in samples.values()):
+            if all(len(values) >= SAMPLES for values in samples.values()):
                 break
         return samples
 
 
-def is_known(headings: Mapping[str, Any]) -> bool:
-    """Whether the table is one of Outpost's, whose columns nobody needs to name."""
+def is_outpost_export(headings: Mapping[str, Any]) -> bool:
     return {heading.casefold() for heading in headings} >= OUTPOST
 
 
-def guessed(headings: list[str]) -> dict[str, str]:
-    """What each column seems to hold by its heading. Each field is given to one column."""
+def guess_mapping(headings: list[str]) -> dict[str, str]:
+    """Guess each column's field from its heading. Each field is used at most once."""
     by_heading = {key(heading): field.code for field in FIELDS for heading in (*field.headings, field.label)}
-    found: dict[str, str] = {}
+    mapping: dict[str, str] = {}
     for heading in headings:
         code = by_heading.get(key(heading), KEEP)
-        found[heading] = KEEP if code in found.values() else code
-    return found
+        mapping[heading] = KEEP if code in mapping.values() else code
+    return mapping
 
 
-class _Opened(io.TextIOWrapper):
-    """A table as text. Its file stays open for whoever gave it."""
+class _TextReader(io.TextIOWrapper):
+    """A text wrapper that leaves the underlying file open."""
 
     def __exit__(self, *error: Any) -> None:
         self.detach()
 
 
-def _opened(file: IO[bytes]) -> _Opened:
-    """Excel saves UTF-8 only when asked, and “Unicode text” as UTF-16; what is neither is taken for what it saves else.
-    Raises UnreadableInputError where it is no text."""
+def _open_text(file: IO[bytes]) -> _TextReader:
+    """Open `file` as UTF-16, UTF-8 or, failing those, Windows-1252 (Excel's default).
+
+    Raises UnreadableInputError for a binary file.
+    """
     start = file.tell()
     encoding = "utf-16" if file.read(2) in (codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE) else "utf-8-sig"
     file.seek(start)
@@ -184,7 +184,7 @@ def _opened(file: IO[bytes]) -> _Opened:
         file.seek(start)
         encoding = "utf-8-sig" if _is_utf_8(file) else "cp1252"
     file.seek(start)
-    return _Opened(file, encoding=encoding, errors="replace", newline="")
+    return _TextReader(file, encoding=encoding, errors="replace", newline="")
 
 
 def _is_utf_8(file: IO[bytes]) -> bool:
@@ -199,9 +199,8 @@ def _is_utf_8(file: IO[bytes]) -> bool:
 
 
 def _table(text: io.TextIOWrapper) -> tuple[list[str], Iterator[Cells]]:
-    """The headings, and the lines under them. A title that stands over the headings is passed over. Raises
-    UnreadableInputError."""
-    # What is quoted may run over many lines and hold more commas than there are cells.
+    """Return the headings and data rows, skipping any title above the header. Raises UnreadableInputError."""
+    # Ignore quoted text, which may span lines and contain delimiters.
     beginning = QUOTED.sub("", "".join(islice(bounded_readers.read_csv_lines(text), FIRST_LINES))).splitlines()
     delimiter = max(",;\t", key=lambda mark: median(_widths(beginning, mark)))
     # Check the whole file first, so that one that exceeds a limit imports no rows at all.
@@ -238,129 +237,132 @@ def _headings(first: Cells | None) -> list[str]:
 
 
 def _lines(reader: Iterator[list[str]]) -> Iterator[Cells]:
-    """The lines that hold anything."""
+    """Yield the non-empty rows."""
     for row, cells in enumerate(reader, start=1):
-        line = Cells(map(_as_typed, cells))
+        line = Cells(map(_clean_cell, cells))
         line.row = row
         if any(line):
             yield line
 
 
-def _as_typed(cell: str) -> str:
-    """What somebody typed into a cell: an accent is one with its letter, a space is a space, and an error is nothing."""
+def _clean_cell(cell: str) -> str:
+    """Normalise Unicode and non-breaking spaces, and blank out formula errors."""
     cell = cell.strip()
     if cell.isascii():
         return "" if cell in ERRORS else cell
     return unicodedata.normalize("NFC", cell.replace("\N{NO-BREAK SPACE}", " "))
 
 
-def _service(cells: dict[str, str], known: Mapping[str, str], source: str, number: int) -> dict[str, Any]:
-    """One line as a service."""
-    said: dict[str, str] = {}
+def _service(cells: dict[str, str], mapping: Mapping[str, str], source: str, number: int) -> dict[str, Any]:
+    """Convert one row to an Open Referral UK service."""
+    fields: dict[str, str] = {}
     rest: dict[str, str] = {}
     for heading, cell in cells.items():
-        code = known.get(heading, KEEP)
+        code = mapping.get(heading, KEEP)
         if cell and code in CODES:
-            said[code] = f"{said[code]}\n{cell}" if code in said else cell
+            fields[code] = f"{fields[code]}\n{cell}" if code in fields else cell
         elif cell and code != SKIP:
             rest[f"{heading} (column)"] = cell
-    # Without a number of its own, a listing is known by its name and postcode.
-    its_key = said.get("id") or "/".join(filter(None, (said.get("name"), said.get("postcode")))) or number
-    if BARE_PRICE.fullmatch(said.get("fees", "")):
-        said["fees"] = pounds(float(said["fees"].replace(",", ".")))
-    service = {theirs: said.get(ours) for ours, theirs in TEXTS.items()} | _ages(said) | _parts(said, source) | rest
+    # A row with no ID is identified by its name and postcode.
+    row_key = fields.get("id") or "/".join(filter(None, (fields.get("name"), fields.get("postcode")))) or number
+    if BARE_PRICE.fullmatch(fields.get("fees", "")):
+        fields["fees"] = pounds(float(fields["fees"].replace(",", ".")))
+    service = (
+        {oruk_name: fields.get(field_code) for field_code, oruk_name in TEXTS.items()}
+        | _ages(fields)
+        | _parts(fields, source)
+        | rest
+    )
     return service | {
-        "id": str(uuid5(NAMESPACE_URL, f"{source}/{its_key}")),
-        "name": said.get("name", ""),
+        "id": str(uuid5(NAMESPACE_URL, f"{source}/{row_key}")),
+        "name": fields.get("name", ""),
         "status": "active",
     }
 
 
-def _parts(said: Mapping[str, str], source: str) -> dict[str, Any]:
-    """What hangs from a service, as far as the line says anything of it."""
-    parts: dict[str, Any] = {"schedules": _times(said)}
-    if name := said.get("organisation"):
+def _parts(fields: Mapping[str, str], source: str) -> dict[str, Any]:
+    """Return the service's nested objects."""
+    parts: dict[str, Any] = {"schedules": _times(fields)}
+    if name := fields.get("organisation"):
         parts["organization"] = {"id": str(uuid5(NAMESPACE_URL, f"{source}/organisation/{key(name)}")), "name": name}
-    if "contact" in said:  # the number of its own column is the listing's, and no person's
-        parts["contacts"] = [{"name": said["contact"]}]
-        parts["phones"] = _phones(said.get("phone", ""))
-    elif "phone" in said:
-        parts["contacts"] = [{"phones": _phones(said["phone"])}]
-    if any(name in said for name in ("place", "address", "city", "postcode")):
-        parts["service_at_locations"] = [{"location": _location(said, source)}]
-    if "terms" in said:
-        parts["attributes"] = [{"taxonomy_term": {"name": name}} for name in LISTS.split(said["terms"]) if name]
-    if "languages" in said:
-        parts["languages"] = [{"name": name} for name in LISTS.split(said["languages"]) if name]
+    if "contact" in fields:  # the phone column belongs to the listing, not to this person
+        parts["contacts"] = [{"name": fields["contact"]}]
+        parts["phones"] = _phones(fields.get("phone", ""))
+    elif "phone" in fields:
+        parts["contacts"] = [{"phones": _phones(fields["phone"])}]
+    if any(name in fields for name in ("place", "address", "city", "postcode")):
+        parts["service_at_locations"] = [{"location": _location(fields, source)}]
+    if "terms" in fields:
+        parts["attributes"] = [{"taxonomy_term": {"name": name}} for name in LISTS.split(fields["terms"]) if name]
+    if "languages" in fields:
+        parts["languages"] = [{"name": name} for name in LISTS.split(fields["languages"]) if name]
     return parts
 
 
 def _phones(text: str) -> list[dict[str, str]]:
     numbers = (number for number in re.split(r"\s*[;/|,\n]\s*|\s+or\s+", text) if number)
-    return [{"number": f"0{number}" if WITHOUT_ITS_0.fullmatch(number) else number} for number in numbers]
+    return [{"number": f"0{number}" if MISSING_LEADING_ZERO.fullmatch(number) else number} for number in numbers]
 
 
-def _ages(said: Mapping[str, str]) -> dict[str, Any]:
-    """Ages out of their columns. What is no age to us is one to a family, and stands among who it is for."""
-    found: dict[str, Any] = {}
+def _ages(fields: Mapping[str, str]) -> dict[str, Any]:
+    """Parse the age columns. Text that cannot be parsed is added to the eligibility description."""
+    ages: dict[str, Any] = {}
     for name in ("minimum_age", "maximum_age"):
-        if name in said:
-            number = re.search(r"\d+(?:\.\d+)?", said[name])
-            found[name] = float(number[0]) if number else said[name]
-    written = said.get("ages", "")
+        if name in fields:
+            number = re.search(r"\d+(?:\.\d+)?", fields[name])
+            ages[name] = float(number[0]) if number else fields[name]
+    written = fields.get("ages", "")
     if bounds := parsers.ages(written):
-        found |= {
-            name: age for name, age in zip(("minimum_age", "maximum_age"), bounds, strict=True) if age is not None
-        }
+        ages |= {name: age for name, age in zip(("minimum_age", "maximum_age"), bounds, strict=True) if age is not None}
     elif written and written.lower() not in ALL_AGES:
-        found["eligibility_description"] = "\n".join(filter(None, (said.get("eligibility"), f"Ages: {written}")))
-    return found
+        ages["eligibility_description"] = "\n".join(filter(None, (fields.get("eligibility"), f"Ages: {written}")))
+    return ages
 
 
-def _times(said: Mapping[str, str]) -> list[dict[str, Any]]:
-    """When it is on; what is no time or day to us is one to a family, and stands in words."""
-    cells = {f"{name}_at": said[name] for name in ("opens", "closes") if name in said}
-    written, words = " to ".join(cells.values()), said.get("times", "")
-    read = {name: time_of_day(text) for name, text in cells.items()}
-    if both := parsers.hours(written or words):
-        read = dict(zip(("opens_at", "closes_at"), both, strict=True))
-        words = words if written else ""
-    elif not all(read.values()):
-        read, words = {}, "\n".join(filter(None, (words, written)))
-    time = {name: f"{at:%H:%M}" for name, at in read.items()}
-    if days := parsers.days(said.get("day", "")):
+def _times(fields: Mapping[str, str]) -> list[dict[str, Any]]:
+    """Parse the day and time columns. Text that cannot be parsed goes in the schedule's description."""
+    cells = {f"{name}_at": fields[name] for name in ("opens", "closes") if name in fields}
+    written, description = " to ".join(cells.values()), fields.get("times", "")
+    parsed = {name: time_of_day(text) for name, text in cells.items()}
+    if both := parsers.hours(written or description):
+        parsed = dict(zip(("opens_at", "closes_at"), both, strict=True))
+        description = description if written else ""
+    elif not all(parsed.values()):
+        parsed, description = {}, "\n".join(filter(None, (description, written)))
+    time = {name: f"{at:%H:%M}" for name, at in parsed.items()}
+    if days := parsers.days(fields.get("day", "")):
         time |= dict(zip(("freq", "byday"), days, strict=True))
-    elif "day" in said:
-        words = "\n".join(filter(None, (said["day"], words)))
-    return [time | {"description": words}] if time or words else []
+    elif "day" in fields:
+        description = "\n".join(filter(None, (fields["day"], description)))
+    return [time | {"description": description}] if time or description else []
 
 
-def _location(said: Mapping[str, str], source: str) -> dict[str, Any]:
-    parts = [said.get(name, "") for name in ("place", "address", "city", "postcode")]
+def _location(fields: Mapping[str, str], source: str) -> dict[str, Any]:
+    parts = [fields.get(name, "") for name in ("place", "address", "city", "postcode")]
     address = {
-        "address_1": said.get("address"),
-        "city": said.get("city"),
-        "postal_code": written_postcode(said.get("postcode", "")),
+        "address_1": fields.get("address"),
+        "city": fields.get("city"),
+        "postal_code": written_postcode(fields.get("postcode", "")),
         "address_type": "physical",
     }
     point = {}
     for name in ("latitude", "longitude"):
         try:
-            point[name] = float(said[name])
+            point[name] = float(fields[name])
         except (KeyError, ValueError):
             continue
     return {
         "id": str(uuid5(NAMESPACE_URL, f"{source}/location/{key('/'.join(parts))}")),
-        "name": said.get("place"),
+        "name": fields.get("place"),
         "location_type": "physical",
         "addresses": [address],
-        # Whatever is said of it but no: rather one address too many kept than a home told.
-        "mask_exact_address": said.get("secret", "").strip().casefold() not in NO,
+        # Anything but a clear "no" counts as yes: hiding an extra address is safer than publishing a home.
+        "mask_exact_address": fields.get("secret", "").strip().casefold() not in NO,
         **point,
     }
 
 
-# Outpost's own table: a line a service, and further lines for what it has several of.
+# Outpost exports have one row per service, followed by extra rows for repeated values.
 
 
 def _outpost(lines: Iterator[Cells], headings: list[str]) -> Iterator[Any]:
@@ -374,7 +376,7 @@ def _outpost(lines: Iterator[Cells], headings: list[str]) -> Iterator[Any]:
         elif service is not None and row["import_id_reference"] == service["id"]:
             _outpost_parts(service, row)
         else:
-            yield Broken(f"belongs to {row['import_id_reference']}, which is not the listing directly above it")
+            yield BrokenRow(f"belongs to {row['import_id_reference']}, which is not the listing directly above it")
     if service is not None:
         yield service
 
@@ -421,7 +423,7 @@ def _outpost_parts(service: dict[str, Any], row: dict[str, str]) -> None:
         )
     if "scheduled_weekday" in row:
         times = {f"{name}_at": row.get(f"schedules_{name}_at") for name in ("opens", "closes")}
-        # The sample of the format writes “hh:mm:ss” where there is no time.
+        # Outpost's sample file has “hh:mm:ss” for a missing time.
         times = {name: None if (time or "").startswith("hh") else time for name, time in times.items()}
         service["regular_schedules"].append({"weekday": row["scheduled_weekday"], **times})
 
@@ -435,7 +437,7 @@ def _outpost_place(row: dict[str, str]) -> dict[str, Any]:
         "visible": _yes(row.get("location_visible")),
         "mask_exact_address": _yes(row.get("mask_exact_address")),
         "accessibilities": _named(row.get("location_accessibilities")),
-        # Outpost's table has no numbers of places: the same address is the same place.
+        # Outpost exports have no location IDs, so the address is the key.
         "id": "/".join(row.get(f"location_{name}", "") for name in ("name", "address_1", "postcode")),
     }
     try:
@@ -446,7 +448,7 @@ def _outpost_place(row: dict[str, str]) -> dict[str, Any]:
 
 
 def _offer(row: dict[str, str]) -> dict[str, Any]:
-    asked = (
+    columns = (
         "outcomes",
         "recent_send_training",
         "parental_involvement",
@@ -456,7 +458,9 @@ def _offer(row: dict[str, str]) -> dict[str, Any]:
         "future_plans",
     )
     answers = [
-        {"question": words, "answer": row[name]} for name, words in zip(asked, SEVEN, strict=True) if name in row
+        {"question": question, "answer": row[name]}
+        for name, question in zip(columns, SEVEN, strict=True)
+        if name in row
     ]
     return {"description": row.get("support_description"), "survey_answers": answers}
 

@@ -1,4 +1,4 @@
-"""Open Referral UK 3.0 (and the HSDS 3.0 fields and the object `send` that interchange 1 names)."""
+"""Map Open Referral UK 3.0 services, including HSDS 3.0 fields and Signpost's `send` extension."""
 
 from dataclasses import replace
 from decimal import Decimal
@@ -6,7 +6,7 @@ from typing import Any
 from uuid import UUID, uuid5
 
 from localoffer.imports.formats.base import Mapper
-from localoffer.imports.formats.row import Refused, Row
+from localoffer.imports.formats.row import InvalidRowError, Row
 from localoffer.imports.term_mapping import Terms, vocabularies_for
 from localoffer.imports.types import Listing, OrganisationRow, PlaceRow, Values
 from localoffer.lib.contacts import is_a_person
@@ -33,30 +33,30 @@ from localoffer.models import (
 )
 from localoffer.oruk.send_text import of_access, of_time, without_words
 
-# What only an organisation, a taxonomy or a term has.
-OF_SOMETHING_ELSE = ("website", "organization_identifiers", "parent_organization_id", "services", "taxonomy", "term_uri", "version")  # fmt: skip
-NUMBER_THERE = "id at the source"  # as `csv_table` calls it
-# Names that give an answer too, with the code of the point that they answer.
+# Fields found only on organisations, taxonomies and terms.
+NON_SERVICE_FIELDS = ("website", "organization_identifiers", "parent_organization_id", "services", "taxonomy", "term_uri", "version")  # fmt: skip
+SOURCE_ID_KEY = "id at the source"  # set by `csv_table`
+# Accessibility labels that mean "partly", with their access point code.
 PARTLY = {"partial wheelchair access": "step_free", "partially wheelchair accessible": "step_free"}
 
 
 def listing(value: dict[str, Any], *, terms: Terms, source: str) -> Listing:
-    """One service. Raises Refused, naming the field."""
+    """Map one service. Raises InvalidRowError."""
     row = Row(_as_service(value))
     key = row.uuid("id")
     if key is None:
-        raise Refused("id", "is missing")
-    if "status" not in row and any(name in row for name in OF_SOMETHING_ELSE):
-        raise Refused("status", "is missing: this looks like an organisation or a term, not a service")
-    if NUMBER_THERE in value and not value[NUMBER_THERE]:
-        # The row of a table without numbers: `key` is made of its name and postcode, which may be kept secret.
-        ours = unguessable(key, of="listing-of-a-table")
-        return replace(_Mapper(row, ours, terms).listing(), source_id=str(key))
+        raise InvalidRowError("id", "is missing")
+    if "status" not in row and any(name in row for name in NON_SERVICE_FIELDS):
+        raise InvalidRowError("status", "is missing: this looks like an organisation or a term, not a service")
+    if SOURCE_ID_KEY in value and not value[SOURCE_ID_KEY]:
+        # For a CSV row with no ID, `key` is derived from the name and postcode, which may be confidential.
+        opaque_key = unguessable(key, of="listing-of-a-table")
+        return replace(_Mapper(row, opaque_key, terms).listing(), source_id=str(key))
     return _Mapper(row, key, terms).listing()
 
 
 def _as_service(value: dict[str, Any]) -> dict[str, Any]:
-    """A service at a location stands for its service at that place."""
+    """Convert a service_at_location object to a service with that one location."""
     service = value.get("service")
     if not isinstance(service, dict) or "name" in value:
         return value
@@ -68,8 +68,8 @@ class _Mapper(Mapper):
     def listing(self) -> Listing:
         row = self.row
         send = row.object("send") or Row({}, "send")
-        values = _with_their_own_wait(self.values() | self.send_values(send))
-        found, unmapped = self.vocabulary_terms()
+        values = _strip_generated_wait(self.values() | self.send_values(send))
+        terms, unmapped = self.vocabulary_terms()
         organisation = self.organisation()
         result = Listing(
             id=self.id,
@@ -79,7 +79,7 @@ class _Mapper(Mapper):
             organisation_id=row.uuid("organization_id"),
             places=self.places() if "service_at_locations" in row.value else None,
             parts=self.parts(row),
-            terms=found,
+            terms=terms,
         )
         for name, fields in (("languages", self.languages), ("service_areas", self.areas)):
             if name in row.value:
@@ -89,7 +89,7 @@ class _Mapper(Mapper):
         if unmapped is not None:
             values["unmapped_terms"] = unmapped
         self.note(send)
-        values |= self.said_besides()
+        values |= self.extra_values()
         return result
 
     def part_id(self, row: Row) -> UUID:
@@ -118,7 +118,7 @@ class _Mapper(Mapper):
             "assurer_email": row.email("assurer_email"),
             "source_modified_at": row.moment("last_modified"),
         }
-        return _given(values)
+        return _drop_empty(values)
 
     def send_values(self, send: Row) -> Values:
         waiting = send.object("waiting") or Row({}, "send.waiting")
@@ -152,26 +152,26 @@ class _Mapper(Mapper):
         self.note(waiting)
         self.note(admission)
         self.note(checked)
-        return _given(values)
+        return _drop_empty(values)
 
     def organisation(self) -> OrganisationRow | None:
         row = self.row.object("organization")
         if row is None or not row.value:
             return None
         identifiers = []
-        for each in row.objects("organization_identifiers"):
-            number, kind = each.text("identifier", 255), each.text("identifier_type", 100)
+        for item in row.objects("organization_identifiers"):
+            number, kind = item.text("identifier", 255), item.text("identifier_type", 100)
             if number:
                 identifiers.append(
                     {
-                        "oruk_id": self.part_id(each),
-                        "identifier_scheme": each.text("identifier_scheme", 100) or "",
+                        "oruk_id": self.part_id(item),
+                        "identifier_scheme": item.text("identifier_scheme", 100) or "",
                         "identifier_type": kind or "",
                         "identifier": number,
                     }
                 )
         key = row.uuid("id")
-        values = _given(
+        values = _drop_empty(
             {
                 "name": row.text("name", 255),
                 "description": row.text("description"),
@@ -190,10 +190,10 @@ class _Mapper(Mapper):
         return OrganisationRow(key or uuid5(self.id, "organization"), values, identifiers)
 
     def vocabulary_terms(self) -> tuple[list[tuple[str, str]] | None, list[Values] | None]:
-        """Our terms, and those of theirs that are none of ours; None when nothing is said of any."""
+        """Return (matched terms, unmapped terms), or (None, None) if the row has no `attributes`."""
         if "attributes" not in self.row.value:
             return None, None
-        found: dict[tuple[str, str], None] = {}
+        matched: dict[tuple[str, str], None] = {}
         unmapped: list[Values] = []
         for attribute in self.row.objects("attributes"):
             attribute.uuid("id"), attribute.uuid("link_id")
@@ -209,24 +209,24 @@ class _Mapper(Mapper):
             key = term.uuid("id") or term_id
             code = self.terms.find(name, vocabularies_for(taxonomy)) if name else None
             if code:
-                found[code] = None
+                matched[code] = None
             elif (name and not self.terms.is_told(name)) or (key and not name):
-                unmapped.append(_given({"vocabulary": taxonomy, "name": name, "id": str(key) if key else None}))
-        return list(found), unmapped
+                unmapped.append(_drop_empty({"vocabulary": taxonomy, "name": name, "id": str(key) if key else None}))
+        return list(matched), unmapped
 
     def parts(self, row: Row) -> dict[str, list[Values]]:
-        """Times, prices, contacts and phones of a service or of it at a place."""
+        """Map the schedules, costs, contacts and phones of a service or service_at_location."""
         parts: dict[str, list[Values]] = {}
         if "schedules" in row.value:
-            parts["schedules"] = [self.schedule(each) for each in row.objects("schedules")]
+            parts["schedules"] = [self.schedule(item) for item in row.objects("schedules")]
         if "cost_options" in row.value:
-            parts["cost_options"] = [self.cost(each) for each in row.objects("cost_options")]
-        phones = [phone for phone in (self.phone(each) for each in row.objects("phones")) if phone]
+            parts["cost_options"] = [self.cost(item) for item in row.objects("cost_options")]
+        phones = [phone for phone in (self.phone(item) for item in row.objects("phones")) if phone]
         own = {number for phone in phones for number in subscribers(phone["number"])}
         contacts: list[Values] = []
         if "contacts" in row.value:
-            for each in row.objects("contacts"):
-                contacts += self.contact(each, phones, own)
+            for item in row.objects("contacts"):
+                contacts += self.contact(item, phones, own)
             parts["contacts"] = contacts
         if "phones" in row.value or phones:
             parts["phones"] = phones
@@ -277,11 +277,13 @@ class _Mapper(Mapper):
         return values
 
     def contact(self, row: Row, phones: list[Values], of_all: set[str]) -> list[Values]:
-        """One contact. Where it names a person it is their own, and nobody reads it or any number of it until it is
-        written down that they agreed; the numbers `of_all`, which the listing gives itself, are nobody's own. Where it
-        names a team or nobody, a plain first number stands with it; one with an extension or for texts only, and further ones,
-        stand among `phones`, where that is kept."""
-        own = [phone for phone in (self.phone(each) for each in row.objects("phones")) if phone]
+        """Map one contact.
+
+        A named person and their numbers stay private until their consent is recorded. Numbers in `of_all`, which the
+        listing also gives, are not treated as personal. A team contact keeps its first number if that is a plain
+        voice line, and its other numbers are appended to `phones`.
+        """
+        own = [phone for phone in (self.phone(item) for item in row.objects("phones")) if phone]
         title = row.text("title", 255) or ""
         name = row.text("name", 255) or ""
         values = {
@@ -296,19 +298,20 @@ class _Mapper(Mapper):
         if not is_a_person(name):
             first = own.pop(0) if own and not own[0]["extension"] and own[0]["type"] in ("", "voice") else None
             phones += [phone | {"description": phone["description"] or title or name} for phone in own]
-            way = values | {"phone": first["number"] if first else stated}
-            return [way] if any(way[each] for each in ("name", "title", "email", "phone")) else []
-        theirs = [phone for phone in own if not subscribers(phone["number"]) <= of_all]
+            team_contact = values | {"phone": first["number"] if first else stated}
+            return [team_contact] if any(team_contact[item] for item in ("name", "title", "email", "phone")) else []
+        personal_phones = [phone for phone in own if not subscribers(phone["number"]) <= of_all]
         if not own and stated and not subscribers(stated) <= of_all:
-            theirs = [{"number": stated, "extension": ""}]
+            personal_phones = [{"number": stated, "extension": ""}]
         person = values | {"is_personal": True}
         more = [
-            person | {"oruk_id": phone["oruk_id"], "email": "", "phone": _with_extension(phone)} for phone in theirs[1:]
+            person | {"oruk_id": phone["oruk_id"], "email": "", "phone": _with_extension(phone)}
+            for phone in personal_phones[1:]
         ]
-        return [person | {"phone": _with_extension(theirs[0]) if theirs else ""}, *more]
+        return [person | {"phone": _with_extension(personal_phones[0]) if personal_phones else ""}, *more]
 
     def phone(self, row: Row) -> Values:
-        """A number; empty when there is none."""
+        """Map a phone, or return an empty dict if it has no number."""
         number = row.phone("number")
         extension = row.raw("extension")
         values = {
@@ -334,44 +337,44 @@ class _Mapper(Mapper):
         self.note(row)
 
     def languages(self, row: Row) -> list[Values]:
-        found = []
-        for each in row.objects("languages"):
+        languages = []
+        for item in row.objects("languages"):
             values = {
-                "oruk_id": self.part_id(each),
-                "code": (each.text("code", 20) or each.text("language", 20) or "").lower(),
-                "name": each.text("name", 100) or "",
+                "oruk_id": self.part_id(item),
+                "code": (item.text("code", 20) or item.text("language", 20) or "").lower(),
+                "name": item.text("name", 100) or "",
             }
-            self.note_part(each)
+            self.note_part(item)
             if values["code"] or values["name"]:
-                found.append(values)
-        return found
+                languages.append(values)
+        return languages
 
     def areas(self, row: Row) -> list[Values]:
-        found = []
-        for each in row.objects("service_areas"):
-            other = each.text("service_area")
+        areas = []
+        for item in row.objects("service_areas"):
+            other = item.text("service_area")
             values = {
-                "oruk_id": self.part_id(each),
-                "name": each.text("name") or other or "",
-                "extent": each.text("extent") or "",
-                "extent_type": each.text("extent_type", 100) or "",
-                "uri": each.url("uri") or "",
+                "oruk_id": self.part_id(item),
+                "name": item.text("name") or other or "",
+                "extent": item.text("extent") or "",
+                "extent_type": item.text("extent_type", 100) or "",
+                "uri": item.url("uri") or "",
             }
-            self.note_part(each)
-            found.append(values)
-        return found
+            self.note_part(item)
+            areas.append(values)
+        return areas
 
     def answers(self, send: Row) -> list[Values]:
-        found = []
-        for each in send.objects("answers"):
-            question, answer = each.text("question"), each.text("answer")
-            self.note(each)
+        answers = []
+        for item in send.objects("answers"):
+            question, answer = item.text("question"), item.text("answer")
+            self.note(item)
             if question and answer:
-                found.append({"question": question, "answer": answer})
-        return found
+                answers.append({"question": question, "answer": answer})
+        return answers
 
     def places(self) -> list[PlaceRow]:
-        found = []
+        places = []
         for row in self.row.objects("service_at_locations"):
             location = row.object("location")
             named, key_here = row.uuid("location_id"), self.part_id(row)
@@ -393,8 +396,8 @@ class _Mapper(Mapper):
                 parts=self.parts(row),
             )
             self.note_part(row)
-            found.append(place)
-        return found
+            places.append(place)
+        return places
 
     def location(self, row: Row) -> tuple[Values, list[Values] | None]:
         send = row.object("send") or Row({}, row.at("send"))
@@ -416,24 +419,24 @@ class _Mapper(Mapper):
             values["latitude"],
             values["longitude"],
         ) == (0, 0):
-            # Half a point, or the null island of a place nobody looked up, is no point.
+            # A single coordinate, or 0, 0 from a location that was never geocoded, is not usable.
             row.keep("latitude")
             row.keep("longitude")
             values["latitude"] = values["longitude"] = None
         facts = None
         if "accessibility" in row.value:
-            facts = [self.access_fact(each) for each in row.objects("accessibility")]
+            facts = [self.access_fact(item) for item in row.objects("accessibility")]
         self.note(send)
         row.raw("organization_id")
         if extra := row.extra():
             values["extra"] = extra
-        return _given(values), facts
+        return _drop_empty(values), facts
 
     def address(self, row: Row) -> Values:
-        """The address one goes to; further ones are kept as they are."""
+        """Map the first address, preferring a physical one. Any others go in `extra`."""
         addresses = row.objects("addresses")
-        kinds = {id(each): each.choice("address_type", LocationType) for each in addresses}
-        addresses.sort(key=lambda each: kinds[id(each)] != "physical")
+        kinds = {id(item): item.choice("address_type", LocationType) for item in addresses}
+        addresses.sort(key=lambda item: kinds[id(item)] != "physical")
         if not addresses:
             return {}
         first = addresses[0]
@@ -455,20 +458,20 @@ class _Mapper(Mapper):
     def access_fact(self, row: Row) -> Values:
         send = row.object("send") or Row({}, row.at("send"))
         other = row.text("accessibility")
-        words = row.text("description") or other or ""
-        said = send.text("point") or ""
-        point = said if ("access", said) in self.terms.ids else access_point(said, self.terms)[0]
+        description = row.text("description") or other or ""
+        point_code = send.text("point") or ""
+        point = point_code if ("access", point_code) in self.terms.ids else access_point(point_code, self.terms)[0]
         answer = send.choice("answer", Answer)
-        if point is None:  # a point that another council added
+        if point is None:  # an access point that another council added
             send.keep("point")
-            point, meant = access_point(words, self.terms)
-            answer = answer or meant
+            point, implied_answer = access_point(description, self.terms)
+            answer = answer or implied_answer
         name = self.terms.public_names.get(("access", point or ""), "")
         values = {
             "oruk_id": self.part_id(row),
             "point": point or "",
             "answer": answer or Answer.NOT_ASKED.value,
-            "description": words,
+            "description": description,
             "details": without_words(row.text("details") or "", of_access(name, answer or Answer.NOT_ASKED)),
             "url": row.url("url") or "",
             "checked_on": send.day("checked_on"),
@@ -479,12 +482,14 @@ class _Mapper(Mapper):
 
 
 def access_point(words: str, terms: Terms) -> tuple[str | None, str | None]:
-    """The code of the point of access that a short name means, and the answer it gives. Whole sentences are not guessed
-    at: a wrong "step-free" does harm."""
+    """Return the (access point code, answer) for a short label.
+
+    Sentences are not interpreted, because a wrong "step-free" does harm.
+    """
     if point := PARTLY.get(words.casefold().strip(" .")):
         return point, Answer.PARTLY.value
-    found = terms.find(words, ("access",))
-    return (found[1], Answer.YES.value) if found and found[0] == "access" else (None, None)
+    term = terms.find(words, ("access",))
+    return (term[1], Answer.YES.value) if term and term[0] == "access" else (None, None)
 
 
 def _with_extension(phone: Values) -> str:
@@ -492,13 +497,12 @@ def _with_extension(phone: Values) -> str:
     return f"{number} ext. {extension}" if extension else number
 
 
-def _with_their_own_wait(values: Values) -> Values:
-    """`values` without what our own feed says of the wait in words beside `send`."""
-    said = waiting(*(values.get(f"waiting_{name}") for name in ("open", "weeks", "as_of")))
-    own = without_words(values.pop("wait_time", ""), said)
+def _strip_generated_wait(values: Values) -> Values:
+    """Remove the text that a Signpost feed generates from `send.waiting` from `wait_time`."""
+    generated = waiting(*(values.get(f"waiting_{name}") for name in ("open", "weeks", "as_of")))
+    own = without_words(values.pop("wait_time", ""), generated)
     return values | ({"wait_time": own} if own else {})
 
 
-def _given(values: Values) -> Values:
-    """Only what was said."""
+def _drop_empty(values: Values) -> Values:
     return {name: value for name, value in values.items() if value not in (None, "", [])}

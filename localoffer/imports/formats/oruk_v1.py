@@ -1,8 +1,8 @@
-"""Open Referral UK 1.0, whose fields have other names, as 3.0 names them."""
+"""Convert Open Referral UK 1.0 services to 3.0."""
 
 from typing import Any
 
-# Any of these names a service of version 1; version 3 has none of them.
+# Fields that exist only in version 1.
 OWN_FIELDS = frozenset(
     {"eligibilitys", "service_taxonomys", "regular_schedules", "holiday_schedules", "fundings", "deliverable_type", "reviews"}
 )  # fmt: skip
@@ -11,45 +11,44 @@ PLACE = {"regular_schedule": "schedules", "regular_schedules": "schedules"}
 LOCATION = {"physical_addresses": "addresses", "accessibility_for_disabilities": "accessibility"}
 
 
-def recognises(value: dict[str, Any]) -> bool:
-    """Whether a row is one of version 1."""
+def is_version_1(value: dict[str, Any]) -> bool:
     return not OWN_FIELDS.isdisjoint(value)
 
 
-def renamed(value: dict[str, Any]) -> dict[str, Any]:
-    """A service of version 1 as one of version 3. What version 3 has no place for keeps its name."""
-    service = _with_names(value, SERVICE)
+def upgrade_service(value: dict[str, Any]) -> dict[str, Any]:
+    """Convert a version 1 service to version 3. Fields with no equivalent keep their names."""
+    service = _rename_keys(value, SERVICE)
     service.setdefault("status", "active")
-    if _objects(service, "regular_schedules"):
-        service["schedules"] = [_schedule(each) for each in service.pop("regular_schedules")]
-    if _objects(service, "eligibilitys"):
+    if _is_object_list(service, "regular_schedules"):
+        service["schedules"] = [_schedule(item) for item in service.pop("regular_schedules")]
+    if _is_object_list(service, "eligibilitys"):
         _eligibility(service)
-    if _objects(service, "service_taxonomys"):
-        service["attributes"] = [_attribute(each) for each in service.pop("service_taxonomys")]
-    if _objects(service, "languages"):
-        service["languages"] = [_with_names(each, {"language": "name"}) for each in service["languages"]]
-    if _objects(service, "service_areas"):
-        service["service_areas"] = [_with_names(each, {"service_area": "name"}) for each in service["service_areas"]]
-    if _objects(service, "service_at_locations"):
-        service["service_at_locations"] = [_place(each) for each in service["service_at_locations"]]
+    if _is_object_list(service, "service_taxonomys"):
+        service["attributes"] = [_attribute(item) for item in service.pop("service_taxonomys")]
+    if _is_object_list(service, "languages"):
+        service["languages"] = [_rename_keys(item, {"language": "name"}) for item in service["languages"]]
+    if _is_object_list(service, "service_areas"):
+        service["service_areas"] = [_rename_keys(item, {"service_area": "name"}) for item in service["service_areas"]]
+    if _is_object_list(service, "service_at_locations"):
+        service["service_at_locations"] = [_place(item) for item in service["service_at_locations"]]
     return service
 
 
-def _objects(value: dict[str, Any], key: str) -> bool:
-    """Whether a field is a list of objects; anything else is left, to be refused by its name."""
+def _is_object_list(value: dict[str, Any], key: str) -> bool:
+    """Other types are left unconverted, so that errors name the original field."""
     inner = value.get(key)
-    return isinstance(inner, list) and all(isinstance(each, dict) for each in inner)
+    return isinstance(inner, list) and all(isinstance(item, dict) for item in inner)
 
 
-def _with_names(value: dict[str, Any], names: dict[str, str]) -> dict[str, Any]:
+def _rename_keys(value: dict[str, Any], names: dict[str, str]) -> dict[str, Any]:
     return {names.get(name, name): inner for name, inner in value.items()}
 
 
 def _schedule(value: dict[str, Any]) -> dict[str, Any]:
-    """Version 1 knows more rhythms than version 3: what is neither weekly nor monthly is told in words."""
+    """Convert a schedule. Version 3 has only weekly and monthly frequencies, so others go in the description."""
     if value.get("freq") not in (None, "", "WEEKLY", "MONTHLY"):
-        said = value.get("description") or ""
-        return {**value, "freq": None, "description": f"{said} {value['freq']}".strip()}
+        description = value.get("description") or ""
+        return {**value, "freq": None, "description": f"{description} {value['freq']}".strip()}
     weekdays = {"1": "MO", "2": "TU", "3": "WE", "4": "TH", "5": "FR", "6": "SA", "7": "SU"}
     day = value.get("weekday")
     named = weekdays.get(str(day)) or (str(day)[:2].upper() if isinstance(day, str) else None)
@@ -59,35 +58,35 @@ def _schedule(value: dict[str, Any]) -> dict[str, Any]:
 
 
 def _eligibility(service: dict[str, Any]) -> None:
-    """The widest ages of any, and what is said of who may come. A bound that one of them leaves open is open."""
-    found = service["eligibilitys"]
-    said: dict[str, Any] = {}
+    """Merge the eligibility entries into the widest age range and one description. An open bound stays open."""
+    entries = service["eligibilitys"]
+    merged: dict[str, Any] = {}
     for name, widest in (("minimum_age", min), ("maximum_age", max)):
-        ages = [each.get(name) for each in found]
+        ages = [entry.get(name) for entry in entries]
         if ages and all(isinstance(age, int | float) and not isinstance(age, bool) for age in ages):
-            said[name] = widest(ages)
-    words = [each["eligibility"] for each in found if isinstance(each.get("eligibility"), str)]
-    if words:
-        said["eligibility_description"] = "\n".join(dict.fromkeys(words))
-    if said:
+            merged[name] = widest(ages)
+    descriptions = [entry["eligibility"] for entry in entries if isinstance(entry.get("eligibility"), str)]
+    if descriptions:
+        merged["eligibility_description"] = "\n".join(dict.fromkeys(descriptions))
+    if merged:
         del service["eligibilitys"]
-    for name, value in said.items():
+    for name, value in merged.items():
         service.setdefault(name, value)
 
 
 def _attribute(value: dict[str, Any]) -> dict[str, Any]:
     term = value.get("taxonomy")
     if not isinstance(term, dict):
-        return _with_names(value, {"taxonomy_id": "taxonomy_term_id"})
-    # Their terms have ids of any form: what tells them apart is the name.
+        return _rename_keys(value, {"taxonomy_id": "taxonomy_term_id"})
+    # Version 1 term IDs have no fixed format, so terms are identified by name.
     named = {name: inner for name, inner in term.items() if name in ("name", "vocabulary")}
     return {"taxonomy_term": named} | ({"id": value["id"]} if "id" in value else {})
 
 
 def _place(value: dict[str, Any]) -> dict[str, Any]:
-    place = _with_names(value, PLACE)
-    if _objects(place, "schedules"):
-        place["schedules"] = [_schedule(each) for each in place["schedules"]]
+    place = _rename_keys(value, PLACE)
+    if _is_object_list(place, "schedules"):
+        place["schedules"] = [_schedule(item) for item in place["schedules"]]
     if isinstance(location := place.get("location"), dict):
-        place["location"] = _with_names(location, LOCATION)
+        place["location"] = _rename_keys(location, LOCATION)
     return place

@@ -1,4 +1,4 @@
-"""Outpost's JSON, as Buckinghamshire's directory serves it (its CSV is not read here)."""
+"""Map Outpost's JSON, as served by Buckinghamshire's directory. See `csv_table` for its CSV export."""
 
 from decimal import Decimal
 from typing import Any
@@ -6,13 +6,13 @@ from uuid import NAMESPACE_URL, UUID, uuid5
 
 from localoffer.imports.formats.base import Mapper
 from localoffer.imports.formats.oruk import access_point
-from localoffer.imports.formats.row import Refused, Row
+from localoffer.imports.formats.row import InvalidRowError, Row
 from localoffer.imports.term_mapping import Terms
 from localoffer.imports.types import Listing, OrganisationRow, PlaceRow, Values
 from localoffer.lib.contacts import is_a_person
 from localoffer.models import Answer, Frequency, Referral, Season, Status
 
-# Any of these names a service of Outpost's; Open Referral UK has none of them.
+# Fields that Outpost has and Open Referral UK does not.
 OWN_FIELDS = frozenset(
     {"organisation", "send_needs", "target_directories", "local_offer", "needs_referral", "distance_away"}
 )
@@ -20,36 +20,35 @@ DAYS = {"monday": "MO", "tuesday": "TU", "wednesday": "WE", "thursday": "TH", "f
 BOOKKEEPING = ("score", "distance_away", "created_at", "approved", "visible")
 
 
-def recognises(value: dict[str, Any]) -> bool:
-    """Whether a row is one of Outpost's."""
+def is_outpost_service(value: dict[str, Any]) -> bool:
     return not OWN_FIELDS.isdisjoint(value)
 
 
-def identity(source: str, kind: str, key: object) -> UUID:
-    """The id of something whose source has no UUIDs: always the same for the same source and id."""
+def derive_uuid(source: str, kind: str, key: object) -> UUID:
+    """Return a stable UUID for a record whose source has none."""
     name = f"{source}/{key}" if kind == "service" else f"{source}/{kind}/{key}"
     return uuid5(NAMESPACE_URL, name)
 
 
 def listing(value: dict[str, Any], *, terms: Terms, source: str) -> Listing:
-    """One service. Raises Refused, naming the field."""
+    """Map one service. Raises InvalidRowError."""
     row = Row(value)
     key = row.raw("id")
     if isinstance(key, bool) or not isinstance(key, int | str) or key == "":
-        raise Refused("id", "is missing" if key in (None, "") else "must be a number or text")
+        raise InvalidRowError("id", "is missing" if key in (None, "") else "must be a number or text")
     return _Mapper(row, str(key)[:255], terms, source).listing()
 
 
 class _Mapper(Mapper):
     def __init__(self, row: Row, source_id: str, terms: Terms, source: str) -> None:
-        super().__init__(row, identity(source, "service", source_id), terms)
+        super().__init__(row, derive_uuid(source, "service", source_id), terms)
         self.source_id = source_id
         self.source = source
 
     def listing(self) -> Listing:
         row = self.row
         values = self.values()
-        found, unmapped = self.vocabulary_terms()
+        terms, unmapped = self.vocabulary_terms()
         offer = row.object("local_offer")
         result = Listing(
             id=self.id,
@@ -58,7 +57,7 @@ class _Mapper(Mapper):
             organisation=self.organisation(),
             places=self.places() if "locations" in row.value else None,
             parts=self.parts(offer),
-            terms=found,
+            terms=terms,
         )
         if unmapped:
             values["unmapped_terms"] = unmapped
@@ -66,7 +65,7 @@ class _Mapper(Mapper):
             self.note(offer)
         for name in BOOKKEEPING:
             row.raw(name)
-        values |= self.said_besides()
+        values |= self.extra_values()
         return result
 
     def part_id(self, row: Row) -> UUID:
@@ -80,7 +79,7 @@ class _Mapper(Mapper):
         youngest, oldest = row.ages("min_age", "max_age")
         values: Values = {
             "name": row.name(),
-            # What is hidden there is not shown here.
+            # A service hidden in Outpost is not published here.
             "status": (Status.INACTIVE if row.raw("visible") is False else status).value,
             "description": row.text("description"),
             "url": row.url("url"),
@@ -108,47 +107,47 @@ class _Mapper(Mapper):
             "website": row.url("url"),
         }
         if not name:
-            # An organisation nobody named; all we can do is keep its number.
+            # An unnamed organisation cannot be created, so store only its ID.
             self.extra["organisation"] = {"id": key} if isinstance(key, int | str) else {}
             return None
         if extra := row.extra():
             values["extra"] = extra
         return OrganisationRow(
-            identity(self.source, "organisation", key if key is not None else name),
+            derive_uuid(self.source, "organisation", key if key is not None else name),
             {field: value for field, value in values.items() if value},
         )
 
     def vocabulary_terms(self) -> tuple[list[tuple[str, str]], list[Values]]:
-        found: dict[tuple[str, str], None] = {}
+        matched: dict[tuple[str, str], None] = {}
         unmapped: list[Values] = []
         lists = (
             ("taxonomies", "Outpost categories", ("topic", "need")),
             ("send_needs", "Outpost needs", ("need", "topic")),
             ("suitabilities", "Outpost suitabilities", ("need", "topic")),
         )
-        for key, vocabulary, ours in lists:
+        for key, vocabulary, vocabularies in lists:
             for row in self.row.objects(key):
                 name = row.text("name", 255) or row.text("label", 255)
                 if not name:
                     continue
-                code = self.terms.find(name, ours)
+                code = self.terms.find(name, vocabularies)
                 if code:
-                    found[code] = None
+                    matched[code] = None
                 elif not self.terms.is_told(name):
                     unmapped.append({"vocabulary": vocabulary, "name": name})
-        return list(found), unmapped
+        return list(matched), unmapped
 
     def parts(self, offer: Row | None) -> dict[str, list[Values]]:
         row = self.row
-        contacts = [self.contact(each) for each in row.objects("contacts")]
+        contacts = [self.contact(item) for item in row.objects("contacts")]
         parts = {
-            "schedules": [self.schedule(each) for each in row.objects("regular_schedules")],
-            "cost_options": [self.cost(each) for each in row.objects("cost_options")],
+            "schedules": [self.schedule(item) for item in row.objects("regular_schedules")],
+            "cost_options": [self.cost(item) for item in row.objects("cost_options")],
             "contacts": [contact for contact in contacts if contact],
         }
         answers = []
-        for each in offer.objects("survey_answers") if offer else []:
-            question, answer = each.text("question"), each.text("answer")
+        for item in offer.objects("survey_answers") if offer else []:
+            question, answer = item.text("question"), item.text("answer")
             if question and answer:
                 answers.append({"question": question, "answer": answer})
         if offer and (description := offer.text("description")):
@@ -183,7 +182,7 @@ class _Mapper(Mapper):
         return values
 
     def contact(self, row: Row) -> Values:
-        """One contact; empty when its owner wants it hidden or there is nothing in it."""
+        """Map a contact, or return an empty dict if it is hidden or blank."""
         name = row.text("name", 255) or ""
         values = {
             "oruk_id": self.part_id(row),
@@ -196,11 +195,11 @@ class _Mapper(Mapper):
         self.note(row)
         says_something = any(values[field] for field in ("name", "email", "phone", "title"))
         if is_a_person(name):
-            values["is_personal"] = True  # that it is to be seen there is nobody's word that they agreed
+            values["is_personal"] = True  # being visible in Outpost is not evidence of consent
         return values if says_something and not hidden else {}
 
     def places(self) -> list[PlaceRow]:
-        found = []
+        places = []
         for row in self.row.objects("locations"):
             key = row.raw("id")
             hidden = row.boolean("visible") is False
@@ -212,27 +211,27 @@ class _Mapper(Mapper):
                 "state_province": row.text("state_province", 255),
                 "postal_code": row.text("postal_code", 20),
                 "country": row.text("country", 100),
-                # A place its owner hides is no more to be found than a masked one.
+                # Treat a hidden location as confidential.
                 "mask_exact_address": row.boolean("mask_exact_address") or hidden,
             } | self.point(row)
-            facts = [self.access_fact(each) for each in row.objects("accessibilities")]
+            facts = [self.access_fact(item) for item in row.objects("accessibilities")]
             row.raw("preferred_for_post")
             if extra := row.extra():
                 values["extra"] = extra
-            found.append(
+            places.append(
                 PlaceRow(
                     id=uuid5(self.id, row.path),
-                    location_id=identity(self.source, "location", key)
+                    location_id=derive_uuid(self.source, "location", key)
                     if isinstance(key, int | str)
                     else uuid5(self.id, f"{row.path}.location"),
                     location={field: value for field, value in values.items() if value not in (None, "")},
                     accessibility=facts,
                 )
             )
-        return found
+        return places
 
     def point(self, row: Row) -> Values:
-        """Where it is. A place nobody looked up comes as 0, 0, which is no point."""
+        """Return the coordinates. Outpost sends 0, 0 for a location that was never geocoded."""
         geometry = row.object("geometry")
         if geometry is None:
             return {}
@@ -240,7 +239,7 @@ class _Mapper(Mapper):
         if coordinates is None:
             return {}
         if not isinstance(coordinates, list):
-            raise Refused(geometry.at("coordinates"), "must be a list of two numbers")
+            raise InvalidRowError(geometry.at("coordinates"), "must be a list of two numbers")
         pair = Row(dict(zip(("longitude", "latitude"), coordinates, strict=False)), geometry.at("coordinates"))
         longitude, latitude = pair.degrees("longitude", 180), pair.degrees("latitude", 90)
         if longitude is None or latitude is None or (longitude, latitude) == (0, 0):
@@ -248,11 +247,11 @@ class _Mapper(Mapper):
         return {"latitude": latitude, "longitude": longitude}
 
     def access_fact(self, row: Row) -> Values:
-        words = row.text("name") or row.text("label") or ""
-        point, answer = access_point(words, self.terms)
+        label = row.text("name") or row.text("label") or ""
+        point, answer = access_point(label, self.terms)
         return {
             "oruk_id": self.part_id(row),
             "point": point or "",
             "answer": answer or Answer.NOT_ASKED.value,
-            "description": words,
+            "description": label,
         }

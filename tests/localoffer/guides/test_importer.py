@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 from wagtail.models import Revision
 
 from localoffer.guides.importer import import_guides, parse_guide
-from localoffer.imports.formats.row import Refused
+from localoffer.imports.formats.row import InvalidRowError
 from localoffer.imports.term_mapping import Terms
 from localoffer.lib.safe_markdown import refusals
 from localoffer.models import GuidePage, Term, TermMapping
@@ -194,7 +194,7 @@ def test_a_guide_full_of_links_is_no_slow_one() -> None:
 @given(front=st.text(max_size=60), body=st.text(max_size=20))
 def test_whatever_a_file_holds_it_is_a_guide_or_refused(front: str, body: str) -> None:
     terms = Terms({})
-    with suppress(Refused):
+    with suppress(InvalidRowError):
         assert parse_guide("guide", f"---\n{front}\n---\n{body}", terms).values["title"]
 
 

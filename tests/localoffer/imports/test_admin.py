@@ -13,7 +13,7 @@ from localoffer.imports import sources
 from localoffer.imports.actions import plan as plan_actions
 from localoffer.imports.actions.plan import create_plan, purge_old_import_data, populate_plan, plan_scheduled_imports
 from localoffer.imports.actions.run import import_services
-from localoffer.imports.forms import ReadForm
+from localoffer.imports.forms import NewImportForm
 from localoffer.models import ImportPlan, PlanState, Rhythm, Service, Source, SourceRecord, Term, TermMapping
 from search.models import KnownPlace
 from signpost.inputs import limits
@@ -96,7 +96,7 @@ def test_what_a_column_was_taken_for_by_mistake_is_said_anew(editor: Client, sou
 def test_the_columns_of_a_table_behind_an_address_are_named_on_screen(
     editor: Client, source: Source, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(sources, "_body", lambda address: b"What,Where from\nSunbeams,CV1 1AA\n")
+    monkeypatch.setattr(sources, "_fetch", lambda address: b"What,Where from\nSunbeams,CV1 1AA\n")
     Source.objects.update(feed="https://example.org/clubs.csv")
 
     page = editor.post(reverse("imports:read"), {"source": source.pk}, follow=True)
@@ -309,4 +309,4 @@ def test_an_oversized_upload_tells_the_editor_who_to_ask(source):
     file = SimpleUploadedFile("clubs.json", b"[]")
     file.size = limits.MAX_SERVICES_UPLOAD_BYTES + 1
 
-    assert "technical support" in ReadForm({"source": source.pk}, {"file": file}).errors["file"][0]
+    assert "technical support" in NewImportForm({"source": source.pk}, {"file": file}).errors["file"][0]

@@ -10,7 +10,7 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from localoffer.imports.actions.run import import_services
-from localoffer.imports.formats.row import Refused, tidy
+from localoffer.imports.formats.row import InvalidRowError, sanitize_json
 from localoffer.imports.term_mapping import Terms
 from localoffer.models import Organization, Service
 from tests.localoffer.support.feeds import a_service, at_a_place, in_file, run
@@ -185,8 +185,8 @@ def nested(depth: int) -> Any:
     ],
 )
 def test_what_is_larger_than_anything_real_is_refused_by_its_field(field: str, value: Any) -> None:
-    with pytest.raises(Refused) as refused:
-        tidy({"name": "Club", field: value})
+    with pytest.raises(InvalidRowError) as refused:
+        sanitize_json({"name": "Club", field: value})
 
     assert refused.value.field == field
 

@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from localoffer.imports.actions.run import import_services
-from localoffer.imports.formats.outpost import identity
+from localoffer.imports.formats.outpost import derive_uuid
 from localoffer.models import Location, Service
 from tests.localoffer.support.feeds import DATA, run
 
@@ -27,7 +27,7 @@ def test_all_twenty_come_in_with_ids_of_our_own() -> None:
 
     assert (said, code) == (["20 added, 0 changed, 0 unchanged, 0 gone, 0 refused"], 0)
     brownies = Service.objects.get(name="12th Aylesbury Brownies")
-    assert brownies.pk == identity(SOURCE, "service", 1)
+    assert brownies.pk == derive_uuid(SOURCE, "service", 1)
     assert (brownies.source, brownies.source_id) == (SOURCE, "1")
     assert (brownies.minimum_age, brownies.maximum_age) == (5, 11)
     assert brownies.schedules.get().byday == "MO"

@@ -14,7 +14,7 @@ from localoffer.imports.actions.apply import PlanStateError, apply, set_row_choi
 from localoffer.imports.actions.plan import create_plan, is_empty, has_many_missing, populate_plan
 from localoffer.imports.actions.run import import_services
 from localoffer.imports.actions.undo import CHUNK, reoffer_skipped_rows, undo
-from localoffer.imports.reader import BATCH
+from localoffer.imports.reader import BATCH_SIZE
 from localoffer.models import (
     AccessFact,
     CheckedBy,
@@ -310,7 +310,7 @@ def test_a_source_that_is_read_twice_at_once_leaves_one_whole_plan() -> None:
     first = create_plan(source=source, place="feed.json")
 
     def rows_with_a_second_reading() -> Iterator[dict[str, Any]]:
-        for number in range(BATCH + 1):
+        for number in range(BATCH_SIZE + 1):
             yield a_service(f"Club {number}")
         populate_plan(create_plan(source=source, place="feed.json"), [a_service("Club 0"), a_service("Club 1")])
 

@@ -508,7 +508,7 @@ def test_markup_is_cleaned_to_plain_text() -> None:
 
 
 def test_what_was_read_is_written_before_the_rest_is_read(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("localoffer.imports.reader.BATCH", 2)
+    monkeypatch.setattr("localoffer.imports.reader.BATCH_SIZE", 2)
     broken = {1: {"minimum_age": "5-11"}, 4: {"name": ""}}
     held: list[int] = []
     said: list[str] = []

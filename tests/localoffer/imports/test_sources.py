@@ -78,7 +78,7 @@ def test_a_page_that_is_missing_is_the_end(serve: Any) -> None:
 
 
 def test_a_feed_that_never_ends_is_given_up(serve: Any, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(sources, "MOST_PAGES", 5)
+    monkeypatch.setattr(sources, "MAX_PAGES", 5)
 
     with pytest.raises(UnreadableInputError, match="more than 5 pages"):
         list(sources.rows(serve(lambda number: (200, page(f"Club {number}")))))
@@ -165,6 +165,6 @@ def test_a_feed_that_leads_on_is_followed_but_never_inside(monkeypatch: pytest.M
 
 
 def test_a_feed_that_drips_is_given_up(serve: Any, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(sources, "SECONDS_A_PAGE", -1)
+    monkeypatch.setattr(sources, "PAGE_TIMEOUT_SECONDS", -1)
     with pytest.raises(UnreadableInputError, match="timed out"):
         list(sources.rows(serve(lambda number: (200, page("One")))))

@@ -309,7 +309,7 @@ def test_a_line_without_a_number_is_known_again_by_its_name_and_postcode(tmp_pat
 def test_the_columns_are_shown_with_what_stands_in_them() -> None:
     file = io.BytesIO(b"Name,,Name\nOne,x,a\n,,\nTwo,y,b\nThree,z,c\nFour,z,d\n")
 
-    assert csv_table.headings_of(file) == {
+    assert csv_table.sample_columns(file) == {
         "Name": ["One", "Two", "Three"],
         "Column 2": ["x", "y", "z"],
         "Name (3)": ["a", "b", "c"],
@@ -319,7 +319,7 @@ def test_the_columns_are_shown_with_what_stands_in_them() -> None:
 def test_a_title_over_the_headings_is_passed_over() -> None:
     text = "Clubs, as of today, for the website;;\n;;\nName;What;Cost\nSunbeams;Music, play, snacks, songs;£3\n"
 
-    assert csv_table.headings_of(io.BytesIO(text.encode())) == {
+    assert csv_table.sample_columns(io.BytesIO(text.encode())) == {
         "Name": ["Sunbeams"],
         "What": ["Music, play, snacks, songs"],
         "Cost": ["£3"],
@@ -329,7 +329,7 @@ def test_a_title_over_the_headings_is_passed_over() -> None:
 def test_commas_in_a_cell_of_many_lines_separate_nothing() -> None:
     text = 'Name;What\nSunbeams;"Music, play, songs,\nsnacks, drinks, cake,\na garden, a slide, mud"\n'
 
-    assert csv_table.headings_of(io.BytesIO(text.encode())) == {
+    assert csv_table.sample_columns(io.BytesIO(text.encode())) == {
         "Name": ["Sunbeams"],
         "What": ["Music, play, songs, snacks, drinks, cake, a garden, a slide, mud"],
     }
@@ -417,7 +417,7 @@ def test_the_pages_of_version_1_are_found(tmp_path: Path) -> None:
     page = {"totalElements": 9, "number": 1, "first": True, "last": True, "content": [version_1()]}
     (tmp_path / "feed.json").write_text(json.dumps(page))
 
-    assert [oruk_v1.recognises(row) for row in rows(str(tmp_path / "feed.json"))] == [True]
+    assert [oruk_v1.is_version_1(row) for row in rows(str(tmp_path / "feed.json"))] == [True]
 
 
 def test_nobody_finds_the_postcode_of_a_listing_by_its_id(directory: None, tmp_path: Path) -> None:
