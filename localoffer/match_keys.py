@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterable
 from urllib.parse import urlsplit
 
-from localoffer.lib.phone_numbers import subscribers
+from localoffer.lib.phone_numbers import normalize_numbers
 from localoffer.models import Service, ServiceAtLocation
 
 
@@ -31,7 +31,7 @@ def plain_postcode(postcode: str) -> str:
 def plain_phones(written: Iterable[str]) -> frozenset[str]:
     """The figures of each number in what is `written` as one, without short numbers: many share them, and one might be a
     price or a year."""
-    return frozenset(number for text in written for number in subscribers(text) if len(number) >= 9)
+    return frozenset(number for text in written for number in normalize_numbers(text) if len(number) >= 9)
 
 
 def plain_address(url: str) -> str:

@@ -20,21 +20,21 @@ class LocalOfferScreening:
     """Implements `governance.consultations.screening.CommentScreening`."""
 
     def is_same_origin(self, request: HttpRequest) -> bool:
-        return csrf.is_from_our_own_page(request)
+        return csrf.is_same_origin(request)
 
     def new_spam_token(self, request: HttpRequest) -> str:
-        return antispam.sealed(request.POST.get("seal", ""))
+        return antispam.create_form_token(request.POST.get("seal", ""))
 
     def spam_errors(self, request: HttpRequest) -> dict[str, list[str]]:
-        form = antispam.SealedForm(request.POST, network=_network(request))
+        form = antispam.SpamProtectedForm(request.POST, network=_network(request))
         return {name: [str(error) for error in errors] for name, errors in form.errors.items()}
 
     def record_submission(self, request: HttpRequest, text: str) -> str:
-        antispam.count(_network(request))
-        return antispam.token(request.POST["seal"], f"{request.path}\n{text}")
+        antispam.record_submission(_network(request))
+        return antispam.idempotency_key(request.POST["seal"], f"{request.path}\n{text}")
 
     def find_personal_data(self, text: str) -> list[str]:
-        return personal_data.identifying(text)
+        return personal_data.find_personal_data(text)
 
     def suggests_danger(self, text: str) -> bool:
         return safeguarding.screen_text(text) is not None

@@ -20,7 +20,7 @@ from governance.exports.registry import FORMS
 from governance.ledger.actors import System
 from governance.models import Document, Edition
 from governance.states import EditionState
-from localoffer.lib.outline import Bullets, Heading, Paper, Paragraph, Part, Said, Table
+from localoffer.lib.outline import Bullets, Heading, Paper, Paragraph, Part, CommentExtract, Table
 from localoffer.reports import governance_port
 from localoffer.reports.governance_port import NotPlacedError, Standing
 
@@ -102,7 +102,7 @@ def _to_outline(part: Part) -> Iterator[outline.Part]:
             yield outline.Bullets(lines)
         case Table(caption, columns, rows):
             yield outline.Table(caption, columns, rows)
-        case Said(_, title, fields):
+        case CommentExtract(_, title, fields):
             yield outline.Heading(title, 3)
             yield from (paragraph for label, text in fields for paragraph in outline.paragraphs(text, label=label))
 
@@ -133,7 +133,7 @@ def _to_html(part: Part) -> SafeString:
             return format_html("<h3>{}</h3>", text)
         case Bullets(lines):
             return format_html("<ul>{}</ul>", format_html_join("", "<li>{}</li>", ((line,) for line in lines)))
-        case Said(_, title, fields):
+        case CommentExtract(_, title, fields):
             rows = ((f"{each.label}: " if each.label else "", each.text) for each in _lines(fields))
             return format_html("<h3>{}</h3>{}", title, format_html_join("", "<p><b>{}</b>{}</p>", rows))
         case Paragraph(text):

@@ -9,7 +9,7 @@ from typing import Any, TypeVar
 from django.utils import timezone
 
 from localoffer.lib import formatting as directory_wording
-from localoffer.lib.phone_numbers import dialled
+from localoffer.lib.phone_numbers import to_dial_string
 from search.lib.formatting import miles
 from signpost.dates import format_date, format_weekday_day_month
 
@@ -91,7 +91,7 @@ FILTERS: dict[str, Callable[..., Any]] = {
         ago,
         miles,
         directory_wording.pounds,
-        dialled,
+        to_dial_string,
         text_number,
         plural,
     )

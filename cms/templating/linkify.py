@@ -5,7 +5,7 @@ import re
 
 from django.utils.safestring import SafeString, mark_safe
 
-from localoffer.lib.phone_numbers import dialled
+from localoffer.lib.phone_numbers import to_dial_string
 
 # Links stay as they are, and so do tags.
 _KEPT = re.compile(r"(<a\b.*?</a>|<[^>]*>)", re.DOTALL | re.IGNORECASE)
@@ -40,7 +40,7 @@ def _linked(text: str, said: str) -> str:
         before = (text[: found.start()].strip() or said).split()
         if found["short"] and (not before or before[-1].lower() not in _CALLED):
             return way
-        number = dialled(way)
+        number = to_dial_string(way)
         return f'<a class="govuk-link" href="tel:{number}">{way}</a>' if number else way
 
     return _WAYS.sub(link, text)

@@ -13,7 +13,7 @@ from wagtail.admin.views.generic import IndexView
 from wagtail.admin.viewsets.base import ViewSet
 
 from localoffer.admin_base.views import AdminScreen
-from localoffer.lib.personal_data import identifying
+from localoffer.lib.personal_data import find_personal_data
 from localoffer.models import SavedView
 
 
@@ -66,7 +66,7 @@ class SavedViewForm(forms.Form):
         query, name = get_filter_query(self.listing), cleaned.get("name", "")
         if not query:
             raise ValidationError("Filter, search or sort the list before you save a view.")
-        if identifiers := identifying(f"{name} {self.listing.search_query}"):
+        if identifiers := find_personal_data(f"{name} {self.listing.search_query}"):
             raise ValidationError(f"A saved view must not identify a person. Remove {' and '.join(identifiers)}.")
         return cleaned
 

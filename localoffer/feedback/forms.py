@@ -10,7 +10,7 @@ from wagtail.admin.widgets import AdminAutoHeightTextInput, AdminDateInput
 
 from localoffer.admin_base.concurrent_edits import ConcurrentEditForm
 from localoffer.lib import antispam
-from localoffer.lib.antispam import SealedForm
+from localoffer.lib.antispam import SpamProtectedForm
 from localoffer.models import Comment, CommentState, Ground, Theme
 from localoffer.permissions import who_may
 from search.lib import dates
@@ -21,7 +21,7 @@ INVALID_CONTACT = "Write a whole e-mail address or phone number, or leave the bo
 ANONYMISE_HELP = "Remove names and anything else that could identify someone."
 
 
-class CommentForm(SealedForm):
+class CommentForm(SpamProtectedForm):
     """The public comment form."""
 
     letters = ("words",)
@@ -55,7 +55,7 @@ class CommentForm(SealedForm):
     def comment(self) -> dict[str, str]:
         """Keyword arguments for `submit_comment()`, once the form is valid."""
         sent = {name: self.cleaned_data[name] for name in ("theme", "words", "contact")}
-        return sent | {"token": antispam.token(self.cleaned_data["seal"], sent["words"])}
+        return sent | {"token": antispam.idempotency_key(self.cleaned_data["seal"], sent["words"])}
 
 
 class AnswerForm(ConcurrentEditForm):

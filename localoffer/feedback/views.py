@@ -10,7 +10,7 @@ from localoffer.feedback.forms import CommentForm
 from localoffer.feedback.selectors import get_comments_page
 from localoffer.feedback.subjects import Subject, get_subject
 from localoffer.lib import antispam
-from localoffer.lib.csrf import from_our_own_page
+from localoffer.lib.csrf import require_same_origin
 from localoffer.models import Comment, Theme
 from localoffer.privacy.masking import masked_comment
 from search.crisis.detection import urgent_letter
@@ -39,14 +39,14 @@ def new_comment(request: HttpRequest) -> HttpResponse:
 
 @require_POST
 @never_cache
-@from_our_own_page
+@require_same_origin
 def send_comment(request: HttpRequest) -> HttpResponse:
     network = throttling.network_of(request.META.get("REMOTE_ADDR", ""))
     form = CommentForm(request.POST, network=network)
     about = get_subject(**{name: request.POST.get(name, "") for name in ("service", "guide", "named")})
     if not form.is_valid():
         return _render_form(request, form, about)
-    antispam.count(network)
+    antispam.record_submission(network)
     saved = submit_comment(about=about, **form.comment)
     return HttpResponseRedirect(saved.get_own_url())
 
@@ -62,7 +62,7 @@ def own_comment(request: HttpRequest, token: str) -> HttpResponse:
 
 @require_POST
 @never_cache
-@from_our_own_page
+@require_same_origin
 def withdraw_comment(request: HttpRequest, token: str) -> HttpResponse:
     comment = get_object_or_404(Comment, token=token)
     withdraw(comment=comment)
@@ -71,6 +71,6 @@ def withdraw_comment(request: HttpRequest, token: str) -> HttpResponse:
 
 def _render_form(request: HttpRequest, form: CommentForm, about: Subject) -> HttpResponse:
     """Render the form with a new anti-spam token."""
-    seal = antispam.sealed(form.data.get("seal", ""))
+    seal = antispam.create_form_token(form.data.get("seal", ""))
     context = {"form": form, "about": about, "seal": seal, "themes": Theme.choices}
     return render(request, "localoffer/feedback/comment_form.html", context)

@@ -232,7 +232,7 @@ def _terms(front: dict[Any, Any], terms: Terms) -> tuple[list[tuple[str, str]], 
                     matched[term] = None
                     break
             else:
-                if not terms.is_told(candidate):
+                if not terms.has_mapping(candidate):
                     unknown.append((name, candidate))
             del names[:parts]
     return list(matched), unknown

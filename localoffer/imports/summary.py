@@ -1,4 +1,4 @@
-"""What a source says of a listing that is new here, as we understood it, for the editor who takes it in."""
+"""Summarise a new listing for the import preview."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -14,33 +14,33 @@ from localoffer.models.locations import wrong_with
 FIELDS = (
     "description", "eligibility_description", "fees", "application_process", "wait_time", "url", "email",
 )  # fmt: skip
-LONGEST = 300
+MAX_LENGTH = 300
 
 
 def summary(listing: Listing, *, today: date) -> Iterator[tuple[str, str]]:
-    """The name and the words of each thing that is said."""
+    """Yield (label, text) for each non-empty field."""
     values, places = listing.values, listing.places or []
-    said = {
+    fields = {
         "Organisation": listing.organisation.values["name"] if listing.organisation else "",
         "Ages": ages(values.get("minimum_age"), values.get("maximum_age"), values.get("maximum_age_with_plan")),
-        "Location": "\n".join(filter(None, map(_where, places))),
-        "Times": _when([Schedule(**each) for each in _parts(listing, "schedules")], today),
+        "Location": "\n".join(filter(None, map(_format_place, places))),
+        "Times": _format_times([Schedule(**row) for row in _parts(listing, "schedules")], today),
         "Prices": format_rows(CostOption, _parts(listing, "cost_options")),
         "Contacts": "\n".join(map(_contact, [*_parts(listing, "contacts"), *_parts(listing, "phones")])),
     }
-    said |= {field_label(Service, field): format_value(values.get(field)) for field in FIELDS}
-    for name, text in said.items():
+    fields |= {field_label(Service, field): format_value(values.get(field)) for field in FIELDS}
+    for name, text in fields.items():
         if text:
-            yield name, text if len(text) <= LONGEST else f"{text[:LONGEST]} …"
+            yield name, text if len(text) <= MAX_LENGTH else f"{text[:MAX_LENGTH]} …"
 
 
 def _parts(listing: Listing, name: str) -> list[Values]:
-    """Those of the listing, and of it at each of its places."""
+    """Return the child rows of the listing and of its venues."""
     owners = (listing, *(listing.places or ()))
     return list(chain.from_iterable(owner.parts.get(name, ()) for owner in owners))
 
 
-def _where(place: PlaceRow) -> str:
+def _format_place(place: PlaceRow) -> str:
     where = place.location or {}
     postcode = where.get("postal_code") or ""
     address = ", ".join(filter(None, (where.get("name"), where.get("address_1"), where.get("city"), postcode)))
@@ -48,10 +48,9 @@ def _where(place: PlaceRow) -> str:
     return ". ".join(filter(None, (address, secret, wrong_with(postcode))))
 
 
-def _when(timetable: list[Schedule], today: date) -> str:
-    """The days as families will read them, and what is said in words."""
-    return "\n".join(filter(None, (format_times(timetable, today), *(each.description for each in timetable))))
+def _format_times(timetable: list[Schedule], today: date) -> str:
+    return "\n".join(filter(None, (format_times(timetable, today), *(schedule.description for schedule in timetable))))
 
 
 def _contact(row: Values) -> str:
-    return ", ".join(filter(None, (row.get(each) for each in ("name", "title", "phone", "number", "email"))))
+    return ", ".join(filter(None, (row.get(name) for name in ("name", "title", "phone", "number", "email"))))

@@ -1,4 +1,4 @@
-"""What every format is read into: one listing as plain values, not yet in the database."""
+"""The format-independent, unsaved representation of an imported listing."""
 
 import hashlib
 import json
@@ -7,15 +7,15 @@ from typing import Any
 from uuid import UUID
 
 Values = dict[str, Any]
-# What a source keeps secret, told apart from all else that it says of places.
+# Confidential addresses get their own digest, separate from the other venue data.
 HIDDEN_ADDRESSES = "hidden_addresses"
-# Made once: an import digests every field of every listing.
+# Reused, because an import hashes every field of every listing.
 _JSON = json.JSONEncoder(sort_keys=True, default=str, ensure_ascii=False)
 
 
 @dataclass(slots=True)
 class OrganisationRow:
-    """An organisation; `values` are fields of the model of the same names."""
+    """An organisation. `values` is keyed by model field name."""
 
     id: UUID
     values: Values
@@ -24,7 +24,7 @@ class OrganisationRow:
 
 @dataclass(slots=True)
 class PlaceRow:
-    """The listing at one place. `location` is left out when a source only names its id."""
+    """A listing's venue. `location` is None if the source gives only its ID."""
 
     id: UUID
     location_id: UUID
@@ -35,22 +35,22 @@ class PlaceRow:
 
     @property
     def is_secret(self) -> bool:
-        """Whether its source keeps the address of the place secret."""
+        """Whether the source marks the address as confidential."""
         return bool(self.location and self.location.get("mask_exact_address"))
 
     @property
     def address(self) -> list[Any]:
-        """Which address it is, whatever else is said of the place."""
+        """The values that identify the address."""
         place = self.location or {}
         return [self.location_id, place.get("address_1"), place.get("postal_code")]
 
 
 @dataclass(slots=True)
 class Listing:
-    """One listing as its source gives it.
+    """A listing as given by its source.
 
-    `values` and `parts` hold only what the source says: a missing key says nothing. `terms` are
-    (vocabulary, code) of ours. `unmapped_terms` and `values["extra"]` keep what has no place here.
+    `values` and `parts` hold only the fields that the source supplied. `terms` holds local (vocabulary, code) pairs.
+    Unrecognised data is in `values["unmapped_terms"]` and `values["extra"]`.
     """
 
     id: UUID
@@ -67,24 +67,24 @@ class Listing:
         return self.values["name"]
 
     def said(self) -> dict[str, str]:
-        """A short digest of each thing the source says, by field."""
-        things: Values = dict(self.values)
-        things.update({f"parts.{name}": rows for name, rows in self.parts.items()})
+        """Return a short digest of each supplied field."""
+        fields: Values = dict(self.values)
+        fields.update({f"parts.{name}": rows for name, rows in self.parts.items()})
         if self.organisation is not None:
             row = self.organisation
-            things["organisation"] = [row.id, row.values, row.identifiers]
+            fields["organisation"] = [row.id, row.values, row.identifiers]
         elif self.organisation_id is not None:
-            things["organisation"] = self.organisation_id
+            fields["organisation"] = self.organisation_id
         if self.places is not None:
-            things["places"] = [
+            fields["places"] = [
                 [place.id, place.location_id, place.values, place.location, place.accessibility, place.parts]
                 for place in self.places
             ]
         if secret := [place.address for place in self.places or () if place.is_secret]:
-            things[HIDDEN_ADDRESSES] = sorted(secret, key=str)
+            fields[HIDDEN_ADDRESSES] = sorted(secret, key=str)
         if self.terms is not None:
-            things["terms"] = sorted(self.terms)
-        return {name: digest(value) for name, value in things.items()}
+            fields["terms"] = sorted(self.terms)
+        return {name: digest(value) for name, value in fields.items()}
 
 
 def digest(value: Any) -> str:

@@ -16,9 +16,9 @@ from search.crisis import detection as crisis_detection
 from signpost import throttling
 
 SALT = "localoffer.comment-form"
-SECONDS_TO_WRITE = 3  # nobody writes faster
-SECONDS_OPEN = 24 * 60 * 60
-MOST_AN_HOUR = 20  # a library or a school is one network
+MIN_AGE_SECONDS = 3  # nobody writes faster
+MAX_AGE_SECONDS = 24 * 60 * 60
+MAX_PER_HOUR = 20  # a library or a school is one network
 HOUR = 60 * 60
 
 TOO_FAST = "Please wait a few seconds, then send it again."
@@ -26,9 +26,11 @@ TOO_OLD = "This page was open for a long time. Your words are still here. Please
 TOO_MANY = "Many comments came from your network in the last hour. Please try again later, or call us."
 
 
-def sealed(before: str = "") -> str:
-    """A new seal for a form that is opened now. Where one comes back to be put right, `before` is the seal it had:
-    whoever wrote for long enough need not wait again."""
+def create_form_token(before: str = "") -> str:
+    """Return a signed token for a form opened now.
+
+    When redisplaying a form, pass its token as `before` so that the user does not have to wait again.
+    """
     try:
         opened = signing.loads(before, salt=SALT)["at"]
     except signing.BadSignature:
@@ -36,24 +38,24 @@ def sealed(before: str = "") -> str:
     return signing.dumps({"nonce": secrets.token_urlsafe(16), "at": opened}, salt=SALT)
 
 
-def refusals(seal: str, *, network: str) -> list[str]:
-    """Why what came with `seal` is not taken now; each may be put right by sending it again."""
+def validate_submission(seal: str, *, network: str) -> list[str]:
+    """Return the errors in a submission's token and rate limit. All can be resolved by resubmitting."""
     try:
-        opened = signing.loads(seal, salt=SALT, max_age=SECONDS_OPEN)
+        opened = signing.loads(seal, salt=SALT, max_age=MAX_AGE_SECONDS)
     except signing.BadSignature:
         return [TOO_OLD]
-    if time.time() - opened["at"] < SECONDS_TO_WRITE:
+    if time.time() - opened["at"] < MIN_AGE_SECONDS:
         return [TOO_FAST]
-    return [] if cache.get(_key(network), 0) < MOST_AN_HOUR else [TOO_MANY]
+    return [] if cache.get(_key(network), 0) < MAX_PER_HOUR else [TOO_MANY]
 
 
-def count(network: str) -> None:
-    """One more from `network` in this hour."""
+def record_submission(network: str) -> None:
+    """Count a submission towards the network's hourly limit."""
     throttling.increment(_key(network), seconds=HOUR)
 
 
-def token(seal: str, words: str) -> str:
-    """The unguessable name of these words sent with this form: sending them twice makes one comment, not two."""
+def idempotency_key(seal: str, words: str) -> str:
+    """Return an opaque key for this text and form token, so that a double submission creates one comment."""
     return "c" + salted_hmac(SALT, f"{seal}\n{words}", algorithm="sha256").hexdigest()[:48]
 
 
@@ -61,9 +63,10 @@ def _key(network: str) -> str:
     return throttling.cache_key("localoffer.comments", network)
 
 
-class SealedForm(forms.Form):
-    """Taken only with a seal of ours that is fresh, and from no network that sends too much. The box called `website` is
-    out of sight: people leave it empty, machines do not. In the fields called `letters` people write as they like."""
+class SpamProtectedForm(forms.Form):
+    """A form with a signed token (`seal`), a honeypot (`website`) and a rate limit. `letters` names its free-text
+    fields.
+    """
 
     letters: tuple[str, ...] = ()
     website = forms.CharField(required=False)
@@ -90,6 +93,6 @@ class SealedForm(forms.Form):
 
     def clean(self) -> dict[str, Any]:
         cleaned = super().clean() or self.cleaned_data
-        for sentence in refusals(cleaned.get("seal", ""), network=self.network):
-            self.add_error(None, sentence)
+        for error in validate_submission(cleaned.get("seal", ""), network=self.network):
+            self.add_error(None, error)
         return cleaned

@@ -1,25 +1,25 @@
-"""Whether the name of a contact is a person's, or that of a team, a desk or a place."""
+"""Tell a person's name from that of a team or place."""
 
 import re
 
-# A name that ends so is nobody's own. One that says nothing of the kind is taken for a person's: whom we mistake for one
-# is missed until an editor looks, whom we did not take for one would be read by everybody.
+# A name ending in one of these is a team. Anything else is assumed to be a person: a team hidden by mistake only
+# waits for an editor, but a person published by mistake is exposed.
 _TEAM = (
     "academy|admissions|association|bookings|bureau|centre|charity|club|college|committee|council|department|desk|"
     "enquiries|enquiry|foundation|group|helpdesk|helpline|hospital|hotline|hub|network|nhs|nursery|office|partnership|"
     "playgroup|preschool|reception|school|sendiass|service|services|switchboard|team|trust|unit"
 )
-# What people are, beside whose name these often stand: they say so only where nothing else is said.
+# Job titles often accompany a name, so they indicate a team only when there is nothing else.
 _ROLE = (
     "admin|administration|administrator|advice|adviser|assistant|children|contact|coordinator|customer|deputy|director|"
     "duty|family|general|head|headteacher|information|lead|leader|main|manager|of|officer|organiser|owner|practice|"
     "provider|receptionist|secretary|senco|senior|sen|send|support|the|worker"
 )
-_NOBODY = re.compile(rf"(.*\b)?({_TEAM})\W*|(\W*\b({_TEAM}|{_ROLE})\b)*\W*", re.IGNORECASE | re.DOTALL)
-# Between a person and where they are: “Sue Lee, Happy Club”, “Jo at the office”.
-_APART = re.compile(r"\s*[,/;()]\s*|\s+[-–—]\s+|\s+(?:at|from)\s+", re.IGNORECASE)
+_NOT_A_PERSON = re.compile(rf"(.*\b)?({_TEAM})\W*|(\W*\b({_TEAM}|{_ROLE})\b)*\W*", re.IGNORECASE | re.DOTALL)
+# Separates a person from their organisation: “Sue Lee, Happy Club”, “Jo at the office”.
+_SEPARATOR = re.compile(r"\s*[,/;()]\s*|\s+[-–—]\s+|\s+(?:at|from)\s+", re.IGNORECASE)
 
 
 def is_a_person(name: str) -> bool:
-    """Whether `name` is to be taken for a person's, or names one beside a team; nobody's is empty."""
-    return not all(map(_NOBODY.fullmatch, _APART.split(name)))
+    """Return whether `name` appears to include a person's name. An empty name does not."""
+    return not all(map(_NOT_A_PERSON.fullmatch, _SEPARATOR.split(name)))

@@ -1,9 +1,10 @@
-"""Whether a form was sent from one of our own pages, without a cookie to tell it by.
+"""CSRF protection without a cookie.
 
-Django's token needs a cookie on every page with a form. Families get none for looking around, so the forms of their
-list go by what browsers say about where a form came from: its Origin, or else its Referer (OWASP, Cross-Site Request
-Forgery Prevention, "Verifying Origin With Standard Headers"), both of which every browser that we support sends to
-our own site under our Referrer-Policy. What says neither is refused."""
+Django's token needs a cookie on every page with a form, and browsing sets none. The shortlist forms check the Origin
+header instead, or else Referer (OWASP, Cross-Site Request Forgery Prevention, "Verifying Origin With Standard
+Headers"). All supported browsers send both on same-site requests under our Referrer-Policy. Requests with neither
+are rejected.
+"""
 
 from collections.abc import Callable
 from functools import wraps
@@ -16,33 +17,33 @@ from django.http import HttpRequest, HttpResponse
 from django.utils.http import url_has_allowed_host_and_scheme
 from django.views.decorators.csrf import csrf_exempt
 
-Given = ParamSpec("Given")
-View = Callable[Concatenate[HttpRequest, Given], HttpResponse]
+Params = ParamSpec("Given")
+View = Callable[Concatenate[HttpRequest, Params], HttpResponse]
 
 
-def from_our_own_page(view: View[Given]) -> View[Given]:
-    """`view` for forms of our own pages only; others are refused (403)."""
+def require_same_origin(view: View[Params]) -> View[Params]:
+    """Decorate a view to respond with 403 to cross-origin requests."""
 
     @csrf_exempt
     @wraps(view)
-    def guarded(request: HttpRequest, /, *args: Given.args, **kwargs: Given.kwargs) -> HttpResponse:
-        if not is_from_our_own_page(request):
+    def wrapper(request: HttpRequest, /, *args: Params.args, **kwargs: Params.kwargs) -> HttpResponse:
+        if not is_same_origin(request):
             raise PermissionDenied
         return view(request, *args, **kwargs)
 
-    return guarded
+    return wrapper
 
 
-def is_from_our_own_page(request: HttpRequest) -> bool:
+def is_same_origin(request: HttpRequest) -> bool:
     source = urlsplit(request.headers.get("Origin") or request.headers.get("Referer", ""))
-    ours = {f"{request.scheme}://{request.get_host()}", *settings.CSRF_TRUSTED_ORIGINS}
-    return f"{source.scheme}://{source.netloc}" in ours
+    allowed_origins = {f"{request.scheme}://{request.get_host()}", *settings.CSRF_TRUSTED_ORIGINS}
+    return f"{source.scheme}://{source.netloc}" in allowed_origins
 
 
-def where_it_came_from(request: HttpRequest, *, otherwise: str) -> str:
-    """The page of ours that the form stood on, with its query; never another site's."""
+def get_safe_referer(request: HttpRequest, *, otherwise: str) -> str:
+    """Return the referring URL with its query string, or `otherwise` if it is not on this site."""
     source = request.headers.get("Referer", "")
     if not url_has_allowed_host_and_scheme(source, {request.get_host()}, require_https=request.is_secure()):
         return otherwise
-    # Whole, with its host: a path that begins with two slashes would be another site's address.
+    # Keep the host: a bare path starting with two slashes would point to another site.
     return source.partition("#")[0]

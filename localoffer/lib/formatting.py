@@ -1,4 +1,4 @@
-"""How times, money and ages are said to families, on a card as on a page: values in, words out."""
+"""Format times, prices and ages for public pages."""
 
 from datetime import date, time
 from decimal import Decimal
@@ -7,7 +7,7 @@ from signpost.dates import format_date
 
 
 def clock(at: time) -> str:
-    """`10am`, `2:30pm`, `midday`, `midnight`."""
+    """Format a time: `10am`, `2:30pm`, `midday`, `midnight`."""
     if (at.hour, at.minute) in ((0, 0), (12, 0)):
         return "midday" if at.hour else "midnight"
     minutes = f":{at.minute:02}" if at.minute else ""
@@ -15,25 +15,25 @@ def clock(at: time) -> str:
 
 
 def pounds(amount: float | Decimal | None) -> str:
-    """`£4`, `£4.50`, `Free`; nothing if not known."""
+    """Format a price: `£4`, `£4.50`, `Free`, or an empty string if unknown."""
     if amount is None:
         return ""
     return f"£{amount:,.2f}".removesuffix(".00") if amount else "Free"
 
 
 def ages(lowest: float | None, highest: float | None, with_plan: float | None = None) -> str:
-    """`Ages 5 to 11`, `Age 16 and over`, `Up to age 4`, `Ages 5 to 18, or 25 with an EHC plan`; nothing if not known."""
+    """Format an age range: `Ages 5 to 11`, `Age 16 and over`, `Up to age 4`, or an empty string if unknown."""
     if highest is None:
         return f"Age {lowest:g} and over" if lowest else ""
     if not lowest:
-        said = f"Up to age {highest:g}"
+        text = f"Up to age {highest:g}"
     else:
-        said = f"Age {lowest:g}" if lowest == highest else f"Ages {lowest:g} to {highest:g}"
-    return f"{said}, or {with_plan:g} with an EHC plan" if with_plan and with_plan > highest else said
+        text = f"Age {lowest:g}" if lowest == highest else f"Ages {lowest:g} to {highest:g}"
+    return f"{text}, or {with_plan:g} with an EHC plan" if with_plan and with_plan > highest else text
 
 
 def waiting(is_open: bool | None, weeks: int | None, as_of: date | None) -> str:
-    """`Places now`, `Full: waiting about 12 weeks (as of 3 November 2026)`; nothing if not known."""
+    """Format the waiting list status, or return an empty string if unknown."""
     known = f" (as of {format_date(as_of)})" if as_of else ""
     about = f"waiting about {weeks} week{'' if weeks == 1 else 's'}" if weeks else ""
     if is_open is None:
@@ -43,8 +43,8 @@ def waiting(is_open: bool | None, weeks: int | None, as_of: date | None) -> str:
     return f"Full: {about}{known}" if about else f"Full now{known}"
 
 
-def whose(payer: str, option: str) -> str:
-    """Whose price it is, each thing said once: “Child or young person”, “Parent or carer (who helps in the water)”."""
+def format_price_label(payer: str, option: str) -> str:
+    """Combine payer and option without repetition: “Parent or carer (who helps in the water)”."""
     if not payer or not option or option.lower() in f"{payer.lower()} free":
         return payer or option
     return option if payer.lower() in option.lower() else f"{payer} ({option})"

@@ -1,5 +1,6 @@
-"""What a report says, part by part, whatever it becomes: a page, a PDF, a table, the text of a governed document; and
-as plain values, in which a report that is frozen is kept."""
+"""A format-independent report structure, rendered as HTML, PDF, CSV or document text, and stored as JSON when
+frozen.
+"""
 
 from collections.abc import Collection, Iterator
 from dataclasses import asdict, dataclass, field, replace
@@ -29,7 +30,7 @@ class Bullets:
 
 @dataclass(frozen=True, slots=True)
 class Table:
-    """A table with its column headings; `caption` says what it shows. The first column names the row."""
+    """A table whose first column holds the row headings."""
 
     kind: ClassVar[str] = "table"
     caption: str
@@ -38,8 +39,8 @@ class Table:
 
 
 @dataclass(frozen=True, slots=True)
-class Said:
-    """Something of one published comment: what it is about, and (“You said”, words), (“We will”, words)..."""
+class CommentExtract:
+    """Part of a published comment. `words` holds (label, text) pairs such as “You said” and “We will”."""
 
     kind: ClassVar[str] = "said"
     comment: int
@@ -47,13 +48,13 @@ class Said:
     words: tuple[tuple[str, str], ...]
 
 
-Part: TypeAlias = Heading | Paragraph | Bullets | Table | Said
-_KINDS: dict[str, type[Part]] = {each.kind: each for each in (Heading, Paragraph, Bullets, Table, Said)}
+Part: TypeAlias = Heading | Paragraph | Bullets | Table | CommentExtract
+_KINDS: dict[str, type[Part]] = {each.kind: each for each in (Heading, Paragraph, Bullets, Table, CommentExtract)}
 
 
 @dataclass(frozen=True, slots=True)
 class Paper:
-    """A whole report. `summary` says in a few sentences what is in it."""
+    """A complete report."""
 
     title: str
     subtitle: str
@@ -61,29 +62,29 @@ class Paper:
     parts: tuple[Part, ...] = field(default=())
 
     def without(self, gone: Collection[Part]) -> "Paper":
-        """The same without these parts."""
+        """Return a copy without the given parts."""
         return replace(self, parts=tuple(part for part in self.parts if part not in gone))
 
     @property
     def comments(self) -> set[int]:
-        """The numbers of the comments it repeats."""
-        return {part.comment for part in self.parts if isinstance(part, Said)}
+        """The numbers of the comments that it quotes."""
+        return {part.comment for part in self.parts if isinstance(part, CommentExtract)}
 
 
 def as_values(paper: Paper) -> dict[str, Any]:
-    """In JSON's own types."""
+    """Serialise a report to JSON types."""
     parts = [{"kind": part.kind} | asdict(part) for part in paper.parts]
     return {"title": paper.title, "subtitle": paper.subtitle, "summary": paper.summary, "parts": parts}
 
 
 def from_values(values: dict[str, Any]) -> Paper:
-    """What `as_values` made. Raises KeyError or TypeError for anything else."""
-    parts = tuple(_part(dict(each)) for each in values["parts"])
+    """Deserialise the output of `as_values()`. Raises KeyError or TypeError for anything else."""
+    parts = tuple(_part(dict(part)) for part in values["parts"])
     return Paper(values["title"], values["subtitle"], values["summary"], parts)
 
 
 def as_rows(paper: Paper) -> Iterator[tuple[str, str, str, str]]:
-    """One figure or text a row: under which heading, of what, which of its columns, and what it is."""
+    """Yield (section, row heading, column, value) for each figure or piece of text."""
     section = ""
     for part in paper.parts:
         match part:
@@ -97,9 +98,9 @@ def as_rows(paper: Paper) -> Iterator[tuple[str, str, str, str]]:
                 for first, *cells in part.rows:
                     for column, cell in zip(part.columns[1:], cells, strict=True):
                         yield section, first, column, cell
-            case Said():
-                for label, words in part.words:
-                    yield section, f"Comment {part.comment}: {part.title}", label, words
+            case CommentExtract():
+                for label, comment_text in part.words:
+                    yield section, f"Comment {part.comment}: {part.title}", label, comment_text
 
 
 def _part(values: dict[str, Any]) -> Part:

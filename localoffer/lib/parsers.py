@@ -9,21 +9,22 @@ from itertools import pairwise, product
 
 from search.documents import DAYS
 
-WRITTEN = re.compile(r"(\d{1,2})(?:[:.]?(\d{2})(?::\d{2})?)?\s*([ap])?\.?(?:m\b\.?)?", re.IGNORECASE)
-# Of such an hour without am or pm nobody knows, but few mean the morning.
+TIME_PATTERN = re.compile(r"(\d{1,2})(?:[:.]?(\d{2})(?::\d{2})?)?\s*([ap])?\.?(?:m\b\.?)?", re.IGNORECASE)
+# Without am or pm these hours are ambiguous, and rarely mean the morning.
 AFTERNOON = ("1", "2", "3", "4", "5", "6")
 NAMED = {"noon": time(12), "midday": time(12), "midnight": time(0)}
 
 
 def time_of_day(text: str) -> time | None:
-    """“16:00”, “4pm”, “4.30 pm”, “15.30”, “1530”, “midday”, “12 noon”. A bare “4” may be either half of the day, and “4.30” is
-    hardly ever meant as the night that a clock of 24 hours shows as “04:30”, so they are none."""
+    """Parse “16:00”, “4pm”, “4.30 pm”, “15.30”, “1530”, “midday” or “12 noon”. Return None for ambiguous input such
+    as “4” or “4.30”.
+    """
     text = text.strip()
-    found = WRITTEN.fullmatch(text)
-    if found is None or not (found[2] or found[3]):
+    match = TIME_PATTERN.fullmatch(text)
+    if match is None or not (match[2] or match[3]):
         return NAMED.get(text.casefold().removeprefix("12").lstrip())
-    hour, minute, half = int(found[1]), int(found[2] or 0), (found[3] or "").casefold()
-    if not half and found[1] in AFTERNOON:
+    hour, minute, half = int(match[1]), int(match[2] or 0), (match[3] or "").casefold()
+    if not half and match[1] in AFTERNOON:
         return None
     if half and hour <= 12:
         hour = hour % 12 + (12 if half == "p" else 0)
@@ -38,20 +39,20 @@ GROUPS = {
     "daily": DAYS,
     "every day": DAYS,
 }
-WHICH = {"first": 1, "1st": 1, "second": 2, "2nd": 2, "third": 3, "3rd": 3, "fourth": 4, "4th": 4, "last": -1}
+ORDINALS = {"first": 1, "1st": 1, "second": 2, "2nd": 2, "third": 3, "3rd": 3, "fourth": 4, "4th": 4, "last": -1}
 BETWEEN = {"-", "–", "—", "to", "until", "till"}
-SAYS_NOTHING = {"and", "&", "+", ",", "/", ";", ".", "on", "every", "each", "weekly"}
+FILLER_WORDS = {"and", "&", "+", ",", "/", ";", ".", "on", "every", "each", "weekly"}
 OF_THE_MONTH = {"of", "in", "the", "month", "monthly"}
-# Of the month, or one week in so many.
-EVERY_SO_MANY = re.compile(r"\b(?:every|each) (?:second|2nd|third|3rd|fourth|4th)\b(?!.*\bmonth)")
+# Ambiguous: it could mean a week of the month, or an interval in weeks.
+EVERY_NTH = re.compile(r"\b(?:every|each) (?:second|2nd|third|3rd|fourth|4th)\b(?!.*\bmonth)")
 
 FROM_TO = re.compile(r"(?:from )?(\S.*?)\s*(?:-|–|—|\bto\b|\buntil\b|\btill\b)\s*(\S.*)")
-# “10:00” to “11:30” is in the morning; beside “11:30pm” it is not.
-ON_A_CLOCK = re.compile(r"\d{1,2}[:.]?\d{2}")
-IN_EITHER_HALF = re.compile(r"(?:[1-9]|1[0-2])(?:[:.]\d{2})?")
+# Two such times are read as 24-hour times, but “10:00” next to “11:30pm” is not.
+CLOCK_24H = re.compile(r"\d{1,2}[:.]?\d{2}")
+CLOCK_12H = re.compile(r"(?:[1-9]|1[0-2])(?:[:.]\d{2})?")
 
-# Of school years (“Year 3 to 6”) nothing is said here.
-OLD = re.compile(r"(\d)\s*(?:years?|yrs?)\b\.?(?:\s*olds?\b|\s*of age\b)?")
+# School years (“Year 3 to 6”) are deliberately not matched.
+YEARS_OLD = re.compile(r"(\d)\s*(?:years?|yrs?)\b\.?(?:\s*olds?\b|\s*of age\b)?")
 MONTHS = re.compile(r"(\d+)\s*(?:months?|mths?)\b\.?(?:\s*olds?\b)?")
 RANGE = re.compile(r"(?:from |between )?(\d{1,2})\s*(?:-|–|—|to|until|up to|and)\s*(\d{1,2})")
 OVER = re.compile(
@@ -59,7 +60,7 @@ OVER = re.compile(
 )
 UP_TO = re.compile(r"(?:up to|under)(?: the age of)? (\d{1,2})s?|(\d{1,2})s?\s*(?:and|or|&) (?:under|younger)")
 ONLY = re.compile(r"(\d{1,2})")
-# A spreadsheet takes “5-11” for 5 November and “11-16” for November 2016.
+# Spreadsheets convert “5-11” to 5 November and “11-16” to November 2016.
 MONTH_NAMES = ("jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec")
 AS_A_DATE = re.compile(rf"(\d{{1,2}})-({'|'.join(MONTH_NAMES)})|({'|'.join(MONTH_NAMES)})-(\d{{2}})")
 
@@ -67,33 +68,35 @@ Ages = tuple[float | None, float | None]
 
 
 def days(text: str) -> tuple[str, str] | None:
-    """How often and on which days, as Open Referral has it: (“WEEKLY”, “MO,TU”) of “Mon & Tues”, (“MONTHLY”, “1WE”) of
-    “1st Wed of the month”. None where any word is not understood."""
-    said = " ".join(text.lower().split())
-    if said in GROUPS:
-        return "WEEKLY", _codes(GROUPS[said])
-    words = re.findall(r"\d*[a-z]+|\S", said)
-    if EVERY_SO_MANY.search(said) or _says_which_in_turns(words):
+    """Return Open Referral's (freq, byday), or None if any word is not understood.
+
+    “Mon & Tues” gives ("WEEKLY", "MO,TU"), and “1st Wed of the month” gives ("MONTHLY", "1WE").
+    """
+    normalised = " ".join(text.lower().split())
+    if normalised in GROUPS:
+        return "WEEKLY", _codes(GROUPS[normalised])
+    words = re.findall(r"\d*[a-z]+|\S", normalised)
+    if EVERY_NTH.search(normalised) or _has_ordinal_per_day(words):
         return None
-    which = [WHICH[word] for word in words if word in WHICH]
-    passed_over = SAYS_NOTHING | WHICH.keys() | (OF_THE_MONTH if which else set())
-    found = list(_days([word for word in words if word not in passed_over]))
-    if not found or None in found:
+    ordinals = [ORDINALS[word] for word in words if word in ORDINALS]
+    ignored = FILLER_WORDS | ORDINALS.keys() | (OF_THE_MONTH if ordinals else set())
+    parsed = list(_days([word for word in words if word not in ignored]))
+    if not parsed or None in parsed:
         return None
-    named = [day for day in DAYS if day in found]
-    if which:
-        return "MONTHLY", ",".join(f"{number}{_codes([day])}" for number in which for day in named)
+    named = [day for day in DAYS if day in parsed]
+    if ordinals:
+        return "MONTHLY", ",".join(f"{number}{_codes([day])}" for number in ordinals for day in named)
     return "WEEKLY", _codes(named)
 
 
-def _says_which_in_turns(words: list[str]) -> bool:
-    """“1st Monday and 3rd Tuesday”, which is not each of the two days twice."""
-    turns = [word in WHICH for word in words if word in WHICH or _day(word)]
+def _has_ordinal_per_day(words: list[str]) -> bool:
+    """Detect “1st Monday and 3rd Tuesday”, which must not be read as both ordinals on both days."""
+    turns = [word in ORDINALS for word in words if word in ORDINALS or _day(word)]
     return sum(one != other for one, other in pairwise(turns)) > 1
 
 
 def _days(words: list[str]) -> Iterator[str | None]:
-    """Each day that is named, also those between two; None for a word that is no day."""
+    """Yield each day, expanding ranges, and None for a word that is not a day."""
     last: str | None = None
     is_range = False
     for word in words:
@@ -104,7 +107,7 @@ def _days(words: list[str]) -> Iterator[str | None]:
         if is_range and last and day:
             first, end = DAYS.index(last), DAYS.index(day)
             yield from DAYS[first : end + 1] if first <= end else (*DAYS[first:], *DAYS[: end + 1])
-            day = None  # “Mon-Wed-Fri” goes on from no day
+            day = None  # “Mon-Wed-Fri” must not continue as a second range
         else:
             yield None if is_range else day
         last, is_range = day, False
@@ -113,7 +116,7 @@ def _days(words: list[str]) -> Iterator[str | None]:
 
 
 def _day(word: str) -> str | None:
-    """“Mon”, “Tues”, “Weds”, “Thurs”, “Saturdays”."""
+    """Parse “Mon”, “Tues”, “Weds”, “Thurs” or “Saturdays”."""
     short = word.removesuffix("s")
     return next((day for day in DAYS if len(short) > 2 and day.startswith(short)), None)
 
@@ -123,25 +126,26 @@ def _codes(named: list[str] | tuple[str, ...]) -> str:
 
 
 def hours(text: str) -> tuple[time, time] | None:
-    """Start and end of “4-6pm”, “10am to 12 noon”, “10:00–11:30”. None where a word is not understood, or where it may be
-    two times of the day, as “4-6” may."""
-    found = FROM_TO.fullmatch(" ".join(text.lower().split()))
-    if found is None:
+    """Return the start and end of “4-6pm”, “10am to 12 noon” or “10:00–11:30”, or None if invalid or ambiguous
+    (“4-6”).
+    """
+    match = FROM_TO.fullmatch(" ".join(text.lower().split()))
+    if match is None:
         return None
-    starts, ends = found.groups()
-    could_be = [(time_of_day(starts), time_of_day(ends))]
-    if not (all(could_be[0]) and ON_A_CLOCK.fullmatch(starts) and ON_A_CLOCK.fullmatch(ends)):
-        could_be = list(product(_could_be(starts), _could_be(ends)))
-    # “11-1pm” is two hours and not fourteen.
-    lasting = sorted((_minutes(end) - _minutes(start), start, end) for start, end in could_be if start and end)
-    lasting = [each for each in lasting if each[0] > 0]
-    if not lasting or (len(lasting) > 1 and lasting[0][0] == lasting[1][0]):
+    starts, ends = match.groups()
+    candidates = [(time_of_day(starts), time_of_day(ends))]
+    if not (all(candidates[0]) and CLOCK_24H.fullmatch(starts) and CLOCK_24H.fullmatch(ends)):
+        candidates = list(product(_candidate_times(starts), _candidate_times(ends)))
+    # Prefer the shortest duration: “11-1pm” is two hours, not fourteen.
+    durations = sorted((_minutes(end) - _minutes(start), start, end) for start, end in candidates if start and end)
+    durations = [duration for duration in durations if duration[0] > 0]
+    if not durations or (len(durations) > 1 and durations[0][0] == durations[1][0]):
         return None
-    return lasting[0][1:]
+    return durations[0][1:]
 
 
-def _could_be(text: str) -> list[time | None]:
-    return [time_of_day(f"{text}{half}") for half in (("am", "pm") if IN_EITHER_HALF.fullmatch(text) else ("",))]
+def _candidate_times(text: str) -> list[time | None]:
+    return [time_of_day(f"{text}{half}") for half in (("am", "pm") if CLOCK_12H.fullmatch(text) else ("",))]
 
 
 def _minutes(at: time) -> int:
@@ -149,22 +153,22 @@ def _minutes(at: time) -> int:
 
 
 def ages(text: str) -> Ages | None:
-    """The youngest and the oldest age of “5-11 yrs”, “18 months to 4”, “8+”, “under 12”; None where it is not understood."""
-    said = " ".join(text.lower().split()).removesuffix(".")
-    said = re.sub(r"^(?:aged|ages?)\b\s*:?\s*", "", said)
-    said = re.sub(r"\bbirth\b", "0", said)
-    if found := AS_A_DATE.fullmatch(said):
-        day, month_after, month_before, year = found.groups()
+    """Return the (minimum, maximum) age in “5-11 yrs”, “18 months to 4”, “8+” or “under 12”, or None."""
+    normalised = " ".join(text.lower().split()).removesuffix(".")
+    normalised = re.sub(r"^(?:aged|ages?)\b\s*:?\s*", "", normalised)
+    normalised = re.sub(r"\bbirth\b", "0", normalised)
+    if match := AS_A_DATE.fullmatch(normalised):
+        day, month_after, month_before, year = match.groups()
         youngest, oldest = sorted((float(day or year), MONTH_NAMES.index(month_after or month_before) + 1.0))
         return youngest, oldest
-    said = OLD.sub(r"\1", MONTHS.sub(lambda found: str(int(found[1]) // 12), said)).strip()
-    if found := RANGE.fullmatch(said):
-        youngest, oldest = sorted(map(float, found.groups()))
+    normalised = YEARS_OLD.sub(r"\1", MONTHS.sub(lambda match: str(int(match[1]) // 12), normalised)).strip()
+    if match := RANGE.fullmatch(normalised):
+        youngest, oldest = sorted(map(float, match.groups()))
         return youngest, oldest
-    if found := OVER.fullmatch(said):
-        return float(found[1] or found[2]), None
-    if found := UP_TO.fullmatch(said):
-        return None, float(found[1] or found[2])
-    if found := ONLY.fullmatch(said):
-        return float(found[1]), float(found[1])
+    if match := OVER.fullmatch(normalised):
+        return float(match[1] or match[2]), None
+    if match := UP_TO.fullmatch(normalised):
+        return None, float(match[1] or match[2])
+    if match := ONLY.fullmatch(normalised):
+        return float(match[1]), float(match[1])
     return None

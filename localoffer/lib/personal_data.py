@@ -1,9 +1,8 @@
-"""What in a text would tell who somebody is, as far as a machine can see it: a pure rule over words. Names are for
-the person who reads before publishing."""
+"""Detect personal data in text by pattern. Names are not detected, and are left to the moderator."""
 
 import re
 
-_SIGNS = (
+_PATTERNS = (
     (re.compile(r"[^\s@]+@[^\s@]+\.[^\s@]+"), "an email address"),
     (re.compile(r"(?<!\d)(?:\+44|0)(?:[\s()-]?\d){9,10}(?!\d)"), "a phone number"),
     (re.compile(r"\b[A-Z]{1,2}\d[A-Z\d]?\s?\d[A-Z]{2}\b", re.IGNORECASE), "a full postcode"),
@@ -11,6 +10,6 @@ _SIGNS = (
 )
 
 
-def identifying(words: str) -> list[str]:
-    """What `words` hold that could point to one person: “an email address”; empty when nothing was seen."""
-    return [said for pattern, said in _SIGNS if pattern.search(words)]
+def find_personal_data(words: str) -> list[str]:
+    """Return a description of each kind of personal data found, such as “an email address”."""
+    return [description for pattern, description in _PATTERNS if pattern.search(words)]

@@ -5,62 +5,66 @@ The `phonenumbers` library is not used: its matcher misreads a number followed b
 
 import re
 
-# What stands between two figures of a number. A bracket does only around figures alone, as in "(024) 7600 0000": what
-# begins with another one, as in "(9 to 5)" or "(option 2)", is about the number.
+# Separators between digits. A bracket counts only around digits, as in "(024) 7600 0000", not in "(9 to 5)" or
+# "(option 2)".
 _GAP = r"(?:[\s.\-–/)]|\((?=[0-9]+\))){0,4}"
 
 
-def _figures(first: str, fewest: int, most: int) -> str:
-    """A pattern for `first` and so many figures after it."""
-    return rf"{first}(?:{_GAP}[0-9]){{{fewest},{most}}}"
+def _digits(first: str, minimum: int, maximum: int) -> str:
+    """Return a pattern for `first` followed by a range of digits."""
+    return rf"{first}(?:{_GAP}[0-9]){{{minimum},{maximum}}}"
 
 
-# A last figure that stands alone and goes on in words is about the number too: "9am to 5pm", "7 days a week".
+# A lone final digit followed by a word is not part of the number: "9am to 5pm", "7 days a week".
 _ALONE = r"(?<=[\s.\-–/)][0-9])[\s:.\-–/]*\w"
 _WHOLE = re.compile(
     rf"""(?<![0-9])(?:
     (?P<short>0800{_GAP}1111|0845{_GAP}46{_GAP}4[0-9])
-    |(?:(?P<code>(?:\+|00){_GAP}44){_GAP}0?|0){_GAP}(?P<home>{_figures("[1-9]", 8, 9)})
-    |(?:\+|00){_GAP}(?!44)(?P<abroad>{_figures("[1-9]", 6, 14)})
-    |(?P<without_0>{_figures("[1-9]", 9, 9)})
+    |(?:(?P<code>(?:\+|00){_GAP}44){_GAP}0?|0){_GAP}(?P<home>{_digits("[1-9]", 8, 9)})
+    |(?:\+|00){_GAP}(?!44)(?P<abroad>{_digits("[1-9]", 6, 14)})
+    |(?P<without_0>{_digits("[1-9]", 9, 9)})
     )(?![0-9]|{_ALONE})""",
     re.VERBOSE,
 )
-# 999, 111, 116 123, 85258: only where there is no longer one.
+# Short codes such as 999, 111, 116 123 and 85258. Used only if there is no full number.
 _SHORT = re.compile(rf"(?<![0-9])(?P<short>11[68]{_GAP}[0-9]{{3}}|[1-9][0-9]{{2}}|[1-9][0-9]{{4}})(?![0-9])")
 _EXTENSION = re.compile(r"[\s,(]*(?:ext(?:ension|n)?\.?|x)[\s:]*([0-9]{1,6})(?![0-9])", re.IGNORECASE)
 
 
-def dialled(text: str) -> str:
-    """The first whole number in `text` as a phone dials it, and after a pause (a comma: Android takes “;ext=” for figures) its
-    extension: “+442476000000”, “01632960111,77”, “999”. Empty where there is none."""
-    found = _WHOLE.search(text) or _SHORT.search(text)
-    if not found:
+def to_dial_string(text: str) -> str:
+    """Return the first number in `text` for a tel: link, or an empty string: “+442476000000”, “01632960111,77”,
+    “999”.
+
+    An extension follows a comma (a pause), because Android dials “;ext=” as digits.
+    """
+    match = _WHOLE.search(text) or _SHORT.search(text)
+    if not match:
         return ""
-    parts = found.groupdict()
+    parts = match.groupdict()
     if parts.get("abroad"):
-        before = "+"
+        prefix = "+"
     elif parts.get("short"):
-        before = ""
+        prefix = ""
     else:
-        before = "+44" if parts["code"] else "0"
-    inside = extension(text)
-    return before + _plain(found) + (f",{inside}" if inside else "")
+        prefix = "+44" if parts["code"] else "0"
+    extension_digits = extension(text)
+    return prefix + _plain(match) + (f",{extension_digits}" if extension_digits else "")
 
 
 def extension(text: str) -> str:
-    """What is dialled once somebody answers: “77” of “01632 960111 ext. 77”; mostly nothing."""
+    """Return the extension, if any: “77” for “01632 960111 ext. 77”."""
     number = _WHOLE.search(text)
-    found = _EXTENSION.match(text, number.end()) if number else None
-    return found[1] if found else ""
+    match = _EXTENSION.match(text, number.end()) if number else None
+    return match[1] if match else ""
 
 
-def subscribers(text: str) -> frozenset[str]:
-    """The figures of each whole number in `text` without 0 or +44 before them, by which two ways of writing it are told to be
-    the same one. Where there is none, all figures."""
+def normalize_numbers(text: str) -> frozenset[str]:
+    """Return the digits of each full number without the leading 0 or +44, for comparison. If there is none, return
+    all the digits.
+    """
     return frozenset(map(_plain, _WHOLE.finditer(text))) or frozenset({re.sub(r"\D", "", text)})
 
 
-def _plain(found: re.Match[str]) -> str:
-    number = next(filter(None, (found[name] for name in found.re.groupindex if name != "code")))
+def _plain(match: re.Match[str]) -> str:
+    number = next(filter(None, (match[name] for name in match.re.groupindex if name != "code")))
     return re.sub(r"[^0-9]", "", number)

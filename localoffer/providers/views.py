@@ -16,7 +16,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 from localoffer.exceptions import ActionError
 from localoffer.feedback.safeguarding import HELP_NOW, screen_submission
 from localoffer.lib import antispam
-from localoffer.lib.csrf import from_our_own_page
+from localoffer.lib.csrf import require_same_origin
 from localoffer.listings.link_checker import get_broken_links
 from localoffer.listings.presenters.listing import public_listing
 from localoffer.models import Flag, Patch, PatchRow, Provider, RowState, Service
@@ -66,7 +66,7 @@ def for_providers(
 
 def from_our_own_page_when_posted(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse]:
     """Forms come from our own pages only; reading is free."""
-    posted = from_our_own_page(view)
+    posted = require_same_origin(view)
 
     @wraps(posted)
     def either(request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
@@ -102,7 +102,7 @@ def front(request: HttpRequest) -> HttpResponse:
 
 @require_POST
 @never_cache
-@from_our_own_page
+@require_same_origin
 def ask_for_link(request: HttpRequest) -> HttpResponse:
     form = EmailForm(request.POST)
     if not form.is_valid():
@@ -138,7 +138,7 @@ def link(request: HttpRequest, token: str) -> HttpResponse:
 
 @require_POST
 @never_cache
-@from_our_own_page
+@require_same_origin
 def sign_out(request: HttpRequest) -> HttpResponse:
     auth.sign_out(request)
     return redirect("localoffer:providers")
@@ -188,13 +188,13 @@ def propose(request: HttpRequest) -> HttpResponse:
 def _claimed(request: HttpRequest, form: ClaimForm, service: Service | None) -> HttpResponse:
     """`service` (fetched `with_secrets`) is the listing that is claimed; None where a new one is proposed."""
     if form.is_bound and form.is_valid():
-        antispam.count(form.network)
+        antispam.record_submission(form.network)
         claim = claims.claim(service=service, **form.claim)
         source = f"Claim for a listing: {claim.name}" if service else f"Proposal for a new listing: {claim.name}"
         concern = screen_submission(text=form.free_text, source=source, contact=claim.email)
         return redirect(reverse("localoffer:claim-sent") + (f"?{HELP_NOW}" if concern else ""))
     name = said_of(service)(service.name) if service else ""
-    context = {"form": form, "name": name, "seal": antispam.sealed()}
+    context = {"form": form, "name": name, "seal": antispam.create_form_token()}
     return render(request, "localoffer/providers/claim.html", context)
 
 

@@ -8,7 +8,7 @@ from wagtail.log_actions import log
 
 from localoffer.exceptions import ActionError
 from localoffer.lib.outline import as_values
-from localoffer.lib.personal_data import identifying
+from localoffer.lib.personal_data import find_personal_data
 from localoffer.models import AnnualReport, OfferReview
 from localoffer.reports.annual_report import annual_report
 from localoffer.reports.governance_port import NotPlacedError, boards
@@ -76,7 +76,7 @@ def refusals_to_correct(report: AnnualReport, *, wrong: str | None = None) -> li
         return [ErrorDetail("Enter the reason for the correction. It will be published.", code="reason_required")]
     return [
         ErrorDetail(f"Remove {sign} from the reason for the correction.", code="personal_data")
-        for sign in identifying(wrong or "")
+        for sign in find_personal_data(wrong or "")
     ]
 
 

@@ -9,7 +9,7 @@ from datetime import date
 from django.db.models import Count, QuerySet
 
 from localoffer.coverage.selectors import Checklist, Standing, checklist
-from localoffer.lib.outline import Bullets, Heading, Paper, Paragraph, Part, Said, Table
+from localoffer.lib.outline import Bullets, Heading, Paper, Paragraph, Part, CommentExtract, Table
 from localoffer.listings.freshness import load_rules
 from localoffer.models import Comment, CommentState, ConsultedGroup, Ground, OfferReview
 from localoffer.privacy.masking import masked_comment
@@ -83,9 +83,9 @@ def _counted(found: QuerySet[Comment], field: str) -> Counter[str]:
     return Counter(dict(found.order_by().values_list(field).annotate(Count("pk"))))
 
 
-def _said(comment: Comment) -> Said:
+def _said(comment: Comment) -> CommentExtract:
     by = f" By {format_date(comment.act_by)}." if comment.act_by else ""
-    return Said(
+    return CommentExtract(
         comment.pk,
         comment.about_name,
         (
@@ -96,9 +96,9 @@ def _said(comment: Comment) -> Said:
     )
 
 
-def _changed(comment: Comment) -> Said:
+def _changed(comment: Comment) -> CommentExtract:
     where = (("See it at", comment.changed_address),) if comment.changed_address else ()
-    return Said(
+    return CommentExtract(
         comment.pk, comment.about_name, ((f"We did on {format_date(comment.changed_on)}", comment.changed), *where)
     )
 

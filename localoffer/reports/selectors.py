@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass, replace
 
-from localoffer.lib.outline import Paper, Said
+from localoffer.lib.outline import Paper, CommentExtract
 from localoffer.models import AnnualReport, Comment
 from localoffer.privacy.masking import masked_comment
 from localoffer.reports.annual_report import YOU_SAID
@@ -48,7 +48,7 @@ def public_report(report: AnnualReport) -> PublicReport:
     paper = replace(report.paper, parts=()) if report.is_withheld else report.paper
     held = Comment.objects.published().with_secrets().filter(pk__in=paper.comments)
     now = {each.pk: masked_comment(each) for each in held}
-    said = [part for part in paper.parts if isinstance(part, Said)]
+    said = [part for part in paper.parts if isinstance(part, CommentExtract)]
     gone = [part for part in said if part.comment not in now or not _still_says(now[part.comment], part)]
     standing = boards().standing(report.page) if report.page else None
     left_out = len({part.comment for part in gone})
@@ -59,7 +59,7 @@ def _wrong(report: AnnualReport) -> str:
     return f"What was wrong: {report.corrects.rstrip('.')}."
 
 
-def _still_says(comment: Comment, part: Said) -> bool:
+def _still_says(comment: Comment, part: CommentExtract) -> bool:
     """Whether the public still reads of `comment` all that stands in `part`: what it is about, its words and the answer, or
     what changed because of it. The day by which something is to be done may be another."""
     answered = YOU_SAID in dict(part.words)

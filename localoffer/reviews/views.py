@@ -13,7 +13,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
 from localoffer.feedback.safeguarding import HELP_NOW, screen_submission
-from localoffer.lib.csrf import from_our_own_page
+from localoffer.lib.csrf import require_same_origin
 from localoffer.listings.presenters.listing import public_listing
 from localoffer.models import ReviewLink, Service
 from localoffer.reviews.actions.answer import REASONS, SpentError, answer
@@ -40,7 +40,7 @@ def still_right(request: HttpRequest, token: str) -> HttpResponse:
 
 @require_POST
 @never_cache
-@from_our_own_page
+@require_same_origin
 def send_answer(request: HttpRequest, token: str) -> HttpResponse:
     link = link_of(token)
     if link is None or not link.is_usable(dates.today()):

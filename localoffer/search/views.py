@@ -10,7 +10,7 @@ from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.views.decorators.http import conditional_page, require_POST, require_safe
 
-from localoffer.lib.csrf import from_our_own_page, where_it_came_from
+from localoffer.lib.csrf import require_same_origin, get_safe_referer
 from localoffer.schedules.school_calendar import school_calendar
 from localoffer.search.feeds import feed
 from localoffer.search.openapi import description
@@ -91,7 +91,7 @@ ANCHOR = "could-not-find"
 
 
 @require_POST
-@from_our_own_page
+@require_same_origin
 def could_not_find(request: HttpRequest) -> HttpResponse:
     opened = unmet_need_summary.opened(request.POST.get("seal", ""))
     if opened is None:
@@ -105,6 +105,6 @@ def could_not_find(request: HttpRequest) -> HttpResponse:
 
 def _back(request: HttpRequest, told: str) -> HttpResponse:
     """To the very results it was said of, which now say that it was heard."""
-    page = urlsplit(where_it_came_from(request, otherwise=reverse("localoffer:search")))
+    page = urlsplit(get_safe_referer(request, otherwise=reverse("localoffer:search")))
     query = [pair for pair in parse_qsl(page.query) if pair[0] != "told"]
     return HttpResponseRedirect(page._replace(query=urlencode([*query, ("told", told)]), fragment=ANCHOR).geturl())

@@ -8,7 +8,7 @@ from django.urls import reverse
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
-from localoffer.lib.csrf import from_our_own_page, where_it_came_from
+from localoffer.lib.csrf import require_same_origin, get_safe_referer
 from localoffer.models import Service
 from localoffer.shortlist.cookie import KEPT_FOR, MyList, keep
 from localoffer.shortlist.cookie import my_list as list_of
@@ -45,7 +45,7 @@ def worker(request: HttpRequest) -> HttpResponse:
 
 
 @require_POST
-@from_our_own_page
+@require_same_origin
 def add(request: HttpRequest) -> HttpResponse:
     wanted = MyList.read(request.POST.get("ids", ""))
     known = set(Service.objects.published().filter(pk__in=wanted.ids).values_list("pk", flat=True))
@@ -58,13 +58,13 @@ def add(request: HttpRequest) -> HttpResponse:
 
 
 @require_POST
-@from_our_own_page
+@require_same_origin
 def remove(request: HttpRequest) -> HttpResponse:
     return _changed(request, list_of(request).without(MyList.read(request.POST.get("ids", "")).ids), "list")
 
 
 @require_POST
-@from_our_own_page
+@require_same_origin
 def forget(request: HttpRequest) -> HttpResponse:
     response = HttpResponseRedirect(reverse("localoffer:my-list"))
     keep(response, MyList())
@@ -74,7 +74,7 @@ def forget(request: HttpRequest) -> HttpResponse:
 def _changed(request: HttpRequest, changed: MyList, part: str) -> HttpResponse:
     """Back to the page and the very listing whose button was pressed; `part` is where on it."""
     page = reverse("localoffer:my-list")
-    back = page if request.POST.get("then") == "my-list" else where_it_came_from(request, otherwise=page)
+    back = page if request.POST.get("then") == "my-list" else get_safe_referer(request, otherwise=page)
     ids = MyList.read(request.POST.get("ids", "")).ids
     response = HttpResponseRedirect(f"{back}#{part}-{ids[0]}" if len(ids) == 1 else back)
     keep(response, changed)

@@ -23,7 +23,7 @@ from localoffer.guides import importer
 from localoffer.imports import sources
 from localoffer.imports.formats.row import InvalidRowError
 from localoffer.imports.forms import NewImportForm
-from localoffer.imports.term_mapping import BadMapping, mapping_from
+from localoffer.imports.term_mapping import InvalidMappingError, load_mapping
 from localoffer.lib import safe_http, safe_markdown
 from localoffer.models import Service
 from signpost.inputs import limits
@@ -96,8 +96,8 @@ def test_the_total_size_of_a_feed_or_file_is_limited(monkeypatch, tmp_path):
 
 
 def test_an_oversized_mapping_file_is_rejected(tmp_path):
-    with pytest.raises(BadMapping, match="larger than 1 MB"):
-        mapping_from(write(tmp_path / "terms.csv", b"a," + b"b" * MB))
+    with pytest.raises(InvalidMappingError, match="larger than 1 MB"):
+        load_mapping(write(tmp_path / "terms.csv", b"a," + b"b" * MB))
 
 
 @pytest.mark.parametrize(("size", "message"), [(2, "characters in row 2"), (21, "larger than 20 MB")])

@@ -12,7 +12,7 @@ from localoffer.emails import notify
 from localoffer.exceptions import ActionError
 from localoffer.feedback.actions.submit import erase, notify_owner
 from localoffer.feedback.safeguarding import READ_DISCLOSURE, notify_safeguarding
-from localoffer.lib.personal_data import identifying
+from localoffer.lib.personal_data import find_personal_data
 from localoffer.models import Comment, CommentState, Ground, OfferSettings
 from search.lib import dates
 from signpost.errors import ErrorDetail
@@ -66,7 +66,7 @@ def validate_publication(*, public_words: str, response: str, action: str) -> li
     personal_data: list[str] = [
         ErrorDetail(f"Remove {identifier} from the {name}.", code="personal_data")
         for name, text in fields.items()
-        for identifier in identifying(text)
+        for identifier in find_personal_data(text)
     ]
     return missing + personal_data
 
@@ -113,7 +113,7 @@ def record_change(*, comment: Comment, changed: str, changed_address: str, by: A
         by,
         [
             ErrorDetail(f"Remove {identifier} from the text.", code="personal_data")
-            for identifier in identifying(changed)
+            for identifier in find_personal_data(changed)
         ],
     )
     if changed.strip():

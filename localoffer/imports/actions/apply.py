@@ -16,9 +16,9 @@ from localoffer.imports.reader import parse_listing
 from localoffer.imports.term_mapping import Terms
 from localoffer.imports.types import Listing
 from localoffer.imports.writer.batch import LISTINGS_PER_TRANSACTION, Batch
-from localoffer.imports.writer.privacy import HIDDEN, keep_secret
-from localoffer.imports.writer.results import UNCHANGED, Reviewed
-from localoffer.imports.writer.undo_log import Changed, Made
+from localoffer.imports.writer.privacy import HIDDEN, hide_confidential_addresses
+from localoffer.imports.writer.results import UNCHANGED, ReviewChoices
+from localoffer.imports.writer.undo_log import Changed, Created
 from localoffer.listings.change_log import record_changes
 from localoffer.listings.provenance import IMPORTED, reason
 from localoffer.models import Choice, ImportPlan, Outcome, PlanRow, PlanState, RowKind, Service, SourceRecord, Status
@@ -145,10 +145,10 @@ class _PlanApplier:
             first_seen=self.today,
             last_seen=self.today,
         )
-        row.outcome, row.service_id, row.journal = Outcome.DONE, service.pk, [Made(record).kept()]
+        row.outcome, row.service_id, row.journal = Outcome.DONE, service.pk, [Created(record).kept()]
         row.reason = f"Linked to “{service}”, which is unchanged."
         with_parts = Service.objects.with_parts().get(pk=service.pk)
-        if hidden := keep_secret(with_parts, parsed.places or (), by=self.by, reason=self.reason):
+        if hidden := hide_confidential_addresses(with_parts, parsed.places or (), by=self.by, reason=self.reason):
             record_changes(hidden)
             row.reason += f" {HIDDEN}"
 
@@ -170,11 +170,11 @@ class _PlanApplier:
         row.outcome = Outcome.DONE
 
 
-def get_review_choices(row: PlanRow) -> Reviewed:
+def get_review_choices(row: PlanRow) -> ReviewChoices:
     """Return the editor's choices for one listing. A skipped row accepts no differences."""
     accepted = [difference for difference in row.differences if difference["taken"] and row.choice != Choice.LEAVE]
     skipped = {difference["key"] for difference in row.differences} - {difference["key"] for difference in accepted}
-    return Reviewed(
+    return ReviewChoices(
         takes={difference["key"]: difference["old"] for difference in accepted},
         left=frozenset(skipped),
         though_guarded=frozenset(difference["key"] for difference in accepted if difference["guard"]),

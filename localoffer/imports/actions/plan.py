@@ -20,7 +20,7 @@ from localoffer.imports.reader import BATCH_SIZE, ListingReader
 from localoffer.imports.sources import rows, download_csv
 from localoffer.imports.term_mapping import Terms
 from localoffer.imports.writer.batch import Batch
-from localoffer.imports.writer.results import Found
+from localoffer.imports.writer.results import ComparisonResult
 from localoffer.models import Choice, ImportPlan, Outcome, PlanRow, PlanState, Rhythm, RowKind, Source, SourceRecord
 from search.lib import dates
 from signpost.inputs.exceptions import UnreadableInputError
@@ -133,9 +133,9 @@ def compute_digest(value: Any) -> str:
     return hashlib.blake2b(text.encode("utf-8", "replace"), digest_size=16).hexdigest()
 
 
-def build_plan_row(found: Found, plan: ImportPlan, standing: DuplicateFinder, **values: Any) -> PlanRow | None:
+def build_plan_row(found: ComparisonResult, plan: ImportPlan, standing: DuplicateFinder, **values: Any) -> PlanRow | None:
     """Return the plan row for a compared listing, or None if nothing changed."""
-    if not found.says_something:
+    if not found.is_reportable:
         return None
     return PlanRow(
         plan=plan,

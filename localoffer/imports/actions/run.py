@@ -140,7 +140,7 @@ class _ImportRun:
         with batch_transaction():
             batch = Batch(listings, source=self.source, terms=self.terms, on=self.today)
             batch.compare()
-            if any(result.says_something for result in batch.found):
+            if any(result.is_reportable for result in batch.found):
                 batch.write(reason(IMPORTED, self.source, self.plan().pk))
                 self.note(batch)
             else:

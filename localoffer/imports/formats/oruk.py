@@ -11,7 +11,7 @@ from localoffer.imports.term_mapping import Terms, vocabularies_for
 from localoffer.imports.types import Listing, OrganisationRow, PlaceRow, Values
 from localoffer.lib.contacts import is_a_person
 from localoffer.lib.formatting import waiting
-from localoffer.lib.phone_numbers import subscribers
+from localoffer.lib.phone_numbers import normalize_numbers
 from localoffer.lib.tokens import unguessable
 from localoffer.models import (
     Answer,
@@ -210,7 +210,7 @@ class _Mapper(Mapper):
             code = self.terms.find(name, vocabularies_for(taxonomy)) if name else None
             if code:
                 matched[code] = None
-            elif (name and not self.terms.is_told(name)) or (key and not name):
+            elif (name and not self.terms.has_mapping(name)) or (key and not name):
                 unmapped.append(_drop_empty({"vocabulary": taxonomy, "name": name, "id": str(key) if key else None}))
         return list(matched), unmapped
 
@@ -222,7 +222,7 @@ class _Mapper(Mapper):
         if "cost_options" in row.value:
             parts["cost_options"] = [self.cost(item) for item in row.objects("cost_options")]
         phones = [phone for phone in (self.phone(item) for item in row.objects("phones")) if phone]
-        own = {number for phone in phones for number in subscribers(phone["number"])}
+        own = {number for phone in phones for number in normalize_numbers(phone["number"])}
         contacts: list[Values] = []
         if "contacts" in row.value:
             for item in row.objects("contacts"):
@@ -300,8 +300,8 @@ class _Mapper(Mapper):
             phones += [phone | {"description": phone["description"] or title or name} for phone in own]
             team_contact = values | {"phone": first["number"] if first else stated}
             return [team_contact] if any(team_contact[item] for item in ("name", "title", "email", "phone")) else []
-        personal_phones = [phone for phone in own if not subscribers(phone["number"]) <= of_all]
-        if not own and stated and not subscribers(stated) <= of_all:
+        personal_phones = [phone for phone in own if not normalize_numbers(phone["number"]) <= of_all]
+        if not own and stated and not normalize_numbers(stated) <= of_all:
             personal_phones = [{"number": stated, "extension": ""}]
         person = values | {"is_personal": True}
         more = [

@@ -133,7 +133,7 @@ class _Mapper(Mapper):
                 code = self.terms.find(name, vocabularies)
                 if code:
                     matched[code] = None
-                elif not self.terms.is_told(name):
+                elif not self.terms.has_mapping(name):
                     unmapped.append({"vocabulary": vocabulary, "name": name})
         return list(matched), unmapped
 

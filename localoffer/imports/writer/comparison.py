@@ -11,10 +11,10 @@ from localoffer.imports.diff import format_value
 from localoffer.imports.term_mapping import Terms
 from localoffer.imports.types import Listing, PlaceRow, Values, digest
 from localoffer.imports.writer.change_set import ChangeSet
-from localoffer.imports.writer.results import Found
+from localoffer.imports.writer.results import ComparisonResult
 from localoffer.imports.writer.stored_rows import StoredRows, group_by
 from localoffer.imports.writer.tables import LOCATION_FIELDS, PARTS, PLACE_PARTS
-from localoffer.imports.writer.undo_log import Made, Removed
+from localoffer.imports.writer.undo_log import Created, Removed
 from localoffer.models import (
     AccessFact,
     Confirmation,
@@ -28,7 +28,7 @@ from localoffer.models import (
 )
 
 CHECKED = ("checked_on", "checked_by", "checked_role")
-GIVES_AWAY = "The venue’s address is confidential"
+CONFIDENTIAL_ADDRESS_GUARD = "The venue’s address is confidential"
 
 
 class Comparison:
@@ -44,26 +44,26 @@ class Comparison:
         self.source = source
         self.terms = terms
         self.said = said
-        self.identifiers: dict[UUID, tuple[list[Values], Found]] = {}
-        self.facts: dict[UUID, tuple[list[Values], Found]] = {}
+        self.identifiers: dict[UUID, tuple[list[Values], ComparisonResult]] = {}
+        self.facts: dict[UUID, tuple[list[Values], ComparisonResult]] = {}
 
-    def compare(self, found: Found) -> None:
-        """Find what must be written for one listing: what the source changed since last time."""
-        self.changes.current, listing, said = found, found.listing, self.said[found.listing.source_id]
+    def compare(self, found: ComparisonResult) -> None:
+        """Queue the changes that the source has made to one listing since the last import."""
+        self.changes.current, listing, digests = found, found.listing, self.said[found.listing.source_id]
         service = self.stored.services.get(listing.id)
         found.is_new = service is None
         if service is None:
             service = Service(id=listing.id)
         before = found.was_said or {}
-        found.confirmed = _confirmed_here(service, before)
-        told = {name for name, digest in said.items() if before.get(name) != digest}
-        untold = before.keys() - said.keys()
+        found.confirmed = _describe_local_confirmation(service, before)
+        changed = {name for name, digest in digests.items() if before.get(name) != digest}
+        dropped = before.keys() - digests.keys()
 
-        values = {name: listing.values[name] for name in told if name in listing.values}
-        values |= {name: _default(Service, name) for name in untold if name in _names(Service)}
-        values |= self._organisation(listing, told, untold)
+        values = {name: listing.values[name] for name in changed if name in listing.values}
+        values |= {name: _default(Service, name) for name in dropped if name in _names(Service)}
+        values |= self._organisation(listing, changed, dropped)
         if found.confirmed and _is_before(listing.values.get("checked_on"), service.checked_on):
-            # Somebody here confirmed it later than the source did, or the source took back what it said.
+            # The local confirmation is newer than the source's, or the source has withdrawn its own.
             values = {name: value for name, value in values.items() if name not in CHECKED}
         if "organization_id" in values:
             self._assign_organisation(service, values.pop("organization_id"))
@@ -71,17 +71,17 @@ class Comparison:
         self.changes.assign(service, values)
         if service.checked_on and _is_before(was_checked_on, service.checked_on):
             self._confirm(service, service.checked_on)
-        if "organisation" in told | untold:
-            self._wait_for(service, "organization_id", self._unknown_organisation(listing))
-        self._parts(listing, service, told | untold)
-        self._unsay(listing, said)
+        if "organisation" in changed | dropped:
+            self._store_unresolved_ids(service, "organization_id", self._unknown_organisation(listing))
+        self._parts(listing, service, changed | dropped)
+        self._retry_unresolved(listing, digests)
         self.changes.put(service, {"source": self.source, "source_id": listing.source_id}, if_written=True)
         if found.is_new:
             self.changes.new[Service].append(service)
-            found.journal.append(Made(service))
+            found.journal.append(Created(service))
 
     def _confirm(self, service: Service, on: date) -> None:
-        """Keep it as a fact of its own that the source says that somebody confirmed the listing."""
+        """Record the confirmation that the source reports."""
         confirmation = Confirmation(
             service=service,
             by=service.checked_by,
@@ -92,67 +92,73 @@ class Comparison:
         )
         self.changes.confirmations.append(confirmation)
         if not service._state.adding:
-            self.changes.current.journal.append(Made(confirmation))
+            self.changes.current.journal.append(Created(confirmation))
 
     def _parts(self, listing: Listing, service: Service, changed: set[str]) -> None:
-        """What hangs from the listing, as far as the source changed it."""
+        """Sync the child rows that changed in the source."""
         for name, model in PARTS.items():
             if f"parts.{name}" in changed:
-                held = self.stored.held_parts[name].get(listing.id, [])
-                self.changes.sync(model, ("service", service), held, listing.parts.get(name, []), under=f"parts.{name}")
+                stored_rows = self.stored.children[name].get(listing.id, [])
+                self.changes.sync(
+                    model, ("service", service), stored_rows, listing.parts.get(name, []), under=f"parts.{name}"
+                )
         if "terms" in changed:
             wanted = [{"term_id": self.terms.ids[code]} for code in listing.terms or ()]
-            held = self.stored.held_terms.get(listing.id, [])
-            self.changes.sync(ServiceTerm, ("service", service), held, wanted, under="terms", key="term_id")
+            stored_rows = self.stored.term_links.get(listing.id, [])
+            self.changes.sync(ServiceTerm, ("service", service), stored_rows, wanted, under="terms", key="term_id")
         if "places" in changed:
             self._places(service, listing.places or [])
 
-    def _organisation(self, listing: Listing, told: set[str], untold: set[str]) -> Values:
-        """The key of the listing's organisation, which is made or brought up to date on the way."""
-        if "organisation" in untold:
+    def _organisation(self, listing: Listing, changed: set[str], dropped: set[str]) -> Values:
+        """Create or update the listing's organisation, and return the foreign key value to set."""
+        if "organisation" in dropped:
             return {"organization_id": None}
-        if "organisation" not in told:
+        if "organisation" not in changed:
             return {}
         row = listing.organisation
         if row is None:
             if listing.organisation_id in self.stored.organisations:
                 return {"organization_id": listing.organisation_id}
             return {}
-        held = self.stored.organisations.get(row.id)
-        if held is None:
-            self.stored.organisations[row.id] = held = Organization(id=row.id, source=self.source, **row.values)
-            self.changes.make(held)
+        existing = self.stored.organisations.get(row.id)
+        if existing is None:
+            self.stored.organisations[row.id] = existing = Organization(id=row.id, source=self.source, **row.values)
+            self.changes.make(existing)
         else:
-            self.changes.assign(held, row.values, under="organisation.", about="Organisation: ")
+            self.changes.assign(existing, row.values, under="organisation.", about="Organisation: ")
         self.identifiers[row.id] = (row.identifiers, self.changes.current)
         return {"organization_id": row.id}
 
     def _assign_organisation(self, service: Service, wanted: UUID | None) -> None:
-        """Point the listing to another organisation, which is shown by its name."""
+        """Change the listing's organisation, showing the difference by name."""
         if service._state.adding or service.organization_id == wanted:
             self.changes.put(service, {"organization_id": wanted})
             return
-        theirs = self.stored.organisations.get(wanted) if wanted else None
-        ours = service.organization
+        incoming = self.stored.organisations.get(wanted) if wanted else None
+        current = service.organization
         guard = self.changes.guard(service, "organization_id")
         if self.changes.may(
-            "organisation", "Organisation", format_value(ours and ours.name), format_value(theirs and theirs.name), guard
+            "organisation",
+            "Organisation",
+            format_value(current and current.name),
+            format_value(incoming and incoming.name),
+            guard,
         ):
             self.changes.put(service, {"organization_id": wanted})
 
     def _unknown_organisation(self, listing: Listing) -> str | None:
-        """The id of an organisation that is only named and that nobody told us of yet."""
+        """Return the organisation's ID if it is referenced but has not been imported yet."""
         named = None if listing.organisation else listing.organisation_id
         return str(named) if named and named not in self.stored.organisations else None
 
     def _unknown_places(self, places: Iterable[PlaceRow]) -> list[str]:
-        """The ids of places that are only named and that nobody told us of yet."""
+        """Return the IDs of locations that are referenced but have not been imported yet."""
         return list(
             dict.fromkeys(str(place.location_id) for place in places if place.location_id not in self.stored.locations)
         )
 
-    def _wait_for(self, service: Service, name: str, ids: str | list[str] | None) -> None:
-        """Keep the ids of what is not known yet among what has no place here."""
+    def _store_unresolved_ids(self, service: Service, name: str, ids: str | list[str] | None) -> None:
+        """Store unresolved IDs in the listing's `extra`."""
         self.changes.put(
             service,
             {
@@ -161,38 +167,36 @@ class Comparison:
             },
         )
 
-    def _unsay(self, listing: Listing, said: dict[str, str]) -> None:
-        """What waits for something unknown is looked at again next time, though the source says the same."""
+    def _retry_unresolved(self, listing: Listing, digests: dict[str, str]) -> None:
+        """Drop the digests of unresolved references, so that the next import compares them again."""
         if self._unknown_organisation(listing):
-            said.pop("organisation", None)
+            digests.pop("organisation", None)
         if self._unknown_places(listing.places or ()):
-            said.pop("places", None)
+            digests.pop("places", None)
 
     def _places(self, service: Service, places: list[PlaceRow]) -> None:
-        """The listing's places. One that is only named waits until it is known here."""
+        """Sync the listing's venues, skipping locations that have not been imported yet."""
         wanted: list[tuple[PlaceRow, Values]] = []
         for place in places:
             if place.location is not None:
                 self._location(place)
             if place.location_id in self.stored.locations:
                 wanted.append((place, {"oruk_id": place.id, "location_id": place.location_id} | place.values))
-        self._wait_for(service, "location_ids", self._unknown_places(places))
-        held = group_by(self.stored.held_places.get(service.id, []), "oruk_id")
+        self._store_unresolved_ids(service, "location_ids", self._unknown_places(places))
+        stored_places = group_by(self.stored.venues.get(service.id, []), "oruk_id")
         named = {place.id for place, _ in wanted}
-        hides = service.id in self.stored.left_secret_places or any(
-            at.location.mask_exact_address
-            for at in self.stored.held_places.get(service.id, [])
-            if at.oruk_id not in named
+        was_confidential = service.id in self.stored.left_secret_places or any(
+            at.location.mask_exact_address for at in self.stored.venues.get(service.id, []) if at.oruk_id not in named
         )
         for place, values in wanted:
-            existing = held[place.id].pop(0) if held[place.id] else None
+            existing = stored_places[place.id].pop(0) if stored_places[place.id] else None
             under = f"places.{place.location_id}."
             location = self.stored.locations[place.location_id]
             about = str(location)
             if existing is None:
                 existing = ServiceAtLocation(service=service, **values)
-                guard = self._keep_secret(location) if hides else ""
-                if not self.changes.may_part(
+                guard = self._protect_replacement(location) if was_confidential else ""
+                if not self.changes.may_change_children(
                     ServiceAtLocation, "service_id", service, f"{under}place", "Venue", "", about, guard=guard
                 ):
                     continue
@@ -202,7 +206,7 @@ class Comparison:
                 del values["location_id"]
                 self.changes.assign(existing, values, under=under, about=f"At {about}: ")
             for name in PLACE_PARTS:
-                parts = self.stored.held_place_parts[name].get(existing.pk, []) if existing.pk else []
+                parts = self.stored.venue_children[name].get(existing.pk, []) if existing.pk else []
                 at_place = ("service_at_location", existing)
                 self.changes.sync(
                     PARTS[name],
@@ -212,33 +216,35 @@ class Comparison:
                     under=f"{under}{name}",
                     about=f"At {about}: ",
                 )
-        for place in (place for places in held.values() for place in places):
+        for place in (place for places in stored_places.values() for place in places):
             about = str(place.location)
-            if self.changes.may_part(
+            if self.changes.may_change_children(
                 ServiceAtLocation, "service_id", service, f"places.{place.location_id}.place", "Venue", about, ""
             ):
-                # Its parts go with it.
-                gone = (part for name in PLACE_PARTS for part in self.stored.held_place_parts[name].get(place.pk, []))
+                # Its child rows are deleted with it.
+                gone = (part for name in PLACE_PARTS for part in self.stored.venue_children[name].get(place.pk, []))
                 self.changes.current.journal += [Removed(part) for part in gone]
                 self.changes.remove(place)
 
     def _move(self, at: ServiceAtLocation, location: Location, *, under: str) -> None:
-        """Take a listing to another place, which is shown by its name."""
+        """Move a venue to another location, showing the difference by name."""
         if at.location_id == location.pk:
             return
         guard = self.changes.guard(at, "location_id")
         if at.location.mask_exact_address:
-            guard = self._keep_secret(location) or guard
+            guard = self._protect_replacement(location) or guard
         if self.changes.may(f"{under}location_id", "Venue", str(at.location), str(location), guard):
             self.changes.put(at, {"location_id": location.pk})
 
     @staticmethod
-    def _keep_secret(location: Location) -> str:
-        """What takes the place of a secret address, were it only written in another way, is secret too. Where it is known
-        here already, and open: why an editor has to say that it may be told."""
+    def _protect_replacement(location: Location) -> str:
+        """Protect a location that replaces a confidential one, since it may be the same address written differently.
+
+        A new location is made confidential. For an existing public one, return the reason it needs approval.
+        """
         if location._state.adding:
             location.mask_exact_address = True
-        return "" if location.mask_exact_address else GIVES_AWAY
+        return "" if location.mask_exact_address else CONFIDENTIAL_ADDRESS_GUARD
 
     def _location(self, place: PlaceRow) -> None:
         values = dict(place.location or {})
@@ -256,52 +262,52 @@ class Comparison:
         if location.source == self.source:
             values = {name: _default(Location, name) for name in LOCATION_FIELDS} | values
         if location.mask_exact_address:
-            # Only an editor may give away an address that was secret.
+            # Only an editor can make a confidential address public.
             values.pop("mask_exact_address", None)
         self.changes.assign(location, values, under=f"places.{place.location_id}.location.", about=f"{location}: ")
 
     def _with_term(self, fact: Values) -> Values:
-        """What is said of getting in, with the term that the code of its point stands for."""
+        """Replace an access fact's point code with its term ID."""
         rest = {name: value for name, value in fact.items() if name != "point"}
         return rest | {"point_id": self.terms.ids.get(("access", fact["point"]))}
 
     def settle_shared(self) -> None:
-        """What belongs to organisations and places, which several listings may share."""
-        held = group_by(
+        """Sync the child rows of organisations and locations, which several listings may share."""
+        stored_rows = group_by(
             OrganizationIdentifier.objects.filter(organization_id__in=list(self.identifiers)), "organization_id"
         )
-        for key, (rows, found) in self.identifiers.items():
-            self.changes.current = found
+        for key, (rows, result) in self.identifiers.items():
+            self.changes.current = result
             parent = ("organization", self.stored.organisations[key])
             self.changes.sync(
                 OrganizationIdentifier,
                 parent,
-                held.get(key, []),
+                stored_rows.get(key, []),
                 rows,
                 under="organisation.identifiers",
                 about="Organisation: ",
             )
-        held = group_by(AccessFact.objects.filter(location_id__in=list(self.facts)), "location_id")
-        for key, (rows, found) in self.facts.items():
-            self.changes.current = found
+        stored_rows = group_by(AccessFact.objects.filter(location_id__in=list(self.facts)), "location_id")
+        for key, (rows, result) in self.facts.items():
+            self.changes.current = result
             location = self.stored.locations[key]
             under = f"places.{key}.accessibility"
             if self.changes.sync(
-                AccessFact, ("location", location), held.get(key, []), rows, under=under, about=f"{location}: "
+                AccessFact, ("location", location), stored_rows.get(key, []), rows, under=under, about=f"{location}: "
             ):
                 self.changes.touched_places.add(key)
 
 
-def _confirmed_here(service: Service, said: dict[str, str]) -> str:
-    """Says who confirmed the listing, unless that is only what this source says itself."""
-    if service.checked_on is None or said.get("checked_on") == digest(service.checked_on):
+def _describe_local_confirmation(service: Service, digests: dict[str, str]) -> str:
+    """Describe the listing's confirmation, or return an empty string if it has none or it came from this source."""
+    if service.checked_on is None or digests.get("checked_on") == digest(service.checked_on):
         return ""
     by = f" by {service.get_checked_by_display()}" if service.checked_by else ""
     return f"Details confirmed{by} on {format_value(service.checked_on)}"
 
 
 def _is_before(one: date | None, other: date | None) -> bool:
-    """Whether `one` is earlier than `other`; never is earlier than any day."""
+    """Compare two dates, treating None as the earliest."""
     return (one or date.min) < (other or date.min)
 
 

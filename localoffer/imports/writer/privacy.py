@@ -1,5 +1,4 @@
-"""What a source keeps secret is secret here at once, whoever confirmed or wrote what stands here, and whatever an editor takes
-or leaves of the rest."""
+"""Hide addresses that a source marks as confidential, regardless of local edits or an editor's import choices."""
 
 from collections.abc import Collection
 from typing import Any
@@ -14,12 +13,14 @@ from localoffer.providers import editable_fields
 HIDDEN = "The address is now confidential, as it is in the source."
 
 
-def keep_secret(service: Service, theirs: Collection[PlaceRow], *, by: Any, reason: str) -> set[UUID]:
-    """Hides the addresses of `service` (with its parts) that its source keeps secret among `theirs`, as its provider would: a
-    hall that another organisation uses stays what it is for them. Returns the listings of which families read something
-    else now."""
+def hide_confidential_addresses(service: Service, theirs: Collection[PlaceRow], *, by: Any, reason: str) -> set[UUID]:
+    """Hide the addresses of `service` that are confidential in the source's venues, `theirs`.
+
+    `service` must be loaded with its parts. As with a provider's edit, a hall shared with another organisation stays
+    public for that organisation. Returns the IDs of the listings to reindex.
+    """
     places = [at for at in clusters.parts(service, "places") if at.location.location_type != LocationType.VIRTUAL]
-    secret = _kept_secret([at.location for at in places], theirs)
+    secret = _match_confidential([at.location for at in places], theirs)
     hidden = {}
     for at in places:
         if at.location in secret or _moved_from_secret(at, theirs):
@@ -32,35 +33,40 @@ def keep_secret(service: Service, theirs: Collection[PlaceRow], *, by: Any, reas
     return set(at_them.values_list("pk", flat=True)) if hidden else set()
 
 
-def _kept_secret(ours: Collection[Location], theirs: Collection[PlaceRow]) -> list[Location]:
-    """Those of `ours` that the source keeps secret. A secret place that is none of ours may have been corrected here, or its
-    source tells the district alone, or nothing: it is whichever of ours the source does not know in the same district, or
-    the only such one where no district is told."""
-    same = {place.pk: _same(place, theirs) for place in ours}
-    unknown = [place for place in ours if not same[place.pk]]
-    found = {row.id for rows in same.values() for row in rows}
-    districts = {outcode_of(_postcode(row)) for row in theirs if row.is_secret and row.id not in found}
+def _match_confidential(locations: Collection[Location], source_places: Collection[PlaceRow]) -> list[Location]:
+    """Return the `locations` that the source marks as confidential.
+
+    A confidential venue may have no exact match, because it was corrected locally or the source gives only a
+    postcode district, or nothing. It then matches any unmatched location in that district, or the only unmatched one
+    if a district is missing.
+    """
+    same = {place.pk: _find_matches(place, source_places) for place in locations}
+    unknown = [place for place in locations if not same[place.pk]]
+    matched_ids = {row.id for rows in same.values() for row in rows}
+    districts = {outcode_of(_postcode(row)) for row in source_places if row.is_secret and row.id not in matched_ids}
     return [
         place
-        for place in ours
+        for place in locations
         if any(row.is_secret for row in same[place.pk])
         or (place in unknown and place.outcode in districts - {""})
         or (unknown == [place] and districts and "" in {place.outcode, *districts})
     ]
 
 
-def _moved_from_secret(at: ServiceAtLocation, theirs: Collection[PlaceRow]) -> bool:
-    """Whether `at` once stood where the source has a secret place, and stands now where the source knows none: who works at
-    home and moves house is at home there too."""
-    hidden = [row.location_id for row in theirs if row.is_secret]
-    return not _same(at.location, theirs) and at.history.filter(location__in=hidden).exists()
+def _moved_from_secret(at: ServiceAtLocation, source_places: Collection[PlaceRow]) -> bool:
+    """Return whether `at` moved from a confidential address to one the source does not know.
+
+    A provider who works from home and moves house is still at home.
+    """
+    hidden = [row.location_id for row in source_places if row.is_secret]
+    return not _find_matches(at.location, source_places) and at.history.filter(location__in=hidden).exists()
 
 
-def _same(ours: Location, theirs: Collection[PlaceRow]) -> list[PlaceRow]:
-    """What the source says of `ours`: by its id, else by its postcode."""
-    postcode = written_postcode(ours.postal_code)
-    by_id = [row for row in theirs if row.location_id == ours.pk]
-    return by_id or [row for row in theirs if postcode and _postcode(row) == postcode]
+def _find_matches(location: Location, source_places: Collection[PlaceRow]) -> list[PlaceRow]:
+    """Return the source's venues that match `location` by ID, or else by postcode."""
+    postcode = written_postcode(location.postal_code)
+    by_id = [row for row in source_places if row.location_id == location.pk]
+    return by_id or [row for row in source_places if postcode and _postcode(row) == postcode]
 
 
 def _postcode(place: PlaceRow) -> str:

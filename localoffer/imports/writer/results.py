@@ -11,10 +11,12 @@ ADDED, CHANGED, UNCHANGED = "added", "changed", "unchanged"
 
 
 @dataclass(frozen=True, slots=True)
-class Reviewed:
-    """What an editor chose for one listing. `takes` are the differences to take, with the value that stood here when
-    the editor read them; `left` those to leave; `though_guarded` those to take although a person checked or wrote
-    what stands here."""
+class ReviewChoices:
+    """An editor's choices for one listing.
+
+    `takes` maps each accepted difference to the old value that the editor saw. `left` holds the skipped ones, and
+    `though_guarded` those accepted despite a local edit or confirmation.
+    """
 
     takes: Mapping[str, str] = field(default_factory=dict)
     left: frozenset[str] = frozenset()
@@ -22,27 +24,26 @@ class Reviewed:
 
 
 @dataclass(slots=True)
-class Found:
-    """One listing beside what stands here."""
+class ComparisonResult:
+    """The result of comparing an incoming listing with the stored one."""
 
     listing: Listing
     is_new: bool = False
     is_written: bool = False
-    # Says who confirmed the listing here, if somebody did.
+    # A description of the local confirmation, if there is one.
     confirmed: str = ""
     differences: list[Difference] = field(default_factory=list)
-    # What was neither taken nor left by an editor: it is looked at again next time.
+    # Fields that were neither applied nor skipped by an editor. The next import compares them again.
     waiting: set[str] = field(default_factory=set)
-    # What could not be taken because a person changed it since the plan was made.
+    # Accepted fields that were not applied, because they were edited after the preview.
     overtaken: list[str] = field(default_factory=list)
-    # Whether an address was made secret that was left open by what was taken.
+    # Whether an address was made confidential in addition to the accepted changes.
     is_hidden: bool = False
     journal: list[Entry] = field(default_factory=list)
     was_said: dict[str, str] | None = None
 
     @property
-    def says_something(self) -> bool:
-        """Whether there is anything to report of it."""
+    def is_reportable(self) -> bool:
         return self.is_new or self.is_written or bool(self.differences)
 
     @property

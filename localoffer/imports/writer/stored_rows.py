@@ -30,33 +30,35 @@ class StoredRows:
 
     def __init__(self, news: list[Listing], *, lock: bool) -> None:
         services = Service.objects.select_for_update() if lock else Service.objects.all()
-        self.services = services.in_bulk([each.id for each in news])
-        places = [place for each in news for place in each.places or ()]
-        organisations = {each.organisation.id for each in news if each.organisation}
-        organisations |= {each.organisation_id for each in news if each.organisation_id}
+        self.services = services.in_bulk([listing.id for listing in news])
+        places = [place for listing in news for place in listing.places or ()]
+        organisations = {listing.organisation.id for listing in news if listing.organisation}
+        organisations |= {listing.organisation_id for listing in news if listing.organisation_id}
         self.organisations = Organization.objects.in_bulk(list(organisations))
         self.locations = Location.objects.in_bulk(list({place.location_id for place in places}))
-        held = list(self.services)
-        self.held_terms = group_by(ServiceTerm.objects.filter(service_id__in=held), "service_id")
-        self.held_places = group_by(
-            ServiceAtLocation.objects.filter(service_id__in=held).select_related("location"), "service_id"
+        service_ids = list(self.services)
+        self.term_links = group_by(ServiceTerm.objects.filter(service_id__in=service_ids), "service_id")
+        self.venues = group_by(
+            ServiceAtLocation.objects.filter(service_id__in=service_ids).select_related("location"), "service_id"
         )
-        self.left_secret_places = self._who_left_secret_places([key for key in held if key not in self.held_places])
-        place_ids = [place.pk for places in self.held_places.values() for place in places]
-        self.held_parts = {name: group_by(model._default_manager.filter(service_id__in=held), "service_id") for name, model in PARTS.items()}  # fmt: skip
-        self.held_place_parts = {
+        self.left_secret_places = self._find_formerly_confidential(
+            [key for key in service_ids if key not in self.venues]
+        )
+        place_ids = [place.pk for places in self.venues.values() for place in places]
+        self.children = {name: group_by(model._default_manager.filter(service_id__in=service_ids), "service_id") for name, model in PARTS.items()}  # fmt: skip
+        self.venue_children = {
             name: group_by(
                 PARTS[name]._default_manager.filter(service_at_location_id__in=place_ids), "service_at_location_id"
             )
             for name in PLACE_PARTS
         }
 
-        self._load_hands(held, place_ids)
+        self._load_local_edits(service_ids, place_ids)
 
-    def _load_hands(self, held: list[UUID], place_ids: list[int]) -> None:
-        """What a person wrote here, by field; of parts, whether a person was the last to change them."""
+    def _load_local_edits(self, service_ids: list[UUID], place_ids: list[int]) -> None:
+        """Load the fields, and the sets of child rows, that a person edited last."""
         rows: tuple[tuple[type[models.Model], list[Any]], ...] = (
-            (Service, held),
+            (Service, service_ids),
             (Organization, list(self.organisations)),
             (Location, list(self.locations)),
             (ServiceAtLocation, place_ids),
@@ -69,38 +71,40 @@ class StoredRows:
             (AccessFact, "location_id", list(self.locations)),
         ]
         of_listings: tuple[type[models.Model], ...] = (*PARTS.values(), ServiceTerm, ServiceAtLocation)
-        owned += [(model, "service_id", held) for model in of_listings]
+        owned += [(model, "service_id", service_ids) for model in of_listings]
         owned += [(PARTS[name], "service_at_location_id", place_ids) for name in PLACE_PARTS]
-        self.hands_on_parts = {
+        self.edited_children = {
             (model, owner): by_a_person(model, owner, keys, whole=True) if keys else {} for model, owner, keys in owned
         }
         self._load_confirmed(place_ids)
 
     @staticmethod
-    def _who_left_secret_places(without: list[UUID]) -> set[UUID]:
-        """Those of the listings `without` a place that had one whose address is kept secret, themselves or their
-        organisation: what a source names next may be the same, written in another way."""
-        if not without:
+    def _find_formerly_confidential(service_ids: list[UUID]) -> set[UUID]:
+        """Return the listings, from those with no venue, that had a confidential address or whose organisation did.
+
+        The source's next address may be the same one written differently.
+        """
+        if not service_ids:
             return set()
-        left = Location.objects.secret().filter(services=None)
-        theirs = models.Q(left_places__in=left) | models.Q(organization__locations__in=left)
-        return set(Service.objects.filter(theirs, pk__in=without).values_list("pk", flat=True))
+        vacated = Location.objects.secret().filter(services=None)
+        condition = models.Q(left_places__in=vacated) | models.Q(organization__locations__in=vacated)
+        return set(Service.objects.filter(condition, pk__in=service_ids).values_list("pk", flat=True))
 
     def _load_confirmed(self, place_ids: list[int]) -> None:
-        """What somebody confirmed of places and of points of access is a person's as if they had written it."""
-        said = Confirmation.objects.exclude(way=Way.IMPORT)
-        facts = said.filter(access_fact__location__in=list(self.locations))
+        """Treat confirmed venues and access facts as locally edited."""
+        confirmations = Confirmation.objects.exclude(way=Way.IMPORT)
+        facts = confirmations.filter(access_fact__location__in=list(self.locations))
         for key in facts.values_list("access_fact__location_id", flat=True):
-            self.hands_on_parts[AccessFact, "location_id"].setdefault(key, set()).add(WHOLE)
-        places = said.filter(place__in=place_ids).values_list("place_id", "place__location_id")
+            self.edited_children[AccessFact, "location_id"].setdefault(key, set()).add(WHOLE)
+        places = confirmations.filter(place__in=place_ids).values_list("place_id", "place__location_id")
         for place, location in places:
             self.hands[Location].setdefault(location, set()).update(LOCATION_FIELDS)
             for name in PLACE_PARTS:
-                self.hands_on_parts[PARTS[name], "service_at_location_id"].setdefault(place, set()).add(WHOLE)
+                self.edited_children[PARTS[name], "service_at_location_id"].setdefault(place, set()).add(WHOLE)
 
 
 def group_by(rows: Iterable[Any], key: str) -> dict[Any, list[Any]]:
-    found: dict[Any, list[Any]] = defaultdict(list)
+    groups: dict[Any, list[Any]] = defaultdict(list)
     for row in rows:
-        found[getattr(row, key)].append(row)
-    return found
+        groups[getattr(row, key)].append(row)
+    return groups

@@ -1,4 +1,4 @@
-"""The way back from an import: what was, row by row, as plain values that outlive the import."""
+"""Undo log entries, which record each row's state before an import as JSON."""
 
 from dataclasses import dataclass
 from typing import Any
@@ -11,44 +11,44 @@ PLAIN = (str, int, float, bool, list, dict, type(None))
 
 
 @dataclass(slots=True)
-class Made:
-    """A row that was not there."""
+class Created:
+    """A row that the import created."""
 
     row: models.Model
 
     def kept(self) -> list[Any]:
-        return ["made", self.row._meta.model_name, _plain(self.row.pk)]
+        return ["made", self.row._meta.model_name, _serialize(self.row.pk)]
 
 
 @dataclass(slots=True)
 class Changed:
-    """A row with other values, by name of the field."""
+    """A row that the import updated, with its old values by field name."""
 
     row: models.Model
     old: dict[str, Any]
 
     def kept(self) -> list[Any]:
-        return ["changed", self.row._meta.model_name, _plain(self.row.pk), _plainly(self.old)]
+        return ["changed", self.row._meta.model_name, _serialize(self.row.pk), _serialize_values(self.old)]
 
 
 class Removed:
-    """A row that is no more."""
+    """A row that the import deleted."""
 
     def __init__(self, row: models.Model) -> None:
         self.row = row
-        self.values = _plainly(field_values(row))
+        self.values = _serialize_values(field_values(row))
 
     def kept(self) -> list[Any]:
         return ["removed", self.row._meta.model_name, self.values]
 
 
-Entry = Made | Changed | Removed
+Entry = Created | Changed | Removed
 
 
-def _plainly(values: dict[str, Any]) -> dict[str, Any]:
-    return {name: _plain(value) for name, value in values.items()}
+def _serialize_values(values: dict[str, Any]) -> dict[str, Any]:
+    return {name: _serialize(value) for name, value in values.items()}
 
 
-def _plain(value: Any) -> Any:
-    """A value as JSON holds it, from which its field makes it again."""
+def _serialize(value: Any) -> Any:
+    """Return a JSON value that the field's `to_python()` can convert back."""
     return value if isinstance(value, PLAIN) else str(value)

@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 from dataclasses import dataclass
 
-from localoffer.lib.phone_numbers import dialled, extension, subscribers
+from localoffer.lib.phone_numbers import to_dial_string, extension, normalize_numbers
 from localoffer.models import Contact, Phone, Service, ServiceAtLocation
 
 
@@ -20,7 +20,7 @@ class ContactMethod:
     @property
     def dialled(self) -> str:
         """The number to dial, with its extension, or "" if it is incomplete."""
-        return dialled(f"{self.phone} ext. {self.extension}" if self.extension else self.phone)
+        return to_dial_string(f"{self.phone} ext. {self.extension}" if self.extension else self.phone)
 
 
 def get_contact_methods(service: Service) -> tuple[ContactMethod, ...]:
@@ -54,7 +54,7 @@ def present_contacts(
 def _is_duplicate(method: ContactMethod, seen: set[tuple[str, str]]) -> bool:
     """Return whether all the method's numbers are in `seen`, and add them to it."""
     ext = method.extension or extension(method.phone)
-    numbers = {(number, ext) for number in subscribers(method.phone)}
+    numbers = {(number, ext) for number in normalize_numbers(method.phone)}
     already = numbers <= seen
     seen |= numbers
     return already

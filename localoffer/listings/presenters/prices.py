@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 
-from localoffer.lib.formatting import whose
+from localoffer.lib.formatting import format_price_label
 from localoffer.models import CostOption
 
 
@@ -24,7 +24,7 @@ def present_prices(options: Iterable[CostOption], today: date) -> tuple[Price, .
     begun = [option for option in to_come if option.valid_from is None or option.valid_from <= today]
     return tuple(
         Price(
-            whose=whose(str(option.get_payer_display()) if option.payer else "", option.option),
+            whose=format_price_label(str(option.get_payer_display()) if option.payer else "", option.option),
             amount=option.amount,
             per=option.amount_description,
         )

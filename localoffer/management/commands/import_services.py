@@ -8,7 +8,7 @@ from tqdm import tqdm
 
 from localoffer.imports.actions.run import ImportCounts, import_services
 from localoffer.imports.sources import rows
-from localoffer.imports.term_mapping import BadMapping, Terms, mapping_from
+from localoffer.imports.term_mapping import InvalidMappingError, Terms, load_mapping
 from localoffer.models import Source
 from signpost.inputs.exceptions import UnreadableInputError
 
@@ -30,7 +30,7 @@ class Command(BaseCommand):
         source = options["source"] or (place if "://" in place else Path(place).name)
         columns = Source.objects.filter(name=source).values_list("columns", flat=True).first()
         try:
-            mapping = mapping_from(options["mapping"]) if options["mapping"] else {}
+            mapping = load_mapping(options["mapping"]) if options["mapping"] else {}
             read = rows(place, source=source, columns=columns)
             outcome = import_services(
                 tqdm(read, unit=" services", delay=1, disable=None, leave=False),
@@ -40,7 +40,7 @@ class Command(BaseCommand):
                 say=self.stdout.write,
                 place=place,
             )
-        except (UnreadableInputError, BadMapping) as error:
+        except (UnreadableInputError, InvalidMappingError) as error:
             self.stderr.write(f"{place}: {error}" if isinstance(error, UnreadableInputError) else str(error))
             self.stdout.write(str(ImportCounts()))
             raise SystemExit(2) from None

@@ -7,7 +7,7 @@ from typing import Any
 from django import forms
 from django.core.exceptions import ValidationError
 
-from localoffer.lib.formatting import whose
+from localoffer.lib.formatting import format_price_label
 from localoffer.models import CostOption, Payer
 from localoffer.providers.editable_fields.base import COST, Input, Value, clean_text
 from localoffer.providers.editable_fields.parts import Part
@@ -65,7 +65,7 @@ class Prices(Part):
             return ""
         amount = "" if value["amount"] is None else f"£{value['amount']}"
         payer = str(dict(Payer.choices).get(value["payer"], ""))
-        return ", ".join(filter(None, (whose(payer, value["option"]), " ".join(filter(None, (amount, value["per"]))))))
+        return ", ".join(filter(None, (format_price_label(payer, value["option"]), " ".join(filter(None, (amount, value["per"]))))))
 
     def label_of(self, key: str, value: Value) -> str:
         return f"Price: {self.shown(value)}" if value else "A new price"

@@ -4,7 +4,7 @@ from typing import Any
 
 from django import forms
 
-from localoffer.lib.antispam import SealedForm
+from localoffer.lib.antispam import SpamProtectedForm
 from localoffer.models import Kind, Organization
 from localoffer.reviews.forms import ROLES
 
@@ -24,7 +24,7 @@ class EmailForm(forms.Form):
     )
 
 
-class ClaimForm(SealedForm):
+class ClaimForm(SpamProtectedForm):
     """Who says that a listing is theirs."""
 
     letters: tuple[str, ...] = ("proof",)

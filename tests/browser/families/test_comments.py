@@ -15,7 +15,7 @@ from tests.browser.support.screenshots import looked_at
 def test_a_family_comments_an_editor_answers_and_everybody_reads_what_changed(
     live_demonstration: str, open_page: Callable[..., Page], editor: Page, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(antispam, "SECONDS_TO_WRITE", 0)
+    monkeypatch.setattr(antispam, "MIN_AGE_SECONDS", 0)
     family = open_page("phone", java_script_enabled=False, base_url=live_demonstration)
 
     # The family
@@ -64,7 +64,7 @@ def test_a_family_comments_an_editor_answers_and_everybody_reads_what_changed(
 def test_ones_own_comment_can_be_read_by_anyone_and_taken_back(
     live_demonstration: str, phone: Page, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(antispam, "SECONDS_TO_WRITE", 0)
+    monkeypatch.setattr(antispam, "MIN_AGE_SECONDS", 0)
     phone.goto(live_demonstration + "/local-offer/comments/new/")
     phone.get_by_label("How good the help is").check()
     phone.get_by_label("Your comment").fill("The club is kind.")

@@ -11,7 +11,7 @@ COMMENT = "Please offer travel training at weekends too."
 
 
 def test_family_comments_and_lead_moderates(live_demonstration, open_page, officer, monkeypatch):
-    monkeypatch.setattr(antispam, "SECONDS_TO_WRITE", 0)
+    monkeypatch.setattr(antispam, "MIN_AGE_SECONDS", 0)
     family = open_page("phone", java_script_enabled=False, base_url=live_demonstration)
     family.goto("/have-your-say/")
     follow(family.get_by_role("link", name="Travel to school and college"))

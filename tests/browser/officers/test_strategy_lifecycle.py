@@ -23,7 +23,7 @@ BOARDS = (("SEND and AP Partnership Board", "chair"), ("Health and Wellbeing Boa
 
 
 def test_a_strategy_goes_from_workshop_to_delivery(live_demonstration, officer, open_page, monkeypatch):
-    monkeypatch.setattr(antispam, "SECONDS_TO_WRITE", 0)
+    monkeypatch.setattr(antispam, "MIN_AGE_SECONDS", 0)
     resident = open_page("phone", java_script_enabled=False, base_url=live_demonstration)
 
     # Results can only be published after the closing date, so the consultation runs yesterday.

@@ -45,9 +45,9 @@ def fields_of(page):
 
 
 def test_a_comment_is_shown_again_and_can_be_resent(committed, client, monkeypatch):
-    monkeypatch.setattr(antispam, "SECONDS_TO_WRITE", 0)
+    monkeypatch.setattr(antispam, "MIN_AGE_SECONDS", 0)
     url, text = "/local-offer/comments/send/", 'The club was <b>closed</b> on "Saturday".'
-    form = {"theme": "content", "words": text, "seal": antispam.sealed()}
+    form = {"theme": "content", "words": text, "seal": antispam.create_form_token()}
     with locked_database():
         response = client.post(url, form, HTTP_ORIGIN="http://testserver")
 

@@ -59,7 +59,7 @@ def test_spam_and_bad_input_get_an_error_and_the_text_back(client, consultation,
 
 
 def test_rate_limit_applies(client, consultation, monkeypatch):
-    monkeypatch.setattr(antispam, "MOST_AN_HOUR", 1)
+    monkeypatch.setattr(antispam, "MAX_PER_HOUR", 1)
     post(client, consultation)
 
     assert antispam.TOO_MANY in post(client, consultation, text="Another comment").text

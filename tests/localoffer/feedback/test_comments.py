@@ -23,7 +23,7 @@ from localoffer.feedback.safeguarding import send_safeguarding_reminders
 from localoffer.feedback.selectors import count_comments
 from localoffer.feedback.subjects import Subject, get_subject
 from localoffer.lib import antispam
-from localoffer.lib.personal_data import identifying
+from localoffer.lib.personal_data import find_personal_data
 from localoffer.models import Comment, CommentState, Ground, OfferSettings, Service, Status
 from search.lib.dates import AcademicYear
 from signpost import throttling
@@ -81,7 +81,7 @@ def send(client: Client, **fields: str):
 
 
 def a_comment(words: str = WORDS, about: Subject | None = None, contact: str = "") -> Comment:
-    token = antispam.token(a_seal(), words)
+    token = antispam.idempotency_key(a_seal(), words)
     return submit.submit_comment(about=about or Subject(), theme="content", words=words, token=token, contact=contact)
 
 
@@ -213,7 +213,7 @@ def test_what_is_not_right_is_said_and_nothing_typed_is_lost(client: Client, fie
 
 
 def test_a_form_filled_in_faster_than_anybody_writes_is_not_taken(client: Client) -> None:
-    response = send(client, seal=antispam.sealed())
+    response = send(client, seal=antispam.create_form_token())
 
     assert antispam.TOO_FAST in response.content.decode()
     assert not Comment.objects.exists()
@@ -243,13 +243,13 @@ def test_who_names_a_danger_is_told_whom_to_ring_before_anything_is_put_right(cl
 
 
 def test_a_network_sends_only_so_many_an_hour(client: Client) -> None:
-    for number in range(antispam.MOST_AN_HOUR):
+    for number in range(antispam.MAX_PER_HOUR):
         send(client, words=f"Comment {number}")
 
     response = send(client, words="One more")
 
     assert antispam.TOO_MANY in response.content.decode()
-    assert Comment.objects.count() == antispam.MOST_AN_HOUR
+    assert Comment.objects.count() == antispam.MAX_PER_HOUR
 
 
 def test_a_form_of_another_site_is_refused(client: Client) -> None:
@@ -376,7 +376,7 @@ def test_what_points_to_one_person_is_not_published(editor: User, words: str, si
     "words", ["CV6 has no club", "3 of 12 sessions in 2026", "From 10:00 to 12:00", "Year 11 at 16"]
 )
 def test_ordinary_words_are_not_taken_for_a_person(words: str) -> None:
-    assert identifying(words) == []
+    assert find_personal_data(words) == []
 
 
 @pytest.mark.parametrize("missing", ["public_words", "response", "action"])

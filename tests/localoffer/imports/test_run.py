@@ -18,7 +18,7 @@ from django.db.migrations.executor import MigrationExecutor
 from localoffer.imports.actions.run import import_services
 from localoffer.imports.diff import field_values
 from localoffer.imports.sources import rows
-from localoffer.imports.term_mapping import BadMapping, Terms
+from localoffer.imports.term_mapping import InvalidMappingError, Terms
 from localoffer.imports.writer.tables import ORDER
 from localoffer.models import (
     CheckedBy,
@@ -339,7 +339,7 @@ def test_a_mapping_to_a_code_we_do_not_have_is_refused_before_anything_is_read(t
 
     assert code == 2
     assert "swimming" in said[-1]
-    with pytest.raises(BadMapping):
+    with pytest.raises(InvalidMappingError):
         Terms({"Aquatics": "swimming"})
 
 

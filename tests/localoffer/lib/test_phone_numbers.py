@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from localoffer.lib.phone_numbers import dialled, subscribers
+from localoffer.lib.phone_numbers import to_dial_string, normalize_numbers
 
 
 @pytest.mark.parametrize(
@@ -34,7 +34,7 @@ from localoffer.lib.phone_numbers import dialled, subscribers
     ],
 )
 def test_the_first_whole_number_is_dialled(written, rings):
-    assert dialled(written) == rings
+    assert to_dial_string(written) == rings
 
 
 @pytest.mark.parametrize(
@@ -42,18 +42,18 @@ def test_the_first_whole_number_is_dialled(written, rings):
     ["01632 960111 ext. 77", "+44 (0)1632 960 111", "1632960111", "01632\u00a0960111 (9 to 5)", "01632-960111"],
 )
 def test_ways_of_writing_one_number_are_told_to_be_the_same(written):
-    assert subscribers(written) == {"1632960111"}
+    assert normalize_numbers(written) == {"1632960111"}
 
 
 @pytest.mark.parametrize("between", [" / ", " or ", ", ", " ext. 77, ", " (9 to 5) "])
 def test_every_number_that_is_written_down_is_told(between):
-    assert subscribers(f"01632 960111{between}+44 7700 900555") == {"1632960111", "7700900555"}
+    assert normalize_numbers(f"01632 960111{between}+44 7700 900555") == {"1632960111", "7700900555"}
 
 
 def test_numbers_without_an_area_code_are_not_all_the_same():
-    assert subscribers("960111") != subscribers("960222")
+    assert normalize_numbers("960111") != normalize_numbers("960222")
 
 
 @given(st.text(st.sampled_from("0123456789+()-,. extn/")))
 def test_only_what_a_phone_understands_is_dialled(written):
-    assert re.fullmatch(r"(\+?[0-9]{3,}(,[0-9]+)?)?", dialled(written))
+    assert re.fullmatch(r"(\+?[0-9]{3,}(,[0-9]+)?)?", to_dial_string(written))

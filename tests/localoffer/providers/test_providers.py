@@ -1389,7 +1389,7 @@ def test_no_public_address_shows_an_unapproved_word(
 def test_a_claim_is_answered_with_a_mail_and_lets_in_only_when_accepted(
     client: Client, swimming: Service, moderator: User, django_capture_on_commit_callbacks: Any, monkeypatch: Any
 ) -> None:
-    monkeypatch.setattr("localoffer.lib.antispam.SECONDS_TO_WRITE", 0)
+    monkeypatch.setattr("localoffer.lib.antispam.MIN_AGE_SECONDS", 0)
     where = address("claim-listing", swimming.slug)
     assert page(client, swimming.get_absolute_url()).select_one(f'a[href="{where}"]')
     form = form_of(client, where) | {"email": "Ann@Quill.example", "role": "Owner", "proof": "Call our number"}
@@ -1452,7 +1452,7 @@ def test_whom_to_ring_in_danger_stands_before_the_first_box(signed_in: Client, n
 def test_who_names_a_danger_is_told_whom_to_ring(
     client: Client, monkeypatch: Any, name: str, of: list[str], box: str
 ) -> None:
-    monkeypatch.setattr("localoffer.lib.antispam.SECONDS_TO_WRITE", 0)
+    monkeypatch.setattr("localoffer.lib.antispam.MIN_AGE_SECONDS", 0)
     where = address(name, *of)
     asked = {"name": "Help", "kind": "service", "description": "Help.", "email": "kim@help.example", "role": "Owner"}
     form = form_of(client, where) | asked
@@ -1467,7 +1467,7 @@ def test_who_names_a_danger_is_told_whom_to_ring(
 
 
 def test_what_one_does_there_is_chosen_and_not_taken_for_granted(client: Client, monkeypatch: Any) -> None:
-    monkeypatch.setattr("localoffer.lib.antispam.SECONDS_TO_WRITE", 0)
+    monkeypatch.setattr("localoffer.lib.antispam.MIN_AGE_SECONDS", 0)
     where = address("propose-listing")
     form = form_of(client, where) | {"name": "Knots", "description": "We tie knots.", "email": "kim@knots.example"}
 
@@ -1504,7 +1504,7 @@ def test_the_address_of_a_provider_is_erased_a_year_after_they_stopped(provider:
 def test_a_new_listing_is_public_only_once_a_person_takes_the_row_that_says_so(
     client: Client, moderator: User, monkeypatch: Any
 ) -> None:
-    monkeypatch.setattr("localoffer.lib.antispam.SECONDS_TO_WRITE", 0)
+    monkeypatch.setattr("localoffer.lib.antispam.MIN_AGE_SECONDS", 0)
     where = address("propose-listing")
     form = form_of(client, where) | {
         "name": "Knot club", "kind": "activity", "organisation_name": "Knots", "description": "We tie knots.",
