@@ -1,4 +1,4 @@
-"""The engine that settings ask for."""
+"""Select the search backend from settings."""
 
 from functools import cache, lru_cache
 from pathlib import Path
@@ -9,28 +9,28 @@ from search.backends.base import Engine
 from search.backends.elasticsearch.backend import ClusterEngine
 from search.backends.elasticsearch.client import connect
 from search.backends.embedded.backend import EmbeddedEngine
-from search.backends.failover import StandingIn
+from search.backends.failover import FailoverEngine
 
 
 def engine() -> Engine:
-    """The engine of this site, one a process."""
-    return cluster_with_its_stand_in() if settings.SEARCH_URL else embedded_engine()
+    """Return the site's search backend. There is one instance per process."""
+    return failover_engine() if settings.SEARCH_URL else embedded_engine()
 
 
 def embedded_engine() -> EmbeddedEngine:
-    """The index file of this machine: the site's engine, or what stands in for its cluster."""
+    """Return the embedded backend, which is either the primary backend or the cluster's fallback."""
     return _embedded(Path(settings.DATA_DIR) / "search.sqlite3")
 
 
-def cluster_with_its_stand_in() -> StandingIn:
-    """The cluster of SEARCH_URL, with the index file of this machine behind it."""
+def failover_engine() -> FailoverEngine:
+    """Return the SEARCH_URL cluster, with failover to the embedded backend."""
     cluster = _cluster(
         tuple(settings.SEARCH_URL), settings.SEARCH_INDEX, settings.SEARCH_API_KEY, settings.SEARCH_CA_FILE
     )
-    return _standing_in(cluster, embedded_engine())
+    return _failover(cluster, embedded_engine())
 
 
-@lru_cache(maxsize=1)  # the files of an index that was left are closed
+@lru_cache(maxsize=1)  # Evicting an engine closes its files.
 def _embedded(path: Path) -> EmbeddedEngine:
     return EmbeddedEngine(path)
 
@@ -41,5 +41,5 @@ def _cluster(urls: tuple[str, ...], index: str, api_key: str, ca_file: str) -> C
 
 
 @lru_cache(maxsize=1)
-def _standing_in(cluster: ClusterEngine, embedded: EmbeddedEngine) -> StandingIn:
-    return StandingIn(cluster, embedded)
+def _failover(cluster: ClusterEngine, embedded: EmbeddedEngine) -> FailoverEngine:
+    return FailoverEngine(cluster, embedded)

@@ -1,4 +1,4 @@
-"""What every engine can do. The rest of search knows engines by this alone."""
+"""The interface that every search backend implements."""
 
 from collections.abc import Hashable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
@@ -10,8 +10,11 @@ from search.query import SearchRequest, SearchResult
 
 @dataclass(frozen=True, slots=True)
 class Lexicon:
-    """The words of all documents as they stand there, as of one moment. `only_named` are those that stand in
-    other names alone, where slips of the pen are noted on purpose. Words of documents long gone may linger."""
+    """A snapshot of the unstemmed words in the index.
+
+    `only_named` holds words that occur only in other names, which include deliberate misspellings. Words from
+    deleted documents may remain.
+    """
 
     words: frozenset[str]
     only_named: frozenset[str]
@@ -19,7 +22,7 @@ class Lexicon:
 
 @dataclass(frozen=True, slots=True)
 class Title:
-    """What a document is called, for a list of suggestions."""
+    """A title suggestion for autocomplete."""
 
     title: str
     kind: str
@@ -28,7 +31,7 @@ class Title:
 
 @dataclass(frozen=True, slots=True)
 class IndexedDocument:
-    """How the index names a document it holds: `fingerprint` tells one version from another."""
+    """A reference to an indexed document. `fingerprint` identifies its version."""
 
     id: str
     source: str
@@ -36,37 +39,39 @@ class IndexedDocument:
 
 
 class Engine(Protocol):
-    """An index of search documents. Whatever is written is seen by the next search, in any process."""
+    """A search index. Writes are visible to the next search in any process."""
 
     def search(self, request: SearchRequest) -> SearchResult: ...
 
     def totals(self, requests: Sequence[SearchRequest]) -> list[int]:
-        """The total that a search for each of them would give, for much less than as many searches."""
+        """Return the result count of each request, more cheaply than running each search."""
 
     def put(self, source: str, documents: Iterable[SearchDocument]) -> None:
-        """Adds or replaces documents, all of them or none."""
+        """Add or replace documents atomically."""
 
     def remove(self, source: str, ids: Iterable[str]) -> None:
-        """Takes documents out; ids it does not hold are no error."""
+        """Remove documents, ignoring unknown IDs."""
 
     def replace_all(self, documents: Iterable[tuple[str, SearchDocument]]) -> int:
-        """Holds exactly these (source, document) from now on; searches go on meanwhile. Returns how many."""
+        """Rebuild the index from (source, document) pairs without blocking searches. Return the count."""
 
     def held(self) -> Iterator[IndexedDocument]:
-        """All documents in the index."""
+        """Yield every indexed document."""
 
     def version(self) -> Hashable:
-        """Another one once anything in it changed: what is the same for everybody may be kept until then."""
+        """Return a value that changes whenever the index does, for use in cache keys."""
 
     def lexicon(self) -> Lexicon:
-        """Its words; the same object until there are new ones."""
+        """Return the index's vocabulary. The same object is returned until words are added."""
 
     def frequencies(self, tokens: Iterable[str]) -> dict[str, int]:
-        """In how many documents each token stands; those that stand in none are left out."""
+        """Return the document frequency of each token, omitting tokens that do not occur."""
 
     def titles(self, words: Sequence[str], limit: int) -> list[Title]:
-        """Open documents whose title holds all these folded words, the last of which may be a beginning; the
-        shortest titles first, decisions left out."""
+        """Return open documents whose title contains all the normalised words, shortest title first.
+
+        The last word matches as a prefix. Decisions are excluded.
+        """
 
     def faults(self) -> list[str]:
-        """What is wrong inside the index, in words; empty when sound."""
+        """Return a message for each integrity problem in the index."""

@@ -1,6 +1,8 @@
-"""The cluster with the embedded index of this machine behind it. Whatever the cluster is asked and cannot answer,
-the embedded index answers, and the result says so. What the cluster does not take is raised as Unreachable, so that
-whoever keeps the outbox tells it again later."""
+"""Failover from the cluster to this machine's embedded index.
+
+Failed reads fall back to the embedded index, and the result is flagged. Failed writes raise ClusterUnavailableError,
+so that the outbox retries them.
+"""
 
 import logging
 import threading
@@ -11,101 +13,103 @@ from typing import TypeVar
 
 from search.backends.base import Engine, IndexedDocument, Lexicon, Title
 from search.backends.elasticsearch.backend import ClusterEngine
-from search.backends.elasticsearch.client import Unreachable
+from search.backends.elasticsearch.client import ClusterUnavailableError
 from search.documents import SearchDocument
 from search.query import SearchRequest, SearchResult
 
-# For how long a cluster that did not answer is not asked again, so that not every page waits for it.
-SECONDS_LEFT_ALONE = 10.0
+# How long to skip a failed cluster, so that every request does not wait for a timeout.
+RETRY_AFTER_SECONDS = 10.0
 
 logger = logging.getLogger(__name__)
-Answer = TypeVar("Answer")
+Result = TypeVar("Answer")
 
 
-class StandingIn:
-    """An `Engine`: `cluster` as long as it answers, else `embedded`."""
+class FailoverEngine:
+    """An `Engine` that uses `cluster` while it responds, and `embedded` otherwise."""
 
     def __init__(self, cluster: ClusterEngine, embedded: Engine) -> None:
         self.cluster, self.embedded = cluster, embedded
         self._lock = threading.Lock()
-        self._asked_again_at = 0.0
+        self._retry_at = 0.0
 
     @property
-    def is_standing_in(self) -> bool:
-        """Whether the cluster failed lately, so that it is left alone for now."""
-        return time.monotonic() < self._asked_again_at
+    def is_failed_over(self) -> bool:
+        """Whether the cluster failed recently and is being skipped."""
+        return time.monotonic() < self._retry_at
 
     def search(self, request: SearchRequest) -> SearchResult:
-        return self._asked(
+        return self._with_fallback(
             lambda: self.cluster.search(request),
-            lambda: replace(self.embedded.search(request), stood_in=self.is_standing_in),
+            lambda: replace(self.embedded.search(request), stood_in=self.is_failed_over),
         )
 
     def totals(self, requests: Sequence[SearchRequest]) -> list[int]:
-        return self._asked(lambda: self.cluster.totals(requests), lambda: self.embedded.totals(requests))
+        return self._with_fallback(lambda: self.cluster.totals(requests), lambda: self.embedded.totals(requests))
 
     def version(self) -> Hashable:
-        return self._asked(self.cluster.version, self.embedded.version)
+        return self._with_fallback(self.cluster.version, self.embedded.version)
 
     def lexicon(self) -> Lexicon:
-        return self._asked(self.cluster.lexicon, self.embedded.lexicon)
+        return self._with_fallback(self.cluster.lexicon, self.embedded.lexicon)
 
     def frequencies(self, tokens: Iterable[str]) -> dict[str, int]:
         tokens = list(tokens)
-        return self._asked(lambda: self.cluster.frequencies(tokens), lambda: self.embedded.frequencies(tokens))
+        return self._with_fallback(lambda: self.cluster.frequencies(tokens), lambda: self.embedded.frequencies(tokens))
 
     def titles(self, words: Sequence[str], limit: int) -> list[Title]:
-        return self._asked(lambda: self.cluster.titles(words, limit), lambda: self.embedded.titles(words, limit))
+        return self._with_fallback(
+            lambda: self.cluster.titles(words, limit), lambda: self.embedded.titles(words, limit)
+        )
 
-    # What is kept is the cluster's: the embedded index is kept in step by itself, and both by search.indexing.actions.
+    # Writes go to the cluster only. search.indexing.actions keeps both indexes up to date.
 
     def put(self, source: str, documents: Iterable[SearchDocument]) -> None:
-        self._told(lambda: self.cluster.put(source, documents))
+        self._without_fallback(lambda: self.cluster.put(source, documents))
 
     def remove(self, source: str, ids: Iterable[str]) -> None:
-        self._told(lambda: self.cluster.remove(source, ids))
+        self._without_fallback(lambda: self.cluster.remove(source, ids))
 
     def replace_all(self, documents: Iterable[tuple[str, SearchDocument]]) -> int:
-        return self._told(lambda: self.cluster.replace_all(documents))
+        return self._without_fallback(lambda: self.cluster.replace_all(documents))
 
     def held(self) -> Iterator[IndexedDocument]:
-        return iter(self._told(lambda: list(self.cluster.held())))
+        return iter(self._without_fallback(lambda: list(self.cluster.held())))
 
     def faults(self) -> list[str]:
-        return self._told(self.cluster.faults)
+        return self._without_fallback(self.cluster.faults)
 
-    def _asked(self, of_the_cluster: Callable[[], Answer], instead: Callable[[], Answer]) -> Answer:
-        if not self._may_be_asked():
-            return instead()
+    def _with_fallback(self, primary: Callable[[], Result], fallback: Callable[[], Result]) -> Result:
+        if not self._can_try_cluster():
+            return fallback()
         try:
-            answer = of_the_cluster()
-        except Unreachable as trouble:
-            self._failed(trouble)
-            return instead()
-        self._asked_again_at = 0.0
-        return answer
+            result = primary()
+        except ClusterUnavailableError as error:
+            self._record_failure(error)
+            return fallback()
+        self._retry_at = 0.0
+        return result
 
-    def _told(self, the_cluster: Callable[[], Answer]) -> Answer:
-        if not self._may_be_asked():
-            raise Unreachable("it did not answer a moment ago")
+    def _without_fallback(self, operation: Callable[[], Result]) -> Result:
+        if not self._can_try_cluster():
+            raise ClusterUnavailableError("it did not answer a moment ago")
         try:
-            answer = the_cluster()
-        except Unreachable as trouble:
-            self._failed(trouble)
+            result = operation()
+        except ClusterUnavailableError as error:
+            self._record_failure(error)
             raise
-        self._asked_again_at = 0.0
-        return answer
+        self._retry_at = 0.0
+        return result
 
-    def _may_be_asked(self) -> bool:
-        """Once it failed, one at a time may try again; the others do not wait for what may not come."""
+    def _can_try_cluster(self) -> bool:
+        """Return whether to try the cluster. After a failure, only one caller at a time retries it."""
         with self._lock:
-            if self.is_standing_in:
+            if self.is_failed_over:
                 return False
-            if self._asked_again_at:
-                self._asked_again_at = time.monotonic() + SECONDS_LEFT_ALONE
+            if self._retry_at:
+                self._retry_at = time.monotonic() + RETRY_AFTER_SECONDS
             return True
 
-    def _failed(self, trouble: Unreachable) -> None:
-        if not trouble.is_about_the_question:
-            self._asked_again_at = time.monotonic() + SECONDS_LEFT_ALONE
-        logger.error("The search cluster is of no help: %s. The index of this machine answers.", trouble)
+    def _record_failure(self, error: ClusterUnavailableError) -> None:
+        if not error.is_about_the_question:
+            self._retry_at = time.monotonic() + RETRY_AFTER_SECONDS
+        logger.error("The search cluster is of no help: %s. The index of this machine answers.", error)

@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import ExitStack
 from dataclasses import dataclass
 
-from search.backends.elasticsearch.client import Unreachable
+from search.backends.elasticsearch.client import ClusterUnavailableError
 from search.backends.embedded.storage import fingerprint
 from search.documents import SearchDocument
 from search.indexing.outbox import NOT_TAKEN, drain, index, reason, sound
@@ -91,7 +91,7 @@ def _differences(copy: Copy, progress: Progress) -> Iterator[Difference]:
     try:
         faults = copy.engine.faults()
         yield from () if faults else _compared(copy, progress)
-    except Unreachable as trouble:
+    except ClusterUnavailableError as trouble:
         yield Difference(copy.name, "", f"is of no help: {trouble}", is_out_of_reach=True)
         return
     yield from (Difference(copy.name, "", fault) for fault in faults)
@@ -142,7 +142,7 @@ def _rebuild(copy: Copy, progress: Progress) -> Kept:
             count = copy.engine.replace_all(documents())
         except _Busy:
             return Kept(0, tuple(failures), waiting=True)
-        except Unreachable as trouble:
+        except ClusterUnavailableError as trouble:
             return Kept(0, (*failures, (copy.name, "", str(trouble))))
         copy.settle(notes)
         copy.renewed(begun_on)
@@ -152,7 +152,7 @@ def _rebuild(copy: Copy, progress: Progress) -> Kept:
 def _brought_up_to_date(copy: Copy, progress: Progress) -> Kept:
     try:
         is_useless = bool(copy.engine.faults()) or next(copy.engine.held(), None) is None
-    except Unreachable as trouble:
+    except ClusterUnavailableError as trouble:
         return Kept(0, ((copy.name, "", str(trouble)),))
     return _rebuild(copy, progress) if is_useless else _renew(copy, progress)
 
@@ -173,7 +173,7 @@ def _renew(copy: Copy, progress: Progress, *, once_a_day: bool = False) -> Kept:
             left_behind = [(key, document_id) for key, document_id in differing if source(key) is None]
             for key, document_id in left_behind:
                 copy.engine.remove(key, (document_id,))
-        except Unreachable as trouble:
+        except ClusterUnavailableError as trouble:
             return Kept(0, ((copy.name, "", str(trouble)),))
         done = len(left_behind)
         differing = [each for each in differing if each not in left_behind]

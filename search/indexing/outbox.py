@@ -18,7 +18,7 @@ from django.db import connection, transaction
 from django.utils import timezone
 
 from search.backends import embedded_engine
-from search.backends.elasticsearch.client import Unreachable
+from search.backends.elasticsearch.client import ClusterUnavailableError
 from search.backends.embedded.storage import fingerprint
 from search.documents import SearchDocument
 from search.indexing.replicas import Copy, copies
@@ -215,7 +215,7 @@ def index(copy: Copy, named: Collection[tuple[str, str]]) -> dict[tuple[str, str
         try:
             copy.engine.put(key, documents.values())
             copy.engine.remove(key, gone)
-        except Unreachable:
+        except ClusterUnavailableError:
             failed.update({(key, each): NOT_TAKEN for each in (*documents, *gone)})
     return failed
 

@@ -15,7 +15,7 @@ from uuid import UUID
 from django.conf import settings
 from django.db import connection
 
-from search.backends import cluster_with_its_stand_in, embedded_engine
+from search.backends import failover_engine, embedded_engine
 from search.backends.base import Engine
 from search.models import LoadedTable, Note, NoteQuerySet
 
@@ -111,10 +111,10 @@ class OfTheCluster:
 
     @property
     def engine(self) -> Engine:
-        return cluster_with_its_stand_in()
+        return failover_engine()
 
     def is_of_use(self) -> bool:
-        return not cluster_with_its_stand_in().is_standing_in
+        return not failover_engine().is_failed_over
 
     def holding(self, seconds_to_wait: float) -> AbstractContextManager[bool]:
         return _holding_on_all_machines("search-cluster.lock", _WRITING, seconds_to_wait)

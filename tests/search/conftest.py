@@ -65,7 +65,7 @@ def emptied(request, tmp_path_factory) -> Emptied:
 
     def empty() -> Engine:
         clusters_index.client.delete_by_query(index=clusters_index.alias, query={"match_all": {}}, refresh=True)
-        clusters_index._lexicon.forget_the_moment()
+        clusters_index._lexicon.expire()
         return clusters_index
 
     return Emptied(empty, share=0.2)

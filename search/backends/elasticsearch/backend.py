@@ -1,5 +1,7 @@
-"""The engine for a directory that has outgrown one machine: a cluster of Elasticsearch or OpenSearch. It finds and
-scores; the order among what it gives is made here, so that both engines page, fill and demote alike."""
+"""A backend for Elasticsearch or OpenSearch, for directories that outgrow one machine.
+
+The cluster matches and scores. Final ordering happens here, so both backends paginate, backfill and demote alike.
+"""
 
 import json
 import time
@@ -18,12 +20,28 @@ from elasticsearch_dsl import A, MultiSearch, Q, Search
 from elasticsearch_dsl.query import Bool, MatchAll, Query, Term
 
 from search.backends.base import IndexedDocument, Lexicon, Title
-from search.backends.elasticsearch.client import SECONDS_TO_WRITE, Unreachable, telling_trouble
-from search.backends.elasticsearch.mapping import DEEPEST, SCHEMA, fields_of, from_letters, key, mapping
-from search.backends.elasticsearch.queries import Asked, Counted, but, every, left, named_as, near_in_meaning, unlike
+from search.backends.elasticsearch.client import WRITE_TIMEOUT_SECONDS, ClusterUnavailableError, translate_errors
+from search.backends.elasticsearch.mapping import (
+    MAX_RESULT_WINDOW,
+    SCHEMA,
+    decode_embeddings,
+    key,
+    mapping,
+    serialize_document,
+)
+from search.backends.elasticsearch.queries import (
+    Counts,
+    RequestQueries,
+    and_,
+    multiplier,
+    not_,
+    query_key,
+    semantic_query,
+    unique_queries,
+)
 from search.backends.embedded import hits as embedded_hits
 from search.backends.embedded import storage
-from search.backends.embedded.backend import LACKING, MENTIONS, TOGETHER
+from search.backends.embedded.backend import MENTION_TIER, PARTIAL_TIER, RERANK_DEPTH
 from search.backends.next_occurrence import Coming, coming
 from search.documents import FACETS, SearchDocument
 from search.lib import dates
@@ -40,26 +58,26 @@ from search.query import (
 from search.ranking import weights
 from search.semantic import embeddings
 
-MOST_CODES = 1000
-BATCH = 500
-WORDS_AT_ONCE = 10_000
-# How long the words of the index are taken to be as they were: they change with every document.
-SECONDS_OF_LEXICON = 1.0
+MAX_FACET_CODES = 1000
+BATCH_SIZE = 500
+LEXICON_PAGE_SIZE = 10_000
+# How long to cache the lexicon, which changes with every document.
+LEXICON_CACHE_SECONDS = 1.0
 
 
 @dataclass(frozen=True, slots=True)
-class _Light:
-    """A document found, with all that orders it."""
+class _Candidate:
+    """A matching document and its sort keys."""
 
     key: str
-    order: tuple[Any, ...]  # compared as it is
+    order: tuple[Any, ...]  # The sort key.
     score: float
-    score_at: int | None  # where in the order its score stands, as a negative number
+    score_at: int | None  # The position of the negated score in `order`.
     alike: frozenset[int] = frozenset()
-    about: str = ""  # in letters
+    about: str = ""  # The embedding, encoded as characters.
     is_twin: bool = False
-    left: float = 1.0  # the share that what it lacks leaves of anything said for it
-    nearness: float = 0.0  # in meaning, to what was asked
+    left: float = 1.0  # The product of the document's boosts and penalties.
+    nearness: float = 0.0  # Cosine similarity to the query.
 
     def scored(self, score: float) -> "_Light":
         if self.score_at is None:
@@ -69,153 +87,167 @@ class _Light:
 
 
 class ClusterEngine:
-    """An `Engine` over the cluster that `client` speaks with, in the index called `name`. What goes wrong there
-    comes out as Unreachable."""
+    """An `Engine` for the cluster index called `name`. Cluster failures raise ClusterUnavailableError."""
 
     def __init__(self, client: Elasticsearch, name: str) -> None:
         self.client = client
-        # Tokens of another version are another index: old and new web processes go on beside each other.
+        # Each schema version has its own index, so old and new web processes can run side by side.
         self.alias = f"{name}-{storage.SCHEMA}.{SCHEMA}"
         self._lexicon = _Lexicon(client, self.alias)
 
     # Searching
 
     def search(self, request: SearchRequest) -> SearchResult:
-        with telling_trouble():
-            asked = Asked(request)
-            counted = self._counted(asked.to_count())
-            found = self._found(asked, counted)
+        with translate_errors():
+            queries = RequestQueries(request)
+            counts = self._count(queries.to_count())
+            matches = self._find(queries, counts)
             fill, inserted = [], 0
-            first = found.results[:PAGE_SIZE]
-            if found.fill:
-                room = PAGE_SIZE if found.total >= FILL_BELOW else PAGE_SIZE - len(first)
-                fill = _to_the_point([*first, *found.fill[:room]])[:PAGE_SIZE]
-                inserted = len({each.key for each in fill} - {each.key for each in first})
+            first = matches.results[:PAGE_SIZE]
+            if matches.fill:
+                room = PAGE_SIZE if matches.total >= FILL_BELOW else PAGE_SIZE - len(first)
+                fill = _demote_off_topic([*first, *matches.fill[:room]])[:PAGE_SIZE]
+                inserted = len({candidate.key for candidate in fill} - {candidate.key for candidate in first})
             first = fill or first
-            if found.meant is not None and len(first) < FILL_BELOW:
-                more = self._near_in_meaning(asked, counted, found.meant, FILL_BELOW - len(first))
+            if matches.meant is not None and len(first) < FILL_BELOW:
+                more = self._near_in_meaning(queries, counts, matches.meant, FILL_BELOW - len(first))
                 first, inserted = [*first, *more], inserted + len(more)
-            pages = max(1, min(-(-(found.total + inserted) // PAGE_SIZE), DEEPEST // PAGE_SIZE))
+            pages = max(1, min(-(-(matches.total + inserted) // PAGE_SIZE), MAX_RESULT_WINDOW // PAGE_SIZE))
             page = min(max(1, request.page), pages)
             on_page = first
             if page > 1:
-                # What was inserted on the first page moved all others down.
-                on_first = {each.key for each in first}
-                rest = [each for each in found.results if each.key not in on_first]
+                # Partial matches inserted on the first page shift the later pages.
+                on_first = {candidate.key for candidate in first}
+                rest = [candidate for candidate in matches.results if candidate.key not in on_first]
                 on_page = rest[(page - 2) * PAGE_SIZE : (page - 1) * PAGE_SIZE]
-            beside = found.decisions[:DECISIONS_BESIDE]
-            filling = {each.key for each in on_page} - {each.key for each in found.results}
-            hits = self._hits(asked, [each.key for each in (*on_page, *beside)], filling)
+            decisions = matches.decisions[:DECISIONS_BESIDE]
+            filling = {candidate.key for candidate in on_page} - {candidate.key for candidate in matches.results}
+            hits = self._hits(queries, [candidate.key for candidate in (*on_page, *decisions)], filling)
         return SearchResult(
-            total=found.total,
+            total=matches.total,
             page=page,
             pages=pages,
-            hits=tuple(hits[each.key] for each in on_page if each.key in hits),
-            facets=found.facets,
-            decisions=tuple(hits[each.key] for each in beside if each.key in hits),
+            hits=tuple(hits[candidate.key] for candidate in on_page if candidate.key in hits),
+            facets=matches.facets,
+            decisions=tuple(hits[candidate.key] for candidate in decisions if candidate.key in hits),
         )
 
     def totals(self, requests: Sequence[SearchRequest]) -> list[int]:
-        every_asked = [Asked(request) for request in requests]
-        with telling_trouble():
-            counted = self._counted(unlike(query for asked in every_asked for query in asked.to_count_results()))
-        return [counted[asked.results(counted)] for asked in every_asked]
+        query_sets = [RequestQueries(request) for request in requests]
+        with translate_errors():
+            counts = self._count(
+                unique_queries(query for queries in query_sets for query in queries.to_count_results())
+            )
+        return [counts[queries.results(counts)] for queries in query_sets]
 
-    def _counted(self, queries: Sequence[Query]) -> Counted:
+    def _count(self, queries: Sequence[Query]) -> Counts:
         if not queries:
-            return Counted()
+            return Counts()
         search = self._search().extra(size=0, track_total_hits=True)
         search.aggs.bucket("counted", "filters", filters={str(at): query for at, query in enumerate(queries)})
-        answer = search.execute().to_dict()
-        buckets = answer["aggregations"]["counted"]["buckets"]
-        numbers = {named_as(query): buckets[str(at)]["doc_count"] for at, query in enumerate(queries)}
-        return Counted(answer["hits"]["total"]["value"], numbers)
+        response = search.execute().to_dict()
+        buckets = response["aggregations"]["counted"]["buckets"]
+        numbers = {query_key(query): buckets[str(at)]["doc_count"] for at, query in enumerate(queries)}
+        return Counts(response["hits"]["total"]["value"], numbers)
 
-    def _found(self, asked: Asked, counted: Counted) -> "_Found":
-        """Everything a page is made of, in one trip."""
-        request, results, fill = asked.request, asked.results(counted), asked.fill(counted)
-        some_lack = bool(asked.concepts) and (request.puts_mentions_last or asked.base(counted) is not asked.full)
-        is_plain = request.sort in ("az", "soonest") or not (asked.is_scored or request.near)
-        by_distance = not is_plain and bool(request.near) and (request.sort == "near" or not asked.is_scored)
-        takes_turns = by_distance and request.sort != "near"
+    def _find(self, queries: RequestQueries, counted: Counts) -> "_Found":
+        """Fetch the results, partial matches, decisions and facets in one round trip."""
+        request, results, fill = queries.request, queries.results(counted), queries.fill(counted)
+        has_tiers = bool(queries.concepts) and (request.puts_mentions_last or queries.base(counted) is not queries.full)
+        is_plain = request.sort in ("az", "soonest") or not (queries.is_scored or request.near)
+        by_distance = not is_plain and bool(request.near) and (request.sort == "near" or not queries.is_scored)
+        is_interleaved = by_distance and request.sort != "near"
         score_at = None if is_plain else 4 if by_distance else 2
-        below = MENTIONS if asked.base(counted) is asked.full else LACKING
+        below = MENTION_TIER if queries.base(counted) is queries.full else PARTIAL_TIER
         tiers = (
-            [(0, every(results, asked.whole)), (below, every(results, but(asked.whole)))]
-            if some_lack
+            [(0, and_(results, queries.whole)), (below, and_(results, not_(queries.whole)))]
+            if has_tiers
             else [(0, results)]
         )
-        if takes_turns:
-            tiers = [(at, every(results, Term(anywhere=at == 1))) for at in (0, 1)]
-        wanted = min(max(request.page * PAGE_SIZE, TOGETHER), DEEPEST)
-        lines = [self._line(asked, counted, query, wanted, plain=is_plain) for _, query in tiers]
-        lines += [self._line(asked, counted, fill, TOGETHER, plain=is_plain)] if fill else []
-        if asked.decisions_beside:
-            lines.append(self._search(asked.scored(asked.decisions_beside, counted, near=None), TOGETHER, _BEST))
+        if is_interleaved:
+            tiers = [(at, and_(results, Term(anywhere=at == 1))) for at in (0, 1)]
+        limit = min(max(request.page * PAGE_SIZE, RERANK_DEPTH), MAX_RESULT_WINDOW)
+        tier_searches = [self._sorted_search(queries, counted, query, limit, plain=is_plain) for _, query in tiers]
+        tier_searches += [self._sorted_search(queries, counted, fill, RERANK_DEPTH, plain=is_plain)] if fill else []
+        if queries.decisions_beside:
+            tier_searches.append(
+                self._search(
+                    queries.scored(queries.decisions_beside, counted, near=None), RERANK_DEPTH, _RELEVANCE_SORT
+                )
+            )
         searches = MultiSearch(using=self.client)
-        for search in (self._facets(asked.among(counted)), *lines):
+        for search in (self._facets(queries.among(counted)), *tier_searches):
             searches = searches.add(search)
-        answers = [answer.to_dict() for answer in searches.execute()]
-        counts, *answers = answers
-        meant = embeddings.of(request.meant) if request.sort == "best" and score_at == 2 else None
-        ordered = [_ordered(answer, tier, score_at=score_at) for (tier, _), answer in zip(tiers, answers, strict=False)]
-        rest = answers[len(tiers) :]
-        filling = _ordered(rest.pop(0), LACKING, score_at=score_at) if fill else []
-        together = _interleaved(*ordered) if takes_turns else _in_order(chain(*ordered))
-        if meant is not None:
-            together, filling = (_by_meaning(meant, line, near=request.near) for line in (together, filling))
-        return _Found(
-            total=sum(answer["hits"]["total"]["value"] for answer in answers[: len(tiers)]),
-            results=together,
+        responses = [response.to_dict() for response in searches.execute()]
+        counts, *responses = responses
+        query_vector = embeddings.of(request.meant) if request.sort == "best" and score_at == 2 else None
+        ordered = [
+            _parse_candidates(response, tier, score_at=score_at)
+            for (tier, _), response in zip(tiers, responses, strict=False)
+        ]
+        rest = responses[len(tiers) :]
+        filling = _parse_candidates(rest.pop(0), PARTIAL_TIER, score_at=score_at) if fill else []
+        merged = _interleaved(*ordered) if is_interleaved else _in_order(chain(*ordered))
+        if query_vector is not None:
+            merged, filling = (_rerank(query_vector, line, near=request.near) for line in (merged, filling))
+        return _Matches(
+            total=sum(response["hits"]["total"]["value"] for response in responses[: len(tiers)]),
+            results=merged,
             fill=filling,
-            decisions=_ordered(rest.pop(0), 0, score_at=2) if asked.decisions_beside else [],
+            decisions=_parse_candidates(rest.pop(0), 0, score_at=2) if queries.decisions_beside else [],
             facets=_facet_counts(counts),
-            meant=meant,
+            meant=query_vector,
         )
 
     def _near_in_meaning(
-        self, asked: Asked, counted: Counted, meant: embeddings.Direction, number: int
-    ) -> list[_Light]:
-        """The first `number` of what is about what was asked in other words."""
-        query = near_in_meaning(asked.others(counted), meant)
-        return _ordered(self._search(query, number, _BEST).execute().to_dict(), LACKING, score_at=2)
+        self, queries: RequestQueries, counts: Counts, query_vector: embeddings.Direction, limit: int
+    ) -> list[_Candidate]:
+        """Return the best semantic matches among the remaining documents."""
+        query = semantic_query(queries.others(counts), query_vector)
+        return _parse_candidates(
+            self._search(query, limit, _RELEVANCE_SORT).execute().to_dict(), PARTIAL_TIER, score_at=2
+        )
 
-    def _line(self, asked: Asked, counted: Counted, query: Query, size: int, *, plain: bool) -> Search:
-        """The first `size` of `query` in the order asked for."""
-        request = asked.request
+    def _sorted_search(
+        self, queries: RequestQueries, counts: Counts, query: Query, size: int, *, plain: bool
+    ) -> Search:
+        """Build a search for the first `size` matches in the requested order."""
+        request = queries.request
         if plain:
-            soonest = [_next_on(coming(request))] if request.sort == "soonest" else []
-            return self._search(every(query), size, ["closed", *soonest, "sort_title", "id"])
+            soonest = [_next_occurrence_sort(coming(request))] if request.sort == "soonest" else []
+            return self._search(and_(query), size, ["closed", *soonest, "sort_title", "id"])
         near = request.near
-        if near and (request.sort == "near" or not asked.is_scored):
-            order = ["closed", "anywhere", _distance(near), "_score", "sort_title", "id"]
-            return self._search(asked.scored(query, counted, near=None), size, order)
-        # The distance orders nothing there: it is told for `_by_meaning`.
-        told = [_distance(near)] if near else []
-        return self._search(asked.scored(query, counted, near=near), size, [*_BEST, *told])
+        if near and (request.sort == "near" or not queries.is_scored):
+            order = ["closed", "anywhere", _distance_sort(near), "_score", "sort_title", "id"]
+            return self._search(queries.scored(query, counts, near=None), size, order)
+        # The distance does not affect this sort. It is returned for `_rerank`.
+        told = [_distance_sort(near)] if near else []
+        return self._search(queries.scored(query, counts, near=near), size, [*_RELEVANCE_SORT, *told])
 
     def _facets(self, among: dict[str, Query]) -> Search:
         search = self._search().extra(size=0, track_total_hits=False)
-        queries = {named_as(query): query for query in among.values()}
+        queries = {query_key(query): query for query in among.values()}
         names = {name: str(at) for at, name in enumerate(queries)}
         buckets = {name: search.aggs.bucket(names[name], "filter", filter=query) for name, query in queries.items()}
         for facet, query in among.items():
-            buckets[named_as(query)].bucket(facet, A("terms", field=f"codes.{facet}", size=MOST_CODES))
+            buckets[query_key(query)].bucket(facet, A("terms", field=f"codes.{facet}", size=MAX_FACET_CODES))
         return search
 
-    def _hits(self, asked: Asked, keys: Sequence[str], filling: Container[str]) -> dict[str, Hit]:
-        """The documents as a results page shows them, with what of the question each has; those that are `filling` say so."""
+    def _hits(self, queries: RequestQueries, keys: Sequence[str], filling: Container[str]) -> dict[str, Hit]:
+        """Fetch the documents as hits, with the parts of the query each matches. Mark those in `filling` as
+        backfill.
+        """
         if not keys:
             return {}
-        told = {"full": asked.full} | {f"fit {at}": fit.fits for at, fit in enumerate(asked.fits)}
+        named_queries = {"full": queries.full} | {f"fit {at}": fit.fits for at, fit in enumerate(queries.fits)}
         query = Bool(
             filter=[Q("ids", values=list(keys))],
-            should=[Bool(filter=[each], _name=name) for name, each in told.items()],
+            should=[Bool(filter=[item], _name=name) for name, item in named_queries.items()],
             minimum_should_match=0,
         )
         search = self._search(query, len(keys), []).source(["id", "shown"])
-        found = search.execute().to_dict()["hits"]["hits"]
-        return {each["_id"]: _hit(asked, each, only_fills=each["_id"] in filling) for each in found}
+        raw_hits = search.execute().to_dict()["hits"]["hits"]
+        return {item["_id"]: _hit(queries, item, only_fills=item["_id"] in filling) for item in raw_hits}
 
     def _search(self, query: Query | None = None, size: int = 0, order: Sequence[Any] | None = None) -> Search:
         search = Search(using=self.client, index=self.alias).query(query or MatchAll())
@@ -227,31 +259,31 @@ class ClusterEngine:
             .extra(size=size, track_total_hits=True, docvalue_fields=["alike", "meaning"])
         )
 
-    # Keeping
+    # Indexing
 
     def put(self, source: str, documents: Iterable[SearchDocument]) -> None:
-        # Made before anything is sent: one that cannot be kept leaves the index as it was.
+        # Serialise first, so that an invalid document leaves the index unchanged.
         actions = [_action(source, document) for document in documents]
         if not actions:
             return
-        with telling_trouble():
+        with translate_errors():
             try:
                 self._send(actions, self.alias, refresh=True)
-            except _NoIndex:
-                self._make_first()
+            except _MissingIndexError:
+                self._create_index()
                 self._send(actions, self.alias, refresh=True)
-        self._lexicon.forget_the_moment()
+        self._lexicon.expire()
 
     def remove(self, source: str, ids: Iterable[str]) -> None:
-        keys = [key(each) for each in ids]
+        keys = [key(document_id) for document_id in ids]
         if not keys:
             return
         query = Bool(filter=[Q("ids", values=keys), Term(source=source)])
-        with telling_trouble():
-            self._patient.delete_by_query(
+        with translate_errors():
+            self._write_client.delete_by_query(
                 index=self.alias, query=query.to_dict(), refresh=True, conflicts="proceed", ignore_unavailable=True
             )
-        self._lexicon.forget_the_moment()
+        self._lexicon.expire()
 
     def replace_all(self, documents: Iterable[tuple[str, SearchDocument]]) -> int:
         with self.rebuilding() as take:
@@ -259,201 +291,205 @@ class ClusterEngine:
 
     @contextmanager
     def rebuilding(self) -> Iterator["_Taking"]:
-        """A new index beside the live one, which takes documents and stands in its place at the end; searches go
-        on with the old one until then. What goes wrong leaves the old one."""
+        """Build a new index and swap it in on exit. Searches use the old index meanwhile, and keep it on failure."""
         new = f"{self.alias}-{time.time_ns()}"
-        with telling_trouble():
-            self._patient.indices.create(index=new, **mapping())
+        with translate_errors():
+            self._write_client.indices.create(index=new, **mapping())
         try:
-            yield _Taking(self, new)
-            with telling_trouble():
-                self._patient.indices.refresh(index=new)
+            yield _BulkLoader(self, new)
+            with translate_errors():
+                self._write_client.indices.refresh(index=new)
                 old = [name for name in self._indices() if name != new]
                 actions = [{"add": {"index": new, "alias": self.alias, "is_write_index": True}}]
                 actions += [{"remove_index": {"index": name}} for name in old]
-                self._patient.indices.update_aliases(actions=actions)
+                self._write_client.indices.update_aliases(actions=actions)
         except BaseException:
-            with telling_trouble():
-                self._patient.options(ignore_status=404).indices.delete(index=new)
+            with translate_errors():
+                self._write_client.options(ignore_status=404).indices.delete(index=new)
             raise
-        self._lexicon.forget_the_moment()
+        self._lexicon.expire()
 
     def held(self) -> Iterator[IndexedDocument]:
         after: list[Any] = []
         while True:
             search = self._search(MatchAll(), 1000, ["source", "id"]).source(["id", "source", "fingerprint"])
-            with telling_trouble():
+            with translate_errors():
                 try:
-                    found = (search.extra(search_after=after) if after else search).execute().to_dict()["hits"]["hits"]
+                    raw_hits = (
+                        (search.extra(search_after=after) if after else search).execute().to_dict()["hits"]["hits"]
+                    )
                 except NotFoundError:
                     return
-            if not found:
+            if not raw_hits:
                 return
-            for each in found:
-                kept = each["_source"]
-                yield IndexedDocument(kept["id"], kept["source"], kept["fingerprint"])
-            after = found[-1]["sort"]
+            for raw_hit in raw_hits:
+                stored = raw_hit["_source"]
+                yield IndexedDocument(stored["id"], stored["source"], stored["fingerprint"])
+            after = raw_hits[-1]["sort"]
 
     def faults(self) -> list[str]:
-        with telling_trouble():
-            answer = self._search().extra(size=0).execute().to_dict()
-        failed = answer["_shards"]["failed"]
+        with translate_errors():
+            response = self._search().extra(size=0).execute().to_dict()
+        failed = response["_shards"]["failed"]
         return [f"{failed} parts of the index do not answer"] if failed else []
 
     def version(self) -> tuple[Any, ...]:
-        with telling_trouble():
+        with translate_errors():
             return self._lexicon.version()
 
     def lexicon(self) -> Lexicon:
-        with telling_trouble():
+        with translate_errors():
             return self._lexicon.now()
 
     def frequencies(self, tokens: Iterable[str]) -> dict[str, int]:
-        asked = sorted(set(tokens))
-        with telling_trouble():
-            counted = self._counted([Term(text=token) for token in asked])
-        numbers = {token: counted[Term(text=token)] for token in asked}
+        unique_tokens = sorted(set(tokens))
+        with translate_errors():
+            counts = self._count([Term(text=token) for token in unique_tokens])
+        numbers = {token: counts[Term(text=token)] for token in unique_tokens}
         return {token: number for token, number in numbers.items() if number}
 
     def titles(self, words: Sequence[str], limit: int) -> list[Title]:
-        *whole, beginning = words
+        *whole, prefix = words
         query = Bool(
-            filter=[*(Term(name=word) for word in whole), Q("prefix", name=beginning), Term(closed=False)],
+            filter=[*(Term(name=word) for word in whole), Q("prefix", name=prefix), Term(closed=False)],
             must_not=[Q("terms", **{"codes.kind": ["decision"]})],
         )
-        with telling_trouble():
+        with translate_errors():
             search = self._search(query, limit, ["title_length", "title", "id"]).source(["shown"])
-            found = search.execute().to_dict()["hits"]["hits"]
-        cards = [json.loads(each["_source"]["shown"]) for each in found]
+            raw_hits = search.execute().to_dict()["hits"]["hits"]
+        cards = [json.loads(raw_hit["_source"]["shown"]) for raw_hit in raw_hits]
         return [Title(card["title"], card["kind"], card["url"]) for card in cards]
 
     @property
-    def _patient(self) -> Elasticsearch:
-        return self.client.options(request_timeout=SECONDS_TO_WRITE)
+    def _write_client(self) -> Elasticsearch:
+        return self.client.options(request_timeout=WRITE_TIMEOUT_SECONDS)
 
     def _send(self, actions: Iterable[dict[str, Any]], index: str, *, refresh: bool) -> None:
-        for done, answer in streaming_bulk(
-            self._patient, actions, index=index, chunk_size=BATCH, raise_on_error=False, max_retries=3,
+        for done, response in streaming_bulk(
+            self._write_client, actions, index=index, chunk_size=BATCH_SIZE, raise_on_error=False, max_retries=3,
             refresh=refresh, require_alias=index == self.alias,
         ):  # fmt: skip
             if not done:
-                [(_, told)] = answer.items()
-                if told.get("status") == 404:
-                    raise _NoIndex
-                raise Unreachable(f"it refused a document, status {told.get('status')}")
+                [(_, details)] = response.items()
+                if details.get("status") == 404:
+                    raise _MissingIndexError
+                raise ClusterUnavailableError(f"it refused a document, status {details.get('status')}")
 
-    def _make_first(self) -> None:
-        made = mapping() | {"aliases": {self.alias: {"is_write_index": True}}}
-        # Refused where another process made it at the same moment; anything else the next try says.
+    def _create_index(self) -> None:
+        definition = mapping() | {"aliases": {self.alias: {"is_write_index": True}}}
+        # Another process may have just created it. Any other problem surfaces on the retry.
         with suppress(BadRequestError):
-            self._patient.indices.create(index=f"{self.alias}-first", **made)
+            self._write_client.indices.create(index=f"{self.alias}-first", **definition)
 
     def _indices(self) -> list[str]:
-        """The indexes of ours, also those that a rebuild left behind when it was cut off."""
-        return sorted(self._patient.indices.get(index=f"{self.alias}-*", ignore_unavailable=True).body)
+        """Return this alias's indexes, including any left by an interrupted rebuild."""
+        return sorted(self._write_client.indices.get(index=f"{self.alias}-*", ignore_unavailable=True).body)
 
 
-class _NoIndex(Exception):
-    """Nothing was ever kept here."""
+class _MissingIndexError(Exception):
+    """The index has not been created yet."""
 
 
-class _Taking:
-    """Takes documents into an index that is being made."""
+class _BulkLoader:
+    """Loads documents into an index that is being built."""
 
     def __init__(self, engine: ClusterEngine, index: str) -> None:
         self.engine, self.index = engine, index
 
     def __call__(self, documents: Iterable[tuple[str, SearchDocument]]) -> Iterator[tuple[str, SearchDocument]]:
-        """Gives every document on, after it was sent."""
+        """Yield each document after sending it."""
         batch: list[tuple[str, SearchDocument]] = []
-        for each in documents:
-            batch.append(each)
-            if len(batch) == BATCH:
-                yield from self._sent(batch)
+        for pair in documents:
+            batch.append(pair)
+            if len(batch) == BATCH_SIZE:
+                yield from self._send_batch(batch)
                 batch = []
-        yield from self._sent(batch)
+        yield from self._send_batch(batch)
 
-    def _sent(self, batch: list[tuple[str, SearchDocument]]) -> list[tuple[str, SearchDocument]]:
+    def _send_batch(self, batch: list[tuple[str, SearchDocument]]) -> list[tuple[str, SearchDocument]]:
         actions = [_action(source, document) for source, document in batch]
-        with telling_trouble():
+        with translate_errors():
             self.engine._send(actions, self.index, refresh=False)
         return batch
 
 
 class _Lexicon:
-    """The words of an index, read again when it changed: only those of what changed, where that is known."""
+    """An index's vocabulary, reloaded when the index changes."""
 
     def __init__(self, client: Elasticsearch, alias: str) -> None:
         self.client, self.alias = client, alias
         self._lock = Lock()
         self._read_at = 0.0
         self._version: tuple[Any, ...] = ()
-        self._said: set[str] = set()
-        self._named: set[str] = set()
+        self._text_words: set[str] = set()
+        self._other_name_words: set[str] = set()
         self._lexicon = Lexicon(frozenset(), frozenset())
 
-    def forget_the_moment(self) -> None:
+    def expire(self) -> None:
         self._read_at = 0.0
 
     def now(self) -> Lexicon:
         with self._lock:
-            if self._version and time.monotonic() - self._read_at < SECONDS_OF_LEXICON:
+            if self._version and time.monotonic() - self._read_at < LEXICON_CACHE_SECONDS:
                 return self._lexicon
-            version = self._asked_version()
+            version = self._fetch_version()
             if version != self._version:
                 self._read()
                 self._version = version
                 if (
-                    self._said | self._named
-                ) != self._lexicon.words or self._lexicon.only_named != self._named - self._said:
-                    self._lexicon = Lexicon(frozenset(self._said | self._named), frozenset(self._named - self._said))
+                    self._text_words | self._other_name_words
+                ) != self._lexicon.words or self._lexicon.only_named != self._other_name_words - self._text_words:
+                    self._lexicon = Lexicon(
+                        frozenset(self._text_words | self._other_name_words),
+                        frozenset(self._other_name_words - self._text_words),
+                    )
             self._read_at = time.monotonic()
             return self._lexicon
 
     def version(self) -> tuple[Any, ...]:
-        """Of the index that the words were read from."""
+        """Return the version of the index that the vocabulary was read from."""
         self.now()
         return self._version
 
-    def _asked_version(self) -> tuple[Any, ...]:
+    def _fetch_version(self) -> tuple[Any, ...]:
         search = Search(using=self.client, index=self.alias).extra(size=0, track_total_hits=True)
         search.aggs.metric("changed", "max", field="changed")
         search.aggs.bucket("indices", "terms", field="_index")
-        answer = search.execute().to_dict()
-        indices = tuple(bucket["key"] for bucket in answer["aggregations"]["indices"]["buckets"])
-        return indices, answer["aggregations"]["changed"]["value"], answer["hits"]["total"]["value"]
+        response = search.execute().to_dict()
+        indices = tuple(bucket["key"] for bucket in response["aggregations"]["indices"]["buckets"])
+        return indices, response["aggregations"]["changed"]["value"], response["hits"]["total"]["value"]
 
     def _read(self) -> None:
-        self._said = set(self._all("words_said"))
-        self._named = set(self._all("words_named"))
+        self._text_words = set(self._all("words_said"))
+        self._other_name_words = set(self._all("words_named"))
 
     def _all(self, name: str) -> Iterator[str]:
         after: dict[str, Any] = {}
         while True:
             search = Search(using=self.client, index=self.alias).extra(size=0)
             sources = [{"word": {"terms": {"field": name}}}]
-            search.aggs.bucket("words", "composite", size=WORDS_AT_ONCE, sources=sources, **after)
-            answer = search.execute().to_dict()["aggregations"]["words"]
-            yield from (bucket["key"]["word"] for bucket in answer["buckets"])
-            if "after_key" not in answer:
+            search.aggs.bucket("words", "composite", size=LEXICON_PAGE_SIZE, sources=sources, **after)
+            response = search.execute().to_dict()["aggregations"]["words"]
+            yield from (bucket["key"]["word"] for bucket in response["buckets"])
+            if "after_key" not in response:
                 return
-            after = {"after": answer["after_key"]}
+            after = {"after": response["after_key"]}
 
 
 @dataclass(frozen=True, slots=True)
-class _Found:
-    """What answers a request, the results and what fills in the order asked for, as far as it was wanted."""
+class _Matches:
+    """The results and partial matches for a request, in order, up to the requested page."""
 
     total: int
-    results: list[_Light]
-    fill: list[_Light]
-    decisions: list[_Light]
+    results: list[_Candidate]
+    fill: list[_Candidate]
+    decisions: list[_Candidate]
     facets: dict[str, tuple[FacetCount, ...]]
-    meant: embeddings.Direction | None  # what the question is about, where that counts
+    meant: embeddings.Direction | None  # The query embedding, if semantic ranking applies.
 
 
-# As `Columns.seconds_until_next`.
-_NEXT = """
+# Mirrors `Columns.seconds_until_next`.
+_NEXT_OCCURRENCE_SCRIPT = """
 double atAnyTime = Double.MAX_VALUE;
 ZoneId zone = ZoneId.of(params.zone);
 for (long moment : doc['moments']) {
@@ -466,101 +502,102 @@ for (long moment : doc['moments']) {
 }
 return atAnyTime;
 """
-_BEST = ["closed", "_score", "sort_title", "id"]
+_RELEVANCE_SORT = ["closed", "_score", "sort_title", "id"]
 
 
-def _next_on(matters: Coming) -> dict[str, Any]:
-    """Sorts by it."""
+def _next_occurrence_sort(window: Coming) -> dict[str, Any]:
     params = {
-        "since": matters.since.timestamp(),
-        "until": datetime.combine(matters.last or date.max, datetime.max.time(), dates.LONDON).timestamp(),
-        "days": [day + 1 for day in sorted(matters.weekdays)],
-        "hours": matters.hours,
+        "since": window.since.timestamp(),
+        "until": datetime.combine(window.last or date.max, datetime.max.time(), dates.LONDON).timestamp(),
+        "days": [day + 1 for day in sorted(window.weekdays)],
+        "hours": window.hours,
         "zone": str(dates.LONDON),
     }
-    return {"_script": {"type": "number", "script": {"source": _NEXT, "params": params}}}
+    return {"_script": {"type": "number", "script": {"source": _NEXT_OCCURRENCE_SCRIPT, "params": params}}}
 
 
-def _distance(near: Near) -> dict[str, Any]:
-    """Sorts by it."""
+def _distance_sort(near: Near) -> dict[str, Any]:
     at = {"lat": near.point.latitude, "lon": near.point.longitude}
     return {"_geo_distance": {"at": at, "order": "asc", "unit": "mi", "mode": "min"}}
 
 
 def _action(source: str, document: SearchDocument) -> dict[str, Any]:
-    return {"_id": key(document.id), "_source": fields_of(source, document)}
+    return {"_id": key(document.id), "_source": serialize_document(source, document)}
 
 
-def _ordered(answer: dict[str, Any], tier: int, *, score_at: int | None) -> list[_Light]:
-    """The documents of one line, near duplicates after what they are like."""
-    lights = []
-    for hit in answer["hits"]["hits"]:
+def _parse_candidates(response: dict[str, Any], tier: int, *, score_at: int | None) -> list[_Candidate]:
+    """Return a response's candidates in order, with near-duplicates demoted."""
+    candidates = []
+    for hit in response["hits"]["hits"]:
         order: list[Any] = [tier, *hit["sort"]]
         score = 0.0
         if score_at is not None:
             score = float(order[score_at])
             order[score_at] = -score
         if score_at == 4:
-            order[3] = float(order[3])  # no place is "Infinity", in letters
-        told = hit.get("fields", {})
-        [about] = told.get("meaning", [""])
-        alike = frozenset(told.get("alike", ()))
-        share = left(hit.get("matched_queries", ()))
-        lights.append(_Light(hit["_id"], tuple(order), score, score_at, alike, about, left=share))
+            order[3] = float(order[3])  # A document with no location has the string "Infinity".
+        fields = hit.get("fields", {})
+        [embedding] = fields.get("meaning", [""])
+        alike = frozenset(fields.get("alike", ()))
+        share = multiplier(hit.get("matched_queries", ()))
+        candidates.append(_Candidate(hit["_id"], tuple(order), score, score_at, alike, embedding, left=share))
     seen: set[int] = set()
     first = []
-    for light in lights[:TOGETHER]:
-        is_twin = not seen.isdisjoint(light.alike)
-        first.append(replace(light.scored(weights().twin * light.score), is_twin=True) if is_twin else light)
-        seen |= light.alike
-    return [*_in_order(first), *lights[TOGETHER:]]
+    for candidate in candidates[:RERANK_DEPTH]:
+        is_duplicate = not seen.isdisjoint(candidate.alike)
+        first.append(
+            replace(candidate.scored(weights().twin * candidate.score), is_twin=True) if is_duplicate else candidate
+        )
+        seen |= candidate.alike
+    return [*_in_order(first), *candidates[RERANK_DEPTH:]]
 
 
-def _by_meaning(meant: embeddings.Direction, line: list[_Light], *, near: Near | None) -> list[_Light]:
-    """The line with its first put in order by words and meaning."""
-    first, rest = line[:TOGETHER], line[TOGETHER:]
-    shares = np.array([light.left * (weights().twin if light.is_twin else 1) for light in first])
+def _rerank(query_vector: embeddings.Direction, candidates: list[_Candidate], *, near: Near | None) -> list[_Candidate]:
+    """Rerank the top candidates by combined lexical and semantic score."""
+    first, rest = candidates[:RERANK_DEPTH], candidates[RERANK_DEPTH:]
+    multipliers = np.array([candidate.left * (weights().twin if candidate.is_twin else 1) for candidate in first])
     if near:
-        miles = np.array([float(light.order[-1]) for light in first])  # no place is "Infinity", in letters
-        shares /= 1 + np.where(np.isinf(miles), 0, miles) / weights().miles_that_halve
-    nearness = embeddings.nearness(meant, from_letters(light.about for light in first))
-    scores = embeddings.worth(np.array([light.score for light in first]), shares, nearness)
-    looked_at = [
-        replace(light.scored(score), nearness=its)
-        for light, score, its in zip(first, scores.tolist(), nearness.tolist(), strict=True)
+        miles = np.array(
+            [float(candidate.order[-1]) for candidate in first]
+        )  # No location gives the string "Infinity".
+        multipliers /= 1 + np.where(np.isinf(miles), 0, miles) / weights().miles_that_halve
+    similarities = embeddings.nearness(query_vector, decode_embeddings(candidate.about for candidate in first))
+    scores = embeddings.worth(np.array([candidate.score for candidate in first]), multipliers, similarities)
+    rescored = [
+        replace(candidate.scored(score), nearness=similarity)
+        for candidate, score, similarity in zip(first, scores.tolist(), similarities.tolist(), strict=True)
     ]
-    return [*_to_the_point(looked_at), *rest]
+    return [*_demote_off_topic(rescored), *rest]
 
 
-def _to_the_point(lights: list[_Light]) -> list[_Light]:
-    """In order, and what has the words but means something else among what lacks something."""
-    beside = embeddings.beside_the_point(np.array([light.nearness for light in lights]))
+def _demote_off_topic(candidates: list[_Candidate]) -> list[_Candidate]:
+    """Sort the candidates, moving those that match the words but not the meaning to the partial-match tier."""
+    off_topic = embeddings.beside_the_point(np.array([candidate.nearness for candidate in candidates]))
     return _in_order(
-        replace(light, order=(LACKING, *light.order[1:])) if is_beside else light
-        for light, is_beside in zip(lights, beside, strict=True)
+        replace(candidate, order=(PARTIAL_TIER, *candidate.order[1:])) if is_off_topic else candidate
+        for candidate, is_off_topic in zip(candidates, off_topic, strict=True)
     )
 
 
-def _in_order(lights: Iterable[_Light]) -> list[_Light]:
-    return sorted(lights, key=lambda light: light.order)
+def _in_order(candidates: Iterable[_Candidate]) -> list[_Candidate]:
+    return sorted(candidates, key=lambda candidate: candidate.order)
 
 
-def _interleaved(placed: list[_Light], anywhere: list[_Light]) -> list[_Light]:
-    """Beside the first, second, third nearest the first, second, third of what reaches a family anywhere; what is
-    closed after what is open."""
+def _interleaved(placed: list[_Candidate], anywhere: list[_Candidate]) -> list[_Candidate]:
+    """Alternate the nearest results with those available anywhere. Closed listings come last."""
     keyed = []
-    for line, lights in enumerate((placed, anywhere)):
+    for group, candidates in enumerate((placed, anywhere)):
         at = {0: 0, 1: 0}
-        for light in lights:
-            closed = int(light.order[1])
-            keyed.append(((closed, at[closed], line), light))
+        for candidate in candidates:
+            closed = int(candidate.order[1])
+            keyed.append(((closed, at[closed], group), candidate))
             at[closed] += 1
-    return [light for _, light in sorted(keyed, key=lambda each: each[0])]
+    return [candidate for _, candidate in sorted(keyed, key=lambda pair: pair[0])]
 
 
-def _facet_counts(answer: dict[str, Any]) -> dict[str, tuple[FacetCount, ...]]:
+def _facet_counts(response: dict[str, Any]) -> dict[str, tuple[FacetCount, ...]]:
     counted = {}
-    for among in answer["aggregations"].values():
+    for among in response["aggregations"].values():
         for facet in FACETS:
             if buckets := among.get(facet, {}).get("buckets"):
                 counts = sorted((-bucket["doc_count"], bucket["key"]) for bucket in buckets)
@@ -568,18 +605,18 @@ def _facet_counts(answer: dict[str, Any]) -> dict[str, tuple[FacetCount, ...]]:
     return {facet: counted[facet] for facet in FACETS if facet in counted}
 
 
-def _hit(asked: Asked, found: dict[str, Any], *, only_fills: bool) -> Hit:
-    kept, told = found["_source"], set(found.get("matched_queries", ()))
-    card = json.loads(kept["shown"])
-    return embedded_hits.hit(
-        kept["id"],
+def _hit(queries: RequestQueries, raw_hit: dict[str, Any], *, only_fills: bool) -> Hit:
+    stored, matched = raw_hit["_source"], set(raw_hit.get("matched_queries", ()))
+    card = json.loads(stored["shown"])
+    return embedded_hits.build_hit(
+        stored["id"],
         [card[name] for name in embedded_hits.SINGLE],
         [json.loads(card[name]) for name in embedded_hits.MANY],
-        request=asked.request,
-        matters=coming(asked.request),
-        has_all_words="full" in told,
+        request=queries.request,
+        matters=coming(queries.request),
+        has_all_words="full" in matched,
         only_fills=only_fills,
-        verdict=embedded_hits.verdict(
-            asked.request.preferences, [f"fit {at}" in told for at in range(len(asked.fits))]
+        verdict=embedded_hits.split_preferences(
+            queries.request.preferences, [f"fit {at}" in matched for at in range(len(queries.fits))]
         ),
     )

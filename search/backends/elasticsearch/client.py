@@ -1,4 +1,4 @@
-"""A connection to a search cluster, Elasticsearch 8 or 9 or OpenSearch, which are told apart by asking."""
+"""A client for Elasticsearch 8 or 9 or OpenSearch, which detects the product on first use."""
 
 import logging
 from collections.abc import Iterator, Mapping, Sequence
@@ -10,10 +10,10 @@ from elastic_transport import HttpHeaders, Transport, TransportApiResponse, Tran
 from elastic_transport.client_utils import url_to_node_config
 from elasticsearch import ApiError, Elasticsearch
 
-SECONDS_TO_ANSWER = 2
-SECONDS_TO_WRITE = 60
+READ_TIMEOUT_SECONDS = 2
+WRITE_TIMEOUT_SECONDS = 60
 PRODUCT = "x-elastic-product"
-# What the client says, and what OpenSearch understands.
+# The client's media types, mapped to those that OpenSearch accepts.
 _MEDIA_TYPES = {
     "application/vnd.elasticsearch+json": "application/json",
     "application/vnd.elasticsearch+x-ndjson": "application/x-ndjson",
@@ -22,9 +22,11 @@ _MEDIA_TYPES = {
 logger = logging.getLogger(__name__)
 
 
-class Unreachable(Exception):
-    """The cluster did not answer as it should. Says which kind of trouble and how the cluster answered, never
-    what was asked. `is_about_the_question` when the cluster is well and only this was too much for it."""
+class ClusterUnavailableError(Exception):
+    """A cluster request failed. The message gives the error type and status, and never the query.
+
+    `is_about_the_question` is true when the cluster is healthy but rejected this particular query.
+    """
 
     def __init__(self, what: str, *, is_about_the_question: bool = False) -> None:
         super().__init__(what)
@@ -32,39 +34,43 @@ class Unreachable(Exception):
 
 
 @contextmanager
-def telling_trouble() -> Iterator[None]:
-    """Whatever goes wrong between us and the cluster comes out as Unreachable."""
+def translate_errors() -> Iterator[None]:
+    """Convert client and transport errors to ClusterUnavailableError."""
     try:
         yield
-    except ApiError as refusal:
-        status = refusal.meta.status
-        # More words than it takes: as a part of a larger answer, this has another status.
-        too_much = status == 400 or "too_many_" in str(refusal.body)
-        raise Unreachable(
-            f"it answered with {type(refusal).__name__}, status {status}", is_about_the_question=too_much
+    except ApiError as error:
+        status = error.meta.status
+        # Too many clauses. Inside a multi-search response this has a different status.
+        is_rejected = status == 400 or "too_many_" in str(error.body)
+        raise ClusterUnavailableError(
+            f"it answered with {type(error).__name__}, status {status}", is_about_the_question=is_rejected
         ) from None
-    except TransportError as trouble:
-        raise Unreachable(type(trouble).__name__) from None
+    except TransportError as transport_error:
+        raise ClusterUnavailableError(type(transport_error).__name__) from None
 
 
 def connect(urls: Sequence[str], *, api_key: str = "", ca_file: str = "") -> Elasticsearch:
-    """A client of all nodes at `urls`, each scheme://[user:password@]host[:port]. It asks another node when one does
-    not answer, and waits for none for long. Raises ValueError for what is no address."""
+    """Return a client for the nodes at `urls`, each scheme://[user:password@]host[:port].
+
+    It uses a short timeout and retries on another node. Raises ValueError for an invalid URL.
+    """
     secure: dict[str, Any] = {"ca_certs": ca_file} if ca_file else {}
     return Elasticsearch(
         [url_to_node_config(url, use_default_ports_for_scheme=True) for url in urls],
         api_key=api_key or None,
-        transport_class=EitherTransport,
-        request_timeout=SECONDS_TO_ANSWER,
+        transport_class=CompatibleTransport,
+        request_timeout=READ_TIMEOUT_SECONDS,
         max_retries=len(urls),
         retry_on_timeout=True,
         **secure,
     )
 
 
-class EitherTransport(Transport):
-    """Speaks with Elasticsearch as its client does, and with OpenSearch in the media types that both once had in
-    common. Which it is, the header says that every Elasticsearch since 7.14 answers with."""
+class CompatibleTransport(Transport):
+    """A transport that also supports OpenSearch, by using plain JSON media types.
+
+    The product is detected from a header that Elasticsearch has sent since 7.14.
+    """
 
     _is_elasticsearch: bool | None = None
 
@@ -73,16 +79,16 @@ class EitherTransport(Transport):
     ) -> TransportApiResponse:
         headers = HttpHeaders(headers or {})
         if self._is_elasticsearch is None:
-            asking = HttpHeaders({**headers, "accept": "application/json"})
-            asking.pop("content-type", None)
-            answer = super().perform_request("GET", "/", headers=asking, **(options | {"body": None}))
-            self._is_elasticsearch = PRODUCT in answer.meta.headers
+            probe_headers = HttpHeaders({**headers, "accept": "application/json"})
+            probe_headers.pop("content-type", None)
+            response = super().perform_request("GET", "/", headers=probe_headers, **(options | {"body": None}))
+            self._is_elasticsearch = PRODUCT in response.meta.headers
         if self._is_elasticsearch:
             return super().perform_request(method, target, headers=headers, **options)
         for name in ("accept", "content-type"):
             if name in headers:
                 media_type = headers[name].partition(";")[0]
                 headers[name] = _MEDIA_TYPES.get(media_type, media_type)
-        answer = super().perform_request(method, target, headers=headers, **options)
-        known = HttpHeaders({**answer.meta.headers, PRODUCT: "Elasticsearch"})
-        return TransportApiResponse(replace(answer.meta, headers=known), answer.body)
+        response = super().perform_request(method, target, headers=headers, **options)
+        response_headers = HttpHeaders({**response.meta.headers, PRODUCT: "Elasticsearch"})
+        return TransportApiResponse(replace(response.meta, headers=response_headers), response.body)

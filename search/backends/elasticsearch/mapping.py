@@ -1,6 +1,8 @@
-"""What the cluster keeps of a document: tokens of search.lib.analysis as they are, stable codes, numbers, and the card of
-the results page as one text. Each text stands in `text` as often as it weighs, so that one field is scored as the
-embedded engine scores four together; nothing is found across two of them."""
+"""The index mapping: tokens from search.lib.analysis, stable codes, numbers and the serialised result card.
+
+Each text is repeated in `text` according to its weight, so that one field scores like the embedded backend's four.
+Phrases do not match across texts.
+"""
 
 import hashlib
 import json
@@ -26,24 +28,24 @@ from elasticsearch_dsl import (
 )
 
 from search.backends.embedded import hits, storage
-from search.backends.embedded.boosts import TOLD_BY_WHEN
+from search.backends.embedded.boosts import SCHEDULE_FACETS
 from search.documents import ASKED_ALONE, FACETS, SearchDocument
 from search.lib import analysis, dates
 from search.ranking import weights
 from search.semantic import embeddings
 
-# Raise this when the fields below change; the tokens have a number of their own.
+# Increment this when the fields below change. Tokenisation is versioned separately.
 SCHEMA = 7
-LONGEST_SORTED = 500
-# The letter that stands for 0 in what a document is about: of those below and above it none means anything else.
+MAX_SORT_LENGTH = 500
+# The code point for 0 in an encoded embedding. No code point near it has a special meaning.
 ZERO = 0x180
-# As far as a family may turn the pages, in documents.
-DEEPEST = 10_000
+# The pagination limit, in documents.
+MAX_RESULT_WINDOW = 10_000
 
-_as_it_is = analyzer("whitespace")
-# BM25 as SQLite has it, but for the rarity of the word, which comes with the question: clusters count it each in
-# their own way, and not every one leaves the same constant factor in. A phrase is scored once a word.
-_SATURATING = """
+_whitespace = analyzer("whitespace")
+# SQLite's BM25 without the IDF, which is passed as the query boost because clusters compute it differently and with
+# different constant factors. A phrase is scored once per word.
+_BM25_SCRIPT = """
 double often = doc.freq;
 double length = (double) doc.length * field.docCount / field.sumTotalTermFreq;
 return query.boost * often * 2.2 / (often + 1.2 * (0.25 + 0.75 * length));
@@ -51,20 +53,18 @@ return query.boost * often * 2.2 / (often + 1.2 * (0.25 + 0.75 * length));
 
 
 class IndexedListing(Document):
-    """The fields of the index."""
-
     id = Keyword()
     source = Keyword()
     fingerprint = Keyword(index=False)
     changed = Long()
-    text = Text(analyzer=_as_it_is, similarity="saturating")
-    named = Text(analyzer=_as_it_is, norms=False)
-    name = Text(analyzer=_as_it_is, norms=False, index_prefixes={"min_chars": 2, "max_chars": 8})
+    text = Text(analyzer=_whitespace, similarity="saturating")
+    named = Text(analyzer=_whitespace, norms=False)
+    name = Text(analyzer=_whitespace, norms=False, index_prefixes={"min_chars": 2, "max_chars": 8})
     words_said = Keyword()
     words_named = Keyword()
     codes = Object(dynamic=False, properties={facet: Keyword() for facet in (*FACETS, *ASKED_ALONE)})
     told = Object(dynamic=False, properties={facet: Keyword() for facet in (*FACETS, *ASKED_ALONE)})
-    amounts = Object(dynamic=False, properties={facet: Integer() for facet in sorted(TOLD_BY_WHEN)})
+    amounts = Object(dynamic=False, properties={facet: Integer() for facet in sorted(SCHEDULE_FACETS)})
     minimum_age = Double()
     maximum_age = Double()
     at = GeoPoint()
@@ -83,11 +83,11 @@ class IndexedListing(Document):
 
     class Index:
         settings = {
-            # A directory of a million documents is small: one shard counts exactly, and every node may hold a copy.
+            # A million documents fit in one shard, which gives exact counts and can be replicated to each node.
             "number_of_shards": 1,
             "auto_expand_replicas": "0-2",
-            "max_result_window": DEEPEST,
-            "similarity": {"saturating": {"type": "scripted", "script": {"source": _SATURATING}}},
+            "max_result_window": MAX_RESULT_WINDOW,
+            "similarity": {"saturating": {"type": "scripted", "script": {"source": _BM25_SCRIPT}}},
         }
 
     class Meta:
@@ -96,21 +96,21 @@ class IndexedListing(Document):
 
 
 def mapping() -> dict[str, Any]:
-    """The index' settings and mappings, as it is made with."""
+    """Return the settings and mappings for a new index."""
     return IndexedListing._index.to_dict()
 
 
 def key(document_id: str) -> str:
-    """What the cluster calls a document: its own names may not be as long as ours."""
+    """Return the cluster's `_id` for a document. Our IDs are hashed because they can exceed its length limit."""
     return hashlib.sha256(document_id.encode()).hexdigest()
 
 
-def fields_of(source: str, document: SearchDocument) -> dict[str, Any]:
-    """A document as the cluster keeps it. Raises when it cannot be kept."""
+def serialize_document(source: str, document: SearchDocument) -> dict[str, Any]:
+    """Return a document's index fields. Raises an exception if it cannot be serialised."""
     row = storage.as_row(source, document)
-    written = [analysis.plain(text) for text in storage.texts(document)]
-    tokens = [" ".join(map(analysis.stem, text)) for text in written]
-    title, other_names, terms, body = written
+    words = [analysis.plain(text) for text in storage.texts(document)]
+    tokens = [" ".join(map(analysis.stem, text)) for text in words]
+    title, other_names, terms, body = words
     codes = json.loads(row["codes"])
     moments = [int(datetime.fromisoformat(moment).timestamp()) for moment in json.loads(row["occurrences"])]
     minutes = json.loads(row["minutes"])
@@ -126,7 +126,7 @@ def fields_of(source: str, document: SearchDocument) -> dict[str, Any]:
         "words_named": sorted(set(other_names)),
         "codes": codes,
         "told": json.loads(row["told"]),
-        "amounts": {facet: len(codes.get(facet, ())) for facet in TOLD_BY_WHEN},
+        "amounts": {facet: len(codes.get(facet, ())) for facet in SCHEDULE_FACETS},
         "minimum_age": document.minimum_age,
         "maximum_age": document.maximum_age,
         "at": []
@@ -135,25 +135,27 @@ def fields_of(source: str, document: SearchDocument) -> dict[str, Any]:
         "anywhere": document.reaches_anywhere,
         "days": sorted({_local_day(moment) for moment in json.loads(row["occurrences"])}),
         "moments": moments,
-        "sessions": [{"gte": start, "lt": start + 60 * its} for start, its in zip(moments, minutes, strict=True)],
+        "sessions": [
+            {"gte": start, "lt": start + 60 * duration} for start, duration in zip(moments, minutes, strict=True)
+        ],
         "closed": document.closed,
         "confirmed": document.confirmed_on.toordinal() if document.confirmed_on else None,
         "alike": json.loads(row["alike"]),
-        "meaning": in_letters(embeddings.of_document(document)),
-        "title": document.title[:LONGEST_SORTED],
+        "meaning": encode_embedding(embeddings.of_document(document)),
+        "title": document.title[:MAX_SORT_LENGTH],
         "title_length": len(document.title),
-        "sort_title": row["sort_title"][:LONGEST_SORTED],
+        "sort_title": row["sort_title"][:MAX_SORT_LENGTH],
         "shown": json.dumps({name: row[name] for name in (*hits.SINGLE, *hits.MANY)}),
     }
 
 
-def in_letters(kept: bytes) -> str:
-    """What a document is about, a letter for each number: scripts read letters on every cluster alike."""
+def encode_embedding(kept: bytes) -> str:
+    """Encode an embedding as one character per dimension, which scripts can read on every cluster."""
     return "".join(chr(ZERO + number) for number in embeddings.as_rows([kept])[0].tolist())
 
 
-def from_letters(letters: Iterable[str]) -> embeddings.Kept:
-    """What documents are about, one row each."""
+def decode_embeddings(letters: Iterable[str]) -> embeddings.Kept:
+    """Decode embeddings into a matrix with one row each."""
     numbers = np.frombuffer("".join(letters).encode("utf-16-le"), "<u2").astype(np.int16) - ZERO
     return numbers.astype(np.int8).reshape(-1, embeddings.width())
 

@@ -1,5 +1,7 @@
-"""A request as queries of the cluster: which documents answer, what has to be counted before that is known, and what
-each is worth. The rules are those of the embedded engine (`embedded.backend._find`, `matching`, `boosts`), said in queries."""
+"""Translate a search request into cluster queries for matching, counting and scoring.
+
+The rules mirror the embedded backend's (`embedded.backend._find`, `matching` and `boosts`).
+"""
 
 import json
 import math
@@ -13,18 +15,18 @@ from elasticsearch_dsl import Q
 from elasticsearch_dsl.query import Bool, Exists, FunctionScore, MatchAll, MatchNone, MatchPhrase, Query, Range, Term
 
 from search.backends.elasticsearch.mapping import ZERO
-from search.backends.embedded.backend import NO_WORDS, SOME_WORDS
+from search.backends.embedded.backend import NO_WORDS_PENALTY, SOME_WORDS_PENALTY
 from search.backends.embedded.boosts import (
-    FITTING,
     GENERAL_CODES,
-    SAYS_NOTHING_OF_OTHERS,
-    SILENT,
-    TOLD,
-    TOLD_BY_WHEN,
-    WEAK,
-    contrary,
+    INDEPENDENT_FACETS,
+    INFERRED_WEIGHT,
+    PREFERENCE_WEIGHT,
+    SCHEDULE_FACETS,
+    UNKNOWN_PENALTY,
+    WEAK_PENALTY,
+    mismatch_penalty,
 )
-from search.backends.embedded.matching import HINT
+from search.backends.embedded.matching import OPTIONAL_WEIGHT
 from search.backends.next_occurrence import windows
 from search.documents import FACETS, FACETS_THAT_ADD_UP, half_hours, slots
 from search.lib import analysis, dates
@@ -35,8 +37,8 @@ from signpost.geo import EARTH_RADIUS_MILES
 
 TEXT, NAMED = "text", "named"
 
-# The nearest of the places, by the haversine formula: what a cluster has built in looks at the first place alone.
-_LESS_THE_FARTHER = """
+# Haversine distance to the nearest venue. The built-in decay function uses only the first venue.
+_DISTANCE_DECAY_SCRIPT = """
 double nearest = Double.POSITIVE_INFINITY;
 for (def place : doc['at']) {
     double north = Math.toRadians(place.lat - params.latitude), east = Math.toRadians(place.lon - params.longitude);
@@ -48,7 +50,7 @@ return 1 / (1 + nearest / params.miles_that_halve);
 """
 
 
-_NEARNESS = """
+_SIMILARITY_SCRIPT = """
 String about = doc['meaning'].value;
 double nearness = 0;
 for (int at = 0; at < params.asked.length; at++) { nearness += (about.charAt(at) - params.zero) * params.asked[at]; }
@@ -56,18 +58,17 @@ return Math.max(nearness, 0);
 """
 
 
-def every(*queries: Query) -> Query:
-    """What matches all of them; everything when there are none."""
+def and_(*queries: Query) -> Query:
+    """Match all the queries, or everything if there are none."""
     return Bool(filter=list(queries)) if queries else MatchAll()
 
 
-def some(*queries: Query) -> Query:
-    """What matches at least one of them; nothing when there are none."""
+def or_(*queries: Query) -> Query:
+    """Match any of the queries, or nothing if there are none."""
     return Bool(should=list(queries), minimum_should_match=1) if queries else MatchNone()
 
 
-def but(query: Query) -> Query:
-    """What does not match it."""
+def not_(query: Query) -> Query:
     return Bool(must_not=[query])
 
 
@@ -75,30 +76,32 @@ def any_of(facet: str, codes: Iterable[str]) -> Query:
     return Q("terms", **{f"codes.{facet}": list(codes)})
 
 
-def named_as(query: Query) -> str:
-    """The same for the same query: the name under which it is counted."""
+def query_key(query: Query) -> str:
+    """Return a canonical string for a query, used to look up its count."""
     return json.dumps(query.to_dict(), sort_keys=True)
 
 
-def unlike(queries: Iterable[Query]) -> list[Query]:
-    """Each of them once."""
-    return list({named_as(query): query for query in queries}.values())
+def unique_queries(queries: Iterable[Query]) -> list[Query]:
+    return list({query_key(query): query for query in queries}.values())
 
 
 @dataclass(frozen=True, slots=True)
-class Counted:
-    """How many documents match each query that was counted, and how many there are."""
+class Counts:
+    """The match count of each counted query, and the total number of documents."""
 
     everything: int = 0
     numbers: Mapping[str, int] = field(default_factory=dict)
 
     def __getitem__(self, query: Query) -> int:
-        return self.numbers[named_as(query)]
+        return self.numbers[query_key(query)]
 
 
 @dataclass(frozen=True, slots=True)
 class Fit:
-    """What fits one preference, and of what it is not known; of what fits, `told` does by its own sentences alone."""
+    """Queries for the documents that match a soft filter (`fits`) and those with no data for it (`silent`).
+
+    `told` selects the matches that are only inferred from the listing's text.
+    """
 
     preference: Preference
     fits: Query
@@ -106,121 +109,121 @@ class Fit:
     told: Query | None = None
 
     def also(self, those: Query) -> "Fit":
-        """The same, which `those` fit too."""
-        return replace(self, fits=some(self.fits, those), told=self.told and every(self.told, but(those)))
+        """Return a copy that also matches `those`."""
+        return replace(self, fits=or_(self.fits, those), told=self.told and and_(self.told, not_(those)))
 
     def as_filter(self) -> Query:
-        """What fits by what somebody set."""
-        return every(self.fits, but(self.told)) if self.told else self.fits
+        """Return the matches based on explicit data only."""
+        return and_(self.fits, not_(self.told)) if self.told else self.fits
 
     @property
-    def made_for_it(self) -> Query | None:
-        """Of times, what has no others."""
+    def exclusive_match(self) -> Query | None:
+        """For day, time and season filters, the documents that run only at the requested times."""
         facet = self.preference.filter
-        if facet not in TOLD_BY_WHEN or self.preference.refused:
+        if facet not in SCHEDULE_FACETS or self.preference.refused:
             return None
-        return every(self.fits, but(Range(**{f"amounts.{facet}": {"gt": len(self.preference.codes)}})))
+        return and_(self.fits, not_(Range(**{f"amounts.{facet}": {"gt": len(self.preference.codes)}})))
 
 
-class Asked:
-    """A request's queries."""
+class RequestQueries:
+    """The cluster queries for one request."""
 
     def __init__(self, request: SearchRequest) -> None:
         self.request = request
         self.filters = {facet: chosen for facet, chosen in request.filters.items() if chosen}
         self.with_decisions = request.with_decisions or "decision" in self.filters.get("kind", ())
         decisions = any_of("kind", ["decision"])
-        self.scope = every() if self.with_decisions else but(decisions)
+        self.scope = and_() if self.with_decisions else not_(decisions)
         demanded = (_fit(demand, request.near).as_filter() for demand in request.demands)
-        self.limits = every(self.scope, *_limits(request), *demanded)
+        self.limits = and_(self.scope, *_limits(request), *demanded)
         self.having = {
-            facet: every(*(any_of(facet, [code]) for code in chosen))
+            facet: and_(*(any_of(facet, [code]) for code in chosen))
             if facet in FACETS_THAT_ADD_UP
             else any_of(facet, chosen)
             for facet, chosen in self.filters.items()
         }
-        self.fitting = every(self.limits, *self.having.values())
-        # What says the very question is what was meant, whatever was understood of it.
-        self.saying_it = _saying(request.verbatim, TEXT) if request.verbatim else MatchNone()
+        self.fitting = and_(self.limits, *self.having.values())
+        # A document that contains the query verbatim matches, however the query was parsed.
+        self.saying_it = _match_variant(request.verbatim, TEXT) if request.verbatim else MatchNone()
         self.fits = [_fit(preference, request.near).also(self.saying_it) for preference in request.preferences]
         self.wanted = _all_fitting(self.fits)
         self.concepts = request.concepts or bare(request.words)
         self.hints = analysis.asked(request.hints)
-        self.full = every(*map(_surely_having, self.concepts))
-        self.some = some(*(_having(concept, TEXT) for concept in self.concepts))
-        self.naming_some = some(*(_having(concept, NAMED) for concept in self.concepts))
-        self.naming_all = every(*(_having(concept, NAMED) for concept in self.concepts))
+        self.full = and_(*map(_match_concept_strictly, self.concepts))
+        self.some = or_(*(_match_concept(concept, TEXT) for concept in self.concepts))
+        self.naming_some = or_(*(_match_concept(concept, NAMED) for concept in self.concepts))
+        self.naming_all = and_(*(_match_concept(concept, NAMED) for concept in self.concepts))
         self.asides = (*request.asides, *([Concept((request.verbatim,))] if request.verbatim else []))
-        named = (some(self.naming_all, self.saying_it),) if self.concepts and request.puts_mentions_last else ()
-        self.whole = every(self.full, self.wanted, *named)
+        named = (or_(self.naming_all, self.saying_it),) if self.concepts and request.puts_mentions_last else ()
+        self.whole = and_(self.full, self.wanted, *named)
         has_no_decisions_beside = not self.concepts or self.with_decisions or "kind" in self.filters
-        self.decisions_beside = None if has_no_decisions_beside else every(self.naming_all, decisions)
+        self.decisions_beside = None if has_no_decisions_beside else and_(self.naming_all, decisions)
 
     @property
     def is_scored(self) -> bool:
         return bool(self.concepts or self.hints or self.asides or self.fits)
 
-    # Which documents
+    # Matching
 
     def to_count(self) -> list[Query]:
-        """All whose number decides what answers, or says how rare something is."""
+        """Return the queries whose counts are needed for matching and for IDF."""
         queries = self.to_count_results() if self.concepts else []
         if self.request.may_be_filled:
-            queries.append(every(self.whole, self.fitting))
+            queries.append(and_(self.whole, self.fitting))
         for fit in self.fits:
-            queries += filter(None, (fit.fits, fit.made_for_it))
+            queries += filter(None, (fit.fits, fit.exclusive_match))
         queries += [_token(token, TEXT) for token in self.hints]
         for concept in (*self.concepts, *self.asides, *self.request.themes):
-            queries.append(_having(concept, TEXT))
+            queries.append(_match_concept(concept, TEXT))
             for way in concept.ways:
-                queries += [_saying(way, TEXT), *(_token(token, TEXT) for token in way.tokens)]
-        return unlike(queries)
+                queries += [_match_variant(way, TEXT), *(_token(token, TEXT) for token in way.tokens)]
+        return unique_queries(queries)
 
     def to_count_results(self) -> list[Query]:
-        """What `results` may be, and what it needs counted to say which."""
-        having_all = every(self.full, self.fitting, self.wanted)
+        """Return the candidate queries for `results`, and those needed to choose between them."""
+        having_all = and_(self.full, self.fitting, self.wanted)
         if len(self.concepts) < 2:
             return [having_all]
-        return [having_all, every(self.naming_some, self.fitting, self.wanted), every(self.full, self.scope)]
+        return [having_all, and_(self.naming_some, self.fitting, self.wanted), and_(self.full, self.scope)]
 
-    def base(self, counted: Counted) -> Query:
-        """Those with all the words, or where nothing has them all, those that are about one."""
-        return self.full if len(self.concepts) < 2 or counted[every(self.full, self.scope)] else self.naming_some
+    def base(self, counted: Counts) -> Query:
+        """Match all the concepts or, if no document has them all, any one in the title, other names or terms."""
+        return self.full if len(self.concepts) < 2 or counted[and_(self.full, self.scope)] else self.naming_some
 
-    def results(self, counted: Counted) -> Query:
-        return every(self.base(counted), self.fitting, self.wanted)
+    def results(self, counted: Counts) -> Query:
+        return and_(self.base(counted), self.fitting, self.wanted)
 
-    def fill(self, counted: Counted) -> Query | None:
-        """What goes on below the results for lack of better."""
+    def fill(self, counted: Counts) -> Query | None:
+        """Return the query for the partial matches shown below too few results, or None."""
         if not self.request.may_be_filled:
             return None
         results = self.results(counted)
-        if counted[every(self.whole, self.fitting)] >= FILL_BELOW:
+        if counted[and_(self.whole, self.fitting)] >= FILL_BELOW:
             return None
         fitting_something = [fit.fits for fit in self.fits if not fit.preference.weak]
-        having_a_theme = [_having(theme, TEXT) for theme in self.request.themes]
-        return every(some(self.some, *fitting_something, *having_a_theme), self.scope, self.fitting, but(results))
+        having_a_theme = [_match_concept(theme, TEXT) for theme in self.request.themes]
+        return and_(or_(self.some, *fitting_something, *having_a_theme), self.scope, self.fitting, not_(results))
 
-    def others(self, counted: Counted) -> Query:
-        """What passes the filters, and neither answers nor fills."""
+    def others(self, counted: Counts) -> Query:
+        """Match documents that pass the filters but are neither results nor partial matches."""
         found = [query for query in (self.results(counted), self.fill(counted)) if query]
-        return every(self.scope, self.fitting, *map(but, found))
+        return and_(self.scope, self.fitting, *map(not_, found))
 
-    def among(self, counted: Counted) -> dict[str, Query]:
-        """By facet, the documents that its codes are counted in."""
-        results, left = self.results(counted), self._left()
+    def among(self, counted: Counts) -> dict[str, Query]:
+        """Return, for each facet, the query over which its codes are counted."""
+        results, left = self.results(counted), self._remaining_fits()
         among = {}
         for facet in FACETS:
             among[facet] = results
             if facet in self.having and facet not in FACETS_THAT_ADD_UP:
                 others = [query for other, query in self.having.items() if other != facet]
-                among[facet] = every(self.base(counted), self.limits, self.wanted, *others)
+                among[facet] = and_(self.base(counted), self.limits, self.wanted, *others)
             elif facet in left:
-                among[facet] = every(self.base(counted), self.fitting, _all_fitting(left[facet]))
+                among[facet] = and_(self.base(counted), self.fitting, _all_fitting(left[facet]))
         return among
 
-    def _left(self) -> dict[str, list[Fit]]:
-        """By facet, the preferences that choosing one of its codes leaves, where it settles any."""
+    def _remaining_fits(self) -> dict[str, list[Fit]]:
+        """For each facet that overrides a soft filter when chosen, return the soft filters that remain."""
         left = {
             facet: [fit for fit in self.fits if not fit.preference.gives_way_to(facet)]
             for facet in FACETS
@@ -228,61 +231,63 @@ class Asked:
         }
         return {facet: fits for facet, fits in left.items() if len(fits) < len(self.fits)}
 
-    # What they are worth
+    # Scoring
 
-    def scored(self, among: Query, counted: Counted, *, near: Near | None) -> Query:
-        """`among`, each scored by its words and by what it fits, less the farther from `near`."""
-        parts = [*self._words(counted), *(_evidence(fit, counted) for fit in self.fits)]
+    def scored(self, among: Query, counted: Counts, *, near: Near | None) -> Query:
+        """Score `among` by text and soft filters, with a decay by distance from `near`."""
+        parts = [*self._words(counted), *(_boost(fit, counted) for fit in self.fits)]
         query = Bool(filter=[among], should=parts, minimum_should_match=0)
-        query = _multiplied(query, _telling("keeping", self._keeping()))
+        query = _multiplied(query, _named_functions("keeping", self._penalties()))
         if themes := [_scored(theme, counted, theme.weight) for theme in self.request.themes]:
             query = Bool(must=[query], should=themes)
-        return _multiplied(query, [*_telling("standing", _standing()), *([_less_the_farther(near)] if near else [])])
+        return _multiplied(
+            query, [*_named_functions("standing", _static_boosts()), *([_distance_decay(near)] if near else [])]
+        )
 
-    def _words(self, counted: Counted) -> list[Query]:
-        asides = [(concept, HINT) for concept in self.asides]
-        hints = [_token(token, TEXT, HINT * _rarity_of_words(counted, token)) for token in self.hints]
+    def _words(self, counted: Counts) -> list[Query]:
+        asides = [(concept, OPTIONAL_WEIGHT) for concept in self.asides]
+        hints = [_token(token, TEXT, OPTIONAL_WEIGHT * _token_idf(counted, token)) for token in self.hints]
         concepts = [(concept, concept.weight) for concept in self.concepts]
         return [*hints, *(_scored(concept, counted, factor) for concept, factor in (*concepts, *asides))]
 
-    def _keeping(self) -> list[dict[str, Any]]:
-        """What is left of the worth of what lacks something."""
+    def _penalties(self) -> list[dict[str, Any]]:
+        """Return the score multipliers for unmatched soft filters and missing words."""
         functions = []
         for fit in self.fits:
             if fit.preference.weak:
-                functions.append(_times(WEAK, but(fit.fits)))
+                functions.append(_times(WEAK_PENALTY, not_(fit.fits)))
             else:
-                functions.append(_times(SILENT, every(but(fit.fits), fit.silent)))
-                functions.append(_times(contrary(fit.preference), every(but(fit.fits), but(fit.silent))))
+                functions.append(_times(UNKNOWN_PENALTY, and_(not_(fit.fits), fit.silent)))
+                functions.append(_times(mismatch_penalty(fit.preference), and_(not_(fit.fits), not_(fit.silent))))
         if self.fits and self.concepts:
-            functions.append(_times(SOME_WORDS, but(self.full)))
+            functions.append(_times(SOME_WORDS_PENALTY, not_(self.full)))
         if self.fits and self.request.names_a_thing:
-            functions.append(_times(NO_WORDS, but(self.some)))
+            functions.append(_times(NO_WORDS_PENALTY, not_(self.some)))
         return functions
 
 
 def _multiplied(query: Query, functions: list[dict[str, Any]]) -> Query:
-    """The query with its score multiplied by each function."""
+    """Multiply the query's score by each function."""
     return FunctionScore(query=query, functions=functions, score_mode="multiply", boost_mode="multiply")
 
 
 def _limits(request: SearchRequest) -> list[Query]:
-    """What age and distance leave."""
+    """Return the age and distance filters."""
     limits = [] if request.age is None else [_aged(request.age, request.age)]
     return limits if request.miles is None else [*limits, _within(request.near, request.miles)]
 
 
 def _within(near: Near | None, miles: float) -> Query:
-    """What is so near; without a place, everything. What reaches a family anywhere is never hidden by one."""
+    """Match within a radius, or everything if there is no location. Services available anywhere always match."""
     if near is None:
-        return every()
+        return and_()
     point = {"lat": near.point.latitude, "lon": near.point.longitude}
-    return some(Term(anywhere=True), Q("geo_distance", distance=f"{miles}mi", at=point))
+    return or_(Term(anywhere=True), Q("geo_distance", distance=f"{miles}mi", at=point))
 
 
 def _aged(lowest: float, highest: float) -> Query:
-    """For somebody between these two; an unknown bound is open."""
-    return but(some(Range(minimum_age={"gt": highest}), Range(maximum_age={"lt": lowest})))
+    """Match age ranges that overlap this one. A missing bound is open."""
+    return not_(or_(Range(minimum_age={"gt": highest}), Range(maximum_age={"lt": lowest})))
 
 
 def _fit(preference: Preference, near: Near | None) -> Fit:
@@ -291,143 +296,150 @@ def _fit(preference: Preference, near: Near | None) -> Fit:
     if preference.within is not None:
         return Fit(preference, _within(near, preference.within), MatchNone())
     if preference.concepts:
-        return Fit(preference, but(some(*(_having(concept, NAMED) for concept in preference.concepts))), MatchNone())
+        return Fit(
+            preference, not_(or_(*(_match_concept(concept, NAMED) for concept in preference.concepts))), MatchNone()
+        )
     facet = f"codes.{preference.filter}"
-    silent = but(Exists(field=facet))
+    unknown = not_(Exists(field=facet))
     if preference.refused:
-        return Fit(preference, some(silent, _another_than(facet, preference.codes)), MatchNone())
-    does = _having_a_code(preference)
-    if asked := analysis.asked(preference.words):
-        does = some(does, every(*(_token(token, NAMED) for token in asked)))
+        return Fit(preference, or_(unknown, _has_other_code(facet, preference.codes)), MatchNone())
+    matches = _having_a_code(preference)
+    if tokens := analysis.asked(preference.words):
+        matches = or_(matches, and_(*(_token(token, NAMED) for token in tokens)))
     if general := GENERAL_CODES.get(preference.filter):
-        silent = some(silent, any_of(preference.filter, general))
-    if preference.filter in SAYS_NOTHING_OF_OTHERS:
-        silent = every()
-    told = Q("terms", **{f"told.{preference.filter}": list(preference.codes)})
-    return Fit(preference, some(does, told), silent, every(told, but(does)))
+        unknown = or_(unknown, any_of(preference.filter, general))
+    if preference.filter in INDEPENDENT_FACETS:
+        unknown = and_()
+    inferred = Q("terms", **{f"told.{preference.filter}": list(preference.codes)})
+    return Fit(preference, or_(matches, inferred), unknown, and_(inferred, not_(matches)))
 
 
 def _having_a_code(preference: Preference) -> Query:
-    """The documents that have one of its codes, and are on when it is wanted."""
-    does = any_of(preference.filter, preference.codes)
+    """Match documents that have one of the preference's codes and run at the requested time."""
+    matches = any_of(preference.filter, preference.codes)
     if preference.hours:
-        does = every(does, _unless_known_not("hour", half_hours(preference.hours)))
+        matches = and_(matches, _matches_or_unknown("hour", half_hours(preference.hours)))
     if preference.on_days:
-        on_others = but(any_of("day", preference.on_days))
-        does = every(does, some(on_others, _unless_known_not("slot", slots(preference.on_days, preference.codes))))
+        on_others = not_(any_of("day", preference.on_days))
+        matches = and_(
+            matches, or_(on_others, _matches_or_unknown("slot", slots(preference.on_days, preference.codes)))
+        )
     if preference.dates:
         dated = (
             _starting_within(preference.dates)
             if preference.filter == "time"
-            else some(Exists(field="days"), Term(closed=True))
+            else or_(Exists(field="days"), Term(closed=True))
         )
         during = [Range(sessions={"gte": opens, "lt": closes}) for opens, closes in windows(preference)]
-        does = some(every(does, but(dated)), *during)
-    return does
+        matches = or_(and_(matches, not_(dated)), *during)
+    return matches
 
 
-def _unless_known_not(facet: str, codes: Iterable[str]) -> Query:
-    return some(but(Exists(field=f"codes.{facet}")), any_of(facet, codes))
+def _matches_or_unknown(facet: str, codes: Iterable[str]) -> Query:
+    return or_(not_(Exists(field=f"codes.{facet}")), any_of(facet, codes))
 
 
 def _starting_within(spans: Iterable[tuple[date, date]]) -> Query:
-    return some(*(Range(days={"gte": first.toordinal(), "lte": last.toordinal()}) for first, last in spans))
+    return or_(*(Range(days={"gte": first.toordinal(), "lte": last.toordinal()}) for first, last in spans))
 
 
-def _another_than(facet: str, codes: Iterable[str]) -> Query:
-    """Having a code besides these: one that stands before, between or after them."""
+def _has_other_code(facet: str, codes: Iterable[str]) -> Query:
+    """Match documents with any code other than these, using the ranges before, between and after them."""
     ends = [None, *sorted(codes), None]
     gaps = [
         {name: end for name, end in (("gt", after), ("lt", before)) if end is not None}
         for after, before in pairwise(ends)
     ]
-    return some(*(Range(**{facet: gap}) if gap else Exists(field=facet) for gap in gaps))
+    return or_(*(Range(**{facet: gap}) if gap else Exists(field=facet) for gap in gaps))
 
 
 def _all_fitting(fits: Iterable[Fit]) -> Query:
-    return every(*(fit.fits for fit in fits if not fit.preference.weak))
+    return and_(*(fit.fits for fit in fits if not fit.preference.weak))
 
 
 def _token(token: str, where: str, boost: float = 1.0) -> Query:
     return Term(**{where: {"value": token, "boost": boost}})
 
 
-def _saying(way: Way, where: str) -> Query:
-    if way.apart or len(way.tokens) == 1:
-        return every(*(_token(token, where) for token in way.tokens))
-    return MatchPhrase(**{where: {"query": " ".join(way.tokens)}})
+def _match_variant(variant: Way, field_name: str) -> Query:
+    if variant.apart or len(variant.tokens) == 1:
+        return and_(*(_token(token, field_name) for token in variant.tokens))
+    return MatchPhrase(**{field_name: {"query": " ".join(variant.tokens)}})
 
 
-def _having(concept: Concept, where: str) -> Query:
-    return some(*(_saying(way, where) for way in concept.ways))
+def _match_concept(concept: Concept, field_name: str) -> Query:
+    return or_(*(_match_variant(variant, field_name) for variant in concept.ways))
 
 
-def _surely_having(concept: Concept) -> Query:
-    return some(*(_saying(way, NAMED if way.is_loose else TEXT) for way in concept.ways))
+def _match_concept_strictly(concept: Concept) -> Query:
+    return or_(*(_match_variant(variant, NAMED if variant.is_loose else TEXT) for variant in concept.ways))
 
 
-def _scored(concept: Concept, counted: Counted, factor: float) -> Query:
-    """The best way of saying it counts, every other way as if it were as rare as the concept: the rarest would win
-    otherwise."""
-    ways = []
-    for way in concept.ways:
-        rarity = _rarity_of_way(counted, way)
-        worth = 1 if way is concept.ways[0] else way.weight * _rarity_of_concept(counted, concept) / rarity
-        ways.append(_scored_way(counted, way, factor * worth))
-    return Q("dis_max", queries=ways) if len(ways) > 1 else ways[0]
+def _scored(concept: Concept, counts: Counts, factor: float) -> Query:
+    """Score a concept by its best variant. Synonyms take the concept's IDF, or the rarest would always win."""
+    variants = []
+    for variant in concept.ways:
+        idf = _variant_idf(counts, variant)
+        weight = 1 if variant is concept.ways[0] else variant.weight * _concept_idf(counts, concept) / idf
+        variants.append(_scored_variant(counts, variant, factor * weight))
+    return Q("dis_max", queries=variants) if len(variants) > 1 else variants[0]
 
 
-def _scored_way(counted: Counted, way: Way, worth: float) -> Query:
-    if way.apart or len(way.tokens) == 1:
-        return Bool(must=[_token(token, TEXT, worth * _rarity_of_words(counted, token)) for token in way.tokens])
-    # The cluster scores a phrase once for each of its words.
-    boost = worth * _rarity_of_way(counted, way) / len(way.tokens)
-    return MatchPhrase(**{TEXT: {"query": " ".join(way.tokens), "boost": boost}})
+def _scored_variant(counts: Counts, variant: Way, weight: float) -> Query:
+    if variant.apart or len(variant.tokens) == 1:
+        return Bool(must=[_token(token, TEXT, weight * _token_idf(counts, token)) for token in variant.tokens])
+    # The cluster scores a phrase once per word.
+    boost = weight * _variant_idf(counts, variant) / len(variant.tokens)
+    return MatchPhrase(**{TEXT: {"query": " ".join(variant.tokens), "boost": boost}})
 
 
-def _rarity_of_concept(counted: Counted, concept: Concept) -> float:
+def _concept_idf(counted: Counts, concept: Concept) -> float:
     typed = concept.ways[0]
     if typed.apart and len(typed.tokens) > 1:
-        return _rarity_of_way(counted, typed)
-    return _rarity(counted, counted[_having(concept, TEXT)])
+        return _variant_idf(counted, typed)
+    return _idf(counted, counted[_match_concept(concept, TEXT)])
 
 
-def _rarity_of_way(counted: Counted, way: Way) -> float:
+def _variant_idf(counted: Counts, way: Way) -> float:
     if way.apart:
-        return sum(_rarity_of_words(counted, token) for token in way.tokens)
-    return _rarity(counted, counted[_saying(way, TEXT)])
+        return sum(_token_idf(counted, token) for token in way.tokens)
+    return _idf(counted, counted[_match_variant(way, TEXT)])
 
 
-def _rarity_of_words(counted: Counted, token: str) -> float:
-    return _rarity(counted, counted[_token(token, TEXT)])
+def _token_idf(counted: Counts, token: str) -> float:
+    return _idf(counted, counted[_token(token, TEXT)])
 
 
-def _rarity(counted: Counted, number: int) -> float:
-    """The inverse document frequency as SQLite has it."""
+def _idf(counted: Counts, number: int) -> float:
+    """Return the inverse document frequency, using SQLite's formula."""
     return max(math.log(max(counted.everything - number + 0.5, 0.5) / (number + 0.5)), 1e-6)
 
 
-def _evidence(fit: Fit, counted: Counted) -> Query:
-    def saying(query: Query) -> Query:
+def _boost(fit: Fit, counted: Counts) -> Query:
+    def constant_score(query: Query) -> Query:
         number = counted[query]
-        rarity = math.log1p(max(counted.everything - number + 0.5, 0.5) / (number + 0.5))
-        return Q("constant_score", filter=query, boost=FITTING * rarity)
+        idf = math.log1p(max(counted.everything - number + 0.5, 0.5) / (number + 0.5))
+        return Q("constant_score", filter=query, boost=PREFERENCE_WEIGHT * idf)
 
-    made_for_it = fit.made_for_it
-    evidence = Q("dis_max", queries=[saying(fit.fits), saying(made_for_it)]) if made_for_it else saying(fit.fits)
-    return _multiplied(evidence, [_times(TOLD, fit.told)]) if fit.told else evidence
+    exclusive = fit.exclusive_match
+    boost = (
+        Q("dis_max", queries=[constant_score(fit.fits), constant_score(exclusive)])
+        if exclusive
+        else constant_score(fit.fits)
+    )
+    return _multiplied(boost, [_times(INFERRED_WEIGHT, fit.told)]) if fit.told else boost
 
 
-def near_in_meaning(among: Query, meant: embeddings.Direction) -> Query:
-    """Those of `among` that are about what is `meant`, each scored by how near it is."""
+def semantic_query(among: Query, meant: embeddings.Direction) -> Query:
+    """Match the documents in `among` that are similar to the query vector, scored by similarity."""
     parameters = {"asked": (meant / embeddings.SCALE).tolist(), "zero": ZERO}
-    function = {"script_score": {"script": {"source": _NEARNESS, "params": parameters}}}
+    function = {"script_score": {"script": {"source": _SIMILARITY_SCRIPT, "params": parameters}}}
     query = Bool(filter=[among])
     return FunctionScore(query=query, functions=[function], boost_mode="replace", min_score=embeddings.FAR)
 
 
-def _standing() -> list[dict[str, Any]]:
-    """What each is worth beside its words: more when it is on soon or was confirmed lately."""
+def _static_boosts() -> list[dict[str, Any]]:
+    """Return the query-independent multipliers: running soon, recently confirmed and overdue for a check."""
     today = dates.today()
     day = today.toordinal()
     return [
@@ -437,14 +449,14 @@ def _standing() -> list[dict[str, Any]]:
     ]
 
 
-def _less_the_farther(near: Near) -> dict[str, Any]:
+def _distance_decay(near: Near) -> dict[str, Any]:
     parameters = {
         "latitude": near.point.latitude,
         "longitude": near.point.longitude,
         "radius": EARTH_RADIUS_MILES,
         "miles_that_halve": weights().miles_that_halve,
     }
-    script = {"source": _LESS_THE_FARTHER, "params": parameters}
+    script = {"source": _DISTANCE_DECAY_SCRIPT, "params": parameters}
     return {"filter": Exists(field="at").to_dict(), "script_score": {"script": script}}
 
 
@@ -452,14 +464,14 @@ def _times(weight: float, query: Query) -> dict[str, Any]:
     return {"filter": query.to_dict(), "weight": weight}
 
 
-def _telling(which: str, functions: list[dict[str, Any]]) -> list[dict[str, Any]]:
-    """The functions, each of which a document it was applied to names, by its weight first (`left`)."""
+def _named_functions(which: str, functions: list[dict[str, Any]]) -> list[dict[str, Any]]:
+    """Name each function's filter after its weight, so `multiplier` can tell which applied to a hit."""
     return [
-        each | {"filter": {"bool": {"filter": [each["filter"]], "_name": f"{each['weight']} {which} {at}"}}}
-        for at, each in enumerate(functions)
+        function | {"filter": {"bool": {"filter": [function["filter"]], "_name": f"{function['weight']} {which} {at}"}}}
+        for at, function in enumerate(functions)
     ]
 
 
-def left(named: Iterable[str]) -> float:
-    """The share that the functions a document names leave of anything said for it."""
+def multiplier(named: Iterable[str]) -> float:
+    """Return the product of the weights in a hit's matched query names."""
     return math.prod((float(name.partition(" ")[0]) for name in named), start=1.0)

@@ -1,5 +1,8 @@
-"""The default engine: arrays in memory find and score words, filter and count; SQLite FTS5 finds phrases and names. All
-of it comes from one file beside the database. Several processes may search while one writes."""
+"""The default search backend, stored in one SQLite file.
+
+In-memory arrays match, score, filter and count. FTS5 handles phrases and titles. Several processes can search while
+one writes.
+"""
 
 import json
 import logging
@@ -19,9 +22,16 @@ from numpy.typing import NDArray
 from search.backends.base import IndexedDocument, Lexicon, Title
 from search.backends.embedded import hits as embedded_hits
 from search.backends.embedded import storage
-from search.backends.embedded.boosts import Fit, all_fitting, evidence, fits_of, kept, some_fitting
+from search.backends.embedded.boosts import (
+    Fit,
+    all_fitting,
+    match_preferences,
+    preference_boosts,
+    preference_penalties,
+    some_fitting,
+)
 from search.backends.embedded.columns import Bits, Columns, count, packed, rows_of, unpacked
-from search.backends.embedded.matching import Sought, having_all
+from search.backends.embedded.matching import ConceptMatcher, having_all
 from search.backends.next_occurrence import coming
 from search.documents import FACETS, FACETS_THAT_ADD_UP, SearchDocument
 from search.lib import analysis, dates
@@ -40,14 +50,14 @@ from search.query import (
 from search.ranking import weights
 from search.semantic import embeddings
 
-# What is left of a score where only some of the words were found, among what lacks something.
-SOME_WORDS = 0.8
-# And where none was, though they name the thing that is wanted.
-NO_WORDS = 0.4
-# Near duplicates are looked for, and meaning is compared, among the first so many, which are ordered together.
-TOGETHER = 200
-# The tiers below what is about the words: what only mentions them, and what lacks something. What is closed stands one lower.
-MENTIONS, LACKING = 2, 4
+# Score multiplier for a partial match that has only some of the words.
+SOME_WORDS_PENALTY = 0.8
+# Score multiplier for one that has none, when the words name a topic.
+NO_WORDS_PENALTY = 0.4
+# The number of top results that are checked for near-duplicates and reranked semantically.
+RERANK_DEPTH = 200
+# The tiers below the best matches: body-only mentions, then partial matches. Closed listings are one tier lower.
+MENTION_TIER, PARTIAL_TIER = 2, 4
 _CARDS = f"""
 SELECT id, {", ".join(embedded_hits.SINGLE)}, '[' || {" || ',' || ".join(embedded_hits.MANY)} || ']'
 FROM (SELECT key, value FROM json_each(?)) CROSS JOIN document ON row = value ORDER BY key
@@ -62,105 +72,109 @@ WHERE name MATCH ? AND NOT closed AND kind <> 'decision' ORDER BY length(documen
 """
 
 logger = logging.getLogger(__name__)
-Given = ParamSpec("Given")
-Read = TypeVar("Read")
+Params = ParamSpec("Given")
+Result = TypeVar("Read")
 
 
 @dataclass(frozen=True, slots=True)
-class _Found:
-    """What answers a request, before ordering."""
+class _Matches:
+    """The documents that match a request, before ordering."""
 
     results: Bits
-    fill: Bits  # what goes on below them for lack of better
-    full: Bits  # those with all the words
-    whole: Bits  # those that are about all the words and lack nothing
+    fill: Bits  # Partial matches, shown below too few results.
+    full: Bits  # Documents with all the words.
+    whole: Bits  # Top-tier documents: about all the words, and matching every soft filter.
     fits: list[Fit]
-    sought: Sought  # what scores them
-    meant: embeddings.Direction | None  # what the question is about, where that counts
-    others: Bits  # what passes the filters, and neither answers nor fills
+    sought: ConceptMatcher  # Scores the text.
+    meant: embeddings.Direction | None  # The query embedding, if semantic ranking applies.
+    others: Bits  # Documents that pass the filters but are neither results nor partial matches.
     facets: Mapping[str, tuple[FacetCount, ...]]
     decisions_beside: Bits
 
 
-def _anew_if_damaged(
-    read: Callable[Concatenate["EmbeddedEngine", Given], Read],
-) -> Callable[Concatenate["EmbeddedEngine", Given], Read]:
-    """The index is only a copy: a file that is damaged gives way to an empty one, which is filled again like any that was
-    never compared with the records (`search.indexing.daily_refresh`). No page is lost for it, least of all one with help in danger."""
+def _recover_from_corruption(
+    read: Callable[Concatenate["EmbeddedEngine", Params], Result],
+) -> Callable[Concatenate["EmbeddedEngine", Params], Result]:
+    """Replace a corrupt index file with an empty one and retry, so that no page fails, least of all crisis help.
+
+    The index is derived data, and `search.indexing.daily_refresh` refills it.
+    """
 
     @wraps(read)
-    def reading(engine: "EmbeddedEngine", /, *given: Given.args, **named: Given.kwargs) -> Read:
+    def wrapper(engine: "EmbeddedEngine", /, *args: Params.args, **kwargs: Params.kwargs) -> Result:
         file = storage.identity(engine.path)
         try:
-            return read(engine, *given, **named)
-        except sqlite3.DatabaseError as trouble:
-            if not storage.is_damage(trouble):
+            return read(engine, *args, **kwargs)
+        except sqlite3.DatabaseError as error:
+            if not storage.is_corruption(error):
                 raise
-            logger.error("The search index is damaged (%s), and is made anew.", trouble.sqlite_errorname)
-            storage.throw_away(engine.path, file)
-            return read(engine, *given, **named)
+            logger.error("The search index is damaged (%s), and is made anew.", error.sqlite_errorname)
+            storage.discard(engine.path, file)
+            return read(engine, *args, **kwargs)
 
-    return reading
+    return wrapper
 
 
 class EmbeddedEngine:
-    """An `Engine` over the index file at `path`."""
+    """An `Engine` for the index file at `path`."""
 
     def __init__(self, path: Path) -> None:
         self.path = path
         self._threads = threading.local()
         self._columns = Columns.empty()
         self._columns_lock = threading.Lock()
-        # By its generation and the number of its last word.
+        # Cached by generation and highest word number.
         self._lexicon: tuple[tuple[int | None, int | None], Lexicon] = (None, None), Lexicon(frozenset(), frozenset())
-        self._known: tuple[int | None, storage.Known] = (None, storage.Known())  # by its generation
+        self._known: tuple[int | None, storage.WriteCache] = (None, storage.WriteCache())  # Cached by generation.
 
-    @_anew_if_damaged
+    @_recover_from_corruption
     def search(self, request: SearchRequest) -> SearchResult:
-        with self._snapshot() as (link, columns):
-            found = _find(link, columns, request)
-            rows = rows_of(found.results)
+        with self._snapshot() as (db, columns):
+            matches = _find(db, columns, request)
+            rows = rows_of(matches.results)
             miles = columns.distances(request.near.point) if request.near else None
-            first, inserted = _first_page(link, columns, request, found, rows, miles)
+            first, inserted = _first_page(db, columns, request, matches, rows, miles)
             pages = max(1, -(-(len(rows) + inserted) // PAGE_SIZE))
             page = min(max(1, request.page), pages)
             shown = first
             if page > 1:
-                ordered = _order(link, columns, request, found, rows, miles, page * PAGE_SIZE)
-                # What was inserted on the first page moved all others down.
+                ordered = _order(db, columns, request, matches, rows, miles, page * PAGE_SIZE)
+                # Partial matches inserted on the first page shift the later pages.
                 rest = ordered[~np.isin(ordered, first)] if inserted else ordered[PAGE_SIZE:]
                 shown = rest[(page - 2) * PAGE_SIZE : (page - 1) * PAGE_SIZE]
-            beside = rows_of(found.decisions_beside)
-            if len(beside):
-                beside = _order(link, columns, SearchRequest(request.words), found, beside, None)[:DECISIONS_BESIDE]
-            hits = _hits(link, columns, request, found, np.concatenate([shown, beside]))
+            decisions = rows_of(matches.decisions_beside)
+            if len(decisions):
+                decisions = _order(db, columns, SearchRequest(request.words), matches, decisions, None)[
+                    :DECISIONS_BESIDE
+                ]
+            hits = _hits(db, columns, request, matches, np.concatenate([shown, decisions]))
         return SearchResult(
             total=len(rows),
             page=page,
             pages=pages,
             hits=hits[: len(shown)],
-            facets=found.facets,
+            facets=matches.facets,
             decisions=hits[len(shown) :],
         )
 
-    @_anew_if_damaged
+    @_recover_from_corruption
     def totals(self, requests: Sequence[SearchRequest]) -> list[int]:
-        with self._snapshot() as (link, columns):
-            return [count(_Asked(link, columns, request).results) for request in requests]
+        with self._snapshot() as (db, columns):
+            return [count(_Evaluation(db, columns, request).results) for request in requests]
 
     def put(self, source: str, documents: Iterable[SearchDocument]) -> None:
-        link = self._link()
-        with storage.writing(link):
-            generation, _ = storage.generation_and_version(link)
-            # Taken out until it is committed: what was rolled back is not known to the next.
-            (of, known), self._known = self._known, (None, storage.Known())
-            known = known if of == generation else self._known_from_searches(generation)
-            storage.put(link, source, documents, known)
+        db = self._connection()
+        with storage.write_transaction(db):
+            generation, _ = storage.generation_and_version(db)
+            # Detach the cache until the commit, so that a rollback cannot leave it stale.
+            (cached_generation, known), self._known = self._known, (None, storage.WriteCache())
+            known = known if cached_generation == generation else self._known_from_searches(generation)
+            storage.put(db, source, documents, known)
         self._known = generation, known
 
-    def _known_from_searches(self, generation: int) -> storage.Known:
-        """What searches of this index have read of it, so that it is not asked word by word."""
-        known, columns, ((of, _), lexicon) = storage.Known(), self._columns, self._lexicon
+    def _known_from_searches(self, generation: int) -> storage.WriteCache:
+        """Seed the write cache from data that searches have loaded, to avoid a lookup per word."""
+        known, columns, ((of, _), lexicon) = storage.WriteCache(), self._columns, self._lexicon
         if columns.generation == generation:
             known.tokens = dict(columns.postings.numbers)
         if of == generation:
@@ -168,107 +182,109 @@ class EmbeddedEngine:
         return known
 
     def remove(self, source: str, ids: Iterable[str]) -> None:
-        link = self._link()
-        with storage.writing(link):
-            storage.remove(link, source, ids)
+        db = self._connection()
+        with storage.write_transaction(db):
+            storage.remove(db, source, ids)
 
     def replace_all(self, documents: Iterable[tuple[str, SearchDocument]]) -> int:
         return storage.swap_in(self.path, documents)
 
-    @_anew_if_damaged
+    @_recover_from_corruption
     def generation(self) -> int:
-        """Which index it is: another one after each `replace_all`."""
-        return storage.generation_and_version(self._link())[0]
+        """Return the index's identity, which changes with each `replace_all`."""
+        return storage.generation_and_version(self._connection())[0]
 
-    @_anew_if_damaged
+    @_recover_from_corruption
     def settled(self) -> set[str]:
-        """The notes of the outbox that it has dealt with."""
-        return storage.settled(self._link())
+        """Return the keys of the outbox entries that this index has processed."""
+        return storage.settled(self._connection())
 
     def settle(self, notes: Iterable[str]) -> None:
-        link = self._link()
-        with storage.writing(link):
-            storage.settle(link, notes)
+        db = self._connection()
+        with storage.write_transaction(db):
+            storage.settle(db, notes)
 
-    @_anew_if_damaged
+    @_recover_from_corruption
     def renewed_on(self) -> str:
-        """The day that was last given to `renewed`; empty for an index made since."""
-        return self._link().execute("SELECT renewed_on FROM state").fetchone()[0]
+        """Return the day last passed to `renewed`, or "" if the index has been rebuilt since."""
+        return self._connection().execute("SELECT renewed_on FROM state").fetchone()[0]
 
     def renewed(self, day: str) -> None:
-        link = self._link()
-        with storage.writing(link):
-            link.execute("UPDATE state SET renewed_on = ?", (day,))
+        db = self._connection()
+        with storage.write_transaction(db):
+            db.execute("UPDATE state SET renewed_on = ?", (day,))
 
     def held(self) -> Iterator[IndexedDocument]:
-        rows = self._link().execute("SELECT id, source, fingerprint FROM document WHERE NOT gone ORDER BY source, id")
+        rows = self._connection().execute(
+            "SELECT id, source, fingerprint FROM document WHERE NOT gone ORDER BY source, id"
+        )
         yield from (IndexedDocument(*row) for row in rows)
 
-    @_anew_if_damaged
+    @_recover_from_corruption
     def version(self) -> tuple[int, int]:
-        return storage.generation_and_version(self._link())
+        return storage.generation_and_version(self._connection())
 
-    @_anew_if_damaged
+    @_recover_from_corruption
     def lexicon(self) -> Lexicon:
-        link = self._link()
-        generation, _ = storage.generation_and_version(link)
-        now = generation, link.execute("SELECT max(number) FROM word").fetchone()[0]
+        db = self._connection()
+        generation, _ = storage.generation_and_version(db)
+        now = generation, db.execute("SELECT max(number) FROM word").fetchone()[0]
         if self._lexicon[0] != now:
-            rows = link.execute("SELECT word, only_named FROM word").fetchall()
+            rows = db.execute("SELECT word, only_named FROM word").fetchall()
             named = frozenset(word for word, only_named in rows if only_named)
             self._lexicon = now, Lexicon(frozenset(word for word, _ in rows), named)
         return self._lexicon[1]
 
-    @_anew_if_damaged
+    @_recover_from_corruption
     def frequencies(self, tokens: Iterable[str]) -> dict[str, int]:
-        rows = self._link().execute(_FREQUENCIES, (json.dumps(list(tokens)),))
+        rows = self._connection().execute(_FREQUENCIES, (json.dumps(list(tokens)),))
         return {token: number for token, number in rows if number}
 
-    @_anew_if_damaged
+    @_recover_from_corruption
     def titles(self, words: Sequence[str], limit: int) -> list[Title]:
-        *whole, beginning = words
-        query = " AND ".join([*(f'"{word}"' for word in whole), f'"{beginning}"*'])
-        return [Title(*row) for row in self._link().execute(_TITLES, (query, limit))]
+        *whole, prefix = words
+        query = " AND ".join([*(f'"{word}"' for word in whole), f'"{prefix}"*'])
+        return [Title(*row) for row in self._connection().execute(_TITLES, (query, limit))]
 
     def faults(self) -> list[str]:
-        faults: list[str] = []
+        errors: list[str] = []
         try:
-            link = self._link()
-            faults += [f"{document_id}: its words are not in the index" for (document_id,) in link.execute(_WORDLESS)]
-            faults += [text for (text,) in link.execute("PRAGMA quick_check") if text != "ok"]
-            link.execute("INSERT INTO text (text) VALUES ('integrity-check')")
-        except sqlite3.DatabaseError as trouble:
-            if not storage.is_damage(trouble):
+            db = self._connection()
+            errors += [f"{document_id}: its words are not in the index" for (document_id,) in db.execute(_WORDLESS)]
+            errors += [text for (text,) in db.execute("PRAGMA quick_check") if text != "ok"]
+            db.execute("INSERT INTO text (text) VALUES ('integrity-check')")
+        except sqlite3.DatabaseError as error:
+            if not storage.is_corruption(error):
                 raise
-            faults.append(f"is damaged: {trouble}")
-        return faults
+            errors.append(f"is damaged: {error}")
+        return errors
 
     @contextmanager
     def _snapshot(self) -> Iterator[tuple[sqlite3.Connection, Columns]]:
-        """A read transaction, and the columns of exactly that moment."""
-        link = self._link()
-        link.execute("BEGIN")
+        """Open a read transaction, and yield the connection with the columns for that snapshot."""
+        db = self._connection()
+        db.execute("BEGIN")
         try:
-            yield link, self._columns_of(link)
+            yield db, self._columns_of(db)
         finally:
-            link.rollback()
+            db.rollback()
 
-    def _columns_of(self, link: sqlite3.Connection) -> Columns:
-        now = storage.generation_and_version(link)
-        held = self._columns
-        if (held.generation, held.version) == now:
-            return held
+    def _columns_of(self, db: sqlite3.Connection) -> Columns:
+        now = storage.generation_and_version(db)
+        columns = self._columns
+        if (columns.generation, columns.version) == now:
+            return columns
         with self._columns_lock:
-            held = self._columns
-            if held.generation == now[0] and held.version > now[1]:
+            columns = self._columns
+            if columns.generation == now[0] and columns.version > now[1]:
                 # Another thread already sees a later commit than our transaction does.
-                return Columns.empty().updated(link, *now)
-            if (held.generation, held.version) != now:
-                self._columns = held = held.updated(link, *now)
-            return held
+                return Columns.empty().updated(db, *now)
+            if (columns.generation, columns.version) != now:
+                self._columns = columns = columns.updated(db, *now)
+            return columns
 
-    def _link(self) -> sqlite3.Connection:
-        """This thread's connection, opened anew when the file is another one or the process forked."""
+    def _connection(self) -> sqlite3.Connection:
+        """Return this thread's connection, reopening it after a fork or if the file was replaced."""
         file = storage.identity(self.path)
         if file is None or getattr(self._threads, "identity", None) != (os.getpid(), file):
             self._threads.link = storage.connect(self.path)
@@ -276,8 +292,8 @@ class EmbeddedEngine:
         return self._threads.link
 
 
-class _Asked:
-    """A request held against the documents: which of them pass, and which answer."""
+class _Evaluation:
+    """The sets of documents that pass each part of a request."""
 
     def __init__(self, link: sqlite3.Connection, columns: Columns, request: SearchRequest) -> None:
         self.filters = {facet: chosen for facet, chosen in request.filters.items() if chosen}
@@ -285,68 +301,80 @@ class _Asked:
         self.scope = columns.alive if self.with_decisions else columns.alive & ~columns.decisions
 
         def fits_to(preferences: Sequence[Preference]) -> list[Fit]:
-            return fits_of(
+            return match_preferences(
                 columns,
                 preferences,
-                said=lambda text: _saying(columns, text),
-                named=lambda concept: Sought(link, columns, [concept]).with_all(naming=True),
+                said=lambda text: _named_with(columns, text),
+                named=lambda concept: ConceptMatcher(link, columns, [concept]).with_all(naming=True),
                 within=lambda miles: _within(columns, request.near, miles),
             )
 
         self.limits = _all_of(self.scope, _limits(columns, request))
         if request.demands:
-            self.limits = self.limits & all_fitting(columns, [each.as_filter() for each in fits_to(request.demands)])
+            self.limits = self.limits & all_fitting(columns, [fit.as_filter() for fit in fits_to(request.demands)])
         self.having = {
             facet: columns.having(facet, chosen, all_of_them=facet in FACETS_THAT_ADD_UP)
             for facet, chosen in self.filters.items()
         }
         self.fitting = _all_of(self.limits, self.having.values())
         concepts = request.concepts or bare(request.words)
-        self.sought = Sought(
+        self.sought = ConceptMatcher(
             link, columns, concepts, analysis.asked(request.hints), request.asides, request.themes, request.verbatim
         )
-        # What says the very question is what was meant, whatever was understood of it.
-        self.fits = [each.also(self.sought.saying_it) for each in fits_to(request.preferences)]
+        # A document that contains the query verbatim matches, however the query was parsed.
+        self.fits = [fit.also(self.sought.saying_it) for fit in fits_to(request.preferences)]
         self.wanted = all_fitting(columns, self.fits)
         self.full = self.sought.with_all()
-        # Whatever is wished or chosen: to ask for less never finds less.
+        # Independent of the filters, so that removing a filter never reduces the results.
         self.base = self.full if (self.full & self.scope).any() else self.sought.with_some(naming=True)
         self.results = self.base & self.fitting & self.wanted
 
 
-def _find(link: sqlite3.Connection, columns: Columns, request: SearchRequest) -> _Found:
-    """Which documents answer, and the counts of their facets."""
-    asked = _Asked(link, columns, request)
-    sought, fits, results = asked.sought, asked.fits, asked.results
+def _find(db: sqlite3.Connection, columns: Columns, request: SearchRequest) -> _Matches:
+    """Return the matching documents and their facet counts."""
+    evaluation = _Evaluation(db, columns, request)
+    matcher, fits, results = evaluation.sought, evaluation.fits, evaluation.results
     fill = columns.nobody
-    # What has a word in its long text alone and merely fits is no reason to leave out what is about the words.
-    whole = asked.full & asked.wanted & (sought.about_all() if request.puts_mentions_last else asked.full)
+    # Body-only mentions do not count as enough results to suppress partial matches.
+    whole = (
+        evaluation.full & evaluation.wanted & (matcher.about_all() if request.puts_mentions_last else evaluation.full)
+    )
     if request.may_be_filled and count(results & whole) < FILL_BELOW:
-        # What has none of the words may still be what was meant, when it fits something.
-        fill = sought.with_some() | some_fitting(columns, fits) | sought.with_a_theme()
-        fill = fill & asked.scope & asked.fitting & ~results
-    beside = asked.full & columns.alive & columns.decisions
-    if not sought.number or asked.with_decisions or "kind" in asked.filters:
-        beside = columns.nobody
-    elif beside.any():
-        beside &= sought.with_all(naming=True)
-    is_ordered_by_worth = request.sort == "best" and (sought or fits)
-    meant = embeddings.of(request.meant) if request.meant and is_ordered_by_worth else None
-    others = asked.fitting & asked.scope & ~(results | fill)
-    return _Found(results, fill, asked.full, whole, fits, sought, meant, others, _facets(columns, asked), beside)
+        # A document with none of the words may still be relevant if it matches a soft filter.
+        fill = matcher.with_some() | some_fitting(columns, fits) | matcher.with_a_theme()
+        fill = fill & evaluation.scope & evaluation.fitting & ~results
+    decisions = evaluation.full & columns.alive & columns.decisions
+    if not matcher.number or evaluation.with_decisions or "kind" in evaluation.filters:
+        decisions = columns.nobody
+    elif decisions.any():
+        decisions &= matcher.with_all(naming=True)
+    is_ranked = request.sort == "best" and (matcher or fits)
+    query_vector = embeddings.of(request.meant) if request.meant and is_ranked else None
+    others = evaluation.fitting & evaluation.scope & ~(results | fill)
+    return _Matches(
+        results,
+        fill,
+        evaluation.full,
+        whole,
+        fits,
+        matcher,
+        query_vector,
+        others,
+        _facets(columns, evaluation),
+        decisions,
+    )
 
 
-def _facets(columns: Columns, asked: _Asked) -> dict[str, tuple[FacetCount, ...]]:
-    """The counts of each facet: among the results, or where choosing one of its codes would settle something that is
-    asked, among what the rest leaves."""
-    counts = columns.counts(asked.results)
-    for facet in {*asked.having, *(each.preference.filter for each in asked.fits)} - FACETS_THAT_ADD_UP:
-        left = [each for each in asked.fits if not each.preference.gives_way_to(facet)]
-        if facet in asked.having:
-            other_choices = (bits for other, bits in asked.having.items() if other != facet)
-            among = _all_of(asked.base & asked.limits & asked.wanted, other_choices)
-        elif facet in FACETS and len(left) < len(asked.fits):
-            among = asked.base & asked.fitting & all_fitting(columns, left)
+def _facets(columns: Columns, evaluation: _Evaluation) -> dict[str, tuple[FacetCount, ...]]:
+    """Count each facet among the results, ignoring any filter that choosing one of its codes would replace."""
+    counts = columns.counts(evaluation.results)
+    for facet in {*evaluation.having, *(fit.preference.filter for fit in evaluation.fits)} - FACETS_THAT_ADD_UP:
+        remaining = [fit for fit in evaluation.fits if not fit.preference.gives_way_to(facet)]
+        if facet in evaluation.having:
+            other_choices = (bits for other, bits in evaluation.having.items() if other != facet)
+            among = _all_of(evaluation.base & evaluation.limits & evaluation.wanted, other_choices)
+        elif facet in FACETS and len(remaining) < len(evaluation.fits):
+            among = evaluation.base & evaluation.fitting & all_fitting(columns, remaining)
         else:
             continue
         counts |= columns.counts(among, facets=[facet])
@@ -354,40 +382,42 @@ def _facets(columns: Columns, asked: _Asked) -> dict[str, tuple[FacetCount, ...]
 
 
 def _first_page(
-    link: sqlite3.Connection,
+    db: sqlite3.Connection,
     columns: Columns,
     request: SearchRequest,
-    found: _Found,
+    matches: _Matches,
     rows: NDArray[np.int64],
     miles: NDArray[np.float64] | None,
 ) -> tuple[NDArray[np.int64], int]:
-    """The first page, and how many on it lack something: what fits all but has few of the words gives way to
-    what has them. Where both are few, what is about the same in other words goes on below."""
-    first = _order(link, columns, request, found, rows, miles, PAGE_SIZE)[:PAGE_SIZE]
-    filling = _order(link, columns, request, found, rows_of(found.fill), miles, PAGE_SIZE)
-    if not len(filling) and (found.meant is None or len(first) >= FILL_BELOW):
+    """Return the first page and the number of partial matches inserted into it.
+
+    A partial match can outrank a weak result. If there are few of both, semantic matches follow.
+    """
+    first = _order(db, columns, request, matches, rows, miles, PAGE_SIZE)[:PAGE_SIZE]
+    filling = _order(db, columns, request, matches, rows_of(matches.fill), miles, PAGE_SIZE)
+    if not len(filling) and (matches.meant is None or len(first) >= FILL_BELOW):
         return first, 0
     room = PAGE_SIZE if len(rows) >= FILL_BELOW else PAGE_SIZE - len(first)
-    together = np.concatenate([first, filling[:room]])
-    shown = _order(link, columns, request, found, together, miles)[:PAGE_SIZE] if len(filling) else first
-    if found.meant is not None and len(shown) < FILL_BELOW:
-        near_in_meaning = _near_in_meaning(link, columns, found.meant, rows_of(found.others))
+    merged = np.concatenate([first, filling[:room]])
+    shown = _order(db, columns, request, matches, merged, miles)[:PAGE_SIZE] if len(filling) else first
+    if matches.meant is not None and len(shown) < FILL_BELOW:
+        near_in_meaning = _semantic_matches(db, columns, matches.meant, rows_of(matches.others))
         shown = np.concatenate([shown, near_in_meaning[: FILL_BELOW - len(shown)]])
     return shown, int((~np.isin(shown, first)).sum())
 
 
-def _near_in_meaning(
-    link: sqlite3.Connection, columns: Columns, meant: embeddings.Direction, rows: NDArray[np.int64]
+def _semantic_matches(
+    db: sqlite3.Connection, columns: Columns, query_vector: embeddings.Direction, rows: NDArray[np.int64]
 ) -> NDArray[np.int64]:
-    """Those of `rows` that are about what was asked in other words, open ones first."""
-    nearness = embeddings.nearness(meant, columns.meanings)[rows]
-    near = nearness >= embeddings.FAR
-    rows, nearness = rows[near], nearness[near]
-    return rows[np.lexsort((columns.alphabetical(link)[rows], -nearness, columns.closed[rows]))]
+    """Return the `rows` that are similar to the query vector, open listings first."""
+    similarity = embeddings.nearness(query_vector, columns.meanings)[rows]
+    near = similarity >= embeddings.FAR
+    rows, similarity = rows[near], similarity[near]
+    return rows[np.lexsort((columns.alphabetical(db)[rows], -similarity, columns.closed[rows]))]
 
 
 def _limits(columns: Columns, request: SearchRequest) -> Iterator[Bits]:
-    """What age leaves, and what distance does."""
+    """Yield the age and distance filters."""
     if request.age is not None:
         yield columns.aged(request.age)
     if request.miles is not None:
@@ -395,144 +425,151 @@ def _limits(columns: Columns, request: SearchRequest) -> Iterator[Bits]:
 
 
 def _within(columns: Columns, near: Near | None, miles: float) -> Bits:
-    """What is so near; without a place, everything. What reaches a family anywhere is never hidden by one."""
+    """Return the documents within a radius, or all if there is no location. Services available anywhere always
+    match.
+    """
     if near is None:
         return columns.alive
     return packed(columns.anywhere | (columns.distances(near.point) <= miles))
 
 
 def _order(
-    link: sqlite3.Connection,
+    db: sqlite3.Connection,
     columns: Columns,
     request: SearchRequest,
-    found: _Found,
+    matches: _Matches,
     rows: NDArray[np.int64],
     miles: NDArray[np.float64] | None,
-    wanted: int | None = None,
+    limit: int | None = None,
 ) -> NDArray[np.int64]:
-    """`rows` in the order asked for, at least the first `wanted` of them. Those with all the words come
-    first, closed ones after open ones; the last tie-break is title, then id.
+    """Sort `rows`, returning at least the first `limit`.
 
-    "best" is by words, less the farther away; what reaches the family anywhere counts as at the door. The best by
-    words are then put in order by words and meaning.
-    "soonest" is by when it is next on (`backends.next_occurrence`), and what has no date to come stands last.
-    "near" is by distance, and below stands the best of what reaches them anywhere. "best" without words, when we
-    know where they are, is by distance too, but beside the first, second, third nearest stands the first, second,
-    third best of what reaches them anywhere."""
+    Full matches come first, and open listings before closed ones. Ties are broken by title, then ID.
+
+    - "best": by text score with distance decay, where services available anywhere count as zero miles. The top
+      results are then reranked semantically. With a location and no words, the nearest results alternate with the
+      best of those available anywhere.
+    - "soonest": by next occurrence (`backends.next_occurrence`), with undated listings last.
+    - "near": by distance, followed by the best of those available anywhere.
+    """
     if not len(rows):
         return rows
-    alphabetical = columns.alphabetical(link)[rows]
+    alphabetical = columns.alphabetical(db)[rows]
     closed = columns.closed[rows]
-    tier = _tiers(found, rows) + closed
-    if request.sort == "az" or not (request.sort == "soonest" or found.sought or found.fits or miles is not None):
+    tier = _tiers(matches, rows) + closed
+    if request.sort == "az" or not (request.sort == "soonest" or matches.sought or matches.fits or miles is not None):
         return rows[np.lexsort((alphabetical, tier))]
     if request.sort == "soonest":
-        return rows[_first(tier, columns.seconds_until_next(coming(request))[rows], alphabetical, wanted)]
+        return rows[_top_k(tier, columns.seconds_until_next(coming(request))[rows], alphabetical, limit)]
 
-    score, left = _worth(columns, request, found, rows, alphabetical)
+    score, multiplier = _score(columns, request, matches, rows, alphabetical)
     if miles is not None:
         anywhere = columns.anywhere[rows]
         far = np.where(anywhere, 0, miles[rows])
-        in_line = np.where(anywhere, -score, far)
+        sort_key = np.where(anywhere, -score, far)
         if request.sort == "near":
-            return rows[np.lexsort((alphabetical, in_line, anywhere, tier))]
-        if not (found.sought or found.fits):
-            place = _places_in_line(tier, in_line, alphabetical, anywhere)
+            return rows[np.lexsort((alphabetical, sort_key, anywhere, tier))]
+        if not (matches.sought or matches.fits):
+            place = _ranks_in_group(tier, sort_key, alphabetical, anywhere)
             return rows[np.lexsort((alphabetical, anywhere, place, tier))]
         closeness = 1 / (1 + far / weights().miles_that_halve)
-        score, left = score * closeness, left * closeness
-    if found.meant is None:
-        return rows[_first(tier, -score, alphabetical, wanted)]
-    at = _first(tier, -score, alphabetical, wanted and max(wanted, TOGETHER))
-    first, rest = at[:TOGETHER], at[TOGETHER:]
-    # Nothing is worth less for what it is about: those that come after need not be looked at.
-    nearness = embeddings.nearness(found.meant, columns.meanings[rows[first]])
-    score = embeddings.worth(score[first], left[first], nearness)
-    tier = np.where(embeddings.beside_the_point(nearness), LACKING + closed[first], tier[first])
+        score, multiplier = score * closeness, multiplier * closeness
+    if matches.meant is None:
+        return rows[_top_k(tier, -score, alphabetical, limit)]
+    at = _top_k(tier, -score, alphabetical, limit and max(limit, RERANK_DEPTH))
+    first, rest = at[:RERANK_DEPTH], at[RERANK_DEPTH:]
+    # Similarity never lowers a score, so the remaining rows cannot overtake these.
+    similarity = embeddings.nearness(matches.meant, columns.meanings[rows[first]])
+    score = embeddings.worth(score[first], multiplier[first], similarity)
+    tier = np.where(embeddings.beside_the_point(similarity), PARTIAL_TIER + closed[first], tier[first])
     return rows[np.concatenate([first[np.lexsort((alphabetical[first], -score, tier))], rest])]
 
 
-def _tiers(found: _Found, rows: NDArray[np.int64]) -> NDArray[np.int64]:
-    below = np.where(unpacked(found.results & found.full)[rows], MENTIONS, LACKING)
-    return np.where(unpacked(found.whole)[rows], 0, below)
+def _tiers(matches: _Matches, rows: NDArray[np.int64]) -> NDArray[np.int64]:
+    below = np.where(unpacked(matches.results & matches.full)[rows], MENTION_TIER, PARTIAL_TIER)
+    return np.where(unpacked(matches.whole)[rows], 0, below)
 
 
-def _worth(
-    columns: Columns, request: SearchRequest, found: _Found, rows: NDArray[np.int64], tie: NDArray[np.int64]
+def _score(
+    columns: Columns, request: SearchRequest, matches: _Matches, rows: NDArray[np.int64], tie: NDArray[np.int64]
 ) -> tuple[NDArray[np.float64], NDArray[np.float64]]:
-    """What each of `rows` is worth wherever it is, and the share that is left of anything else said for it."""
-    sought, standing = found.sought, columns.standing(dates.today())[rows]
-    score, left = sought.scores(rows), standing
-    if found.fits:
-        score += evidence(columns, found.fits, rows)
-        left = standing * kept(found.fits, rows) * np.where(unpacked(found.full)[rows], 1, SOME_WORDS)
+    """Return each row's score before distance decay, and the product of its boosts and penalties."""
+    matcher, static_boost = matches.sought, columns.standing(dates.today())[rows]
+    score, multiplier = matcher.scores(rows), static_boost
+    if matches.fits:
+        score += preference_boosts(columns, matches.fits, rows)
+        multiplier = (
+            static_boost
+            * preference_penalties(matches.fits, rows)
+            * np.where(unpacked(matches.full)[rows], 1, SOME_WORDS_PENALTY)
+        )
         if request.names_a_thing:
-            left = left * np.where(unpacked(sought.with_some())[rows], 1, NO_WORDS)
-    score *= left
-    if sought.themes:
-        score += sought.theme_scores(rows) * standing
-    later = columns.alike.later(rows, score, tie)
-    score[later] *= weights().twin
-    left[later] *= weights().twin
-    return score, left
+            multiplier = multiplier * np.where(unpacked(matcher.with_some())[rows], 1, NO_WORDS_PENALTY)
+    score *= multiplier
+    if matcher.themes:
+        score += matcher.theme_scores(rows) * static_boost
+    is_duplicate = columns.alike.later(rows, score, tie)
+    score[is_duplicate] *= weights().twin
+    multiplier[is_duplicate] *= weights().twin
+    return score, multiplier
 
 
-def _first(
-    tier: NDArray[np.int64], key: NDArray[np.float64], tie: NDArray[np.int64], wanted: int | None
+def _top_k(
+    tier: NDArray[np.int64], key: NDArray[np.float64], tie: NDArray[np.int64], limit: int | None
 ) -> NDArray[np.intp]:
-    """Positions in the order of tier, key, tie; when a page of many is wanted, only as far as it goes."""
-    if wanted is None or wanted * 4 > len(tier):
+    """Return positions sorted by tier, key and tie. With a small `limit`, sort only the top candidates."""
+    if limit is None or limit * 4 > len(tier):
         return np.lexsort((tie, key, tier))
-    # Rounding keeps order, so nothing of the page is above this threshold.
-    together = tier * 1e9 + key
-    candidates = np.flatnonzero(together <= np.partition(together, wanted - 1)[wanted - 1])
+    # Rounding preserves order, so no row of the page exceeds this threshold.
+    combined = tier * 1e9 + key
+    candidates = np.flatnonzero(combined <= np.partition(combined, limit - 1)[limit - 1])
     return candidates[np.lexsort((tie[candidates], key[candidates], tier[candidates]))]
 
 
-def _places_in_line(
-    tier: NDArray[np.int64], key: NDArray[np.float64], tie: NDArray[np.int64], line: NDArray[np.bool_]
+def _ranks_in_group(
+    tier: NDArray[np.int64], key: NDArray[np.float64], tie: NDArray[np.int64], group: NDArray[np.bool_]
 ) -> NDArray[np.int64]:
-    """The position of each within its own line (anywhere or not) of its tier."""
-    order = np.lexsort((tie, key, line, tier))
-    starts = np.flatnonzero(np.diff(tier[order] * 2 + line[order], prepend=-1))
-    places = np.arange(len(order)) - np.repeat(starts, np.diff(starts, append=len(order)))
+    """Return each row's rank within its tier and group (available anywhere or not)."""
+    order = np.lexsort((tie, key, group, tier))
+    starts = np.flatnonzero(np.diff(tier[order] * 2 + group[order], prepend=-1))
+    ranks = np.arange(len(order)) - np.repeat(starts, np.diff(starts, append=len(order)))
     result = np.empty(len(order), np.int64)
-    result[order] = places
+    result[order] = ranks
     return result
 
 
 def _hits(
-    link: sqlite3.Connection, columns: Columns, request: SearchRequest, found: _Found, rows: NDArray[np.int64]
+    db: sqlite3.Connection, columns: Columns, request: SearchRequest, matches: _Matches, rows: NDArray[np.int64]
 ) -> tuple[Hit, ...]:
     if not len(rows):
         return ()
-    read = link.execute(_CARDS, (str(rows.tolist()),)).fetchall()
-    # All that is many is read in one go: that is quicker than each by itself.
+    read = db.execute(_CARDS, (str(rows.tolist()),)).fetchall()
+    # Parsing all the JSON in one call is faster than parsing each row.
     many = json.loads(f"[{','.join([card[-1] for card in read])}]")
-    told = (found.full, found.results | found.decisions_beside, *(each.fits for each in found.fits))
-    having = np.array([unpacked(bits)[rows] for bits in told]).T.tolist()
-    matters, preferences = coming(request), request.preferences
+    bitsets = (matches.full, matches.results | matches.decisions_beside, *(fit.fits for fit in matches.fits))
+    having = np.array([unpacked(bits)[rows] for bits in bitsets]).T.tolist()
+    window, preferences = coming(request), request.preferences
     return tuple(
-        embedded_hits.hit(
+        embedded_hits.build_hit(
             card[0],
             card[1:-1],
-            its,
+            values,
             request=request,
-            matters=matters,
+            matters=window,
             has_all_words=has[0],
             only_fills=not has[1],
-            verdict=embedded_hits.verdict(preferences, has[2:]),
+            verdict=embedded_hits.split_preferences(preferences, has[2:]),
         )
-        for card, its, has in zip(read, many, having, strict=True)
+        for card, values, has in zip(read, many, having, strict=True)
     )
 
 
-def _saying(columns: Columns, text: str) -> Bits:
-    """Which documents say all words of `text` where it matters what they are called."""
-    asked = analysis.asked(text)
-    if not asked:
+def _named_with(columns: Columns, text: str) -> Bits:
+    """Return the documents with all the words of `text` in their title, other names or terms."""
+    tokens = analysis.asked(text)
+    if not tokens:
         return columns.nobody
-    return having_all(columns, asked, naming=True)
+    return having_all(columns, tokens, naming=True)
 
 
 def _all_of(start: Bits, others: Iterable[Bits]) -> Bits:

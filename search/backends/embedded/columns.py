@@ -1,5 +1,7 @@
-"""The part of the index that is counted with, as arrays in memory: which document has which code, how
-old, where. A set of documents is a row of bits, so that filters are a few ands and a count is a popcount."""
+"""In-memory columns for filtering and facet counts: codes, ages, locations and dates.
+
+A set of documents is a bitset, so a filter is a bitwise AND and a count is a popcount.
+"""
 
 import json
 import sqlite3
@@ -12,7 +14,7 @@ from functools import lru_cache
 import numpy as np
 from numpy.typing import NDArray
 
-from search.backends.duplicates import Alike
+from search.backends.duplicates import DuplicateIndex
 from search.backends.embedded.postings import Postings
 from search.backends.next_occurrence import Coming, Window
 from search.documents import FACETS, Point
@@ -33,14 +35,16 @@ FROM document WHERE changed > ? ORDER BY row
 
 @dataclass(frozen=True, slots=True)
 class Columns:
-    """All documents as arrays indexed by their row number, as of one version of the index. Never changed:
-    `updated` makes the next one, so that a thread in the middle of a search keeps what it counts with."""
+    """An immutable snapshot of the index, as arrays indexed by row number.
+
+    `updated` returns a new snapshot, so a search in another thread is not disturbed.
+    """
 
     generation: int
     version: int
     size: int  # a multiple of 64, above every row number
     codes: dict[str, dict[str, int]]  # facet -> code -> its row in `bits`
-    told: dict[str, dict[str, int]]  # the same of what only the documents' own sentences tell
+    told: dict[str, dict[str, int]]  # The same, for codes inferred from the listing's text.
     bits: Bits
     alive: Bits
     decisions: Bits
@@ -55,9 +59,9 @@ class Columns:
     occurrence_hour: NDArray[np.int8]  # the hour of the local clock
     occurrence_at: NDArray[np.int64]  # the moment it starts, in seconds since 1970
     occurrence_for: NDArray[np.int16]  # how many minutes it lasts
-    confirmed: NDArray[np.int64]  # the day it was confirmed, as an ordinal; 0 when nobody did
-    alike: Alike
-    meanings: embeddings.Kept  # what each is about, one row each
+    confirmed: NDArray[np.int64]  # The confirmation date as an ordinal, or 0 if unconfirmed.
+    alike: DuplicateIndex
+    meanings: embeddings.Kept  # One embedding per row.
     postings: Postings
     _alphabetical: list[NDArray[np.int64]] = field(default_factory=list)
     _standing: dict[date, NDArray[np.float64]] = field(default_factory=dict)
@@ -71,12 +75,12 @@ class Columns:
             maximum_age=np.full(64, np.inf), place_row=np.zeros(0, np.int64), place_at=np.zeros((0, 3)),
             occurrence_row=np.zeros(0, np.int32), occurrence_day=np.zeros(0, np.int32), occurrence_hour=np.zeros(0, np.int8),
             occurrence_at=np.zeros(0, np.int64), occurrence_for=np.zeros(0, np.int16),
-            confirmed=np.zeros(64, np.int64), alike=Alike.of(np.zeros(0, np.int64), np.zeros(0, np.int64), 64),
+            confirmed=np.zeros(64, np.int64), alike=DuplicateIndex.of(np.zeros(0, np.int64), np.zeros(0, np.int64), 64),
             meanings=np.zeros((64, embeddings.width()), np.int8), postings=Postings.empty(),
         )  # fmt: skip
 
     def updated(self, link: sqlite3.Connection, generation: int, version: int) -> "Columns":
-        """These columns with all that changed since, as `link` sees it."""
+        """Return a new snapshot with the changes that the connection can see."""
         if generation != self.generation:
             self = Columns.empty()
         highest = link.execute("SELECT max(row) FROM document").fetchone()[0] or 0
@@ -86,14 +90,14 @@ class Columns:
         anywhere, closed = self._grown(self.anywhere, size), self._grown(self.closed, size)
         minimum, maximum = self._grown(self.minimum_age, size, -np.inf), self._grown(self.maximum_age, size, np.inf)
         confirmed = self._grown(self.confirmed, size)
-        codes, told = ({facet: dict(known) for facet, known in held.items()} for held in (self.codes, self.told))
+        codes, told = ({facet: dict(known) for facet, known in lookup.items()} for lookup in (self.codes, self.told))
         amount = len(self.bits)
-        # Numbers in rows, each list one block of memory: the room of millions of small objects is never given back.
+        # Use flat arrays, because memory taken by millions of small objects is never returned to the OS.
         rows, lengths, having, keys, when = (array("q") for _ in range(5))
         where, tokens = array("d"), bytearray()
         meanings = np.zeros((size, embeddings.width()), np.int8)
         meanings[: len(self.meanings)] = self.meanings[:size]
-        # One by one: all rows at once take many times the memory that is kept of them.
+        # Stream the rows. Fetching them all would take many times the memory of the result.
         for change in link.execute(_CHANGED, (self.version,)):
             (
                 row,
@@ -102,22 +106,22 @@ class Columns:
                 low,
                 high,
                 is_closed,
-                its_codes,
-                its_told,
-                its_places,
-                its_starts,
-                its_minutes,
+                codes_json,
+                inferred_json,
+                places_json,
+                starts_json,
+                minutes_json,
                 confirmed_on,
-                its_keys,
+                keys_json,
                 gone,
-                its_tokens,
-                about,
+                row_tokens,
+                embedding,
             ) = change
             rows.append(row)
-            lengths.append(len(its_tokens))
-            tokens += its_tokens
-            meanings[row] = np.frombuffer(about, np.int8)
-            places = json.loads(its_places)
+            lengths.append(len(row_tokens))
+            tokens += row_tokens
+            meanings[row] = np.frombuffer(embedding, np.int8)
+            places = json.loads(places_json)
             alive[row], decisions[row], closed[row] = not gone, kind == "decision", is_closed
             anywhere[row] = reach != "place" or not places
             minimum[row], maximum[row] = -np.inf if low is None else low, np.inf if high is None else high
@@ -125,12 +129,14 @@ class Columns:
             if gone:
                 continue
             where.extend(number for place in places for number in (row, *place["at"]))
-            for start, minutes in zip(json.loads(its_starts), json.loads(its_minutes), strict=True):
+            for start, minutes in zip(json.loads(starts_json), json.loads(minutes_json), strict=True):
                 when.extend((row, *_day_hour_and_moment(start), minutes))
-            keys.extend(number for key in json.loads(its_keys) for number in (row, key))
-            for held, its in ((codes, its_codes), (told, its_told)):
-                for facet, value in ((facet, value) for facet, values in json.loads(its).items() for value in values):
-                    known = held.setdefault(facet, {})
+            keys.extend(number for key in json.loads(keys_json) for number in (row, key))
+            for lookup, encoded in ((codes, codes_json), (told, inferred_json)):
+                for facet, value in (
+                    (facet, value) for facet, values in json.loads(encoded).items() for value in values
+                ):
+                    known = lookup.setdefault(facet, {})
                     if value not in known:
                         known[value] = amount
                         amount += 1
@@ -161,44 +167,44 @@ class Columns:
         return np.zeros(len(self.alive), np.uint64)
 
     def having(self, facet: str, codes: Iterable[str], *, all_of_them: bool) -> Bits:
-        """Which documents have one of the codes, or all of them. A code nobody has matches nothing."""
+        """Return the documents with any or all of the codes. An unknown code matches nothing."""
         known = self.codes.get(facet, {})
-        each = [self.bits[known[code]] if code in known else self.nobody for code in codes]
+        bitsets = [self.bits[known[code]] if code in known else self.nobody for code in codes]
         combine = np.bitwise_and if all_of_them else np.bitwise_or
-        result: Bits = combine.reduce(each)
+        result: Bits = combine.reduce(bitsets)
         return result
 
     def telling(self, facet: str, codes: Iterable[str]) -> Bits:
-        """Which documents tell one of the codes in their own sentences, where nobody set any."""
+        """Return the documents for which one of the codes is inferred from the text."""
         known = self.told.get(facet, {})
         rows = [known[code] for code in codes if code in known]
         result: Bits = np.bitwise_or.reduce(self.bits[rows]) if rows else self.nobody
         return result
 
     def having_any(self, facet: str) -> Bits:
-        """Which documents have any code of the facet at all."""
+        """Return the documents with any code for the facet."""
         rows = list(self.codes.get(facet, {}).values())
         result: Bits = np.bitwise_or.reduce(self.bits[rows]) if rows else self.nobody
         return result
 
     def having_at_most(self, number: int, facet: str) -> Bits:
-        """Which documents have no more codes of the facet than that."""
+        """Return the documents with at most `number` codes for the facet."""
         rows = list(self.codes.get(facet, {}).values())
         return packed(unpacked(self.bits[rows]).sum(axis=0, dtype=np.int64) <= number)
 
     def dated(self) -> Bits:
-        """Which documents have any occurrence."""
+        """Return the documents that have an occurrence."""
         return row_bits(self.occurrence_row, self.size)
 
     def starting_within(self, spans: Iterable[tuple[date, date]]) -> Bits:
-        """Which documents have an occurrence that starts between two days of one of the spans, both included."""
+        """Return the documents with an occurrence that starts in one of the inclusive date ranges."""
         within = np.zeros(len(self.occurrence_day), bool)
         for first, last in spans:
             within |= (self.occurrence_day >= first.toordinal()) & (self.occurrence_day <= last.toordinal())
         return row_bits(self.occurrence_row[within], self.size)
 
     def on_during(self, windows: Iterable[Window]) -> Bits:
-        """Which documents have an occurrence that reaches into one of the windows."""
+        """Return the documents with an occurrence that overlaps one of the windows."""
         during, ends = (
             np.zeros(len(self.occurrence_at), bool),
             self.occurrence_at + 60 * self.occurrence_for.astype(np.int64),
@@ -208,8 +214,7 @@ class Columns:
         return row_bits(self.occurrence_row[during], self.size)
 
     def counts(self, among: Bits, facets: Iterable[str] = FACETS) -> dict[str, tuple[FacetCount, ...]]:
-        """How many of `among` have each code of those `facets` that any document has, most first; codes that none of them
-        has are left out."""
+        """Count each facet's codes in `among`, most frequent first. Zero counts are omitted."""
         numbers = np.bitwise_count(self.bits & among).sum(axis=1, dtype=np.uint32).tolist()
         counts = {}
         for facet in self.codes.keys() & facets:
@@ -218,11 +223,11 @@ class Columns:
         return counts
 
     def aged(self, age: float) -> Bits:
-        """Which documents are for this age; an unknown bound is open."""
+        """Return the documents for this age. A missing bound is open."""
         return packed((self.minimum_age <= age) & (age <= self.maximum_age))
 
     def distances(self, point: Point) -> NDArray[np.float64]:
-        """Miles from `point` to each document's nearest place; infinite without one."""
+        """Return the miles from `point` to each document's nearest venue, or infinity if it has none."""
         nearest = np.full(self.size, np.inf)
         if len(self.place_row):
             rows, starts = np.unique(self.place_row, return_index=True)
@@ -230,32 +235,35 @@ class Columns:
         return nearest
 
     def seconds_until_next(self, matters: Coming) -> NDArray[np.float64]:
-        """How long until each document is next on when it `matters`; infinite for what is not. What never starts in the part of
-        the day that matters counts from any start: what opens at nine may be open all afternoon."""
+        """Return the seconds until each document's next occurrence in the window, or infinity if there is none.
+
+        If none starts in the requested part of the day, any start counts: a service that opens at nine may be open
+        all afternoon.
+        """
         since = matters.since.timestamp()
-        to_come = self.occurrence_at >= since
+        upcoming = self.occurrence_at >= since
         if matters.weekdays:
-            # The first of all days was a Monday.
-            to_come &= np.isin((self.occurrence_day - 1) % 7, [*matters.weekdays])
-        at_any_time = self._first_of(to_come) - since
+            # Ordinal day 1 is a Monday.
+            upcoming &= np.isin((self.occurrence_day - 1) % 7, [*matters.weekdays])
+        at_any_time = self._first_of(upcoming) - since
         if not matters.parts:
             return at_any_time
-        to_come &= np.isin(self.occurrence_hour, matters.hours) & (
+        upcoming &= np.isin(self.occurrence_hour, matters.hours) & (
             self.occurrence_day <= (matters.last or date.max).toordinal()
         )
-        at_that_time = self._first_of(to_come) - since
+        at_that_time = self._first_of(upcoming) - since
         return np.where(np.isinf(at_that_time), at_any_time, at_that_time)
 
     def _first_of(self, occurrences: NDArray[np.bool_]) -> NDArray[np.float64]:
-        """When the first of these starts for each document."""
+        """Return each document's earliest start among the selected occurrences."""
         first = np.full(self.size, np.inf)
         np.minimum.at(first, self.occurrence_row[occurrences], self.occurrence_at[occurrences])
         return first
 
     def alphabetical(self, link: sqlite3.Connection) -> NDArray[np.int64]:
-        """Each document's position by title, then id: the tie-break of every order."""
+        """Return each document's rank by title and then ID, the final tie-break for every sort."""
         if not self._alphabetical:
-            # One long string is much quicker to hand over than many rows.
+            # Fetching one long string is much faster than fetching many rows.
             [(rows,)] = link.execute(
                 "SELECT group_concat(row) FROM (SELECT row FROM document ORDER BY sort_title, id)"
             ).fetchall()
@@ -266,16 +274,15 @@ class Columns:
         return self._alphabetical[0]
 
     def standing(self, today: date) -> NDArray[np.float64]:
-        """What each document is worth beside its words: more when it is on soon or was confirmed lately, less
-        when nobody confirmed it for long."""
+        """Return each document's query-independent boost: running soon, recently confirmed or overdue for a check."""
         if today not in self._standing:
-            day, worth = today.toordinal(), np.ones(self.size)
+            day, boost = today.toordinal(), np.ones(self.size)
             soon = self.starting_within([(today, today + timedelta(days=SOON_DAYS))])
-            worth[unpacked(soon)] *= weights().soon
-            worth[self.confirmed > day - FRESH_DAYS] *= weights().fresh
-            worth[(self.confirmed > 0) & (self.confirmed <= day - OVERDUE_DAYS)] *= weights().overdue
+            boost[unpacked(soon)] *= weights().soon
+            boost[self.confirmed > day - FRESH_DAYS] *= weights().fresh
+            boost[(self.confirmed > 0) & (self.confirmed <= day - OVERDUE_DAYS)] *= weights().overdue
             self._standing.clear()
-            self._standing[today] = worth
+            self._standing[today] = boost
         return self._standing[today]
 
     def _places_with(
@@ -314,18 +321,18 @@ class Columns:
 
 
 def _in_columns(numbers: array, width: int) -> NDArray:
-    """Rows of so many numbers, which stand one after another, as an array for each column."""
+    """Split a flat array of `width`-sized rows into one array per column."""
     return np.asarray(numbers).reshape(-1, width).T
 
 
-@lru_cache(maxsize=16_384)  # most things start on the hour or the half
+@lru_cache(maxsize=16_384)  # Most sessions start on the hour or half hour.
 def _day_hour_and_moment(text: str) -> tuple[int, int, int]:
     moment = datetime.fromisoformat(text).astimezone(dates.LONDON)
     return moment.toordinal(), moment.hour, int(moment.timestamp())
 
 
 def packed(truths: NDArray[np.bool_]) -> Bits:
-    """Truths along the last axis (a multiple of 64) as bits."""
+    """Pack booleans into bits along the last axis, whose length must be a multiple of 64."""
     return np.packbits(truths, axis=-1, bitorder="little").view(np.uint64)
 
 
@@ -334,14 +341,14 @@ def unpacked(bits: Bits) -> NDArray[np.bool_]:
 
 
 def rows_of(bits: Bits) -> NDArray[np.int64]:
-    """The row numbers of a set, ascending."""
+    """Return a bitset's row numbers in ascending order."""
     return unpacked(bits).nonzero()[0] if np.count_nonzero(bits) else np.zeros(0, np.int64)
 
 
 def row_bits(rows: NDArray[np.integer], size: int) -> Bits:
-    """A set of row numbers as bits."""
+    """Convert row numbers to a bitset."""
     truths = np.zeros(size, bool)
-    truths[rows.astype(np.intp)] = True  # NumPy is slow with narrower numbers
+    truths[rows.astype(np.intp)] = True  # NumPy indexes slowly with narrower integers.
     return packed(truths)
 
 
@@ -350,8 +357,10 @@ def count(bits: Bits) -> int:
 
 
 def miles_apart(places: NDArray[np.float64], point: Point) -> NDArray[np.float64]:
-    """Miles from `point` to each of `places`, which are `on_sphere`. The chord between two points on the sphere gives the same
-    great-circle distance as the haversine, without its sines."""
+    """Return the miles from `point` to each of `places`, given as unit vectors.
+
+    The chord length gives the same great-circle distance as the haversine formula, with fewer sines.
+    """
     apart = places - on_sphere(np.array([point.latitude]), np.array([point.longitude]))
     chord = np.sqrt(np.einsum("ij,ij->i", apart, apart))
     miles: NDArray[np.float64] = 2 * EARTH_RADIUS_MILES * np.arcsin(np.minimum(chord / 2, 1))
@@ -359,6 +368,6 @@ def miles_apart(places: NDArray[np.float64], point: Point) -> NDArray[np.float64
 
 
 def on_sphere(latitude: NDArray[np.float64], longitude: NDArray[np.float64]) -> NDArray[np.float64]:
-    """Degrees as unit vectors."""
+    """Convert degrees to unit vectors."""
     north, east = np.radians(latitude), np.radians(longitude)
     return np.stack([np.cos(north) * np.cos(east), np.cos(north) * np.sin(east), np.sin(north)], axis=-1)

@@ -1,4 +1,4 @@
-"""What an index keeps to show a document, made into a result: the same on every engine."""
+"""Build result hits from stored documents. Both backends use this module."""
 
 from collections.abc import Mapping, Sequence
 from datetime import date, datetime
@@ -10,16 +10,16 @@ from search.backends.embedded.columns import miles_apart, on_sphere
 from search.backends.next_occurrence import Coming
 from search.query import Hit, Near, Preference, SearchRequest
 
-# The columns of a card (`backends.embedded.storage.as_row`): those with one value, and those with many, which are JSON.
+# The result card's columns (see `storage.as_row`): scalar values, then JSON values.
 SINGLE = ("kind", "title", "url", "summary", "reach", "confirmed_on", "closed")
 MANY = ("places", "occurrences", "card", "alike")
 
 Place = Mapping[str, Any]
-# The preferences that a document fits, and those that it lacks.
+# The preferences that a document matches, and those that it does not.
 Verdict = tuple[tuple[Preference, ...], tuple[Preference, ...]]
 
 
-def hit(
+def build_hit(
     document_id: str,
     single: Sequence[Any],
     many: Sequence[Any],
@@ -30,12 +30,19 @@ def hit(
     only_fills: bool,
     verdict: Verdict,
 ) -> Hit:
-    """The document whose columns are `single` and, decoded, `many`, as it is shown to whoever asks `request`. What is on
-    now, and no more when it `matters`, says when it began; what is never on then says when else it is."""
+    """Build a hit from the scalar columns `single` and the decoded JSON columns `many`.
+
+    A session in progress with no later occurrence in the window shows its start. A listing with no occurrence in the
+    window shows its next one outside it.
+    """
     kind, title, url, summary, reach, confirmed_on, closed = single
     places, starts, card, alike = many
     place, coming = _where_and_when(places, starts, request, matters)
-    if not coming and request.sort != "soonest" and any(wish.dates and wish.filter != "time" for wish in verdict[0]):
+    if (
+        not coming
+        and request.sort != "soonest"
+        and any(preference.dates and preference.filter != "time" for preference in verdict[0])
+    ):
         coming = matters.begun(starts if not place or place["occurrences"] is None else place["occurrences"])
     while starts and not coming and (wider := matters.wider()):
         matters = wider
@@ -44,19 +51,21 @@ def hit(
     label, card = (place["label"], card | place["card"]) if place else ("", card)
     confirmed = date.fromisoformat(confirmed_on) if confirmed_on else None
     fits, lacks = verdict
-    # By position: by name, twenty of them take a tenth of a whole search.
+    # Positional arguments, because keywords here cost a tenth of the search time.
     return Hit(
         document_id, kind, title, url, summary, reach, label, miles, coming, confirmed, bool(closed), has_all_words,
         fits, lacks, card, tuple(alike), only_fills,
     )  # fmt: skip
 
 
-def verdict(preferences: Sequence[Preference], fitted: Sequence[bool]) -> Verdict:
-    """Of a document of which `fitted` says for each preference whether it fits. A weak one is never lacking."""
+def split_preferences(preferences: Sequence[Preference], fitted: Sequence[bool]) -> Verdict:
+    """Split preferences into matched and unmatched. A weak preference is never reported as unmatched."""
     if not preferences:
         return (), ()
     both = list(zip(preferences, fitted, strict=True))
-    return tuple(each for each, fits in both if fits), tuple(each for each, fits in both if not (fits or each.weak))
+    return tuple(preference for preference, fits in both if fits), tuple(
+        preference for preference, fits in both if not (fits or preference.weak)
+    )
 
 
 def _miles(place: Place, near: Near) -> float:
@@ -64,14 +73,17 @@ def _miles(place: Place, near: Near) -> float:
 
 
 def _where_and_when(
-    places: Sequence[Place], starts: Sequence[str], request: SearchRequest, matters: Coming
+    places: Sequence[Place], starts: Sequence[str], request: SearchRequest, window: Coming
 ) -> tuple[Place | None, datetime | None]:
-    """The place that a card names, and when it is next on there: the nearest, and of those on the day that was asked for
-    unless distance decides; where nobody said where they are, the one where it is next on, or the first."""
+    """Return the venue to show on a card, and its next occurrence.
+
+    Choose the nearest venue, preferring those open on the requested day unless sorting by distance. With no
+    location, choose the one with the earliest occurrence, or else the first.
+    """
     if not places:
-        return None, matters.first(starts)
-    each = [(place, matters.first(starts if (own := place["occurrences"]) is None else own)) for place in places]
-    if len(each) == 1 or not (near := request.near):
-        return min(each, key=lambda its: (its[1] is None, its[1] or matters.since))
-    day_decides = matters.is_narrow and not request.goes_by_distance
-    return min(each, key=lambda its: (day_decides and its[1] is None, _miles(its[0], near)))
+        return None, window.first(starts)
+    options = [(place, window.first(starts if (own := place["occurrences"]) is None else own)) for place in places]
+    if len(options) == 1 or not (near := request.near):
+        return min(options, key=lambda option: (option[1] is None, option[1] or window.since))
+    day_decides = window.is_narrow and not request.goes_by_distance
+    return min(options, key=lambda option: (day_decides and option[1] is None, _miles(option[0], near)))

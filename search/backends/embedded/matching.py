@@ -1,5 +1,4 @@
-"""Concepts against the embedded index: which documents have them, and how well they fit. Single tokens are looked
-up in memory; only words that have to stand side by side are asked of SQLite."""
+"""Match and score concepts in the embedded index. Single tokens are looked up in memory, and phrases in SQLite."""
 
 import json
 import sqlite3
@@ -10,23 +9,26 @@ import numpy as np
 from numpy.typing import NDArray
 
 from search.backends.embedded.columns import Bits, Columns, count, packed, row_bits, unpacked
-from search.backends.embedded.postings import rarity
+from search.backends.embedded.postings import idf
 from search.query import Concept, Way
 from search.ranking import weights
 
 _SCORED = "SELECT rowid, -bm25(text, ?, ?, ?, ?) FROM text WHERE text MATCH ?"
-# The plus keeps SQLite from looking up row by row what it can filter in one pass, before bm25.
+# The unary plus makes SQLite filter in one pass before bm25, instead of looking up each row.
 _AMONG = " AND +rowid IN (SELECT value FROM json_each(?))"
 _FEW = 200
-# What a word that is not missed is worth beside one that is.
-HINT = 0.5
-# The texts that say what a document is called and what it is about.
+# The weight of an optional word, relative to a required one.
+OPTIONAL_WEIGHT = 0.5
+# The naming fields, which say what a document is called and what it is about.
 _NAMING = "{title other_names terms}"
 
 
-class Sought:
-    """`concepts` in one snapshot of the index. `hints` are words, and `asides` concepts, that count where they
-    are, and are not missed; `themes` are concepts for what all of it is about; `verbatim` is the whole question."""
+class ConceptMatcher:
+    """Matches and scores `concepts` against one snapshot of the index.
+
+    `hints` (words) and `asides` (concepts) add to the score but are not required. `themes` are words for the query's
+    topic, and `verbatim` is the whole query as a phrase.
+    """
 
     def __init__(
         self,
@@ -46,59 +48,61 @@ class Sought:
         self.number = len(concepts)
         self.documents = count(columns.alive)
         self._having: dict[tuple[Way, bool], Bits] = {}
-        self.saying_it = self._saying(verbatim)
+        self.saying_it = self._verbatim_matches(verbatim)
         if verbatim and self.saying_it.any():
             self.asides.append(Concept((verbatim,)))
 
-    def _saying(self, verbatim: Way | None) -> Bits:
-        """The documents that say the whole question, word for word."""
+    def _verbatim_matches(self, verbatim: Way | None) -> Bits:
+        """Return the documents that contain the whole query as a phrase."""
         return self._having_way(verbatim) & self.columns.alive if verbatim else self.columns.nobody
 
     def __bool__(self) -> bool:
         return bool(self.concepts or self.asides)
 
     def with_all(self, *, naming: bool = False) -> Bits:
-        """The documents that have every concept, or with `naming` say it in what they are called or about, not only in
-        their long text, where a loose way never is enough; all of them when none is sought."""
-        surely = (self._surely_having(each, naming) for each in self.concepts)
-        return reduce(np.bitwise_and, surely, self.columns.alive)
+        """Return the documents with every concept, or all documents if there are no concepts.
+
+        With `naming`, only the naming fields count. A loose variant never matches in the body.
+        """
+        matches = (self._surely_having(concept, naming) for concept in self.concepts)
+        return reduce(np.bitwise_and, matches, self.columns.alive)
 
     def about_all(self) -> Bits:
-        """The documents that are about every concept, or say the very question."""
+        """Return the documents with every concept in their naming fields, or with the verbatim query."""
         return self.with_all(naming=True) | self.saying_it
 
     def with_some(self, *, naming: bool = False) -> Bits:
-        """The documents that have at least one concept, or say it in what they are called or about."""
+        """Return the documents with at least one concept. With `naming`, only the naming fields count."""
         return reduce(
             np.bitwise_or,
-            (self._having_concept(each, naming) for each in self.concepts),
+            (self._having_concept(concept, naming) for concept in self.concepts),
             self.columns.nobody,
         )
 
     def with_a_theme(self) -> Bits:
-        """The documents that have a word for what the question is about."""
+        """Return the documents with a word for the query's topic."""
         return packed(self._by_theme > 0) & self.columns.alive
 
     def scores(self, rows: NDArray[np.int64]) -> NDArray[np.float64]:
-        """How well each of `rows` fits, by BM25 over weighted texts; of a concept the best way counts."""
+        """Return each row's field-weighted BM25 score, using the best variant of each concept."""
         total = np.zeros(len(rows))
         for concept in self.concepts:
             total += concept.weight * self._score(concept, rows)
         for aside in self.asides:
-            total += HINT * self._score(aside, rows)
+            total += OPTIONAL_WEIGHT * self._score(aside, rows)
         return total
 
     def theme_scores(self, rows: NDArray[np.int64]) -> NDArray[np.float64]:
-        """How much each of `rows` says of what the question is about."""
+        """Return each row's score for the query's topic words."""
         return self._by_theme[rows]
 
     @cached_property
     def _by_theme(self) -> NDArray[np.float64]:
-        """What each document says of what the question is about. Themes are single words, said in no other way."""
+        """Every document's topic score. Themes are single words with no variants."""
         total, postings = np.zeros(self.columns.size), self.columns.postings
         for theme in self.themes:
-            held = postings.of(theme.ways[0].tokens[0])
-            total[held.rows] += theme.weight * postings.scores(held, self.documents)
+            posting_list = postings.of(theme.ways[0].tokens[0])
+            total[posting_list.rows] += theme.weight * postings.scores(posting_list, self.documents)
         return total
 
     def _score(self, concept: Concept, rows: NDArray[np.int64]) -> NDArray[np.float64]:
@@ -106,36 +110,36 @@ class Sought:
         if not others:
             return self._scored(typed, rows)
         best = np.zeros(len(rows))
-        concepts_rarity = self._rarity_of(concept)
-        for way in concept.ways:
-            if self._having_way(way).any():
-                # What was typed is as rare as it is. Every other way counts as if all were equally rare: the
-                # rarest would win otherwise.
-                worth = 1 if way is typed else way.weight * concepts_rarity / self._rarity(way)
-                best = np.maximum(best, worth * self._scored(way, rows))
+        concept_idf = self._concept_idf(concept)
+        for variant in concept.ways:
+            if self._having_way(variant).any():
+                # The typed variant keeps its own IDF. Synonyms take the concept's IDF, or the rarest would always
+                # win.
+                weight = 1 if variant is typed else variant.weight * concept_idf / self._variant_idf(variant)
+                best = np.maximum(best, weight * self._scored(variant, rows))
         return best
 
-    def _scored(self, way: Way, rows: NDArray[np.int64]) -> NDArray[np.float64]:
-        """What a way is worth to each of `rows`."""
-        if len(way.tokens) == 1:
-            return self._scored_token(way.tokens[0], rows)
-        if way.apart:
-            summed = sum(self._scored_token(token, rows) for token in way.tokens)
-            return np.where(unpacked(self._having_way(way))[rows], summed, 0.0)
-        sql, values = _SCORED, [*weights().texts, _phrase(way)]
-        if len(rows) < _FEW or 2 * len(rows) < count(self._having_way(way)):
+    def _scored(self, variant: Way, rows: NDArray[np.int64]) -> NDArray[np.float64]:
+        """Return each row's score for one variant."""
+        if len(variant.tokens) == 1:
+            return self._scored_token(variant.tokens[0], rows)
+        if variant.apart:
+            summed = sum(self._scored_token(token, rows) for token in variant.tokens)
+            return np.where(unpacked(self._having_way(variant))[rows], summed, 0.0)
+        sql, values = _SCORED, [*weights().texts, _phrase(variant)]
+        if len(rows) < _FEW or 2 * len(rows) < count(self._having_way(variant)):
             sql, values = sql + _AMONG, [*values, json.dumps(rows.tolist())]
         scored = np.array(self.link.execute(sql, values).fetchall(), np.float64).reshape(-1, 2)
         return self._of_rows(scored[:, 0].astype(np.int64), scored[:, 1], rows)
 
     def _scored_token(self, token: str, rows: NDArray[np.int64]) -> NDArray[np.float64]:
-        held = self.columns.postings.of(token)
-        return self._of_rows(held.rows, self.columns.postings.scores(held, self.documents), rows)
+        posting_list = self.columns.postings.of(token)
+        return self._of_rows(posting_list.rows, self.columns.postings.scores(posting_list, self.documents), rows)
 
     def _of_rows(
         self, holding: NDArray[np.integer], scores: NDArray[np.float64], rows: NDArray[np.int64]
     ) -> NDArray[np.float64]:
-        """Of the `scores` of the documents `holding` something, that of each of `rows`; 0 where it holds nothing."""
+        """Select the scores for `rows` from those of the documents in `holding`, with 0 for the rest."""
         if np.array_equal(holding, rows):
             return scores
         of_all = np.zeros(self.columns.size)
@@ -161,30 +165,29 @@ class Sought:
         if not having_all(self.columns, way.tokens, naming=naming).any():
             return self.columns.nobody
         query = f"{_NAMING} : ({_phrase(way)})" if naming else _phrase(way)
-        # One long string is much quicker to hand over than many rows.
+        # Fetching one long string is much faster than fetching many rows.
         rows = self.link.execute("SELECT group_concat(rowid) FROM text WHERE text MATCH ?", (query,)).fetchone()[0]
         return row_bits(np.fromstring(rows or "", np.int64, sep=","), self.columns.size)
 
-    def _rarity_of(self, concept: Concept) -> float:
-        """What having the concept is worth: of several typed words, what these are; of one, how rare it is
-        to have it in any way."""
+    def _concept_idf(self, concept: Concept) -> float:
+        """Return the summed IDF of several typed words, or for one word the IDF of all its variants together."""
         typed = concept.ways[0]
         if typed.apart and len(typed.tokens) > 1:
-            return self._rarity(typed)
-        return rarity(count(self._having_concept(concept)), self.documents)
+            return self._variant_idf(typed)
+        return idf(count(self._having_concept(concept)), self.documents)
 
-    def _rarity(self, way: Way) -> float:
+    def _variant_idf(self, way: Way) -> float:
         if way.apart:
-            each = (len(self.columns.postings.of(token).rows) for token in way.tokens)
-            return sum(rarity(number, self.documents) for number in each)
-        return rarity(count(self._having_way(way)), self.documents)
+            frequencies = (len(self.columns.postings.of(token).rows) for token in way.tokens)
+            return sum(idf(number, self.documents) for number in frequencies)
+        return idf(count(self._having_way(way)), self.documents)
 
 
 def having_all(columns: Columns, tokens: Iterable[str], *, naming: bool = False) -> Bits:
-    """The documents that have all `tokens`, or with `naming` say them in what they are called or about."""
+    """Return the documents with all the tokens. With `naming`, only the naming fields count."""
     having = columns.alive
-    for held in map(columns.postings.of, tokens):
-        having = having & row_bits(held.rows[held.named] if naming else held.rows, columns.size)
+    for posting_list in map(columns.postings.of, tokens):
+        having = having & row_bits(posting_list.rows[posting_list.named] if naming else posting_list.rows, columns.size)
     return having
 
 

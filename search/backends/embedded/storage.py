@@ -1,9 +1,11 @@
-"""The embedded engine's file: a table of documents, ready for the results page, and their tokens in
-FTS5. Every write raises `state.version`, by which readers in other processes know what to reread; a
-rebuilt index is another `state.generation`, of which everything is read.
+"""The embedded index file: a table of documents, and their tokens in FTS5.
 
-The tokens come from search.lib.analysis. FTS5 takes them with its `ascii` tokenizer because that parts at
-ASCII punctuation only: `unicode61` knows the letters of 2012 and would part or drop newer ones."""
+Every write increments `state.version`, so readers in other processes can load only the changes. A rebuild changes
+`state.generation`, which forces a full reload.
+
+Tokens come from search.lib.analysis. FTS5 uses the `ascii` tokenizer, which splits only on ASCII punctuation.
+`unicode61` dates from 2012 and would split or drop newer letters.
+"""
 
 import hashlib
 import json
@@ -23,13 +25,13 @@ from search.documents import SearchDocument
 from search.lib import analysis, dates
 from search.semantic import embeddings
 
-# Raise this when the tables or the tokens of words change: an older file is emptied and has to be rebuilt.
+# Increment this when the tables or tokenisation change. An older file is emptied and must be rebuilt.
 SCHEMA = 16
-SECONDS_TO_WAIT = 20
-# So long lasts an occurrence of which nobody said when it ends.
-UNSAID_LENGTH = timedelta(hours=1)
-# A little longer than the outbox keeps its notes.
-SECONDS_SETTLED = 5 * 24 * 60 * 60
+LOCK_TIMEOUT_SECONDS = 20
+# The duration of an occurrence with no end time.
+DEFAULT_DURATION = timedelta(hours=1)
+# Slightly longer than the outbox retains its entries.
+PROCESSED_RETENTION_SECONDS = 5 * 24 * 60 * 60
 
 _TABLES = """
 CREATE TABLE state (
@@ -63,31 +65,31 @@ _UPSERT = (
     " RETURNING row"
 )
 
-# Words stay when their documents go: how many documents hold them is asked of `vocabulary`.
-_KEEP_WORD = (
+# Words outlive their documents. Document frequencies come from `vocabulary`.
+_UPSERT_WORD = (
     "INSERT INTO word (word, token, only_named) VALUES (?, ?, ?)"
     " ON CONFLICT (word) DO UPDATE SET only_named = 0 WHERE only_named AND NOT excluded.only_named"
 )
 
 
 def connect(path: Path) -> sqlite3.Connection:
-    """A connection to the index at `path`, which is made when it is not there."""
-    link = sqlite3.connect(path, timeout=SECONDS_TO_WAIT, isolation_level=None, check_same_thread=False)
-    link.execute("PRAGMA journal_mode = WAL")
-    # No write waits for the disk. What a power cut takes is the end of what was written, and with it the knowledge
-    # that these notes of the outbox were dealt with (`settle`), so that they are due again.
-    link.execute("PRAGMA synchronous = NORMAL")
-    link.execute("PRAGMA mmap_size = 268435456")
-    if not _has_schema(link):
-        with writing(link):
+    """Connect to the index at `path`, creating it if necessary."""
+    db = sqlite3.connect(path, timeout=LOCK_TIMEOUT_SECONDS, isolation_level=None, check_same_thread=False)
+    db.execute("PRAGMA journal_mode = WAL")
+    # Writes do not wait for the disk. A power cut loses the latest writes together with the record that their outbox
+    # entries were processed (`settle`), so those entries are processed again.
+    db.execute("PRAGMA synchronous = NORMAL")
+    db.execute("PRAGMA mmap_size = 268435456")
+    if not _has_schema(db):
+        with write_transaction(db):
             # Another process may have made the tables while we waited for the lock.
-            if not _has_schema(link):
-                _make_tables(link)
-    return link
+            if not _has_schema(db):
+                _make_tables(db)
+    return db
 
 
 def identity(path: Path) -> tuple[int, int] | None:
-    """Which file stands at `path`, whatever it is called; None where none does."""
+    """Return the device and inode of the file at `path`, or None if it does not exist."""
     try:
         status = path.stat()
     except FileNotFoundError:
@@ -95,20 +97,20 @@ def identity(path: Path) -> tuple[int, int] | None:
     return status.st_dev, status.st_ino
 
 
-def is_damage(trouble: sqlite3.DatabaseError) -> bool:
-    """Whether it is the file that is wrong, and not that it is locked or the disk is full."""
-    return getattr(trouble, "sqlite_errorname", "").startswith(("SQLITE_CORRUPT", "SQLITE_NOTADB"))
+def is_corruption(error: sqlite3.DatabaseError) -> bool:
+    """Return whether the error means a corrupt file, as opposed to a lock or a full disk."""
+    return getattr(error, "sqlite_errorname", "").startswith(("SQLITE_CORRUPT", "SQLITE_NOTADB"))
 
 
-def throw_away(path: Path, file: tuple[int, int] | None) -> None:
-    """Removes the index at `path` if it still is that `file`: another process may have begun a new one."""
+def discard(path: Path, file: tuple[int, int] | None) -> None:
+    """Delete the index if it is still the same `file`. Another process may have replaced it."""
     if identity(path) == file:
         _unlink(path)
 
 
 @contextmanager
-def writing(link: sqlite3.Connection) -> Iterator[None]:
-    """One write transaction; a second writer waits for the first."""
+def write_transaction(link: sqlite3.Connection) -> Iterator[None]:
+    """Run a write transaction. Concurrent writers wait."""
     link.execute("BEGIN IMMEDIATE")
     try:
         yield
@@ -119,8 +121,8 @@ def writing(link: sqlite3.Connection) -> Iterator[None]:
 
 
 @dataclass(slots=True)
-class Known:
-    """What is in the index already: words of texts, those that stood in other names alone, and the numbers of tokens."""
+class WriteCache:
+    """The words and token numbers that are already in the index."""
 
     words: set[str] = field(default_factory=set)
     only_named: set[str] = field(default_factory=set)
@@ -131,30 +133,30 @@ def put(
     link: sqlite3.Connection,
     source: str,
     documents: Iterable[SearchDocument],
-    known: Known | None = None,
+    known: WriteCache | None = None,
 ) -> None:
-    """Adds or replaces documents. Call within `writing`. `known` is what one call tells the next."""
+    """Add or replace documents. Call inside `write_transaction`, and reuse `known` between calls."""
     version = next_version(link)
-    known = known or Known()
+    known = known or WriteCache()
     for document in documents:
-        written = [analysis.plain(text) for text in texts(document)]
-        tokens = [list(map(analysis.stem, text)) for text in written]
-        numbers = _numbers(link, {token for text in tokens for token in text}, known.tokens)
-        kept = postings.kept([numbers[token] for token in text] for text in tokens)
-        about = embeddings.of_document(document)
-        [(row,)] = link.execute(_UPSERT, (*_values(source, document), version, 0, kept, about)).fetchall()
+        words = [analysis.plain(text) for text in texts(document)]
+        tokens = [list(map(analysis.stem, text)) for text in words]
+        numbers = _token_numbers(link, {token for text in tokens for token in text}, known.tokens)
+        encoded = postings.encode_postings([numbers[token] for token in text] for text in tokens)
+        embedding = embeddings.of_document(document)
+        [(row,)] = link.execute(_UPSERT, (*_values(source, document), version, 0, encoded, embedding)).fetchall()
         link.execute("DELETE FROM text WHERE rowid = ?", (row,))
         link.execute(
             "INSERT INTO text (rowid, title, other_names, terms, body) VALUES (?, ?, ?, ?, ?)",
             (row, *map(" ".join, tokens)),
         )
         link.execute("DELETE FROM name WHERE rowid = ?", (row,))
-        link.execute("INSERT INTO name (rowid, words) VALUES (?, ?)", (row, " ".join(written[0])))
-        _keep_words(link, known, *written)
+        link.execute("INSERT INTO name (rowid, words) VALUES (?, ?)", (row, " ".join(words[0])))
+        _store_words(link, known, *words)
 
 
 def remove(link: sqlite3.Connection, source: str, ids: Iterable[str]) -> None:
-    """Takes documents out. Their rows stay, marked, so that readers notice. Call within `writing`."""
+    """Mark documents as deleted, leaving tombstones for readers. Call inside `write_transaction`."""
     version = next_version(link)
     for document_id in ids:
         gone = link.execute(
@@ -166,45 +168,49 @@ def remove(link: sqlite3.Connection, source: str, ids: Iterable[str]) -> None:
 
 
 def settled(link: sqlite3.Connection) -> set[str]:
-    """The notes of the outbox that have been dealt with here."""
+    """Return the keys of the outbox entries that this index has processed."""
     return {note for (note,) in link.execute("SELECT note FROM settled")}
 
 
 def settle(link: sqlite3.Connection, notes: Iterable[str]) -> None:
-    """Remembers notes that were dealt with, and forgets those that the outbox no longer holds. To deal with one again
-    does no harm. Call within `writing`, after what they note was written."""
+    """Record outbox entries as processed, and prune expired records. Reprocessing an entry is harmless.
+
+    Call inside `write_transaction`, after writing the entries' changes.
+    """
     now = int(time.time())
     link.executemany("INSERT OR REPLACE INTO settled (note, at) VALUES (?, ?)", ((note, now) for note in notes))
-    link.execute("DELETE FROM settled WHERE at < ?", (now - SECONDS_SETTLED,))
+    link.execute("DELETE FROM settled WHERE at < ?", (now - PROCESSED_RETENTION_SECONDS,))
 
 
-def next_version(link: sqlite3.Connection) -> int:
-    [(version,)] = link.execute("UPDATE state SET version = version + 1 RETURNING version").fetchall()
+def next_version(db: sqlite3.Connection) -> int:
+    [(version,)] = db.execute("UPDATE state SET version = version + 1 RETURNING version").fetchall()
     return version
 
 
-def generation_and_version(link: sqlite3.Connection) -> tuple[int, int]:
-    generation, version = link.execute("SELECT generation, version FROM state").fetchone()
+def generation_and_version(db: sqlite3.Connection) -> tuple[int, int]:
+    generation, version = db.execute("SELECT generation, version FROM state").fetchone()
     return generation, version
 
 
 def swap_in(path: Path, documents: Iterable[tuple[str, SearchDocument]]) -> int:
-    """Builds a new index beside the one at `path`, then copies it over in one transaction: readers see
-    the old one until then. Never renamed over it, since the old one's WAL would be read as the new one's."""
-    making = path.with_suffix(".making")
-    _unlink(making)
+    """Build a new index, then copy it over the live one in one transaction. Return the document count.
+
+    The file is never renamed into place, because the old WAL would be applied to it.
+    """
+    temporary_path = path.with_suffix(".making")
+    _unlink(temporary_path)
     count = 0
-    new = connect(making)
+    new = connect(temporary_path)
     try:
         new.execute("PRAGMA synchronous = OFF")
-        with writing(new):
-            known = Known()
+        with write_transaction(new):
+            known = WriteCache()
             for source, document in documents:
                 put(new, source, (document,), known)
                 count += 1
             new.execute("INSERT INTO text (text) VALUES ('optimize')")
         new.execute("PRAGMA wal_checkpoint(TRUNCATE)")
-        live = _connect_or_start_anew(path)
+        live = _connect_or_recreate(path)
         try:
             new.backup(live)
             live.execute("PRAGMA wal_checkpoint(PASSIVE)")
@@ -212,52 +218,58 @@ def swap_in(path: Path, documents: Iterable[tuple[str, SearchDocument]]) -> int:
             live.close()
     finally:
         new.close()
-        _unlink(making)
+        _unlink(temporary_path)
     return count
 
 
 def fingerprint(document: SearchDocument) -> str:
-    """Tells one version of a document from another, the same in every process."""
-    return _fingerprint(document, _shown_and_counted(document))
+    """Return a hash of the document's content that is the same in every process."""
+    return _fingerprint(document, _content_values(document))
 
 
 def as_row(source: str, document: SearchDocument) -> dict[str, Any]:
-    """A document as the index keeps it, by name of the column; what is many is JSON."""
+    """Return the document's stored columns by name, with collections as JSON."""
     return dict(zip(_COLUMNS, _values(source, document), strict=False))
 
 
 def texts(document: SearchDocument) -> tuple[str, str, str, str]:
-    """The four texts of a document, weightiest first."""
+    """Return the four text fields, in descending order of weight."""
     return document.title, document.other_names, document.terms, document.body
 
 
-def _keep_words(
-    link: sqlite3.Connection, known: Known, title: list[str], other_names: list[str], terms: list[str], body: list[str]
+def _store_words(
+    db: sqlite3.Connection,
+    known: WriteCache,
+    title: list[str],
+    other_names: list[str],
+    terms: list[str],
+    body: list[str],
 ) -> None:
-    """Keeps the words of a document as they stand in it, and which of them stand in other names alone, where slips of
-    the pen are noted on purpose."""
-    said = {*title, *terms, *body} - known.words
-    only_named = {*other_names}.difference(known.words, known.only_named, said)
-    if new := [(word, analysis.stem(word), word in only_named) for word in said | only_named]:
-        link.executemany(_KEEP_WORD, new)
-        known.words |= said
+    """Store a document's unstemmed words, flagging those found only in other names, which include misspellings."""
+    text_words = {*title, *terms, *body} - known.words
+    only_named = {*other_names}.difference(known.words, known.only_named, text_words)
+    if new := [(word, analysis.stem(word), word in only_named) for word in text_words | only_named]:
+        db.executemany(_UPSERT_WORD, new)
+        known.words |= text_words
         known.only_named |= only_named
 
 
-def _numbers(link: sqlite3.Connection, tokens: set[str], known: dict[str, int]) -> dict[str, int]:
-    """`known` with the numbers of all `tokens`: those never seen before get one."""
+def _token_numbers(db: sqlite3.Connection, tokens: set[str], known: dict[str, int]) -> dict[str, int]:
+    """Add the numbers of `tokens` to `known` and return it, assigning numbers to new tokens."""
     if unknown := [token for token in tokens if token not in known]:
-        asked = json.dumps(unknown)
-        link.execute("INSERT OR IGNORE INTO token (token) SELECT value FROM json_each(?)", (asked,))
+        tokens_json = json.dumps(unknown)
+        db.execute("INSERT OR IGNORE INTO token (token) SELECT value FROM json_each(?)", (tokens_json,))
         known.update(
-            link.execute("SELECT token, number FROM token WHERE token IN (SELECT value FROM json_each(?))", (asked,))
+            db.execute(
+                "SELECT token, number FROM token WHERE token IN (SELECT value FROM json_each(?))", (tokens_json,)
+            )
         )
     return known
 
 
 def _values(source: str, document: SearchDocument) -> tuple[object, ...]:
-    """A document as the columns of its row, but for `changed` and those after it."""
-    values = _shown_and_counted(document)
+    """Return the row's values up to, but excluding, `changed`."""
+    values = _content_values(document)
     return document.id, source, _fingerprint(document, values), *values
 
 
@@ -266,7 +278,7 @@ def _fingerprint(document: SearchDocument, values: tuple[object, ...]) -> str:
     return hashlib.sha256("\x00".join(everything).encode()).hexdigest()
 
 
-def _shown_and_counted(document: SearchDocument) -> tuple[object, ...]:
+def _content_values(document: SearchDocument) -> tuple[object, ...]:
     """The columns from `kind` to `alike`."""
     codes, told = _lists(document.codes), _lists(document.told)
     codes["kind"] = [document.kind]
@@ -301,8 +313,8 @@ def _shown_and_counted(document: SearchDocument) -> tuple[object, ...]:
 
 
 def _lists(codes: Mapping[str, frozenset[str]]) -> dict[str, list[str]]:
-    """Codes by facet, the same for the same document."""
-    return {facet: sorted(its) for facet, its in sorted(codes.items()) if its}
+    """Return the codes by facet, in a deterministic order."""
+    return {facet: sorted(values) for facet, values in sorted(codes.items()) if values}
 
 
 def _moments(occurrences: Iterable[datetime]) -> list[str]:
@@ -310,10 +322,10 @@ def _moments(occurrences: Iterable[datetime]) -> list[str]:
 
 
 def _minutes(start: datetime, end: datetime | None) -> int:
-    """How long an occurrence lasts on the day it starts: a night away that begins on Friday is not on on Saturday."""
+    """Return an occurrence's duration, cut off at midnight: a Friday overnight stay does not count for Saturday."""
     start = _aware(start).astimezone(dates.LONDON)
     midnight = datetime.combine(start.date() + timedelta(days=1), datetime.min.time(), dates.LONDON)
-    over = min(_aware(end) if end else start + UNSAID_LENGTH, midnight)
+    over = min(_aware(end) if end else start + DEFAULT_DURATION, midnight)
     return max(1, int(over.timestamp() - start.timestamp()) // 60)
 
 
@@ -321,34 +333,34 @@ def _aware(moment: datetime) -> datetime:
     return moment if moment.tzinfo else moment.replace(tzinfo=dates.LONDON)
 
 
-def _has_schema(link: sqlite3.Connection) -> bool:
+def _has_schema(db: sqlite3.Connection) -> bool:
     try:
-        return link.execute("SELECT schema FROM state").fetchone() == (SCHEMA,)
-    except sqlite3.OperationalError as refusal:
-        if "no such" in str(refusal):
+        return db.execute("SELECT schema FROM state").fetchone() == (SCHEMA,)
+    except sqlite3.OperationalError as error:
+        if "no such" in str(error):
             return False
         raise
 
 
-def _make_tables(link: sqlite3.Connection) -> None:
+def _make_tables(db: sqlite3.Connection) -> None:
     for table in ("state", "settled", "document", "token", "vocabulary", "text", "name", "word"):
-        link.execute(f"DROP TABLE IF EXISTS {table}")
+        db.execute(f"DROP TABLE IF EXISTS {table}")
     for statement in filter(str.strip, _TABLES.split(";\n")):
-        link.execute(statement)
-    link.execute("INSERT INTO state VALUES (?, ?, 0, '')", (SCHEMA, int.from_bytes(os.urandom(6))))
+        db.execute(statement)
+    db.execute("INSERT INTO state VALUES (?, ?, 0, '')", (SCHEMA, int.from_bytes(os.urandom(6))))
 
 
-def _connect_or_start_anew(path: Path) -> sqlite3.Connection:
+def _connect_or_recreate(path: Path) -> sqlite3.Connection:
     try:
         return connect(path)
-    except sqlite3.DatabaseError as broken:
-        if not is_damage(broken):
+    except sqlite3.DatabaseError as error:
+        if not is_corruption(error):
             raise
         _unlink(path)
         return connect(path)
 
 
 def _unlink(path: Path) -> None:
-    # The file last: whoever finds it gone begins a new one, which must not meet the old one's log.
+    # Delete the main file last, so that a process that recreates it cannot pick up the old WAL.
     for ending in ("-wal", "-shm", ""):
         Path(f"{path}{ending}").unlink(missing_ok=True)

@@ -5,8 +5,8 @@ import logging
 import pytest
 
 from search.backends.elasticsearch.backend import ClusterEngine
-from search.backends.elasticsearch.client import Unreachable, connect
-from search.backends.elasticsearch.mapping import LONGEST_SORTED
+from search.backends.elasticsearch.client import ClusterUnavailableError, connect
+from search.backends.elasticsearch.mapping import MAX_SORT_LENGTH
 from search.documents import SearchDocument
 from search.query import Concept, SearchRequest, Way
 
@@ -23,7 +23,7 @@ def test_a_secret_of_the_address_is_neither_shown_nor_logged(caplog):
     caplog.set_level(logging.DEBUG)
     client = connect(["http://reader:pa55word@127.0.0.1:1"], api_key="")
 
-    with pytest.raises(Unreachable) as trouble:
+    with pytest.raises(ClusterUnavailableError) as trouble:
         ClusterEngine(client, "test").search(SearchRequest("a child's own words"))
 
     said = f"{trouble.value} {client!r} {caplog.text}"
@@ -92,7 +92,7 @@ class TestOnACluster:
         assert [each.id for each in cluster.held()] == [f"id-{number:04}" for number in range(1100)]
 
     def test_long_names_and_texts_are_kept(self, cluster):
-        long = guide("ü" * 255, "word " * LONGEST_SORTED, body="text " * 50_000)
+        long = guide("ü" * 255, "word " * MAX_SORT_LENGTH, body="text " * 50_000)
 
         cluster.put("test", [long])
 
@@ -110,7 +110,7 @@ class TestOnACluster:
         cluster.put("test", [guide("one")])
         ways = tuple(Way((f"token{number}", "more"), apart=True) for number in range(3000))
 
-        with pytest.raises(Unreachable) as refused:
+        with pytest.raises(ClusterUnavailableError) as refused:
             cluster.search(SearchRequest("guide", concepts=(Concept(ways),)))
 
         assert refused.value.is_about_the_question

@@ -88,5 +88,5 @@ def test_the_cluster_answers_as_well(own_index, settings, cluster_url, clusters_
     on_the_cluster = evaluation.evaluate(judged)
 
     logger.warning(f"first three: embedded {alone.share:.1%}, cluster {on_the_cluster.share:.1%}")
-    assert not engine().is_standing_in
+    assert not engine().is_failed_over
     assert on_the_cluster.found >= alone.found - len(judged) // 50

@@ -41,7 +41,7 @@ def test_a_reader_sees_what_another_process_committed(embedded, elsewhere):
 def test_a_second_writer_waits_for_the_first(embedded, elsewhere):
     link = storage.connect(embedded.path)
     writer = elsewhere.Process(target=write_from_elsewhere, args=(embedded.path, ["second"]))
-    with storage.writing(link):
+    with storage.write_transaction(link):
         storage.put(link, "test", [guide("first")])
         writer.start()
         writer.join(timeout=1)

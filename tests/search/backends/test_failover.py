@@ -5,8 +5,8 @@ from django.core.management import call_command
 from django.http import QueryDict
 
 from search.backends import engine
-from search.backends.elasticsearch.client import Unreachable
-from search.backends.failover import StandingIn
+from search.backends.elasticsearch.client import ClusterUnavailableError
+from search.backends.failover import FailoverEngine
 from search.indexing import actions as indexing_actions
 from search.indexing import outbox
 from search.models import Note
@@ -18,7 +18,7 @@ pytestmark = pytest.mark.django_db
 
 
 @pytest.fixture
-def gone(shelf, settings) -> StandingIn:
+def gone(shelf, settings) -> FailoverEngine:
     """A site whose cluster does not answer."""
     settings.SEARCH_URL = ["http://127.0.0.1:1"]
     return engine()
@@ -52,7 +52,7 @@ def test_a_cluster_that_failed_is_not_asked_by_every_page(gone, monkeypatch):
     gone.search(SearchRequest())
     monkeypatch.setattr(gone.cluster, "search", lambda request: pytest.fail("it was asked again"))
 
-    assert gone.is_standing_in
+    assert gone.is_failed_over
     assert gone.search(SearchRequest()).stood_in
 
 
@@ -93,18 +93,18 @@ def test_the_check_says_that_the_cluster_does_not_answer(gone):
 
 def test_a_question_the_cluster_refuses_does_not_make_it_ill(gone, monkeypatch):
     def refuse(request):
-        raise Unreachable("it answered with BadRequestError, status 400", is_about_the_question=True)
+        raise ClusterUnavailableError("it answered with BadRequestError, status 400", is_about_the_question=True)
 
     monkeypatch.setattr(gone.cluster, "search", refuse)
 
     assert not gone.search(SearchRequest("much too long")).stood_in
-    assert not gone.is_standing_in
+    assert not gone.is_failed_over
 
 
 @pytest.mark.cluster
 class TestWhenItIsBack:
     @pytest.fixture
-    def back(self, shelf, settings, cluster_url, clusters_index) -> StandingIn:
+    def back(self, shelf, settings, cluster_url, clusters_index) -> FailoverEngine:
         settings.SEARCH_URL = cluster_url.split(",")
         settings.SEARCH_INDEX = clusters_index.alias.rsplit("-", 1)[0]
         clusters_index.replace_all(())

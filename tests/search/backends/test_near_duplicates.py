@@ -5,7 +5,7 @@ import tracemalloc
 import numpy as np
 import pytest
 
-from search.backends.duplicates import Alike
+from search.backends.duplicates import DuplicateIndex
 
 
 def one_by_one(pairs: set[tuple[int, int]], rows: list[int], score: list[float], tie: list[int]) -> list[bool]:
@@ -25,14 +25,14 @@ def test_what_shares_a_key_with_a_better_result_is_later(seed):
     rows = np.sort(chance.choice(64, 30, replace=False))
     score, tie = chance.integers(0, 4, 30).astype(float), chance.permutation(30)
 
-    later = Alike.of(*np.array(list(pairs)).T, 64).later(rows, score, tie)
+    later = DuplicateIndex.of(*np.array(list(pairs)).T, 64).later(rows, score, tie)
 
     assert later.tolist() == one_by_one(pairs, rows.tolist(), score.tolist(), tie.tolist())
 
 
 def test_few_results_cost_little_however_many_near_duplicates_the_index_has():
     size = 64_000
-    alike = Alike.of(np.arange(size), np.arange(size) // 2, size)
+    alike = DuplicateIndex.of(np.arange(size), np.arange(size) // 2, size)
     rows = np.array([10, 11, 500])
     tracemalloc.start()
 

@@ -7,7 +7,7 @@ from hypothesis import strategies as st
 from search.backends.embedded import postings
 from search.backends.embedded.backend import EmbeddedEngine
 from search.backends.embedded.columns import rows_of
-from search.backends.embedded.matching import Sought
+from search.backends.embedded.matching import ConceptMatcher
 from search.documents import SearchDocument
 from search.query import bare
 from search.ranking import weights
@@ -30,7 +30,7 @@ def test_scores_are_those_of_fts5_after_any_changes(tmp_path_factory, documents,
     engine = EmbeddedEngine(tmp_path_factory.mktemp("index") / "search.sqlite3")
     engine.put("test", [document(number, texts) for number, texts in enumerate(documents)])
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(postings, "MOST_LATELY", most_lately)
+        patch.setattr(postings, "MERGE_THRESHOLD", most_lately)
         with engine._snapshot():
             pass  # so that each change is read on top of what was there
         for number, texts in changes:
@@ -43,7 +43,7 @@ def test_scores_are_those_of_fts5_after_any_changes(tmp_path_factory, documents,
 
     with engine._snapshot() as (link, columns):
         for words in ("swim", "music sleep", "of"):
-            sought = Sought(link, columns, bare(words))
+            sought = ConceptMatcher(link, columns, bare(words))
             query = " AND ".join(f'"{concept.ways[0].tokens[0]}"' for concept in bare(words))
             theirs = dict(
                 link.execute(
@@ -59,7 +59,7 @@ def test_what_is_said_in_the_long_text_alone_names_nothing(embedded):
     embedded.put("test", [document(1, ("swim", "", "", "music")), document(2, ("music", "", "", "swim"))])
 
     with embedded._snapshot() as (link, columns):
-        sought = Sought(link, columns, bare("music"))
+        sought = ConceptMatcher(link, columns, bare("music"))
         [row] = rows_of(sought.with_all(naming=True)).tolist()
 
         assert link.execute("SELECT id FROM document WHERE row = ?", (row,)).fetchone() == ("2",)

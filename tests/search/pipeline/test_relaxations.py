@@ -6,7 +6,7 @@ import pytest
 from django.http import QueryDict
 
 from search.backends import engine
-from search.backends.elasticsearch.client import EitherTransport
+from search.backends.elasticsearch.client import CompatibleTransport
 from search.backends.embedded.backend import EmbeddedEngine
 from search.indexing import actions as indexing_actions
 from search.lib.request_cache import while_answering
@@ -62,14 +62,14 @@ def test_a_question_with_four_wishes_makes_few_trips_to_the_cluster(
     indexing_actions.rebuild()
     asked(FOUR_WISHES)
     trips = []
-    perform_request = EitherTransport.perform_request
+    perform_request = CompatibleTransport.perform_request
 
     def counted(self, method, target, **options):
         trips.append(target)
         return perform_request(self, method, target, **options)
 
-    monkeypatch.setattr(EitherTransport, "perform_request", counted)
+    monkeypatch.setattr(CompatibleTransport, "perform_request", counted)
 
     assert asked(FOUR_WISHES) == {}
-    assert not engine().is_standing_in
+    assert not engine().is_failed_over
     assert len(trips) <= MOST_TRIPS, trips

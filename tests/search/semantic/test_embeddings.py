@@ -9,7 +9,7 @@ from django.http import QueryDict
 from hypothesis import given
 from hypothesis import strategies as st
 
-from search.backends.elasticsearch.mapping import from_letters, in_letters
+from search.backends.elasticsearch.mapping import decode_embeddings, encode_embedding
 from search.documents import SearchDocument
 from search.pipeline.parameters import read_parameters
 from search.query import Preference, SearchRequest
@@ -51,7 +51,7 @@ def test_what_a_text_is_about_never_takes_worth_away(question, title, score, lef
 
 @given(st.binary(min_size=embeddings.width(), max_size=embeddings.width()))
 def test_both_engines_keep_the_same_direction(kept):
-    assert np.array_equal(from_letters([in_letters(kept)]), embeddings.as_rows([kept]))
+    assert np.array_equal(decode_embeddings([encode_embedding(kept)]), embeddings.as_rows([kept]))
 
 
 @pytest.mark.parametrize(
