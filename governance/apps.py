@@ -24,19 +24,21 @@ class GovernanceConfig(AppConfig):
         connection_created.connect(tell_sqlite)
         connection_created.connect(erasure_triggers.tell_sqlite)
         priority_copied.connect(copy_citations)
-        post_migrate.connect(_guard_the_record, sender=self)
-        pre_delete.connect(_outlive_the_account, sender=settings.AUTH_USER_MODEL)
+        post_migrate.connect(_install_triggers, sender=self)
+        pre_delete.connect(_unlink_deleted_user, sender=settings.AUTH_USER_MODEL)
 
 
-def _guard_the_record(using: str, **kwargs: Any) -> None:
+def _install_triggers(using: str, **kwargs: Any) -> None:
     from governance.ledger import triggers
 
     triggers.install(using)
 
 
-def _outlive_the_account(instance: Any, **kwargs: Any) -> None:
-    """The person stays when the account goes, and the ledger says so: the database's SET NULL would not. In a request
-    whoever deletes the account does it."""
+def _unlink_deleted_user(instance: Any, **kwargs: Any) -> None:
+    """Unlink the person from a deleted account with a ledger entry, which SET NULL would not write.
+
+    During a request, the entry is attributed to the user who deleted the account.
+    """
     from simple_history.models import HistoricalRecords
 
     from governance.bodies.actions import registers

@@ -29,7 +29,7 @@ register_permission_policy(get_document_model(), attachments.policy(), exact_cla
 for register in (BodyAdmin, PersonAdmin, DecisionAdmin, RouteAdmin, RouteStageAdmin):
     modeladmin_register(register)
 
-hooks.register("construct_homepage_panels", dashboard.add_due_panel)
+hooks.register("construct_homepage_panels", dashboard.add_tasks_panel)
 hooks.register("construct_homepage_panels", owner_views.add_my_actions_panel)
 hooks.register("after_edit_page", editions.continue_to_submit)
 hooks.register("before_serve_document", attachments.keep_from_others)

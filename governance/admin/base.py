@@ -1,4 +1,4 @@
-"""What every governance screen shares: who sees it, who acts on it, and how it is put on the page."""
+"""View decorators, permission checks and rendering helpers shared by the governance admin views."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -18,7 +18,7 @@ from governance.exceptions import ActionError
 from governance.models import Person
 from governance.permissions import PERMISSION
 
-READS_ONLY = "You have read-only access because your account is not linked to anyone under People."
+READ_ONLY_MESSAGE = "You have read-only access because your account is not linked to anyone under People."
 
 View = Callable[..., HttpResponseBase]
 Crumb = tuple[str, str]
@@ -33,8 +33,8 @@ RARE_ACTIONS = frozenset(
 
 
 @dataclass(frozen=True, slots=True)
-class Possibility:
-    """One thing that could happen. With a form it is sent to `url`, without one `url` leads to where it is done."""
+class AvailableAction:
+    """An action offered on a page. With a `form`, it posts to `url`. Without one, it links to `url`."""
 
     label: str
     refusals: list[str]
@@ -49,70 +49,71 @@ class Possibility:
         return self.name in RARE_ACTIONS
 
 
-def may_see(user: Any) -> bool:
-    """Whether the Governance section is there for `user` at all."""
+def can_view_governance(user: Any) -> bool:
     return user.has_perm(PERMISSION)
 
 
-def acting(request: HttpRequest) -> Person | None:
-    """The person of the record who is signed in; None for an account that belongs to nobody there."""
+def get_current_person(request: HttpRequest) -> Person | None:
+    """Return the signed-in user's `Person`, or None if the account is not linked to one."""
     return Person.objects.filter(user=request.user.pk).first()
 
 
-def screen(view: View) -> View:
-    """Something to read."""
+def read_only_view(view: View) -> View:
+    """Require the governance permission and a GET or HEAD request."""
     return permission_required(PERMISSION)(require_http_methods(["GET", "HEAD"])(view))
 
 
-def ask(view: View) -> View:
-    """A question that takes its time, so it is not asked by a link: changes nothing."""
+def post_only_view(view: View) -> View:
+    """Require the governance permission and a POST. For slow read-only views that a link must not trigger."""
     return permission_required(PERMISSION)(require_POST(view))
 
 
-def act(view: View) -> View:
-    """A change, as `view(request, by, ...)`. Raises PermissionDenied for who is not in the list of people."""
+def action_view(view: View) -> View:
+    """Require a POST and call `view(request, by, ...)`. Raise PermissionDenied if the user has no `Person`."""
     return permission_required(PERMISSION)(require_POST(_with_person(view)))
 
 
-def form(view: View) -> View:
-    """A form that is read, then sent: `view(request, by, ...)`, where `by` is a person once it is sent."""
+def form_view(view: View) -> View:
+    """Allow GET and POST, and call `view(request, by, ...)`. `by` can be None, except on a POST."""
     return permission_required(PERMISSION)(require_http_methods(["GET", "HEAD", "POST"])(_with_person(view)))
 
 
 def _with_person(view: View) -> View:
     @wraps(view)
-    def by_person(request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
-        by = acting(request)
+    def wrapper(request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
+        by = get_current_person(request)
         if by is None and request.method == "POST":
-            raise PermissionDenied(READS_ONLY)
+            raise PermissionDenied(READ_ONLY_MESSAGE)
         return view(request, by, *args, **kwargs)
 
-    return by_person
+    return wrapper
 
 
-def why_not(rule: Callable[..., list[str]], *, by: Person | None, **values: Any) -> list[str]:
-    """What `rule` has against it, or that the account can only read."""
-    return rule(by=by, **values) if by else [READS_ONLY]
+def get_blocking_errors(rule: Callable[..., list[str]], *, by: Person | None, **values: Any) -> list[str]:
+    """Return the errors from the validator `rule`, or the read-only message if there is no person."""
+    return rule(by=by, **values) if by else [READ_ONLY_MESSAGE]
 
 
-def change(request: HttpRequest, success: str, writes: Callable[[], Any]) -> Any:
-    """Makes a change and says so; when it is refused, says why and returns None."""
+def run_action(request: HttpRequest, success: str, action: Callable[[], Any]) -> Any:
+    """Run an action, add a success message and return its result. On `ActionError`, add the error and return None."""
     try:
-        made = writes()
-    except ActionError as refused:
-        messages.error(request, " ".join(refused.reasons))
+        result = action()
+    except ActionError as error:
+        messages.error(request, " ".join(error.reasons))
         return None
     messages.success(request, success)
-    return made
+    return result
 
 
-def show(
+def render_admin(
     request: HttpRequest, template: str, title: str, *crumbs: Crumb, status: int = 200, **context: Any
 ) -> HttpResponse:
-    """One screen, with the way back above it. The desk is where every way begins."""
-    desk = reverse("governance_admin:desk")
-    root = ("Governance", desk) if may_see(request.user) else ("Home", reverse("wagtailadmin_home"))
-    way = [("Governance", "")] if request.path == desk else [root, *crumbs, (title, "")]
-    items = [{"label": label, "url": url} for label, url in way]
+    """Render a governance admin template, with breadcrumbs that start at the dashboard."""
+    dashboard_url = reverse("governance_admin:desk")
+    root = (
+        ("Governance", dashboard_url) if can_view_governance(request.user) else ("Home", reverse("wagtailadmin_home"))
+    )
+    trail = [("Governance", "")] if request.path == dashboard_url else [root, *crumbs, (title, "")]
+    items = [{"label": label, "url": url} for label, url in trail]
     context |= {"header_title": title, "breadcrumbs_items": items, "header_icon": "clipboard-list"}
     return render(request, f"governance/admin/{template}.html", context, status=status)

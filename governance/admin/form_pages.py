@@ -9,7 +9,7 @@ from django.http import HttpRequest, HttpResponse, QueryDict
 from django.shortcuts import redirect
 from wagtail.admin import messages
 
-from governance.admin.base import Crumb, show
+from governance.admin.base import Crumb, render_admin
 from governance.exceptions import ActionError
 
 
@@ -42,8 +42,8 @@ def process_form(
         if not errors and form.is_valid():
             try:
                 result = run(**form.cleaned_data)
-            except ActionError as refused:
-                errors = refused.reasons
+            except ActionError as exc:
+                errors = exc.reasons
             else:
                 messages.success(request, success)
                 return redirect(next_url(result) if callable(next_url) else next_url or crumbs[-1][1])
@@ -51,4 +51,4 @@ def process_form(
             form.add_error(None, error)
     status = HTTPStatus.UNPROCESSABLE_ENTITY if form.is_bound else HTTPStatus.OK
     context |= {"form": form, "refusals": [] if form.is_bound else blocking_errors, "button": button}
-    return show(request, template, title, *crumbs, status=status, **context)
+    return render_admin(request, template, title, *crumbs, status=status, **context)

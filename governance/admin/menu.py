@@ -1,4 +1,4 @@
-"""The section in the admin's menu, and the way from a governed page to its edition."""
+"""The governance menus, and the button that links a draft page to its edition."""
 
 from typing import Any
 
@@ -9,13 +9,13 @@ from wagtail.admin.menu import Menu, MenuItem, SubmenuMenuItem
 from wagtail.admin.widgets import Button
 from wagtail.models import Page
 
-from governance.admin.base import may_see
+from governance.admin.base import can_view_governance
 from governance.admin.consultations.held_comments import HeldCommentsMenuItem
 from governance.admin.plan import owner_views
 from governance.admin.views import my_papers
 from governance.models import Edition
 
-SCREENS = (
+GOVERNANCE = (
     ("Dashboard", "governance_admin:desk", "tasks"),
     ("Strategies and plans", "governance_admin:editions", "doc-full"),
     ("Meetings", "governance_admin:meetings", "calendar-alt"),
@@ -51,24 +51,24 @@ INFORMATION_GOVERNANCE: tuple[tuple[str, str, str], ...] = (
 
 
 class OwnPapersMenuItem(MenuItem):
-    """For members, and for whoever was asked to do something, who see nothing else of the record."""
+    """Shown to members and action owners who have no other access to governance."""
 
     def is_shown(self, request: HttpRequest) -> bool:
-        return my_papers.title(request.user) == self.label and not may_see(request.user)
+        return my_papers.get_title(request.user) == self.label and not can_view_governance(request.user)
 
 
 class GovernanceMenuItem(MenuItem):
     def is_shown(self, request: HttpRequest) -> bool:
-        return may_see(request.user)
+        return can_view_governance(request.user)
 
 
 class MyPlanActionsMenuItem(MenuItem):
     def is_shown(self, request: HttpRequest) -> bool:
-        return owner_views.may_own_actions(request.user)
+        return owner_views.can_own_actions(request.user)
 
 
 def governance_menu() -> SubmenuMenuItem:
-    items = _items(SCREENS)
+    items = _items(GOVERNANCE)
     own = reverse("governance_admin:own-papers")
     items += [OwnPapersMenuItem(label, own, icon_name="doc-full") for label in my_papers.TITLES.values()]
     return SubmenuMenuItem("Governance", Menu(items=items), name="governance", icon_name="clipboard-list", order=150)
@@ -101,8 +101,8 @@ def _items(entries: tuple[tuple[str, str, str], ...]) -> list[MenuItem]:
 
 
 def edition_button(page: Page, user: Any, **where: Any) -> list[Button]:
-    """From the page that holds an edition's draft back to the edition."""
-    edition = Edition.objects.filter(page_id=page.pk).first() if may_see(user) else None
+    """Return a button that links an edition's draft page to the edition."""
+    edition = Edition.objects.filter(page_id=page.pk).first() if can_view_governance(user) else None
     if edition is None:
         return []
     url = reverse("governance_admin:edition", args=[edition.pk])

@@ -1,5 +1,4 @@
-"""The addresses of the Governance section, below /admin/governance/. Those of the registers come from
-viewsets.py."""
+"""URLs under /admin/governance/. The ModelAdmin URLs are in viewsets.py."""
 
 from django.urls import path, re_path
 
@@ -19,7 +18,7 @@ from governance.admin.views.meetings import views as meeting_views
 
 app_name = "governance_admin"
 urlpatterns = [
-    path("", dashboard.desk, name="desk"),
+    path("", dashboard.index, name="desk"),
     path("editions/", editions.editions, name="editions"),
     path("editions/new/", editions.new, name="edition-new"),
     path("documents/new/", editions.new_document, name="document-new"),
@@ -31,7 +30,7 @@ urlpatterns = [
     path("meetings/<int:pk>/", meeting_views.meeting, name="meeting"),
     path("meetings/<int:pk>/hold/", meeting_views.hold, name="meeting-hold"),
     path("meetings/<int:pk>/attendance/", meeting_views.take_attendance, name="meeting-attendance"),
-    path("meetings/<int:pk>/quorum/", meeting_views.quorum_as_typed, name="meeting-quorum"),
+    path("meetings/<int:pk>/quorum/", meeting_views.preview_quorum, name="meeting-quorum"),
     path("meetings/<int:pk>/items/", meeting_views.list_item, name="meeting-items"),
     path("meetings/<int:pk>/print/<slug:kind>/", meeting_views.printed, name="printed"),
     path("meetings/<int:pk>/print/<slug:kind>/<slug:form>/", meeting_views.printed_file, name="printed-file"),
@@ -41,20 +40,20 @@ urlpatterns = [
     path("bodies/<int:pk>/appointments/", bodies.appoint, name="appointment-new"),
     path("bodies/<int:pk>/members/", bodies.seat_member, name="membership-new"),
     re_path(r"^(?P<kind>terms|appointment|membership)/(?P<pk>[0-9]+)/end/$", bodies.end, name="end"),
-    path("acts/<slug:kind>/<int:pk>/<slug:name>/", action_registry.act, name="act"),
+    path("acts/<slug:kind>/<int:pk>/<slug:name>/", action_registry.perform_action, name="act"),
     path("imports/meeting/", imports.meeting, name="import-meeting"),
     path("imports/decisions/", imports.decisions, name="import-decisions"),
     path("records/<slug:kind>/<int:pk>/", record_detail.record, name="record"),
     path("records/<slug:kind>/<int:pk>/<slug:column>/", record_detail.file, name="record-file"),
     path("minutes/<int:pk>/signed/", meeting_views.signed, name="minutes-signed"),
     path("withheld/new/", record_detail.withhold, name="withhold"),
-    path("held-about/", data_protection.disclosures, name="disclosure"),
+    path("held-about/", data_protection.subject_access_search, name="disclosure"),
     path("disposal/", data_protection.disposal, name="disposal"),
-    path("disposal/put-forward/", data_protection.put_forward, name="disposal-put-forward"),
-    path("disposal/agree/", data_protection.agree, name="disposal-agree"),
+    path("disposal/put-forward/", data_protection.request_disposal, name="disposal-put-forward"),
+    path("disposal/agree/", data_protection.approve_disposal, name="disposal-agree"),
     path("erasures/<int:pk>/receipt/", data_protection.receipt, name="erasure-receipt"),
     path("your-papers/", my_papers.own_papers, name="own-papers"),
-    *registers.addresses(),
+    *registers.get_urlpatterns(),
     path("ledger/", ledger.ledger, name="ledger"),
     path("ledger/entries/", ledger.entries, name="ledger-entries"),
     path("ledger/verify/", ledger.verify, name="ledger-verify"),

@@ -1,5 +1,7 @@
-"""The registers of the admin: bodies, people, routes and decisions, to list, filter, search and look into.
-Bodies, people and routes are put right by hand, and entered in the ledger; decisions have no form at all. Nothing is deleted."""
+"""ModelAdmin classes for bodies, people, routes and decisions.
+
+Edits to bodies, people and routes are written to the ledger. Decisions are read-only. Nothing can be deleted.
+"""
 
 from collections.abc import Iterator
 from datetime import date
@@ -22,7 +24,7 @@ from wagtail_modeladmin.options import ModelAdmin
 from wagtail_modeladmin.views import IndexView, InspectView
 
 from governance import permissions
-from governance.admin.base import acting
+from governance.admin.base import get_current_person
 from governance.admin.forms.fields import OUTCOMES
 from governance.admin.views.actions import registry as action_registry
 from governance.audit import timeline
@@ -48,7 +50,7 @@ from governance.states import Outcome
 
 
 class RegisterPermissions(PermissionHelper):
-    """Whoever may see the record reads its registers; a clerk keeps those that are kept by hand."""
+    """Anyone with the view permission can list and inspect. Only clerks can add and edit."""
 
     def user_can_list(self, user: Any) -> bool:
         return self.user_has_specific_permission(user, self.get_perm_codename("view"))
@@ -68,15 +70,15 @@ class RegisterPermissions(PermissionHelper):
         return False
 
 
-class ReadPermissions(RegisterPermissions):
-    """Only the gerunds write these."""
+class ReadOnlyPermissions(RegisterPermissions):
+    """For models that are only written by actions."""
 
     def user_can_create(self, user: Any) -> bool:
         return False
 
 
 class RegisterButtons(ButtonHelper):
-    # A secondary button cannot be read on the dark foot of the page that shows one row.
+    # A secondary button is illegible on the inspect page's dark footer.
     edit_button_classnames: list[str] = []
 
 
@@ -85,8 +87,8 @@ class RegisterIndex(IndexView):
         return self.model_admin.get_menu_label()
 
 
-class Register(ModelAdmin):
-    """What all of them have in common: addresses by number, no deleting, a plain list for a bad question."""
+class GovernanceModelAdmin(ModelAdmin):
+    """A ModelAdmin with integer URLs and no delete view, which redirects invalid filters to the unfiltered list."""
 
     add_to_admin_menu = False
     inspect_view_enabled = True
@@ -99,12 +101,14 @@ class Register(ModelAdmin):
 
     def __init__(self, parent: Any = None) -> None:
         super().__init__(parent)
-        # Filters by a relation ask Django's own admin how it orders; that app is not installed here.
+        # Related-field filters get their ordering from a Django admin site, and that app is not installed.
         self.admin_site = AdminSite()
 
     def get_admin_urls_for_registration(self) -> tuple[URLPattern, ...]:
-        """Without a view that deletes, and each for those alone who may see the record: modeladmin shows
-        a history to anybody. With numbers only, since its own addresses fail on a word."""
+        """Omit the delete view, and require the view permission, because modeladmin shows history to anyone.
+
+        Only integer keys match, because modeladmin's own URLs raise an error on any other key.
+        """
         base = self.url_helper.base_url_path
         name = self.url_helper.get_action_url_name
         guarded = permission_required(f"governance.{self.permission_helper.get_perm_codename('view')}")
@@ -113,19 +117,21 @@ class Register(ModelAdmin):
             urls.append(path(f"{base}/create/", guarded(self.create_view), name=name("create")))
         urls += [
             path(
-                f"{base}/{verb}/<int:instance_pk>/", guarded(_numbered(getattr(self, f"{verb}_view"))), name=name(verb)
+                f"{base}/{verb}/<int:instance_pk>/",
+                guarded(_with_string_pk(getattr(self, f"{verb}_view"))),
+                name=name(verb),
             )
             for verb in self.verbs
         ]
         return tuple(urls)
 
     def get_queryset(self, request: HttpRequest) -> Any:
-        """A search finds nothing by words that its reader may not read."""
-        found = super().get_queryset(request)
-        return found.exclude(kept_back(str(self.model._meta.model_name))) if request.GET.get("q") else found
+        """Exclude from search results the rows that the user may not read."""
+        queryset = super().get_queryset(request)
+        return queryset.exclude(kept_back(str(self.model._meta.model_name))) if request.GET.get("q") else queryset
 
     def index_view(self, request: HttpRequest) -> HttpResponse:
-        if any("\x00" in value for value in request.GET.values()):  # PostgreSQL has no such character
+        if any("\x00" in value for value in request.GET.values()):  # PostgreSQL rejects NUL
             return redirect(self.url_helper.index_url)
         try:
             return super().index_view(request)
@@ -133,13 +139,13 @@ class Register(ModelAdmin):
             return redirect(self.url_helper.index_url)
 
 
-def _numbered(view: Any) -> Any:
-    """modeladmin takes its numbers as words."""
+def _with_string_pk(view: Any) -> Any:
+    """Wrap a view to pass the primary key as a string, which modeladmin expects."""
     return lambda request, instance_pk: view(request, str(instance_pk))
 
 
-def _rules(terms: Terms) -> Iterator[str]:
-    """What the terms say, a sentence each."""
+def _describe_terms(terms: Terms) -> Iterator[str]:
+    """Yield a sentence for each rule in the terms of reference."""
     is_rule = terms.quorum == Terms.Quorum.RULE
     yield quorum.rule_in_words(terms.quorum_rule) if is_rule else f"Quorum: {terms.get_quorum_display().lower()}."
     yield f"Decisions are taken: {terms.get_deciding_display().lower()}."
@@ -154,26 +160,25 @@ def _rules(terms: Terms) -> Iterator[str]:
         yield f"Decisions can be called in for {terms.call_in_days} working days{until}, {signed}."
 
 
-def _post(appointment: Appointment) -> str:
-    """A post and where it is held; one for the whole council has no body."""
+def _describe_post(appointment: Appointment) -> str:
     return f"{appointment.get_post_display()}, {appointment.body or 'the whole council'}"
 
 
-def _today(name: str, model: type[Appointment] | type[Membership], with_: str) -> Prefetch:
-    """What a row's registers say today, in one query for the whole list, as `<name>_today`."""
+def _prefetch_current(name: str, model: type[Appointment] | type[Membership], with_: str) -> Prefetch:
+    """Prefetch the appointments or memberships in force today as `<name>_today`."""
     in_force = model.objects.on(timezone.localdate()).select_related(with_)
     return Prefetch(name, queryset=in_force, to_attr=f"{name}_today")
 
 
 class Inspect(InspectView):
-    """One row, each of its columns by a name that begins with a capital."""
+    """An inspect view with capitalised field labels."""
 
     def get_field_label(self, field_name: str, field: Any = None) -> str:
         return capfirst(super().get_field_label(field_name, field))
 
 
 class BodyInspect(Inspect):
-    """A body with its terms, posts and seats, today's and those before."""
+    """Show a body with its current and past terms of reference, appointments and members."""
 
     page_title = "Committee or board"
 
@@ -183,27 +188,27 @@ class BodyInspect(Inspect):
         by = Person.objects.filter(user=self.request.user).first()
         appointments = body.appointments.select_related("person__user").order_by("-valid_from", "post")
         return super().get_context_data(
-            terms=[(each, " ".join(_rules(each))) for each in body.terms.order_by("-valid_from")],
-            appointments=[(each, _shut_out(each, today)) for each in appointments],
+            terms=[(each, " ".join(_describe_terms(each))) for each in body.terms.order_by("-valid_from")],
+            appointments=[(each, _access_problem(each, today)) for each in appointments],
             memberships=body.memberships.select_related("person").order_by("-valid_from", "seat"),
             today=today,
             has_clerk=permissions.has_clerk(body, today),
             may_keep=by is not None and not appointment_actions.refusals_to_keep(by=by, body=body),
             history=timeline.of_body(body),
-            acts=action_registry.possible("body", body, by),
-            plans=[(each, action_registry.possible("plan", each, by)) for each in body.planned_decisions.all()],
+            acts=action_registry.get_available("body", body, by),
+            plans=[(each, action_registry.get_available("plan", each, by)) for each in body.planned_decisions.all()],
             **kwargs,
         )
 
 
-def _shut_out(appointment: Appointment, today: date) -> str:
-    """Why who holds the post cannot act in it yet. Responders have a page of their own."""
+def _access_problem(appointment: Appointment, today: date) -> str:
+    """Return the reason why the holder cannot act in this post, if any. Responders use their own page."""
     is_over = appointment.valid_to is not None and appointment.valid_to < today
     return "" if is_over or appointment.post == Post.RESPONDER else permissions.shut_out(appointment.person)
 
 
 class RegisterForm(WagtailAdminModelForm):
-    """What is typed is entered in the ledger, in the name of who typed it."""
+    """Saves through an action, which writes a ledger entry in the name of the current user."""
 
     def _post_clean(self) -> None:
         super()._post_clean()
@@ -248,7 +253,7 @@ class BodyForm(RegisterForm):
         return registers.enter(row=self.instance, by=self._by(), is_respelt=self.cleaned_data.get("is_respelt", False))
 
 
-class BodyAdmin(Register):
+class BodyAdmin(GovernanceModelAdmin):
     model = Body
     base_url_path = "governance/bodies"
     menu_label = "Committees and boards"
@@ -274,7 +279,7 @@ class BodyAdmin(Register):
     )
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[Body]:
-        return super().get_queryset(request).prefetch_related(_today("appointments", Appointment, "person"))
+        return super().get_queryset(request).prefetch_related(_prefetch_current("appointments", Appointment, "person"))
 
     def chair(self, body: Body) -> str:
         return self._holders(body, Post.CHAIR)
@@ -300,7 +305,7 @@ class PersonInspect(Inspect):
         )
 
 
-class PersonAdmin(Register):
+class PersonAdmin(GovernanceModelAdmin):
     model = Person
     base_url_path = "governance/people"
     menu_icon = "user"
@@ -324,18 +329,21 @@ class PersonAdmin(Register):
     )
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[Person]:
-        held = _today("appointments", Appointment, "body"), _today("memberships", Membership, "body")
+        held = (
+            _prefetch_current("appointments", Appointment, "body"),
+            _prefetch_current("memberships", Membership, "body"),
+        )
         return super().get_queryset(request).prefetch_related(*held)
 
     def posts(self, person: Any) -> str:
-        return "; ".join(map(_post, person.appointments_today)) or "None"
+        return "; ".join(map(_describe_post, person.appointments_today)) or "None"
 
     def seats(self, person: Any) -> str:
         return "; ".join(str(each.body) for each in person.memberships_today) or "None"
 
 
 class DecisionInspect(Inspect):
-    """A decision with what became of it, and what can be done next."""
+    """Show a decision with its later status and available actions."""
 
     page_title = "Decision"
 
@@ -343,27 +351,28 @@ class DecisionInspect(Inspect):
         decision = self.instance
         by = Person.objects.filter(user=self.request.user).first()
         parts = [("decision", decision)]
-        parts += [("condition", each) for each in (*decision.conditions.all(), *_found_met_by(decision))]
+        parts += [("condition", each) for each in (*decision.conditions.all(), *_conditions_discharged_by(decision))]
         parts += [("call-in", each) for each in decision.call_ins.all()]
-        found = follow_up.for_decision(decision)
+        status = follow_up.for_decision(decision)
         return super().get_context_data(
-            found=found,
-            since=follow_up.describe(found),
-            acts=[(part, possible) for kind, part in parts if (possible := action_registry.possible(kind, part, by))],
+            found=status,
+            since=follow_up.describe(status),
+            acts=[
+                (part, possible) for kind, part in parts if (possible := action_registry.get_available(kind, part, by))
+            ],
             **kwargs,
         )
 
 
-def _found_met_by(decision: Decision) -> QuerySet[Condition]:
-    """The condition of another decision that this one says is met."""
+def _conditions_discharged_by(decision: Decision) -> QuerySet[Condition]:
     return Condition.objects.filter(discharge=decision)
 
 
-class DecisionAdmin(Register):
+class DecisionAdmin(GovernanceModelAdmin):
     model = Decision
     base_url_path = "governance/decisions"
     menu_icon = "clipboard-list"
-    permission_helper_class = ReadPermissions
+    permission_helper_class = ReadOnlyPermissions
     history_view_enabled = False
     verbs = ("inspect",)
     list_display = ("title", "body_name", "outcome", "decided", "status")
@@ -393,14 +402,18 @@ class DecisionAdmin(Register):
 
 
 class RouteInspect(Inspect):
-    """A route with its stages, in order."""
+    """Show a route with its stages in order."""
 
     page_title = "Approval route"
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        by = acting(self.request)
+        by = get_current_person(self.request)
         stages = [
-            (each, _or(each.accepts), action_registry.possible("route-stage", each, by, names=("take-off",)))
+            (
+                each,
+                _join_outcomes(each.accepts),
+                action_registry.get_available("route-stage", each, by, names=("take-off",)),
+            )
             for each in self.instance.stages.standing()
         ]
         taken_off = self.instance.stages.exclude(taken_off_on=None).select_related("body").order_by("taken_off_on")
@@ -408,12 +421,12 @@ class RouteInspect(Inspect):
         return super().get_context_data(stages=stages, taken_off=taken_off, may_keep=may_keep, **kwargs)
 
 
-def _or(outcomes: list[str]) -> str:
+def _join_outcomes(outcomes: list[str]) -> str:
     return " or ".join(Outcome(each).label.lower() for each in outcomes)
 
 
-class RouteAdmin(Register):
-    """The bodies a document goes to. A passage under way keeps the copy it took."""
+class RouteAdmin(GovernanceModelAdmin):
+    """Approval routes. An approval round in progress keeps its own copy of the route."""
 
     model = Route
     base_url_path = "governance/routes"
@@ -450,11 +463,11 @@ class RouteStageForm(RegisterForm):
         return self.cleaned_data["accepts"]
 
     def _get_validation_exclusions(self) -> set[str]:
-        """A number is free again once its stage was taken off, so that is looked at too."""
+        """Include `taken_off_on` in the uniqueness check, so that a removed stage's number can be reused."""
         return super()._get_validation_exclusions() - {"taken_off_on"}
 
 
-class RouteStageAdmin(Register):
+class RouteStageAdmin(GovernanceModelAdmin):
     model = RouteStage
     base_url_path = "governance/route-stages"
     menu_icon = "arrow-right-full"

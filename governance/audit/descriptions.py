@@ -16,9 +16,9 @@ from governance.models.redaction.columns import ERASED
 from governance.models.redaction.reader import keeps_back
 
 
-def sentences(found: Iterable[LedgerEntry]) -> list[Line]:
+def sentences(entries: Iterable[LedgerEntry]) -> list[Line]:
     """Return a timeline line for each entry, in the order given."""
-    listed = list(found)
+    listed = list(entries)
     rows, people, payloads = _rows(listed), actor_names(listed), _payloads(listed)
     changed = _changes(listed)
     return [
@@ -37,14 +37,14 @@ def sentences(found: Iterable[LedgerEntry]) -> list[Line]:
 def _changes(listed: list[LedgerEntry]) -> dict[int, tuple[Changed, ...]]:
     """Return the fields that each entry changed, keyed by entry number."""
     subjects = {entry.subject for entry in listed}
-    entered = LedgerEntry.objects.filter(subject__in=subjects, payload__isnull=False)
+    with_payload = LedgerEntry.objects.filter(subject__in=subjects, payload__isnull=False)
     wanted, models = (
         {entry.seq for entry in listed},
         {str(each._meta.model_name): each for each in ledger_registry.entered()},
     )
     last: dict[str, dict[str, Any]] = {}
     pairs = {}
-    for seq, subject, text in entered.order_by("seq").values_list("seq", "subject", "payload__canonical"):
+    for seq, subject, text in with_payload.order_by("seq").values_list("seq", "subject", "payload__canonical"):
         row, model = json.loads(text).get("row"), models.get(subject.partition(":")[0])
         if row and model and not keeps_back(subject, text):
             if seq in wanted and subject in last:
@@ -63,19 +63,19 @@ def _sentence(entry: LedgerEntry, row: Model | None, people: dict[str, str], pay
 
 def _placeholders(row: Model | None, payload: dict[str, Any]) -> dict[str, Any]:
     """Return the values for an event's placeholders, with a fallback for a row that has been deleted."""
-    words: dict[str, Any] = defaultdict(lambda: "a deleted record")
+    values: dict[str, Any] = defaultdict(lambda: "a deleted record")
     if row is None:
-        return words
-    words["what"] = getattr(row, "decision", None) or row
+        return values
+    values["what"] = getattr(row, "decision", None) or row
     for name in ("meeting", "body", "number"):
         if hasattr(row, name):
-            words[name] = getattr(row, f"{name}_name", getattr(row, name))
+            values[name] = getattr(row, f"{name}_name", getattr(row, name))
     if isinstance(row, Attendance):
-        words["member"] = row.membership
-        words["state"] = Attendance.State(payload.get("row", {}).get("state", row.state)).label.lower()
+        values["member"] = row.membership
+        values["state"] = Attendance.State(payload.get("row", {}).get("state", row.state)).label.lower()
     if isinstance(row, Appointment | Membership):
-        words["body"] = row.body
-    return words
+        values["body"] = row.body
+    return values
 
 
 def _rows(listed: list[LedgerEntry]) -> dict[str, Model]:
@@ -117,5 +117,5 @@ def _unnamed(actor: str) -> str:
 def _payloads(listed: list[LedgerEntry]) -> dict[int, dict[str, Any]]:
     """Return the payloads that the reader may see, keyed by entry number."""
     related = LedgerEntry.objects.filter(Q(seq__in=[entry.seq for entry in listed]), payload__isnull=False)
-    found = related.values_list("seq", "subject", "payload__canonical")
-    return {seq: json.loads(text) for seq, subject, text in found if not keeps_back(subject, text)}
+    payloads = related.values_list("seq", "subject", "payload__canonical")
+    return {seq: json.loads(text) for seq, subject, text in payloads if not keeps_back(subject, text)}

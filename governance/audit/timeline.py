@@ -127,7 +127,7 @@ def last_said_of(row: Model) -> tuple[str, datetime]:
 
 def of_meeting(meeting: Meeting) -> list[Line]:
     """All that happened at and around a meeting, with how many were there whenever that changed."""
-    return attendance_history.told(meeting, _of(*_parts(meeting)))
+    return attendance_history.add_headcount_changes(meeting, _of(*_parts(meeting)))
 
 
 def _parts(meeting: Meeting) -> list[Model]:

@@ -14,7 +14,7 @@ from wagtail.documents import get_document_model
 from wagtail.documents.forms import get_document_form
 
 from governance.admin.forms.imports import ImportForm
-from governance.admin.forms.meeting_actions import a_file
+from governance.admin.forms.meeting_actions import build_file_field
 from governance.bodies.actions import registers
 from governance.files import actions as file_actions
 from governance.imports import moderngov
@@ -195,7 +195,7 @@ def test_upload_forms_reject_an_oversized_file_with_one_error(form, size):
 
 def test_a_governance_file_is_checked_before_it_is_read():
     with pytest.raises(ValidationError) as raised:
-        a_file().clean(upload("paper.pdf", 50 * MB + 1))
+        build_file_field().clean(upload("paper.pdf", 50 * MB + 1))
 
     assert raised.value.error_list[0].code == "file_too_large"
 

@@ -377,14 +377,14 @@ def test_scenario_18_scrutiny_unanswered_for_two_months_is_on_both_desks_and_the
 
     assert asked.due_on == notice_periods.response_due(day) < timezone.localdate()
     late = "Overdue: respond to the Scrutiny: Publish waiting times. (Cabinet)"
-    assert late in [each.sentence for each in todo.due(executive.clerk)]
+    assert late in [each.sentence for each in todo.get_tasks(executive.clerk)]
     assert "Overdue action for Cabinet: Publish waiting times." in " ".join(
-        each.sentence for each in todo.due(scrutiny.clerk)
+        each.sentence for each in todo.get_tasks(scrutiny.clerk)
     )
 
     today = timezone.localdate()
     recommendations.answer(action=asked, answer="From May.", answered_on=today, by=executive.clerk)
-    assert [each for each in todo.due(executive.clerk) if each.subject == asked] == []
+    assert [each for each in todo.get_tasks(executive.clerk) if each.subject == asked] == []
     closing = {"state": MeetingAction.State.DONE, "at_meeting": item(scrutiny).meeting}
     with raises_code(ActionError, "not_clerk"):
         action_items.close_action(action=asked, by=executive.clerk, **closing)

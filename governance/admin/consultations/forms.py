@@ -5,7 +5,7 @@ from typing import Any
 from django import forms
 from django.db.models import QuerySet
 
-from governance.admin.forms.fields import DayInput, lines
+from governance.admin.forms.fields import DayInput, textarea
 from governance.consultations.actions import comments, consultations
 from governance.models import Consultation, ConsultationComment, Edition, FeedbackTheme
 
@@ -14,7 +14,7 @@ Status = ConsultationComment.Status
 
 class ConsultationForm(forms.Form):
     title = forms.CharField(max_length=200)
-    introduction = forms.CharField(widget=lines(5), help_text="Tell the public what you are asking about and why.")
+    introduction = forms.CharField(widget=textarea(5), help_text="Tell the public what you are asking about and why.")
     opens_on = forms.DateField(label="Opening date", widget=DayInput())
     closes_on = forms.DateField(
         label="Closing date", widget=DayInput(), help_text="People can comment until the end of this day."
@@ -53,7 +53,7 @@ class NewConsultationForm(ConsultationForm):
 
 class CancelForm(forms.Form):
     says = "The consultation and its copy of the draft will be removed from the public site. You cannot undo this."
-    reason = forms.CharField(widget=lines(3))
+    reason = forms.CharField(widget=textarea(3))
 
 
 class ResultsForm(forms.Form):
@@ -62,7 +62,7 @@ class ResultsForm(forms.Form):
         "and each tagged theme that has a response."
     )
     results = forms.CharField(
-        label="Summary of results", widget=lines(8), help_text="Say what people told you and what happens next."
+        label="Summary of results", widget=textarea(8), help_text="Say what people told you and what happens next."
     )
 
 
@@ -83,7 +83,7 @@ class ModerationForm(forms.Form):
     public_text = forms.CharField(
         label="Text to publish",
         required=False,
-        widget=lines(6),
+        widget=textarea(6),
         help_text="Remove names and anything else that could identify someone.",
     )
     rejection_reason = forms.ChoiceField(

@@ -43,8 +43,8 @@ def index(request: HttpRequest) -> HttpResponse:
 def release(request: HttpRequest, pk: int) -> HttpResponse:
     try:
         comments.release_comment(comment=get_object_or_404(ConsultationComment, pk=pk), by=request.user)
-    except ActionError as refused:
-        messages.error(request, str(refused))
+    except ActionError as error:
+        messages.error(request, str(error))
     else:
         messages.success(request, f"Comment {pk} has been released for moderation.")
     return redirect("consultations_admin:held")

@@ -12,7 +12,15 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.http import content_disposition_header
 
-from governance.admin.base import READS_ONLY, Crumb, acting, form, screen, show, why_not
+from governance.admin.base import (
+    READ_ONLY_MESSAGE,
+    Crumb,
+    form_view,
+    get_blocking_errors,
+    get_current_person,
+    read_only_view,
+    render_admin,
+)
 from governance.admin.consultations import forms
 from governance.admin.form_pages import post_data, process_form
 from governance.audit import timeline
@@ -27,27 +35,27 @@ COMMENTS_PER_PAGE = 50
 HISTORY_LENGTH = 30
 
 
-@screen
+@read_only_view
 def index(request: HttpRequest) -> HttpResponse:
-    found = _readable(request).annotate(
+    queryset = _readable(request).annotate(
         received=Count("comments", filter=~Q(comments__status=Status.WITHDRAWN)),
         pending=Count("comments", filter=Q(comments__status=Status.PENDING)),
     )
-    return show(
+    return render_admin(
         request,
         "consultations/index",
         "Consultations",
-        consultations=found.order_by("-closes_on", "-pk"),
-        can_create=_drafts_led_by(acting(request)).exists(),
+        consultations=queryset.order_by("-closes_on", "-pk"),
+        can_create=_drafts_led_by(get_current_person(request)).exists(),
     )
 
 
-@form
+@form_view
 def create(request: HttpRequest, by: Person) -> HttpResponse:
     drafts = _drafts_led_by(by)
     initial = {"opens_on": timezone.localdate()}
     bound = forms.NewConsultationForm(post_data(request), editions=drafts, initial=initial)
-    no_drafts = "You are not the lead officer for any draft." if by else READS_ONLY
+    no_drafts = "You are not the lead officer for any draft." if by else READ_ONLY_MESSAGE
     return process_form(
         request,
         bound,
@@ -60,33 +68,33 @@ def create(request: HttpRequest, by: Person) -> HttpResponse:
     )
 
 
-@screen
+@read_only_view
 def detail(request: HttpRequest, pk: int) -> HttpResponse:
-    consultation, by = get_object_or_404(_readable(request), pk=pk), acting(request)
+    consultation, by = get_object_or_404(_readable(request), pk=pk), get_current_person(request)
     listed, status = selectors.comments_for_officers(consultation), request.GET.get("status", "")
     if status in Status.values:
         listed = listed.filter(status=status)
     page = Paginator(listed, COMMENTS_PER_PAGE).get_page(request.GET.get("p"))
     headings = section_headings(consultation.pin)
-    return show(
+    return render_admin(
         request,
         "consultations/detail",
         consultation.title,
         _index_crumb(),
         consultation=consultation,
         is_public=Consultation.objects.public().filter(pk=pk).exists(),
-        can_edit=not why_not(consultations.validate_update, by=by, consultation=consultation),
-        results_errors=why_not(consultations.validate_publish_results, by=by, consultation=consultation),
+        can_edit=not get_blocking_errors(consultations.validate_update, by=by, consultation=consultation),
+        results_errors=get_blocking_errors(consultations.validate_publish_results, by=by, consultation=consultation),
         counts=selectors.count_comments(consultation),
         themes=selectors.tagged_themes(consultation),
         status_filter=status,
         page=page,
-        comments=[(each, headings.get(each.section, "")) for each in page],
+        comments=[(comment, headings.get(comment.section, "")) for comment in page],
         history=timeline.sentences(timeline.entries(subject=f"consultation:{pk}")[:HISTORY_LENGTH]),
     )
 
 
-@form
+@form_view
 def edit(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
     consultation = get_object_or_404(_readable(request), pk=pk)
     return process_form(
@@ -94,14 +102,14 @@ def edit(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
         forms.ConsultationForm(post_data(request), consultation=consultation),
         crumbs=_crumbs(consultation),
         run=partial(consultations.update_consultation, consultation=consultation, by=by),
-        blocking_errors=why_not(consultations.validate_update, by=by, consultation=consultation),
+        blocking_errors=get_blocking_errors(consultations.validate_update, by=by, consultation=consultation),
         title="Edit consultation",
         button="Save changes",
         success="The consultation has been updated.",
     )
 
 
-@form
+@form_view
 def cancel(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
     consultation = get_object_or_404(_readable(request), pk=pk)
     return process_form(
@@ -109,14 +117,14 @@ def cancel(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
         forms.CancelForm(post_data(request)),
         crumbs=_crumbs(consultation),
         run=partial(consultations.cancel_consultation, consultation=consultation, by=by),
-        blocking_errors=why_not(consultations.validate_update, by=by, consultation=consultation),
+        blocking_errors=get_blocking_errors(consultations.validate_update, by=by, consultation=consultation),
         title="Cancel consultation",
         button="Cancel consultation",
         success="The consultation has been cancelled.",
     )
 
 
-@form
+@form_view
 def results(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
     consultation = get_object_or_404(_readable(request), pk=pk)
     return process_form(
@@ -124,21 +132,21 @@ def results(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
         forms.ResultsForm(post_data(request), initial={"results": consultation.results}),
         crumbs=_crumbs(consultation),
         run=partial(consultations.publish_results, consultation=consultation, by=by),
-        blocking_errors=why_not(consultations.validate_publish_results, by=by, consultation=consultation),
+        blocking_errors=get_blocking_errors(consultations.validate_publish_results, by=by, consultation=consultation),
         title="Publish results",
         button="Publish results",
         success="The results have been published.",
     )
 
 
-@screen
+@read_only_view
 def export(request: HttpRequest, pk: int) -> HttpResponse:
     consultation = get_object_or_404(_readable(request), pk=pk)
     headers = {"Content-Disposition": content_disposition_header(True, f"consultation-{pk}-comments.csv")}
     return HttpResponse(selectors.export_comments(consultation), "text/csv; charset=utf-8", headers=headers)
 
 
-@form
+@form_view
 def moderate(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
     comment = _get_comment(request, pk)
     consultation = comment.consultation
@@ -154,7 +162,7 @@ def moderate(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
         partial(_moderate, comment, by),
         title=f"Comment {pk}",
         crumbs=_crumbs(consultation),
-        blocking_errors=why_not(comments.validate_moderate, by=by, comment=comment),
+        blocking_errors=get_blocking_errors(comments.validate_moderate, by=by, comment=comment),
         button="Save comment",
         success=f"Comment {pk} has been saved.",
         next_url=next_url,
@@ -164,7 +172,7 @@ def moderate(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
     )
 
 
-@form
+@form_view
 def refer(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
     comment = _get_comment(request, pk)
     return process_form(
@@ -172,7 +180,7 @@ def refer(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
         forms.ReferForm(post_data(request)),
         crumbs=_crumbs(comment.consultation),
         run=partial(comments.refer_comment, comment=comment, by=by),
-        blocking_errors=why_not(comments.validate_moderate, by=by, comment=comment),
+        blocking_errors=get_blocking_errors(comments.validate_moderate, by=by, comment=comment),
         title=f"Refer comment {pk} to safeguarding",
         button="Refer to safeguarding",
         success="The comment has been referred to the safeguarding team.",

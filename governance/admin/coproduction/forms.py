@@ -7,7 +7,7 @@ from django import forms
 from django.db.models import Q
 from django.utils import timezone
 
-from governance.admin.forms.fields import DayInput, lines, offer
+from governance.admin.forms.fields import DayInput, textarea, set_queryset
 from governance.coproduction import actions, selectors
 from governance.models import Edition, Engagement, FeedbackTheme, PlanAction, StakeholderGroup
 from governance.plan import selectors as plan_selectors
@@ -52,12 +52,12 @@ class EngagementForm(forms.Form):
     number_reached = forms.IntegerField(
         min_value=1, max_value=MAX_NUMBER_REACHED, help_text="How many people took part."
     )
-    summary = forms.CharField(required=False, max_length=2000, widget=lines(3), help_text=PUBLIC_TEXT)
+    summary = forms.CharField(required=False, max_length=2000, widget=textarea(3), help_text=PUBLIC_TEXT)
 
     def __init__(self, *args: Any, engagement: Engagement | None = None, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         current = Q(pk=engagement.group_id) if engagement else Q(pk__in=[])
-        offer(self, "group", StakeholderGroup.objects.filter(Q(is_active=True) | current))
+        set_queryset(self, "group", StakeholderGroup.objects.filter(Q(is_active=True) | current))
         if engagement:
             self.initial.update({name: getattr(engagement, name) for name in self.fields})
 
@@ -69,7 +69,7 @@ class EngagementForm(forms.Form):
 
 class ThemeForm(forms.Form):
     title = forms.CharField(max_length=200, label="Theme", help_text="For example, “Waiting for a diagnosis”.")
-    you_said = forms.CharField(max_length=2000, widget=lines(4), help_text=f"Summarise the feedback. {PUBLIC_TEXT}")
+    you_said = forms.CharField(max_length=2000, widget=textarea(4), help_text=f"Summarise the feedback. {PUBLIC_TEXT}")
     engagements = forms.ModelMultipleChoiceField(
         Engagement.objects.none(), required=False, widget=forms.CheckboxSelectMultiple, label="Raised at"
     )
@@ -77,7 +77,7 @@ class ThemeForm(forms.Form):
     def __init__(self, *args: Any, edition: Edition, theme: FeedbackTheme | None = None, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         engagements = edition.engagements.filter(is_removed=False).select_related("group")
-        offer(self, "engagements", engagements)
+        set_queryset(self, "engagements", engagements)
         if not engagements:
             del self.fields["engagements"]
         if theme:
@@ -94,7 +94,7 @@ class ResponseForm(forms.Form):
     response_type = forms.ChoiceField(
         choices=FeedbackTheme.ResponseType, widget=forms.RadioSelect, label="Type of response"
     )
-    response = forms.CharField(max_length=2000, widget=lines(4), help_text=PUBLIC_TEXT)
+    response = forms.CharField(max_length=2000, widget=textarea(4), help_text=PUBLIC_TEXT)
     section = forms.CharField(required=False, max_length=255, label="Section that changed")
     action = PlanActionField(PlanAction.objects.none(), required=False, label="Plan action", empty_label="None")
 
@@ -111,7 +111,7 @@ class ResponseForm(forms.Form):
             .exclude(priority__year__edition__page__in=hidden_pages)
             .select_related("priority__year")
         )
-        offer(self, "action", plan_actions.order_by("-priority__year__start_year", "priority__number", "number"))
+        set_queryset(self, "action", plan_actions.order_by("-priority__year__start_year", "priority__number", "number"))
 
     def clean(self) -> dict[str, Any]:
         data = self.cleaned_data
@@ -123,4 +123,4 @@ class ResponseForm(forms.Form):
 
 
 class RemovalForm(forms.Form):
-    reason = forms.CharField(max_length=500, widget=lines(2), help_text="This is kept in the audit trail.")
+    reason = forms.CharField(max_length=500, widget=textarea(2), help_text="This is kept in the audit trail.")

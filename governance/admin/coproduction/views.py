@@ -11,7 +11,7 @@ from django.shortcuts import get_object_or_404
 from django.urls import reverse
 
 from governance import permissions
-from governance.admin.base import Crumb, acting, form, screen, show, why_not
+from governance.admin.base import Crumb, get_current_person, form_view, read_only_view, render_admin, get_blocking_errors
 from governance.admin.coproduction import forms
 from governance.admin.form_pages import post_data, process_form
 from governance.audit import timeline
@@ -23,7 +23,7 @@ from governance.states import EditionState
 OPEN_STATES = (EditionState.DRAFTING, EditionState.IN_GOVERNANCE)
 
 
-@screen
+@read_only_view
 def index(request: HttpRequest) -> HttpResponse:
     """List current drafts, and any other edition that has a record."""
     themes = Q(feedback_themes__is_removed=False)
@@ -33,13 +33,13 @@ def index(request: HttpRequest) -> HttpResponse:
         unanswered_count=Count("feedback_themes", filter=themes & Q(feedback_themes__response_type=""), distinct=True),
     )
     editions = counted.filter(Q(state__in=OPEN_STATES) | Q(engagement_count__gt=0) | Q(theme_count__gt=0))
-    return show(request, "coproduction/index", "Engagement and feedback", editions=editions.order_by("-pk"))
+    return render_admin(request, "coproduction/index", "Engagement and feedback", editions=editions.order_by("-pk"))
 
 
-@screen
+@read_only_view
 def record(request: HttpRequest, pk: int) -> HttpResponse:
     edition = get_object_or_404(_editions(request), pk=pk)
-    return show(
+    return render_admin(
         request,
         "coproduction/record",
         f"Co-production: {edition}",
@@ -47,13 +47,13 @@ def record(request: HttpRequest, pk: int) -> HttpResponse:
         edition=edition,
         record=selectors.get_record(edition),
         not_engaged=selectors.groups_not_engaged(edition),
-        can_edit=not why_not(actions.validate_lead_officer, edition=edition, by=acting(request)),
+        can_edit=not get_blocking_errors(actions.validate_lead_officer, edition=edition, by=get_current_person(request)),
         is_public=selectors.has_public_record(edition),
         history=timeline.of_coproduction(edition),
     )
 
 
-@form
+@form_view
 def add_engagement(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
     edition = get_object_or_404(_editions(request), pk=pk)
     data = forms.EngagementForm(post_data(request), initial={"group": request.GET.get("group")})
@@ -61,7 +61,7 @@ def add_engagement(request: HttpRequest, by: Person | None, pk: int) -> HttpResp
     return _edit_record(request, by, edition, data, save, title="Log engagement", success="Engagement logged.")
 
 
-@form
+@form_view
 def edit_engagement(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
     engagement = _engagement(request, pk)
     data = forms.EngagementForm(post_data(request), engagement=engagement)
@@ -69,7 +69,7 @@ def edit_engagement(request: HttpRequest, by: Person | None, pk: int) -> HttpRes
     return _edit_record(request, by, engagement.edition, data, save, title="Edit engagement")
 
 
-@form
+@form_view
 def remove_engagement(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
     engagement = _engagement(request, pk)
     return _edit_record(
@@ -84,7 +84,7 @@ def remove_engagement(request: HttpRequest, by: Person | None, pk: int) -> HttpR
     )
 
 
-@form
+@form_view
 def add_theme(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
     edition = get_object_or_404(_editions(request), pk=pk)
     data = forms.ThemeForm(post_data(request), edition=edition)
@@ -92,7 +92,7 @@ def add_theme(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
     return _edit_record(request, by, edition, data, save, title="Add theme", success="Theme added.")
 
 
-@form
+@form_view
 def edit_theme(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
     theme = _theme(request, pk)
     data = forms.ThemeForm(post_data(request), edition=theme.edition, theme=theme)
@@ -100,7 +100,7 @@ def edit_theme(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse
     return _edit_record(request, by, theme.edition, data, save, title="Edit theme")
 
 
-@form
+@form_view
 def respond_to_theme(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
     theme = _theme(request, pk)
     data = forms.ResponseForm(post_data(request), theme=theme, hidden_pages=private_pages(request.user))
@@ -108,7 +108,7 @@ def respond_to_theme(request: HttpRequest, by: Person | None, pk: int) -> HttpRe
     return _edit_record(request, by, theme.edition, data, save, title=f"Respond to theme: {theme}")
 
 
-@form
+@form_view
 def remove_theme(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
     theme = _theme(request, pk)
     return _edit_record(
@@ -123,18 +123,18 @@ def remove_theme(request: HttpRequest, by: Person | None, pk: int) -> HttpRespon
     )
 
 
-@screen
+@read_only_view
 def groups(request: HttpRequest) -> HttpResponse:
-    return show(
+    return render_admin(
         request,
         "coproduction/groups",
         "Stakeholder groups",
         groups=StakeholderGroup.objects.all(),
-        can_edit=not why_not(permissions.validate_partnership_officer, by=acting(request)),
+        can_edit=not get_blocking_errors(permissions.validate_partnership_officer, by=get_current_person(request)),
     )
 
 
-@form
+@form_view
 def edit_group(request: HttpRequest, by: Person, pk: int | None = None) -> HttpResponse:
     """Add a group, or edit the one given."""
     group = None if pk is None else get_object_or_404(StakeholderGroup, pk=pk)
@@ -144,7 +144,7 @@ def edit_group(request: HttpRequest, by: Person, pk: int | None = None) -> HttpR
         partial(actions.save_group, group=group, by=by),
         title="Edit stakeholder group" if group else "Add stakeholder group",
         crumbs=[("Stakeholder groups", reverse("coproduction_admin:groups"))],
-        blocking_errors=why_not(permissions.validate_partnership_officer, by=by),
+        blocking_errors=get_blocking_errors(permissions.validate_partnership_officer, by=by),
         success="Group saved.",
     )
 
@@ -167,7 +167,7 @@ def _edit_record(
         partial(action, by=by),
         title=title,
         crumbs=[_index_crumb(), (str(edition), reverse("coproduction_admin:record", args=[edition.pk]))],
-        blocking_errors=why_not(actions.validate_lead_officer, edition=edition, by=by),
+        blocking_errors=get_blocking_errors(actions.validate_lead_officer, edition=edition, by=by),
         button=button,
         success=success,
     )

@@ -1,4 +1,4 @@
-"""What an edition on its route waits for, in sentences: a meeting, a chair's word, a condition, an answer, a day."""
+"""Describe what blocks an edition: a meeting, a sign-off, a condition, a call-in or a future date."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -15,8 +15,8 @@ from governance.rules.effective_dates import UNANSWERED
 from governance.states import EditionState, SubmissionState
 
 
-def of(edition: Edition, *, on: date | None = None) -> list[str]:
-    """What stops it now; empty when nothing does but its own writing."""
+def get_blockers(edition: Edition, *, on: date | None = None) -> list[str]:
+    """Return a sentence for each blocker. The list is empty if only drafting remains."""
     on = on or timezone.localdate()
     if edition.state == EditionState.ADOPTED and edition.effective_on and edition.effective_on > on:
         return [f"Comes into force on {date_format(edition.effective_on, 'j F Y')}."]
@@ -27,10 +27,10 @@ def of(edition: Edition, *, on: date | None = None) -> list[str]:
     submission = Submission.objects.filter(passage__edition=edition, passage__ended_at=None).order_by("stage").last()
     if submission is None or edition.state != EditionState.IN_GOVERNANCE:
         return []
-    return [*_of_its_stage(submission), *_conditions(edition, on), *_call_ins(edition)]
+    return [*_stage_blockers(submission), *_condition_blockers(edition, on), *_call_in_blockers(edition)]
 
 
-def _of_its_stage(submission: Submission) -> Iterator[str]:
+def _stage_blockers(submission: Submission) -> Iterator[str]:
     match submission.state:
         case SubmissionState.PROPOSED:
             yield f"Not yet on an agenda of the {submission.body}."
@@ -46,18 +46,18 @@ def _of_its_stage(submission: Submission) -> Iterator[str]:
                 yield f"The decision of the {submission.body} is awaiting sign-off."
 
 
-def _conditions(edition: Edition, on: date) -> Iterator[str]:
-    waits_for = decision_selectors.open_conditions().filter(
+def _condition_blockers(edition: Edition, on: date) -> Iterator[str]:
+    open_conditions = decision_selectors.open_conditions().filter(
         suspensive=True, decision__submission__passage__edition=edition
     )
-    for condition in waits_for.filter(decision__in=Decision.objects.settled().values("pk")):
+    for condition in open_conditions.filter(decision__in=Decision.objects.settled().values("pk")):
         owner = condition.owner_title or condition.owner or "no owner"
         due = f", due {date_format(condition.due_on, 'j F Y')}" if condition.due_on else ""
         late = " and overdue" if condition.due_on and condition.due_on < on else ""
         yield f"Waiting for a condition to be met ({owner}{due}{late}): {condition.text}"
 
 
-def _call_ins(edition: Edition) -> Iterator[str]:
+def _call_in_blockers(edition: Edition) -> Iterator[str]:
     unanswered = CallIn.objects.filter(state__in=UNANSWERED, decision__submission__passage__edition=edition)
     for call_in in unanswered.select_related("decision__body"):
         yield f"The decision of the {call_in.decision.body} has been called in. The call-in is still open."

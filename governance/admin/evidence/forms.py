@@ -6,8 +6,8 @@ from django import forms
 from django.db.models import Q
 from django.utils import timezone
 
-from governance.admin.forms.base import ActForm, AsItStandsForm
-from governance.admin.forms.fields import lines, offer
+from governance.admin.forms.base import BaseActionForm, PrefilledForm
+from governance.admin.forms.fields import textarea, set_queryset
 from governance.evidence import actions
 from governance.models import Edition, Finding, Indicator, InspectionCriterion, Judgement, NationalDocument, Priority
 from governance.models.redaction.reader import keeps_back, kept_back
@@ -16,9 +16,9 @@ from governance.states import EditionState
 ENDED = (EditionState.SUPERSEDED, EditionState.LAPSED, EditionState.WITHDRAWN, EditionState.REJECTED)
 
 
-class FindingForm(ActForm):
-    title = forms.CharField(max_length=255, widget=lines(2), label="Finding", help_text="One sentence.")
-    detail = forms.CharField(required=False, widget=lines(4))
+class FindingForm(BaseActionForm):
+    title = forms.CharField(max_length=255, widget=textarea(2), label="Finding", help_text="One sentence.")
+    detail = forms.CharField(required=False, widget=textarea(4))
     indicators = forms.ModelMultipleChoiceField(
         Indicator.objects.all(), required=False, widget=forms.CheckboxSelectMultiple, label="Indicators that show this"
     )
@@ -29,16 +29,16 @@ class FindingForm(ActForm):
             self.initial.update(title=about.title, detail=about.detail, indicators=cited)
 
 
-class JudgementForm(AsItStandsForm):
+class JudgementForm(PrefilledForm):
     rating = forms.ChoiceField(choices=Judgement.Rating, widget=forms.RadioSelect, label="Judgement")
-    reasons = forms.CharField(widget=lines(5))
+    reasons = forms.CharField(widget=textarea(5))
 
 
-class CriterionForm(AsItStandsForm):
+class CriterionForm(PrefilledForm):
     number = forms.IntegerField(min_value=1, max_value=999)
     title = forms.CharField(
         max_length=255,
-        widget=lines(2),
+        widget=textarea(2),
         label="Criterion",
         help_text="The wording also appears beside earlier judgements. If the meaning changes, add a new criterion.",
     )
@@ -51,7 +51,7 @@ class CriterionForm(AsItStandsForm):
         return number
 
 
-class NationalDocumentForm(AsItStandsForm):
+class NationalDocumentForm(PrefilledForm):
     title = forms.CharField(max_length=255)
     publisher = forms.CharField(max_length=200)
     published_year = forms.IntegerField(min_value=1900, label="Year published")
@@ -62,7 +62,7 @@ class NationalDocumentForm(AsItStandsForm):
 
     def choose(self, about: NationalDocument) -> None:
         super().choose(about)
-        offer(self, "superseded_by", NationalDocument.objects.filter(is_removed=False).exclude(pk=about.pk or 0))
+        set_queryset(self, "superseded_by", NationalDocument.objects.filter(is_removed=False).exclude(pk=about.pk or 0))
 
     def clean_published_year(self) -> int:
         year: int = self.cleaned_data["published_year"]
@@ -71,7 +71,7 @@ class NationalDocumentForm(AsItStandsForm):
         return year
 
 
-class RemoveForm(ActForm):
+class RemoveForm(BaseActionForm):
     def choose(self, about: Any) -> None:
         effect = (
             "Judgements already made against it will still be shown."
@@ -91,7 +91,7 @@ class EvidenceField(forms.ModelMultipleChoiceField):
         return keeps_back(f"edition:{item.edition_id}") or f"{item} ({item.edition}{state})"
 
 
-class CitationsForm(ActForm):
+class CitationsForm(BaseActionForm):
     says = "Evidence from a draft appears on the public page once that edition is in force."
 
     finding = EvidenceField(Finding.objects.none(), required=False, label="JSNA findings")
@@ -105,8 +105,8 @@ class CitationsForm(ActForm):
         for name, model in (("finding", Finding), ("judgement", Judgement)):
             # Superseded evidence is offered only while it is cited, so that saving does not drop it unseen.
             choices = model.objects.filter(current | Q(pk__in=self.initial[name]), is_removed=False)
-            offer(self, name, choices.select_related())
-        offer(self, "national_document", NationalDocument.objects.filter(is_removed=False))
+            set_queryset(self, name, choices.select_related())
+        set_queryset(self, "national_document", NationalDocument.objects.filter(is_removed=False))
 
     def clean(self) -> dict[str, Any]:
         return {"evidence": [item for chosen in self.cleaned_data.values() for item in chosen]}

@@ -8,7 +8,7 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
 
-from governance.admin.base import Crumb, acting, form, screen, show, why_not
+from governance.admin.base import Crumb, get_current_person, form_view, read_only_view, render_admin, get_blocking_errors
 from governance.admin.evidence import forms
 from governance.admin.form_pages import post_data, process_form
 from governance.evidence import actions, selectors
@@ -33,7 +33,7 @@ REMOVABLE: dict[str, Any] = {
 }
 
 
-@screen
+@read_only_view
 def index(request: HttpRequest) -> HttpResponse:
     priorities = list(
         Priority.objects.filter(is_removed=False)
@@ -42,7 +42,7 @@ def index(request: HttpRequest) -> HttpResponse:
         .order_by("-year__start_year", "number")
     )
     evidence = selectors.get_evidence_by_priority(priorities)
-    return show(
+    return render_admin(
         request,
         "evidence/index",
         "Evidence",
@@ -50,28 +50,28 @@ def index(request: HttpRequest) -> HttpResponse:
         priorities=priorities,
         superseded={pk for pk, items in evidence.items() if any(item.is_superseded for item in items)},
         national_documents=NationalDocument.objects.filter(is_removed=False).select_related("superseded_by"),
-        can_edit=not why_not(validate_partnership_officer, by=acting(request)),
+        can_edit=not get_blocking_errors(validate_partnership_officer, by=get_current_person(request)),
     )
 
 
-@screen
+@read_only_view
 def edition_detail(request: HttpRequest, pk: int) -> HttpResponse:
     edition = get_object_or_404(_editions(), pk=pk)
     kind = Document.Kind(edition.document.kind)
     context: dict[str, Any] = {
         "edition": edition,
-        "refusals": why_not(actions.validate_edition, edition=edition, kind=kind, by=acting(request)),
+        "refusals": get_blocking_errors(actions.validate_edition, edition=edition, kind=kind, by=get_current_person(request)),
     }
     if kind == Document.Kind.JSNA:
         findings = selectors.list_findings(edition)
-        return show(request, "evidence/findings", edition.title, _index_crumb(), findings=findings, **context)
+        return render_admin(request, "evidence/findings", edition.title, _index_crumb(), findings=findings, **context)
     judgements = {judgement.criterion_id: judgement for judgement in selectors.list_judgements(edition)}
     criteria = InspectionCriterion.objects.filter(Q(is_removed=False) | Q(pk__in=list(judgements)))
     rows = [(criterion, judgements.get(criterion.pk)) for criterion in criteria]
-    return show(request, "evidence/judgements", edition.title, _index_crumb(), rows=rows, **context)
+    return render_admin(request, "evidence/judgements", edition.title, _index_crumb(), rows=rows, **context)
 
 
-@form
+@form_view
 def finding_form(request: HttpRequest, by: Person, edition_pk: int, pk: int | None = None) -> HttpResponse:
     edition = get_object_or_404(_editions(), pk=edition_pk)
     finding = None if pk is None else get_object_or_404(edition.findings, pk=pk, is_removed=False)
@@ -80,13 +80,13 @@ def finding_form(request: HttpRequest, by: Person, edition_pk: int, pk: int | No
         forms.FindingForm(post_data(request), about=finding),
         title="Edit finding" if finding else "Add finding",
         crumbs=_edition_crumbs(edition),
-        blocking_errors=why_not(actions.validate_edition, edition=edition, kind=Document.Kind.JSNA, by=by),
+        blocking_errors=get_blocking_errors(actions.validate_edition, edition=edition, kind=Document.Kind.JSNA, by=by),
         run=partial(actions.save_finding, edition=edition, finding=finding, by=by),
         success="Finding saved.",
     )
 
 
-@form
+@form_view
 def judgement_form(request: HttpRequest, by: Person, edition_pk: int, criterion_pk: int) -> HttpResponse:
     edition = get_object_or_404(_editions(), pk=edition_pk)
     criterion = get_object_or_404(InspectionCriterion, pk=criterion_pk)
@@ -97,25 +97,25 @@ def judgement_form(request: HttpRequest, by: Person, edition_pk: int, criterion_
         title="Record judgement",
         crumbs=_edition_crumbs(edition),
         about=(criterion.title, reverse("evidence_admin:criteria")),
-        blocking_errors=why_not(actions.validate_edition, edition=edition, kind=Document.Kind.SEF, by=by),
+        blocking_errors=get_blocking_errors(actions.validate_edition, edition=edition, kind=Document.Kind.SEF, by=by),
         run=partial(actions.save_judgement, edition=edition, criterion=criterion, by=by),
         success="Judgement saved.",
     )
 
 
-@screen
+@read_only_view
 def criteria(request: HttpRequest) -> HttpResponse:
-    return show(
+    return render_admin(
         request,
         "evidence/criteria",
         "Inspection criteria",
         _index_crumb(),
         criteria=InspectionCriterion.objects.filter(is_removed=False),
-        can_edit=not why_not(validate_partnership_officer, by=acting(request)),
+        can_edit=not get_blocking_errors(validate_partnership_officer, by=get_current_person(request)),
     )
 
 
-@form
+@form_view
 def criterion_form(request: HttpRequest, by: Person, pk: int | None = None) -> HttpResponse:
     criterion = None if pk is None else get_object_or_404(InspectionCriterion, pk=pk, is_removed=False)
     return process_form(
@@ -123,13 +123,13 @@ def criterion_form(request: HttpRequest, by: Person, pk: int | None = None) -> H
         forms.CriterionForm(post_data(request), about=criterion or InspectionCriterion()),
         title="Edit criterion" if criterion else "Add criterion",
         crumbs=_criteria_crumbs(),
-        blocking_errors=why_not(validate_partnership_officer, by=by),
+        blocking_errors=get_blocking_errors(validate_partnership_officer, by=by),
         run=partial(actions.save_criterion, criterion=criterion, by=by),
         success="Criterion saved.",
     )
 
 
-@form
+@form_view
 def national_document_form(request: HttpRequest, by: Person, pk: int | None = None) -> HttpResponse:
     document = None if pk is None else get_object_or_404(NationalDocument, pk=pk, is_removed=False)
     return process_form(
@@ -137,13 +137,13 @@ def national_document_form(request: HttpRequest, by: Person, pk: int | None = No
         forms.NationalDocumentForm(post_data(request), about=document or NationalDocument()),
         title="Edit national document" if document else "Add national document",
         crumbs=[_index_crumb()],
-        blocking_errors=why_not(validate_partnership_officer, by=by),
+        blocking_errors=get_blocking_errors(validate_partnership_officer, by=by),
         run=partial(actions.save_national_document, document=document, by=by),
         success="National document saved.",
     )
 
 
-@form
+@form_view
 def citations_form(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
     priority = get_object_or_404(Priority.objects.select_related("year"), pk=pk, is_removed=False)
     return process_form(
@@ -151,13 +151,13 @@ def citations_form(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
         forms.CitationsForm(post_data(request), about=priority),
         title=f"Evidence for {priority} ({priority.year.label})",
         crumbs=[_index_crumb()],
-        blocking_errors=why_not(validate_partnership_officer, by=by),
+        blocking_errors=get_blocking_errors(validate_partnership_officer, by=by),
         run=partial(actions.set_citations, priority=priority, by=by),
         success="Evidence saved.",
     )
 
 
-@form
+@form_view
 def remove(request: HttpRequest, by: Person, kind: str, pk: int) -> HttpResponse:
     item = get_object_or_404(REMOVABLE[kind], pk=pk)
     if isinstance(item, Finding | Judgement):
@@ -170,7 +170,7 @@ def remove(request: HttpRequest, by: Person, kind: str, pk: int) -> HttpResponse
         title=f"Remove {item._meta.verbose_name}",
         crumbs=crumbs,
         about=(str(item), crumbs[-1][1]),
-        blocking_errors=why_not(actions.validate_removal, item=item, by=by),
+        blocking_errors=get_blocking_errors(actions.validate_removal, item=item, by=by),
         run=partial(actions.remove, item=item, by=by),
         success=f"{item._meta.verbose_name.capitalize()} removed.",
         button="Remove",

@@ -3,14 +3,14 @@
 from governance.admin.forms.agenda_items import ItemForms
 from governance.admin.forms.attendance import AttendanceForm, attendance_forms
 from governance.admin.forms.bodies import AppointmentForm, EndForm, MembershipForm, TermsForm
-from governance.admin.forms.editions import AgendaOfForm, DocumentForm, EditionForm, RouteForm
-from governance.admin.forms.fields import ClockInput, DayInput, lines, offer, offer_choices
+from governance.admin.forms.editions import SelectMeetingForm, DocumentForm, EditionForm, RouteForm
+from governance.admin.forms.fields import ClockInput, DayInput, textarea, set_queryset, set_choices
 from governance.admin.forms.ledger import LedgerFilter
 from governance.admin.forms.meetings import AgendaItemForm, MeetingForm
 
 __all__ = [
     "AgendaItemForm",
-    "AgendaOfForm",
+    "SelectMeetingForm",
     "AppointmentForm",
     "AttendanceForm",
     "ClockInput",
@@ -25,7 +25,7 @@ __all__ = [
     "RouteForm",
     "TermsForm",
     "attendance_forms",
-    "lines",
-    "offer",
-    "offer_choices",
+    "textarea",
+    "set_queryset",
+    "set_choices",
 ]

@@ -1,4 +1,4 @@
-"""What is typed of one agenda item: who was there for it, and what was decided."""
+"""Forms for an agenda item's time, declared interests and decision."""
 
 from collections.abc import Iterable, Mapping
 from datetime import date
@@ -10,13 +10,13 @@ from django.db.models import Q, QuerySet
 from governance.admin.forms.fields import (
     ClockInput,
     DayInput,
-    EarlierDecision,
+    DecisionChoiceField,
     build_reason_field,
-    lines,
-    offer,
-    offer_choices,
-    people,
     require_reason,
+    selectable_people,
+    set_choices,
+    set_queryset,
+    textarea,
 )
 from governance.decisions import shortfalls
 from governance.models import AgendaItem, Body, Condition, Decision, Interest, Membership, Pin, PlannedDecision
@@ -27,7 +27,7 @@ from governance.states import OUTCOMES_WITHOUT_QUORUM, Outcome
 
 
 class InterestForm(forms.Form):
-    """A declared interest in one item; empty rows are left out."""
+    """A declaration of interest in one item. Empty rows are ignored."""
 
     membership = forms.ModelChoiceField(Membership.objects.none(), required=False, label="Member")
     kind = forms.ChoiceField(choices=Interest.Kind, required=False, initial=Interest.Kind.NOT_STATED)
@@ -37,18 +37,18 @@ class InterestForm(forms.Form):
         required=False, max_length=300, help_text="If one was granted, say what it covers and when it ends."
     )
     dispensation_by = forms.ModelChoiceField(
-        people(), required=False, label="Granted by", help_text="The monitoring officer."
+        selectable_people(), required=False, label="Granted by", help_text="The monitoring officer."
     )
 
     def __init__(self, *args: Any, members: QuerySet[Membership], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        offer(self, "membership", members)
-        # What was declared stays declared; its words and whether they left may be put right.
+        set_queryset(self, "membership", members)
+        # The member cannot be changed once declared. The other details can be corrected.
         self.fields["membership"].disabled = "membership" in self.initial
 
     def clean(self) -> dict[str, Any]:
-        typed = any(self.cleaned_data.get(name) for name in ("nature", "dispensation", "dispensation_by"))
-        if typed and not self.cleaned_data.get("membership"):
+        has_details = any(self.cleaned_data.get(name) for name in ("nature", "dispensation", "dispensation_by"))
+        if has_details and not self.cleaned_data.get("membership"):
             self.add_error("membership", "Select the member who declared the interest.")
         return self.cleaned_data
 
@@ -56,7 +56,7 @@ class InterestForm(forms.Form):
         return Interest.Kind(self.cleaned_data["kind"] or Interest.Kind.NOT_STATED)
 
 
-class TakenForm(forms.Form):
+class ItemTimeForm(forms.Form):
     taken_at = forms.TimeField(
         required=False,
         widget=ClockInput(),
@@ -66,17 +66,15 @@ class TakenForm(forms.Form):
 
 
 class DecisionForm(forms.Form):
-    """What was resolved."""
-
     outcome = forms.ChoiceField(error_messages={"required": "Select an outcome."})
     wording = forms.CharField(
-        widget=lines(4),
+        widget=textarea(4),
         label="Resolution",
         help_text="Prefilled from the recommendation. Edit it to match what was agreed.",
         error_messages={"required": "Enter the exact wording of the resolution."},
     )
-    reasons = forms.CharField(required=False, widget=lines(3))
-    alternatives = forms.CharField(required=False, widget=lines(2), label="Alternatives considered")
+    reasons = forms.CharField(required=False, widget=textarea(3))
+    alternatives = forms.CharField(required=False, widget=textarea(2), label="Alternatives considered")
     minute_number = forms.CharField(max_length=20, required=False)
     effective_on = forms.DateField(
         required=False,
@@ -91,7 +89,7 @@ class DecisionForm(forms.Form):
         empty_label="No amendments",
     )
     kind = forms.ChoiceField(choices=Decision.Kind, required=False, label="Type of decision")
-    concerns = EarlierDecision(
+    concerns = DecisionChoiceField(
         Decision.objects.none(),
         required=False,
         label="Earlier decision being rescinded, corrected or reconsidered",
@@ -110,7 +108,7 @@ class DecisionForm(forms.Form):
         help_text="Leave blank if it applies until revoked.",
     )
     public_wording = forms.CharField(
-        widget=lines(3),
+        widget=textarea(3),
         label="Public summary of the resolution",
         help_text="Published under the item’s public title.",
         error_messages={"required": "Enter a public summary. It can simply say that the recommendation was agreed."},
@@ -126,8 +124,8 @@ class DecisionForm(forms.Form):
         **kwargs: Any,
     ) -> None:
         super().__init__(*args, **kwargs)
-        outcomes, earlier = tuple(outcomes), _earlier(item.meeting.body, replaces)
-        for name in self._not_asked(item, earlier):
+        outcomes, earlier = tuple(outcomes), _earlier_decisions(item.meeting.body, replaces)
+        for name in self._unused_fields(item, earlier):
             del self.fields[name]
         self.shortfalls = shortfalls.find_for_item(item)
         if self.shortfalls:
@@ -136,24 +134,24 @@ class DecisionForm(forms.Form):
         else:
             del self.fields["shortfall_reason"]
         if not set(outcomes) - OUTCOMES_WITHOUT_QUORUM:
-            # To rescind or to correct is a decision, and too few were there for one.
+            # An inquorate meeting cannot rescind or correct a decision.
             for name in ("kind", "concerns"):
                 self.fields.pop(name, None)
         if "kind" in self.fields and earlier.filter(basis__in=OUTSIDE_A_MEETING).exists():
-            # As the minutes can be corrected to say of it.
+            # The minutes can be corrected to say that a decision between meetings was entered by mistake.
             outcomes = (*outcomes, Outcome.ENTERED_BY_MISTAKE)
-        offer_choices(self, "outcome", [("", "Choose"), *((each.value, each.label) for each in outcomes)])
+        set_choices(self, "outcome", [("", "Choose"), *((each.value, each.label) for each in outcomes)])
         if "amended" in self.fields and item.submission and item.submission.pin:
-            offer(self, "amended", item.submission.pin.amended_by.order_by("-pinned_at"))
+            set_queryset(self, "amended", item.submission.pin.amended_by.order_by("-pinned_at"))
         if "kind" in self.fields:
             # A discharge is recorded from its condition.
             kinds = (Decision.Kind.RESOLUTION, Decision.Kind.RESCISSION, Decision.Kind.CORRECTION)
-            offer_choices(self, "kind", [(each.value, each.label) for each in kinds])
-            offer(self, "concerns", earlier.select_related("agenda_item"))
+            set_choices(self, "kind", [(each.value, each.label) for each in kinds])
+            set_queryset(self, "concerns", earlier.select_related("agenda_item"))
 
     @staticmethod
-    def _not_asked(item: AgendaItem, earlier: QuerySet[Decision]) -> list[str]:
-        """What does not come up for such an item."""
+    def _unused_fields(item: AgendaItem, earlier: QuerySet[Decision]) -> list[str]:
+        """Return the names of the fields that do not apply to this item."""
         pin = item.submission.pin if item.submission else None
         absent = [] if pin and pin.amended_by.exists() else ["amended"]
         if item.submission or not earlier.exists():
@@ -168,17 +166,17 @@ class DecisionForm(forms.Form):
         return self.cleaned_data
 
 
-def _earlier(body: Body, replaces: Decision | None) -> QuerySet[Decision]:
-    """What the body may take back or correct, and what it is to decide again after a call-in."""
-    may_be = Q(pk__in=Decision.objects.holding().values("pk")) | Q(
+def _earlier_decisions(body: Body, replaces: Decision | None) -> QuerySet[Decision]:
+    """Return the decisions that the body can rescind, correct, or reconsider after a call-in."""
+    eligible = Q(pk__in=Decision.objects.holding().values("pk")) | Q(
         pk__in=effective_dates.sent_back(body, replaces=replaces).values("pk")
     )
-    struck_out = Q(kind=Decision.Kind.RESOLUTION, outcome=Outcome.ENTERED_BY_MISTAKE)
-    return body.decisions.filter(may_be).exclude(struck_out)
+    voided = Q(kind=Decision.Kind.RESOLUTION, outcome=Outcome.ENTERED_BY_MISTAKE)
+    return body.decisions.filter(eligible).exclude(voided)
 
 
 class VotesForm(forms.Form):
-    """How it was carried."""
+    """The voting details of a decision."""
 
     CONSENSUS = "consensus"
 
@@ -197,7 +195,7 @@ class VotesForm(forms.Form):
     def __init__(self, *args: Any, members: QuerySet[Membership], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         for name in ("mover", "seconder"):
-            offer(self, name, members)
+            set_queryset(self, name, members)
 
     @property
     def votes(self) -> Votes:
@@ -207,7 +205,7 @@ class VotesForm(forms.Form):
 
 
 class FormalitiesForm(forms.Form):
-    """What the law asks of an executive decision (SI 2012/2089, regulations 9 to 13)."""
+    """The statutory details of an executive decision (SI 2012/2089, regulations 9 to 13)."""
 
     is_key = forms.BooleanField(required=False, label="Key decision")
     planned = forms.ModelChoiceField(
@@ -217,12 +215,12 @@ class FormalitiesForm(forms.Form):
     urgency_agreed_by = forms.CharField(
         max_length=200, required=False, label="Urgency agreed by, or notified to", help_text="Job title."
     )
-    conflicts = forms.CharField(required=False, widget=lines(2), label="Conflicts of interest declared")
-    dispensations = forms.CharField(required=False, widget=lines(2), label="Dispensations, and who granted them")
+    conflicts = forms.CharField(required=False, widget=textarea(2), label="Conflicts of interest declared")
+    dispensations = forms.CharField(required=False, widget=textarea(2), label="Dispensations, and who granted them")
 
     def __init__(self, *args: Any, body: Body, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        offer(self, "planned", body.planned_decisions.exclude(state=PlannedDecision.State.WITHDRAWN))
+        set_queryset(self, "planned", body.planned_decisions.exclude(state=PlannedDecision.State.WITHDRAWN))
 
     @property
     def formalities(self) -> Formalities:
@@ -230,26 +228,26 @@ class FormalitiesForm(forms.Form):
 
 
 class ConditionForm(forms.Form):
-    """A condition of an approval; what is missing in it is for the rules to say."""
+    """A condition of an approval. Fields are optional here because the action validates completeness."""
 
-    text = forms.CharField(required=False, widget=lines(2), label="Condition")
+    text = forms.CharField(required=False, widget=textarea(2), label="Condition")
     owner_title = forms.CharField(
         required=False, max_length=200, label="Responsible post", help_text="Job title or role. This is published."
     )
-    owner = forms.ModelChoiceField(people(), required=False, label="Owner", empty_label="Not specified")
+    owner = forms.ModelChoiceField(selectable_people(), required=False, label="Owner", empty_label="Not specified")
     due_on = forms.DateField(required=False, widget=DayInput(), label="Due date")
     suspensive = forms.BooleanField(required=False, label="Must be met before the edition can proceed")
     discharging = forms.ChoiceField(
         choices=Condition.Discharging, required=False, initial=Condition.Discharging.BODY, label="To be signed off by"
     )
     discharger = forms.ModelChoiceField(
-        people(), required=False, label="Officer who signs off", empty_label="Not specified"
+        selectable_people(), required=False, label="Officer who signs off", empty_label="Not specified"
     )
 
     @property
     def is_empty(self) -> bool:
-        typed = ("text", "owner_title", "owner", "due_on", "suspensive")
-        return not any(self.cleaned_data.get(name) for name in typed)
+        names = ("text", "owner_title", "owner", "due_on", "suspensive")
+        return not any(self.cleaned_data.get(name) for name in names)
 
     @property
     def condition(self) -> NewCondition:
@@ -260,8 +258,8 @@ class ConditionForm(forms.Form):
 _ConditionForms: Any = forms.formset_factory(ConditionForm, max_num=50, absolute_max=50)
 
 
-class Conditions(_ConditionForms):
-    """The conditions of a decision. What was sent without a word on them has none."""
+class ConditionFormSet(_ConditionForms):
+    """A decision's conditions. The formset stays unbound if the data has no management form."""
 
     def __init__(self, data: Any = None, *, prefix: str, more: int = 1, **kwargs: Any) -> None:
         super().__init__(data if data and f"{prefix}-TOTAL_FORMS" in data else None, prefix=prefix, **kwargs)
@@ -269,13 +267,15 @@ class Conditions(_ConditionForms):
 
     @property
     def written(self) -> list[NewCondition]:
-        """Those that were filled in. Only once they are valid."""
+        """The conditions that were filled in. Only available after validation."""
         return [each.condition for each in self.forms if not each.is_empty] if self.is_bound else []
 
 
 class ItemForms:
-    """All that is typed about one agenda item: when it was taken, interests, the decision (started from
-    the recommendation, or from the entry that its recorder puts right), how it was carried, its conditions."""
+    """All the forms for one agenda item: time, interests, decision, votes and conditions.
+
+    The decision is prefilled from the recommendation, or from the decision that is being re-recorded.
+    """
 
     def __init__(
         self,
@@ -290,28 +290,29 @@ class ItemForms:
         self.item, self.outcomes, self.members, self.replaces = item, tuple(outcomes), members, replaces
         self.prefix = f"item-{item.pk}"
         self.asks_for_more = False
-        written = None if presence_is_saved else data
-        self.taken = TakenForm(written, prefix=self.prefix, initial={"taken_at": item.taken_at})
+        presence_data = None if presence_is_saved else data
+        self.taken = ItemTimeForm(presence_data, prefix=self.prefix, initial={"taken_at": item.taken_at})
         declared = item.interests.standing().select_related("membership").order_by("membership")
         self.interests = [
             InterestForm(
-                written,
+                presence_data,
                 prefix=f"{self.prefix}-interest-{interest.membership_id if interest else 'new'}",
                 members=members,
-                initial=_as_declared(interest),
+                initial=_interest_initial(interest),
             )
             for interest in [*declared, None]
         ]
-        self._decide(data, _as_decided(item, replaces), conditions_of(replaces))
+        self._build_decision_forms(data, _decision_initial(item, replaces), get_conditions_initial(replaces))
 
-    def _decide(self, data: Any, initial: Mapping[str, Any], conditions: list[dict[str, Any]], more: int = 1) -> None:
-        """The forms of the decision, as it was sent or started from what is known."""
+    def _build_decision_forms(
+        self, data: Any, initial: Mapping[str, Any], conditions: list[dict[str, Any]], more: int = 1
+    ) -> None:
         item, prefix = self.item, self.prefix
         self.decision = DecisionForm(
             data, prefix=prefix, item=item, outcomes=self.outcomes, replaces=self.replaces, initial=dict(initial)
         )
         if not set(self.outcomes) - OUTCOMES_WITHOUT_QUORUM:
-            # Nothing can be resolved, so what was recommended is not where the words start.
+            # No resolution can be passed, so do not prefill the recommendation.
             if self.decision.initial.get("wording") == item.recommendation:
                 self.decision.initial["wording"] = ""
             self.decision.fields["wording"].label = "What was noted, or the date it is deferred to"
@@ -323,49 +324,48 @@ class ItemForms:
             if asked
             else None
         )
-        self.conditions = Conditions(data, prefix=f"{prefix}-condition", initial=conditions, more=more)
+        self.conditions = ConditionFormSet(data, prefix=f"{prefix}-condition", initial=conditions, more=more)
 
     @property
-    def of_presence(self) -> list[forms.Form]:
+    def presence_forms(self) -> list[forms.Form]:
         return [self.taken, *self.interests]
 
     @property
-    def of_decision(self) -> list[forms.Form]:
+    def decision_forms(self) -> list[forms.Form]:
         formal = [self.formalities] if self.formalities else []
         return [self.decision, self.votes, *formal, *self.conditions.forms]
 
     @property
     def all(self) -> list[forms.Form]:
-        return [*self.of_presence, *self.of_decision]
+        return [*self.presence_forms, *self.decision_forms]
 
     @property
     def has_votes(self) -> bool:
-        """Whether anything is said of how it was agreed."""
+        """Whether any voting details have been entered."""
         return any(self.votes[name].value() for name in self.votes.fields)
 
     @property
     def has_conditions(self) -> bool:
-        """Whether a condition is begun, or asked for."""
+        """Whether a condition has been started or a new row requested."""
         begun = self.conditions.is_bound or self.conditions.initial
         return self.asks_for_more or any(form["text"].value() for form in self.conditions.forms if begun)
 
     def presence_is_valid(self) -> bool:
-        """Whether what decides on who counts can be read."""
-        return not [form for form in self.of_presence if not form.is_valid()]
+        """Return whether the time and interest forms, which affect the quorum, are valid."""
+        return not [form for form in self.presence_forms if not form.is_valid()]
 
     def decision_is_valid(self) -> bool:
-        """Whether the decision can be read."""
         unbound = [] if self.conditions.is_bound else self.conditions.forms
-        return not [form for form in self.of_decision if form not in unbound and not form.is_valid()]
+        return not [form for form in self.decision_forms if form not in unbound and not form.is_valid()]
 
     def changed_interests(self) -> list[dict[str, Any]]:
-        """What is to be declared: rows that name a member and differ from what stands."""
+        """Return the cleaned data of the interest rows that name a member and have changed."""
         return [
             form.cleaned_data for form in self.interests if form.has_changed() and form.cleaned_data.get("membership")
         ]
 
     def resolution(self, decided_on: date) -> Resolution:
-        """What was typed of the decision. Only once it is valid."""
+        """Build the `Resolution` from the cleaned data. Call this only after validation."""
         return Resolution(
             **self.decision.cleaned_data,
             decided_on=decided_on,
@@ -374,44 +374,45 @@ class ItemForms:
             conditions=self.conditions.written,
         )
 
-    def unjudged(self, *, more: bool = False) -> "ItemForms":
-        """The same, with the decision as far as it was typed and no word on what is missing yet; with `more`,
-        and a row for another condition."""
-        typed = {
+    def without_validation(self, *, more: bool = False) -> "ItemForms":
+        """Rebuild the decision forms unbound, keeping the input, so that they show no errors. `more` adds a
+        condition row.
+        """
+        values = {
             name: form[name].value()
             for form in (self.decision, self.votes, self.formalities)
             if form
             for name in form.fields
         }
         conditions = [{name: form[name].value() for name in form.fields} for form in self.conditions.forms]
-        self._decide(None, typed, conditions, more=int(more))
+        self._build_decision_forms(None, values, conditions, more=int(more))
         self.asks_for_more = more
         return self
 
 
-def _as_declared(interest: Interest | None) -> dict[str, Any]:
+def _interest_initial(interest: Interest | None) -> dict[str, Any]:
     if interest is None:
         return {}
     return {name: getattr(interest, name) for name in InterestForm.base_fields}
 
 
-def _as_decided(item: AgendaItem, earlier: Decision | None) -> dict[str, Any]:
+def _decision_initial(item: AgendaItem, earlier: Decision | None) -> dict[str, Any]:
     if earlier is None:
         pin = item.submission.pin if item.submission else None
-        # What the body changed at an earlier meeting, and then put off, is not what it has before it now.
-        here = pin.amended_by.filter(pinned_at__gte=item.meeting.starts_at) if pin else None
-        newest = here.order_by("pinned_at").last() if here else None
+        # Ignore amendments made at an earlier meeting that deferred the item.
+        amendments = pin.amended_by.filter(pinned_at__gte=item.meeting.starts_at) if pin else None
+        newest = amendments.order_by("pinned_at").last() if amendments else None
         return {"wording": item.recommendation, "amended": newest}
     voted = {True: VotesForm.CONSENSUS, None: "votes" if earlier.votes_for is not None else ""}
-    kept = [*DecisionForm.base_fields, *VotesForm.base_fields, *FormalitiesForm.base_fields]
+    names = [*DecisionForm.base_fields, *VotesForm.base_fields, *FormalitiesForm.base_fields]
     amended = earlier.pin if item.submission and earlier.pin_id != item.submission.pin_id else None
-    return {name: getattr(earlier, name) for name in kept if hasattr(earlier, name)} | {
+    return {name: getattr(earlier, name) for name in names if hasattr(earlier, name)} | {
         "amended": amended,
         "carried": voted[earlier.by_consensus or None],
     }
 
 
-def conditions_of(earlier: Decision | None) -> list[dict[str, Any]]:
+def get_conditions_initial(earlier: Decision | None) -> list[dict[str, Any]]:
     if earlier is None:
         return []
     return [{name: getattr(each, name) for name in ConditionForm.base_fields} for each in earlier.conditions.all()]

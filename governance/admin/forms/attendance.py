@@ -1,4 +1,4 @@
-"""What is typed of who came to a meeting."""
+"""Forms for recording attendance at a meeting."""
 
 from datetime import time, timedelta
 from typing import Any
@@ -6,14 +6,13 @@ from typing import Any
 from django import forms
 from django.db.models import QuerySet
 
-from governance.admin.forms.fields import ClockInput, offer, offer_choices
+from governance.admin.forms.fields import ClockInput, set_choices, set_queryset
 from governance.models import Attendance, Meeting, Membership
 from governance.rules import attendance
 
 
 class AttendanceForm(forms.Form):
-    """One member's row. Hidden first values tell what the clerk changed from what someone else did
-    in the meantime."""
+    """One member's row. Hidden initial values distinguish this clerk's changes from concurrent ones."""
 
     state = forms.ChoiceField(
         choices=[("", "Not recorded"), *Attendance.State.choices],
@@ -28,7 +27,7 @@ class AttendanceForm(forms.Form):
     mode = forms.ChoiceField(choices=Attendance.Mode, initial=Attendance.Mode.IN_ROOM, show_hidden_initial=True)
     arrived_at = forms.TimeField(required=False, widget=ClockInput(), show_hidden_initial=True)
     left_at = forms.TimeField(required=False, widget=ClockInput(), show_hidden_initial=True)
-    # Who left and came back.
+    # For a member who left and returned.
     back_at = forms.TimeField(required=False, widget=ClockInput(), show_hidden_initial=True)
     left_again_at = forms.TimeField(required=False, widget=ClockInput(), show_hidden_initial=True)
 
@@ -46,14 +45,14 @@ class AttendanceForm(forms.Form):
         initial |= {"back_at": later[0].arrived, "left_again_at": later[0].left} if later else {}
         super().__init__(data, prefix=f"member-{membership.pk}", initial=initial)
         self.membership, self.begins = membership, begins
-        # Nothing was said of this member yet.
+        # No attendance has been recorded for this member yet.
         self.is_first = recorded is None
         self.later = later
-        offer(self, "in_place_of", places)
+        set_queryset(self, "in_place_of", places)
         self.fields["in_place_of"].disabled = not membership.substitute
-        if recorded:  # what was said is replaced, and not unsaid
-            offer_choices(self, "state", Attendance.State.choices)
-        for name, label in _COLUMNS.items():
+        if recorded:  # a recorded state can be changed but not cleared
+            set_choices(self, "state", Attendance.State.choices)
+        for name, label in _ARIA_LABELS.items():
             self.fields[name].widget.attrs["aria-label"] = f"{membership.person}: {label}"
 
     def clean(self) -> dict[str, Any]:
@@ -65,12 +64,12 @@ class AttendanceForm(forms.Form):
         return self.cleaned_data
 
     def _since_start(self, at: time) -> timedelta:
-        """In the order of the meeting, which may go on past midnight."""
+        """Return the time since the meeting started, which orders times correctly past midnight."""
         return attendance.since_start(at, self.begins)
 
     @property
-    def is_overtaken(self) -> bool:
-        """Whether somebody else has recorded the row since the clerk had it before them, and otherwise than they say."""
+    def has_conflict(self) -> bool:
+        """Whether someone else has saved different values for this row since the page was loaded."""
         if self.is_first or not self.has_changed():
             return False
         shown = {
@@ -82,17 +81,19 @@ class AttendanceForm(forms.Form):
         )
 
     def _differs(self, name: str, sent: Any) -> bool:
-        """Whether what was sent is not what is recorded."""
+        """Return whether a submitted value differs from the saved one."""
         return self.fields[name].has_changed(self.get_initial_for_field(self.fields[name], name), sent)
 
-    def as_recorded(self) -> dict[str, Any]:
-        """What the hidden first values are once the clerk has been told what is recorded."""
+    def get_hidden_initial(self) -> dict[str, Any]:
+        """Return the saved values, keyed by hidden initial field name, for redisplaying the row after a conflict."""
         values = {name: self.get_initial_for_field(field, name) for name, field in self.fields.items()}
         return {self.add_initial_prefix(name): self.fields[name].prepare_value(value) for name, value in values.items()}
 
     @property
     def said(self) -> dict[str, Any]:
-        """What `meetings.actions.attendance.record_attendance` takes. A second return, entered by hand elsewhere, stays."""
+        """The arguments for `record_attendance()`. Any returns after the first, which this form cannot edit, are
+        preserved.
+        """
         values = dict(self.cleaned_data)
         back, left_again = values.pop("back_at"), values.pop("left_again_at")
         online = values["mode"] == Attendance.Mode.ONLINE
@@ -107,14 +108,14 @@ class AttendanceForm(forms.Form):
 
     @property
     def has_a_vote(self) -> bool:
-        """Whether the row can count: of a seat with a vote, or of a substitute in the place of one."""
+        """Whether the row counts towards the quorum: a voting member, or a substitute for one."""
         if self.membership.substitute:
             return self.cleaned_data["in_place_of"] is not None
         return self.membership.voting
 
 
-# What a column says to who does not see its head.
-_COLUMNS = {
+# Column names for screen readers.
+_ARIA_LABELS = {
     "in_place_of": "substituting for",
     "mode": "in person or online",
     "arrived_at": "arrived at",
@@ -125,7 +126,7 @@ _COLUMNS = {
 
 
 def attendance_forms(meeting: Meeting, data: Any = None) -> list[AttendanceForm]:
-    """A row for each seat on the body that day, as it was recorded or with what was just typed."""
+    """Return a form for each member of the body on the day of the meeting."""
     recorded = {each.membership_id: each for each in meeting.attendance.all()}
     places = attendance.voting_seats(meeting).order_by("person__name")
     return [

@@ -6,14 +6,14 @@ from typing import Any
 from django import forms
 
 from governance.admin.forms.fields import (
-    lines,
+    textarea,
 )
 
 
-class ActForm(forms.Form):
-    """What an act needs to know; `about` is what it is done to. Nothing, unless a form says more."""
+class BaseActionForm(forms.Form):
+    """The input for an action on the record `about`. With no fields, it is a plain confirmation."""
 
-    # What whoever presses the button should have read.
+    # Introductory text shown above the form.
     says = ""
 
     def __init__(self, *args: Any, about: Any, **kwargs: Any) -> None:
@@ -22,11 +22,11 @@ class ActForm(forms.Form):
         self.choose(about)
 
     def choose(self, about: Any) -> None:
-        """Fills what can be chosen from."""
+        """Set the choices and initial values that depend on `about`."""
 
 
-class ReplacingForm(ActForm):
-    """What is typed takes the place of what stands: only who has seen that saves it."""
+class OptimisticLockForm(BaseActionForm):
+    """A form that is rejected once if the values it would overwrite have changed since the page was loaded."""
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -34,7 +34,7 @@ class ReplacingForm(ActForm):
         self.initial["seen"] = hashlib.sha256(self.standing().encode()).hexdigest()
 
     def standing(self) -> str:
-        """What stands now."""
+        """Return the current values as a string, to be hashed for the concurrent-edit check."""
         return repr(sorted(self.initial.items()))
 
     def clean(self) -> dict[str, Any]:
@@ -49,12 +49,12 @@ class ReplacingForm(ActForm):
         return self.cleaned_data
 
 
-class AsItStandsForm(ReplacingForm):
-    """What was typed of something, started from how it stands."""
+class PrefilledForm(OptimisticLockForm):
+    """A form whose initial values are the record's attributes of the same names."""
 
     def choose(self, about: Any) -> None:
         self.initial.update({name: getattr(about, name) for name in self.fields})
 
 
-class WhyForm(ActForm):
-    reason = forms.CharField(widget=lines(3))
+class ReasonForm(BaseActionForm):
+    reason = forms.CharField(widget=textarea(3))

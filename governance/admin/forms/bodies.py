@@ -1,11 +1,11 @@
-"""What is typed into the registers of a body: terms, posts, seats."""
+"""Forms for a body's terms of reference, appointments and members."""
 
 from typing import Any
 
 from django import forms
 
-from governance.admin.forms.base import ActForm, AsItStandsForm
-from governance.admin.forms.fields import ClockInput, DayInput, people
+from governance.admin.forms.base import BaseActionForm, PrefilledForm
+from governance.admin.forms.fields import ClockInput, DayInput, selectable_people
 from governance.models import COUNCIL_WIDE, Document, Edition, LegalKind, Membership, Post, Seat, Terms
 from governance.rules.terms_of_reference import BY_KIND
 
@@ -24,7 +24,7 @@ class LegalKindSelect(forms.Select):
 
 
 class TermsForm(forms.Form):
-    """What a body is and what makes its quorum, from a day on."""
+    """A body's terms of reference for a period, including its type and quorum."""
 
     legal_kind = forms.ChoiceField(choices=LegalKind, widget=LegalKindSelect, label="Type of body")
     valid_from = forms.DateField(widget=DayInput(), label="Start date")
@@ -82,7 +82,7 @@ class TermsForm(forms.Form):
     )
 
     def __init__(self, *args: Any, before: Terms | None = None, **kwargs: Any) -> None:
-        """`before`: the terms that these follow, which mostly change in one point."""
+        """Prefill from `before`, the previous terms, since most fields stay the same."""
         super().__init__(*args, **kwargs)
         for seat in Seat:
             label = f"Quorum must include: {seat.label}"
@@ -90,7 +90,7 @@ class TermsForm(forms.Form):
         if self.is_bound and self["legal_kind"].data not in CALL_IN_KINDS:
             self._ignore_call_in_fields()
         if before:
-            self.initial = {**_as_agreed(before), **self.initial}
+            self.initial = {**_terms_initial(before), **self.initial}
 
     def _ignore_call_in_fields(self) -> None:
         """Reset the hidden call-in fields, so that values left in them neither fail validation nor get saved."""
@@ -107,13 +107,13 @@ class TermsForm(forms.Form):
 
     @property
     def agreed(self) -> dict[str, Any]:
-        """All of it but the quorum rule."""
-        of_rule = {"at_least", *(f"seat_{seat.value}" for seat in Seat)}
-        return {name: value for name, value in self.cleaned_data.items() if name not in of_rule}
+        """The cleaned data without the quorum rule's fields."""
+        quorum_fields = {"at_least", *(f"seat_{seat.value}" for seat in Seat)}
+        return {name: value for name, value in self.cleaned_data.items() if name not in quorum_fields}
 
     @property
     def rule(self) -> dict[str, Any]:
-        """The composite quorum as it is kept; empty when there is none."""
+        """The quorum rule in its stored format, or an empty dict if there is none."""
         values = self.cleaned_data
         if values["quorum_setting"] != Terms.Quorum.RULE:
             return {}
@@ -123,8 +123,8 @@ class TermsForm(forms.Form):
         return {"at_least": values["at_least"]} | ({"among_them": among} if among else {})
 
 
-class AmendTermsForm(TermsForm, ActForm):
-    """Terms that were typed otherwise than they were agreed, started from how they stand."""
+class AmendTermsForm(TermsForm, BaseActionForm):
+    """Correct terms of reference that were entered wrongly."""
 
     says = "The correction applies to the whole period of these terms. If the body has agreed a change, add new terms of reference instead."
 
@@ -141,22 +141,20 @@ class AmendTermsForm(TermsForm, ActForm):
         return {"agreed": agreed}
 
 
-SOMEBODY_NEW = "If the person is not listed, add them under People first."
+NEW_PERSON_HELP_TEXT = "If the person is not listed, add them under People first."
 
 
-def _as_agreed(terms: Terms) -> dict[str, Any]:
-    """Terms as they were typed, but for their days: new ones begin after them."""
-    kept = {"legal_kind", "edition", "deciding", "casting_vote", "substitutes", "confirming", "papers_days"}
-    kept |= {"clause", "call_in_days", "call_in_until", "call_in_members"}
+def _terms_initial(terms: Terms) -> dict[str, Any]:
+    """Return initial values from `terms`, without the dates, since new terms start later."""
+    names = {"legal_kind", "edition", "deciding", "casting_vote", "substitutes", "confirming", "papers_days"}
+    names |= {"clause", "call_in_days", "call_in_until", "call_in_members"}
     among = {f"seat_{part['seat']}": part["at_least"] for part in terms.quorum_rule.get("among_them", [])}
-    of_rule = {"quorum_setting": terms.quorum, "at_least": terms.quorum_rule.get("at_least")} | among
-    return {name: getattr(terms, name) for name in kept} | of_rule
+    quorum_values = {"quorum_setting": terms.quorum, "at_least": terms.quorum_rule.get("at_least")} | among
+    return {name: getattr(terms, name) for name in names} | quorum_values
 
 
 class AppointmentForm(forms.Form):
-    """A post at a body, for a time."""
-
-    person = forms.ModelChoiceField(people(), help_text=SOMEBODY_NEW)
+    person = forms.ModelChoiceField(selectable_people(), help_text=NEW_PERSON_HELP_TEXT)
     post = forms.ChoiceField(choices=[each for each in Post.choices if each[0] not in COUNCIL_WIDE])
     valid_from = forms.DateField(widget=DayInput(), label="Start date")
     valid_to = forms.DateField(
@@ -164,17 +162,17 @@ class AppointmentForm(forms.Form):
     )
 
 
-class GiveToAnotherForm(ActForm):
-    """For whom a post or a seat was meant."""
+class CorrectHolderForm(BaseActionForm):
+    """Correct the person named in an appointment or membership."""
 
-    person = forms.ModelChoiceField(people(), label="Correct person", help_text=SOMEBODY_NEW)
+    person = forms.ModelChoiceField(selectable_people(), label="Correct person", help_text=NEW_PERSON_HELP_TEXT)
 
 
-def _voting() -> forms.BooleanField:
+def _voting_field() -> forms.BooleanField:
     return forms.BooleanField(required=False, initial=True, label="Voting member (counts towards the quorum)")
 
 
-def _substitute() -> forms.BooleanField:
+def _substitute_field() -> forms.BooleanField:
     return forms.BooleanField(
         required=False,
         label="Substitute member",
@@ -183,15 +181,13 @@ def _substitute() -> forms.BooleanField:
 
 
 class MembershipForm(forms.Form):
-    """A seat on a body, for a time."""
-
-    person = forms.ModelChoiceField(people(), help_text=SOMEBODY_NEW)
+    person = forms.ModelChoiceField(selectable_people(), help_text=NEW_PERSON_HELP_TEXT)
     seat = forms.ChoiceField(choices=Seat)
     post_title = forms.CharField(
         max_length=200, required=False, label="Job title", help_text="For example “Director of Education”."
     )
-    voting = _voting()
-    substitute = _substitute()
+    voting = _voting_field()
+    substitute = _substitute_field()
     public_form = forms.ChoiceField(
         choices=[("", "Default"), *Membership.PublicForm.choices],
         required=False,
@@ -204,8 +200,8 @@ class MembershipForm(forms.Form):
     )
 
 
-class AmendMemberForm(AsItStandsForm):
-    """How the public reads who holds a seat, started from how that stands."""
+class AmendMemberForm(PrefilledForm):
+    """Edit how a member is shown to the public."""
 
     post_title = forms.CharField(
         max_length=200, required=False, label="Job title", help_text="For example “Director of Education”."
@@ -215,14 +211,14 @@ class AmendMemberForm(AsItStandsForm):
     )
 
 
-class AmendVoteForm(AsItStandsForm):
-    """Whether who holds a seat votes, started from how that stands."""
+class AmendVoteForm(PrefilledForm):
+    """Correct a member's voting rights."""
 
-    voting = _voting()
-    substitute = _substitute()
+    voting = _voting_field()
+    substitute = _substitute_field()
 
 
 class EndForm(forms.Form):
-    """The last day of terms, a post or a seat."""
+    """Set the end date of terms of reference, an appointment or a membership."""
 
     on = forms.DateField(widget=DayInput(), label="End date")

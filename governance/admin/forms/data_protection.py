@@ -7,8 +7,8 @@ from django.db.models import Model
 from django.urls import reverse
 from django.utils.html import format_html
 
-from governance.admin.forms.base import ActForm, WhyForm
-from governance.admin.forms.fields import DayInput, lines, offer_choices
+from governance.admin.forms.base import BaseActionForm, ReasonForm
+from governance.admin.forms.fields import DayInput, set_choices, textarea
 from governance.data_protection import erasure_scope
 from governance.data_protection.actions import erase
 from governance.data_protection.retention import DueForDisposal
@@ -18,14 +18,14 @@ from governance.models.redaction.columns import texts
 from governance.redaction.references import called
 
 
-class DisclosureForm(forms.Form):
+class SubjectAccessForm(forms.Form):
     name = forms.CharField(min_length=3, max_length=200, help_text="A person’s name, or a phrase from the request.")
     body = forms.ModelChoiceField(Body.objects.all(), required=False, empty_label="All")
     since = forms.DateField(required=False, widget=DayInput(), label="Recorded from")
     until = forms.DateField(required=False, widget=DayInput(), label="Recorded to")
 
 
-class EraseForm(ActForm):
+class EraseForm(BaseActionForm):
     part = forms.ChoiceField(
         required=False, label="Field", help_text="Copies of this text in other records will also be erased."
     )
@@ -39,19 +39,19 @@ class EraseForm(ActForm):
         choices=[each for each in ErasureRequest.Basis.choices if each[0] != ErasureRequest.Basis.RETENTION]
     )
     reason = forms.CharField(
-        widget=lines(3), help_text="The reason is retained, so do not repeat the data to be erased."
+        widget=textarea(3), help_text="The reason is retained, so do not repeat the data to be erased."
     )
 
     def choose(self, about: Any) -> None:
         filled = [each for each in texts(type(about)) if getattr(about, each) and about._meta.get_field(each).editable]
-        offer_choices(self, "part", [("", "All text"), *((each, called(about, each)) for each in filled)])
-        if said := erasure_scope.may_mean_others(erasure_scope.own(about)):
-            offer_choices(self, "also_in", [(each.subject, _to_read(each.row)) for each in said])
+        set_choices(self, "part", [("", "All text"), *((each, called(about, each)) for each in filled)])
+        if ambiguous := erasure_scope.may_mean_others(erasure_scope.own(about)):
+            set_choices(self, "also_in", [(each.subject, _record_link(each.row)) for each in ambiguous])
         else:
             del self.fields["also_in"]
 
 
-class AgreeForm(ActForm):
+class ApproveErasureForm(BaseActionForm):
     seen = forms.BooleanField(help_text="Erasure cannot be undone. Only the hash, date and record type are retained.")
 
     def choose(self, about: ErasureRequest) -> None:
@@ -59,7 +59,7 @@ class AgreeForm(ActForm):
         seen = self.fields["seen"]
         seen.label = f"I have checked {what}. {about.get_basis_display()}: {about.reason}"
         row = erasure_scope.row_of(about.subject)
-        seen.help_text = format_html("{}. {}", _to_read(row) if row else about.subject, seen.help_text)
+        seen.help_text = format_html("{}. {}", _record_link(row) if row else about.subject, seen.help_text)
         if row and erasure_scope.namesakes(erasure_scope.own(row)):
             seen.help_text = format_html(
                 "{} Someone else has the same name, so it will remain in records that are not listed here.",
@@ -77,23 +77,22 @@ class AgreeForm(ActForm):
                 )
 
 
-def _to_read(row: Model) -> str:
-    """Leads to the row, beside the form."""
-    address = reverse("governance_admin:record", args=subject_of(row).split(":"))
-    return format_html('<a href="{}" target="_blank">Open {} in another tab</a>', address, row)
+def _record_link(row: Model) -> str:
+    """Return a link that opens the record in another tab."""
+    url = reverse("governance_admin:record", args=subject_of(row).split(":"))
+    return format_html('<a href="{}" target="_blank">Open {} in another tab</a>', url, row)
 
 
-class NoteForm(ActForm):
+class NoteForm(BaseActionForm):
     note = forms.CharField(
-        widget=lines(3),
+        widget=textarea(3),
         label="Rectification note",
         help_text="Say what is inaccurate and give the correct facts. The note is published beside the unchanged record, so avoid names.",
     )
     asked_on = forms.DateField(widget=DayInput(), label="Date requested")
 
 
-def until_looked_at() -> forms.DateField:
-    """When the officers are asked whether a hold is still needed."""
+def build_review_date_field() -> forms.DateField:
     return forms.DateField(
         required=False,
         widget=DayInput(),
@@ -102,18 +101,18 @@ def until_looked_at() -> forms.DateField:
     )
 
 
-class HoldForm(ActForm):
+class HoldForm(BaseActionForm):
     reason = forms.CharField(
-        widget=lines(3), help_text="For example, an inquiry, a legal claim or an open information request."
+        widget=textarea(3), help_text="For example, an inquiry, a legal claim or an open information request."
     )
-    until = until_looked_at()
+    until = build_review_date_field()
 
 
-class KeepHoldForm(WhyForm):
-    until = until_looked_at()
+class ExtendHoldForm(ReasonForm):
+    until = build_review_date_field()
 
 
-class RuleForm(ActForm):
+class RuleForm(BaseActionForm):
     months = forms.IntegerField(
         required=False,
         min_value=1,
@@ -124,23 +123,23 @@ class RuleForm(ActForm):
     authority = forms.CharField(
         max_length=200, label="Authority", help_text="The legislation or your retention schedule."
     )
-    reason = forms.CharField(widget=lines(2), label="Reason for the change")
+    reason = forms.CharField(widget=textarea(2), label="Reason for the change")
 
     def choose(self, about: RetentionRule) -> None:
         self.initial = {"months": about.months, "authority": about.authority, **self.initial}
 
 
-class BatchForm(forms.Form):
-    """Which of the rows that are due go, and why."""
+class DisposalBatchForm(forms.Form):
+    """Select records that are due for disposal, and give a reason."""
 
     rows = forms.MultipleChoiceField(label="", widget=forms.CheckboxSelectMultiple, required=False)
     every = forms.BooleanField(required=False)
-    reason = forms.CharField(widget=lines(2), help_text="The reason is retained, so do not include names.")
+    reason = forms.CharField(widget=textarea(2), help_text="The reason is retained, so do not include names.")
 
     def __init__(self, *args: Any, due: list[DueForDisposal], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.due = {subject_of(line.row): line for line in due if not line.kept_because and not line.waits}
-        offer_choices(self, "rows", [(subject, str(line.row)) for subject, line in self.due.items()])
+        set_choices(self, "rows", [(subject, str(line.row)) for subject, line in self.due.items()])
 
     def chosen(self) -> list[Any]:
         chosen = self.due if self.cleaned_data["every"] else self.cleaned_data["rows"]

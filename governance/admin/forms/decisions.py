@@ -1,4 +1,4 @@
-"""What officers type for the acts that follow a decision, an item or a text. Each form is made for what it is about."""
+"""Forms for actions on decisions, conditions, call-ins and editions."""
 
 from typing import Any
 
@@ -6,21 +6,21 @@ from django import forms
 from django.utils import timezone
 
 from governance import permissions
-from governance.admin.forms.agenda_items import Conditions, FormalitiesForm, conditions_of
-from governance.admin.forms.base import ActForm, WhyForm
+from governance.admin.forms.agenda_items import ConditionFormSet, FormalitiesForm, get_conditions_initial
+from governance.admin.forms.base import BaseActionForm, ReasonForm
 from governance.admin.forms.fields import (
     OUTCOMES,
     DayInput,
+    DecisionChoiceField,
     DocumentField,
-    EarlierDecision,
-    a_closed_reason,
-    a_paragraph,
+    build_exemption_reason_field,
+    build_paragraph_field,
     build_reason_field,
-    lines,
-    offer,
-    offer_choices,
-    people,
     require_reason,
+    selectable_people,
+    set_choices,
+    set_queryset,
+    textarea,
 )
 from governance.decisions import confirmation_summary, shortfalls
 from governance.decisions.actions import delegated, duty_overrides
@@ -50,25 +50,25 @@ from governance.rules import effective_dates, resolutions
 from governance.scrutiny.actions import call_in
 from governance.states import GRANTING, HAS_MET, CallInState, Outcome, SubmissionState
 
-# How members answered in a written procedure.
-ANSWERS = ("votes_for", "votes_against", "abstentions")
-# Between meetings, without all members being asked.
-BY_ONE_PERSON = tuple(each for each in OUTSIDE_A_MEETING if each != Basis.WRITTEN_PROCEDURE)
+# The vote counts of a written procedure.
+WRITTEN_VOTE_FIELDS = ("votes_for", "votes_against", "abstentions")
+# Bases for a decision that one person takes between meetings.
+INDIVIDUAL_BASES = tuple(each for each in OUTSIDE_A_MEETING if each != Basis.WRITTEN_PROCEDURE)
 
 
-class MomentInput(forms.DateTimeInput):
+class DateTimeLocalInput(forms.DateTimeInput):
     input_type = "datetime-local"
 
     def __init__(self) -> None:
         super().__init__(format="%Y-%m-%dT%H:%M")
 
 
-class WithdrawForm(WhyForm):
+class WithdrawForm(ReasonForm):
     says = "Withdrawal is permanent. The edition’s history is kept."
 
 
-class OpenForm(WhyForm):
-    """Names all that everyone will read: what was recorded on the wrong text would be read with it."""
+class MakePublicForm(ReasonForm):
+    """Lists everything that will be published, since an item recorded against the wrong edition would be included."""
 
     def choose(self, about: AgendaItem | Decision | Edition) -> None:
         edition = about if isinstance(about, Edition) else about.submission and about.submission.passage.edition
@@ -80,31 +80,33 @@ class OpenForm(WhyForm):
             )
 
 
-class ResubmitForm(WhyForm):
+class ResubmitForm(ReasonForm):
     says = (
         "The draft returns to the board that referred it back, whose clerk must agree that the change is minor. Earlier "
         "approvals remain valid. For a material change, submit it for approval so that every board considers it again."
     )
 
 
-class OfChangeForm(ActForm):
-    """Whoever judges a change has it before them."""
+class ChangeRulingForm(BaseActionForm):
+    """Shows the changes to the text to the clerk who rules on them."""
 
     def choose(self, about: Passage) -> None:
-        asked = about.submissions.select_related("body", "pin").order_by("stage").first()
-        self.difference = text_diff.since_own_decision(asked.body, asked.pin) if asked and asked.pin else None
+        submission = about.submissions.select_related("body", "pin").order_by("stage").first()
+        self.difference = (
+            text_diff.since_own_decision(submission.body, submission.pin) if submission and submission.pin else None
+        )
 
 
-class AgreeMinorForm(OfChangeForm):
+class AgreeMinorForm(ChangeRulingForm):
     says = "Earlier approvals remain valid."
 
 
-class FindMaterialForm(OfChangeForm, WhyForm):
+class FindMaterialForm(ChangeRulingForm, ReasonForm):
     says = "The draft restarts its approval route, and every board considers it again."
 
 
-class OfDecisionForm(ActForm):
-    """Whoever confirms has before them all that this makes final."""
+class BaseConfirmationForm(BaseActionForm):
+    """Shows a summary of everything that confirming makes final."""
 
     says = "You are confirming that this is an accurate record. It cannot be changed afterwards."
 
@@ -112,14 +114,14 @@ class OfDecisionForm(ActForm):
         self.made_final = confirmation_summary.build_summary(about)
 
 
-class ConfirmForm(OfDecisionForm):
+class ConfirmForm(BaseConfirmationForm):
     def choose(self, about: Decision) -> None:
         super().choose(about)
         if about.is_mistake:
             self.says = "You are confirming that this decision was never taken and was entered in error."
 
 
-class LinkForm(ActForm):
+class LinkForm(BaseActionForm):
     person = forms.ModelChoiceField(Person.objects.none(), label="Send to", empty_label=None)
 
     def choose(self, about: Decision) -> None:
@@ -127,10 +129,10 @@ class LinkForm(ActForm):
         for post in (Post.CHAIR, Post.VICE_CHAIR):
             chairs |= permissions.holders(post=post, body=about.body, on=timezone.localdate())
         decided = Person.objects.filter(pk=about.decided_by.pk) if about.decided_by else Person.objects.none()
-        offer(self, "person", (chairs | decided.distinct()).distinct())
+        set_queryset(self, "person", (chairs | decided.distinct()).distinct())
 
 
-class SheetForm(OfDecisionForm):
+class SheetForm(BaseConfirmationForm):
     sheet = DocumentField(
         label="Signed decision sheet",
         help_text="A scan: PDF, PNG or JPEG.",
@@ -138,19 +140,19 @@ class SheetForm(OfDecisionForm):
     )
 
 
-class CallInForm(ActForm):
-    received_at = forms.DateTimeField(widget=MomentInput(), label="Date and time received")
-    grounds = forms.CharField(widget=lines(4))
+class CallInForm(BaseActionForm):
+    received_at = forms.DateTimeField(widget=DateTimeLocalInput(), label="Date and time received")
+    grounds = forms.CharField(widget=textarea(4))
     signatories = forms.ModelMultipleChoiceField(
         Person.objects.none(), label="Signed by", widget=forms.CheckboxSelectMultiple
     )
 
     def choose(self, about: Decision) -> None:
         seats = call_in.councillors(timezone.localdate()).values("person")
-        offer(self, "signatories", Person.objects.filter(pk__in=seats))
+        set_queryset(self, "signatories", Person.objects.filter(pk__in=seats))
 
 
-class AnswerForm(ActForm):
+class CallInOutcomeForm(BaseActionForm):
     state = forms.ChoiceField(
         choices=[
             (each.value, each.label) for each in (CallInState.UPHELD, CallInState.REFERRED_BACK, CallInState.TO_COUNCIL)
@@ -158,12 +160,12 @@ class AnswerForm(ActForm):
         label="Outcome",
     )
     heard_at = forms.ModelChoiceField(Meeting.objects.none(), label="Heard at", empty_label="Select a meeting")
-    answer = forms.CharField(widget=lines(3), label="Resolution")
+    answer = forms.CharField(widget=textarea(3), label="Resolution")
 
     def choose(self, about: CallIn) -> None:
         met = Meeting.objects.filter(state__in=HAS_MET, starts_at__gte=about.received_at)
         heard = met.filter(body__terms__legal_kind=call_in.HEARS.get(CallInState(about.state)))
-        offer(self, "heard_at", heard.select_related("body").distinct())
+        set_queryset(self, "heard_at", heard.select_related("body").distinct())
         if not heard.exists():
             self.fields["heard_at"].help_text = (
                 f"No meeting {call_in.whose_meeting(about)} has been held since the request was received. Add the meeting, "
@@ -174,7 +176,7 @@ class AnswerForm(ActForm):
         return CallInState(self.cleaned_data["state"])
 
 
-class CorrectionForm(ActForm):
+class CorrectionForm(BaseActionForm):
     basis = forms.TypedChoiceField(coerce=Basis, label="Basis of decision")
     authority_clause = forms.CharField(
         max_length=300,
@@ -183,21 +185,22 @@ class CorrectionForm(ActForm):
         help_text="Part and paragraph. Leave blank if the original decision delegated this.",
     )
     amended = forms.ModelChoiceField(Pin.objects.none(), label="Corrected version", empty_label=None)
-    wording = forms.CharField(widget=lines(3), label="Wording of decision")
-    reasons = forms.CharField(widget=lines(2))
-    decided_by = forms.ModelChoiceField(people(), label="Decided by")
+    wording = forms.CharField(widget=textarea(3), label="Wording of decision")
+    reasons = forms.CharField(widget=textarea(2))
+    decided_by = forms.ModelChoiceField(selectable_people(), label="Decided by")
     decided_on = forms.DateField(widget=DayInput(), label="Date of decision")
 
     def choose(self, about: Decision) -> None:
         newest = amendments.newest_of(about)
-        offer(self, "amended", newest.amended_by.all() if newest else Pin.objects.none())
-        # An officer can be given it by any body that decides; a chair or a member where the law leaves it to them.
+        set_queryset(self, "amended", newest.amended_by.all() if newest else Pin.objects.none())
+        # Any decision-making body can delegate to an officer. A chair or member may decide only where the law
+        # allows.
         given = delegated.lawful_bases(about.body, timezone.localdate()) | {Basis.DELEGATED}
-        offer_choices(self, "basis", [(each.value, each.label) for each in BY_ONE_PERSON if each in given])
+        set_choices(self, "basis", [(each.value, each.label) for each in INDIVIDUAL_BASES if each in given])
 
 
-class CorrectionAnewForm(CorrectionForm):
-    """The same, started from the entry that its recorder puts right."""
+class RerecordCorrectionForm(CorrectionForm):
+    """Prefilled from the correction that is being re-recorded."""
 
     outcome = forms.TypedChoiceField(
         choices=[
@@ -216,14 +219,14 @@ class CorrectionAnewForm(CorrectionForm):
         self.initial = decided | {"amended": about.pin, "authority_clause": about.authority}
 
 
-class DischargeForm(ActForm):
+class DischargeForm(BaseActionForm):
     is_met = forms.TypedChoiceField(
         choices=[(Outcome.APPROVED, "Yes"), (Outcome.REJECTED, "No")],
         coerce=Outcome,
         label="Has the condition been met?",
     )
-    wording = forms.CharField(widget=lines(2), label="Wording of decision")
-    evidence = forms.CharField(required=False, widget=lines(2), label="Evidence")
+    wording = forms.CharField(widget=textarea(2), label="Wording of decision")
+    evidence = forms.CharField(required=False, widget=textarea(2), label="Evidence")
     evidence_file = DocumentField(required=False, label="Evidence file")
     decided_by = forms.ModelChoiceField(Person.objects.none(), label="Signed off by")
     agenda_item = forms.ModelChoiceField(AgendaItem.objects.none(), label="Agenda item")
@@ -240,20 +243,22 @@ class DischargeForm(ActForm):
     )
 
     def choose(self, about: Condition) -> None:
-        """The body says so at an item of a meeting; who it left that to, by themselves: only who may is offered."""
+        """Offer the body's agenda items and, if sign-off was delegated, only the people it was delegated to."""
         body = about.decision.body
         items = AgendaItem.objects.listed().filter(meeting__body=body, submission=None, decisions=None)
-        offer(self, "agenda_item", items.select_related("meeting__body"))
+        set_queryset(self, "agenda_item", items.select_related("meeting__body"))
         if about.discharging == Condition.Discharging.BODY:
             del self.fields["decided_by"]
         else:
             chairs = Person.objects.filter(appointments__body=body, appointments__post__in=delegated.CHAIRS).distinct()
             is_chair = about.discharging == Condition.Discharging.CHAIR
-            offer(self, "decided_by", chairs if is_chair else Person.objects.filter(pk__in=[about.discharger_id]))
+            set_queryset(
+                self, "decided_by", chairs if is_chair else Person.objects.filter(pk__in=[about.discharger_id])
+            )
             self.fields["decided_by"].required = self.fields["agenda_item"].required = False
             self.fields["agenda_item"].label = "Or the agenda item at which the board signed it off"
         newest = amendments.newest_of(about.decision)
-        offer(self, "amended", newest.amended_by.all() if newest else Pin.objects.none())
+        set_queryset(self, "amended", newest.amended_by.all() if newest else Pin.objects.none())
 
     def clean(self) -> dict[str, Any]:
         if item := self.cleaned_data.get("agenda_item"):
@@ -261,8 +266,8 @@ class DischargeForm(ActForm):
         return self.cleaned_data
 
 
-class DischargeAnewForm(DischargeForm):
-    """The same, started from the entry that its recorder puts right."""
+class RerecordDischargeForm(DischargeForm):
+    """Prefilled from the discharge that is being re-recorded."""
 
     def choose(self, about: Condition) -> None:
         super().choose(about)
@@ -270,50 +275,49 @@ class DischargeAnewForm(DischargeForm):
         if recorded is None:
             return
         if recorded.agenda_item and "agenda_item" in self.fields:
-            offer(self, "agenda_item", AgendaItem.objects.filter(pk=recorded.agenda_item.pk))
+            set_queryset(self, "agenda_item", AgendaItem.objects.filter(pk=recorded.agenda_item.pk))
         copied = ("wording", "decided_by", "agenda_item", "decided_on", "shortfall_reason")
-        said = {name: getattr(recorded, name) for name in copied}
-        self.initial = said | {"is_met": recorded.outcome, "evidence": about.evidence, "amended": recorded.pin}
+        values = {name: getattr(recorded, name) for name in copied}
+        self.initial = values | {"is_met": recorded.outcome, "evidence": about.evidence, "amended": recorded.pin}
 
 
-class OverrideForm(ActForm):
-    person = forms.ModelChoiceField(people(), label="Person who needs the override")
+class OverrideForm(BaseActionForm):
+    person = forms.ModelChoiceField(selectable_people(), label="Person who needs the override")
     duty = forms.ChoiceField(choices=Override.Duty, label="Permitted to")
     reason = forms.CharField(
-        widget=lines(2),
+        widget=textarea(2),
         label="Reason no one else can do this",
         help_text="A second officer must approve the request within a week.",
     )
 
 
 class ProposalField(forms.ModelChoiceField):
-    """What was asked for, each with its reason: the second officer agrees to that too."""
+    """Labels each override request with its reason, which the second officer also approves."""
 
     def label_from_instance(self, obj: OverrideProposal) -> str:
         return f"{obj}. Reason: {obj.reason}"
 
 
-class AgreeForm(ActForm):
+class ApproveOverrideForm(BaseActionForm):
     proposal = ProposalField(OverrideProposal.objects.none(), label="Override request", empty_label=None)
 
     def choose(self, about: AgendaItem) -> None:
-        offer(self, "proposal", duty_overrides.open_proposals(about))
+        set_queryset(self, "proposal", duty_overrides.open_proposals(about))
 
 
 class WaitingEditionField(forms.ModelChoiceField):
-    """Editions that wait for a body, each with what can be decided of it between meetings."""
+    """Labels each open submission with its edition, and says if it can only be withdrawn between meetings."""
 
     def label_from_instance(self, obj: Submission) -> str:
         edition = str(obj.passage.edition)
         return edition if obj.state == SubmissionState.PROPOSED else f"{edition} (on an agenda: can only be withdrawn)"
 
 
-def an_answer(label: str) -> forms.IntegerField:
-    """How many members answered so in a written procedure."""
+def build_vote_field(label: str) -> forms.IntegerField:
     return forms.IntegerField(required=False, min_value=0, max_value=999, label=label)
 
 
-class BetweenMeetingsForm(ActForm):
+class BetweenMeetingsForm(BaseActionForm):
     submission = WaitingEditionField(
         Submission.objects.none(),
         required=False,
@@ -324,7 +328,7 @@ class BetweenMeetingsForm(ActForm):
     title = forms.CharField(
         max_length=255, required=False, label="Or another subject", help_text="A short title for the decision."
     )
-    concerns = EarlierDecision(
+    concerns = DecisionChoiceField(
         Decision.objects.none(),
         required=False,
         label="Decision being reconsidered",
@@ -333,18 +337,20 @@ class BetweenMeetingsForm(ActForm):
     )
     basis = forms.ChoiceField(choices=[(each.value, each.label) for each in OUTSIDE_A_MEETING])
     outcome = forms.ChoiceField(choices=OUTCOMES)
-    wording = forms.CharField(widget=lines(4), label="Wording of decision")
-    reasons = forms.CharField(required=False, widget=lines(3))
-    alternatives = forms.CharField(required=False, widget=lines(2), label="Alternatives considered")
+    wording = forms.CharField(widget=textarea(4), label="Wording of decision")
+    reasons = forms.CharField(required=False, widget=textarea(3))
+    alternatives = forms.CharField(required=False, widget=textarea(2), label="Alternatives considered")
     shortfall_reason = build_reason_field(
         "Reason for missing implications", when="Only needed if the edition lacks a required implication."
     )
-    decided_by = forms.ModelChoiceField(people(), required=False, help_text="Leave blank for a written procedure.")
-    votes_for = an_answer("Written votes for")
-    votes_against = an_answer("Written votes against")
-    abstentions = an_answer("Written abstentions")
+    decided_by = forms.ModelChoiceField(
+        selectable_people(), required=False, help_text="Leave blank for a written procedure."
+    )
+    votes_for = build_vote_field("Written votes for")
+    votes_against = build_vote_field("Written votes against")
+    abstentions = build_vote_field("Written abstentions")
     decided_on = forms.DateField(widget=DayInput(), label="Date of decision")
-    authorised_by = EarlierDecision(
+    authorised_by = DecisionChoiceField(
         Decision.objects.none(),
         required=False,
         label="Delegating resolution",
@@ -355,52 +361,54 @@ class BetweenMeetingsForm(ActForm):
     )
 
     access = forms.ChoiceField(choices=Access, initial=Access.OPEN, label="Public or exempt")
-    exempt_paragraph = a_paragraph(of="decision")
-    closed_reason = a_closed_reason()
+    exempt_paragraph = build_paragraph_field(of="decision")
+    closed_reason = build_exemption_reason_field()
     public_title = forms.CharField(
         max_length=255, required=False, label="Public title", help_text="Only for an exempt or confidential decision."
     )
     public_wording = forms.CharField(
         required=False,
-        widget=lines(3),
+        widget=textarea(3),
         label="Public summary",
         help_text="Only for an exempt or confidential decision.",
     )
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.conditions = Conditions(self.data, prefix="condition", more=3, initial=self.initial.get("conditions"))
+        self.conditions = ConditionFormSet(
+            self.data, prefix="condition", more=3, initial=self.initial.get("conditions")
+        )
 
     def choose(self, about: Body) -> None:
-        self.offer_what_is_given(about)
+        self.configure_fields(about)
 
-    def offer_what_is_given(self, about: Body, *, replaces: Decision | None = None) -> None:
-        """What can be chosen and asked depends on the body, and on the entry that is put right."""
+    def configure_fields(self, about: Body, *, replaces: Decision | None = None) -> None:
+        """Set the fields and choices for the body and, if given, the decision that is being replaced."""
         if resolutions.is_executive(about, timezone.localdate()):
             before = list(self.fields)[: list(self.fields).index("access")]
             formal = FormalitiesForm(body=about).fields
             self.fields |= formal
             self.order_fields([*before, *formal])
         if (sent_back := effective_dates.sent_back(about, replaces=replaces)).exists():
-            offer(self, "concerns", sent_back.select_related("agenda_item"))
+            set_queryset(self, "concerns", sent_back.select_related("agenda_item"))
         else:
             del self.fields["concerns"]
         waiting = Submission.objects.filter(body=about, state__in=OPEN_STATES)
-        offer(self, "submission", waiting.select_related("passage__edition__document").order_by("submitted_at"))
+        set_queryset(self, "submission", waiting.select_related("passage__edition__document").order_by("submitted_at"))
         candidates = [replaces.submission] if replaces else waiting.select_related("passage__edition__document")
         self.shortfalls = {each: shortfalls.find_missing_implications(each) for each in candidates}
         if not any(self.shortfalls.values()):
             del self.fields["shortfall_reason"]
-        # What a body of that kind leaves to somebody, and who that can be.
-        given = delegated.lawful_bases(about, timezone.localdate())
-        offer_choices(self, "basis", [(each.value, each.label) for each in OUTSIDE_A_MEETING if each in given])
-        if Basis.WRITTEN_PROCEDURE not in given:
-            for name in ANSWERS:
+        # Offer only the bases that are lawful for this type of body.
+        lawful_bases = delegated.lawful_bases(about, timezone.localdate())
+        set_choices(self, "basis", [(each.value, each.label) for each in OUTSIDE_A_MEETING if each in lawful_bases])
+        if Basis.WRITTEN_PROCEDURE not in lawful_bases:
+            for name in WRITTEN_VOTE_FIELDS:
                 del self.fields[name]
-        # One that was rescinded since gave the power until then.
+        # A rescinded delegation was still valid until it was rescinded.
         resolved = Decision.objects.settled().with_fate().filter(body=about, outcome__in=GRANTING)
-        held = resolved.exclude(delegates="").filter(fate__in=["", Fate.RESCINDED])
-        offer(self, "authorised_by", held.select_related("agenda_item"))
+        delegations = resolved.exclude(delegates="").filter(fate__in=["", Fate.RESCINDED])
+        set_queryset(self, "authorised_by", delegations.select_related("agenda_item"))
 
     def clean_basis(self) -> Basis:
         return Basis(self.cleaned_data["basis"])
@@ -418,22 +426,22 @@ class BetweenMeetingsForm(ActForm):
         return self.cleaned_data
 
 
-class RecordAnewForm(BetweenMeetingsForm):
-    """The same, started from the entry that its recorder puts right."""
+class RerecordDecisionForm(BetweenMeetingsForm):
+    """Prefilled from the decision that is being re-recorded."""
 
     def choose(self, about: Any) -> None:
-        self.offer_what_is_given(about.body, replaces=about)
-        # On which text it was decided stays.
+        self.configure_fields(about.body, replaces=about)
+        # The submission cannot be changed.
         del self.fields["submission"]
-        # What was struck out, and is right after all, starts from what it was.
+        # To reinstate a voided decision, start from its original values.
         before = about.replaces if about.is_mistake else about
         decided = {name: getattr(before, name) for name in self.fields if hasattr(before, name)}
-        self.initial = decided | {"clause": before.authority, "conditions": conditions_of(before)}
+        self.initial = decided | {"clause": before.authority, "conditions": get_conditions_initial(before)}
 
 
-class StrikeOutForm(ActForm):
+class VoidDecisionForm(BaseActionForm):
     reason = forms.CharField(
-        widget=lines(3),
+        widget=textarea(3),
         label="Reason",
         help_text="This is shown with the decision. Do not include private information.",
     )
@@ -443,12 +451,10 @@ class StrikeOutForm(ActForm):
     )
 
 
-class PutRightForm(ActForm):
-    """What a source says of a decision, started from how it was entered."""
-
+class CorrectImportedDecisionForm(BaseActionForm):
     title = forms.CharField(max_length=255, label="Title")
     outcome = forms.TypedChoiceField(choices=OUTCOMES, coerce=Outcome)
-    wording = forms.CharField(required=False, widget=lines(4), label="Wording of decision")
+    wording = forms.CharField(required=False, widget=textarea(4), label="Wording of decision")
     decided_on = forms.DateField(required=False, widget=DayInput(), label="Date of decision")
     date_stated = forms.CharField(
         max_length=50, required=False, label="Or the date as given in the source", help_text="For example: June 2024."
@@ -460,14 +466,14 @@ class PutRightForm(ActForm):
         self.initial.update({name: getattr(about, name) for name in self.fields})
 
 
-class ReviewForm(ActForm):
+class ReviewForm(BaseActionForm):
     review_by = forms.DateField(widget=DayInput(), label="Next review date")
 
     def choose(self, about: Edition) -> None:
         self.initial.setdefault("review_by", about.review_by)
 
 
-class EndReviewForm(ActForm):
+class EndReviewForm(BaseActionForm):
     says = "If changes are needed, start a new edition instead. The review ends when that edition takes effect."
-    reason = forms.CharField(widget=lines(3), label="Review findings")
+    reason = forms.CharField(widget=textarea(3), label="Review findings")
     review_by = forms.DateField(widget=DayInput(), label="Next review date")

@@ -7,8 +7,8 @@ from django.db.models import QuerySet
 from django.utils import timezone
 from django.utils.text import slugify
 
-from governance.admin.forms.base import ActForm, AsItStandsForm
-from governance.admin.forms.fields import DayInput, MeetingOfTheBody, lines, offer
+from governance.admin.forms.base import BaseActionForm, PrefilledForm
+from governance.admin.forms.fields import DayInput, MeetingChoiceField, set_queryset, textarea
 from governance.coproduction import selectors as coproduction_selectors
 from governance.documents import implications
 from governance.models import Body, Document, Edition, ImplicationType, Meeting, Route, Submission
@@ -32,7 +32,7 @@ class EditionForm(forms.Form):
 
     def __init__(self, *args: Any, documents: QuerySet[Document], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        offer(self, "document", documents)
+        set_queryset(self, "document", documents)
 
 
 class DocumentForm(forms.Form):
@@ -49,7 +49,7 @@ class DocumentForm(forms.Form):
         label="Period of the first edition",
         help_text="For example, “2026 to 2029”. Leave blank to start the first draft later.",
     )
-    summary = forms.CharField(required=False, widget=lines(2), help_text="One sentence for the public page.")
+    summary = forms.CharField(required=False, widget=textarea(2), help_text="One sentence for the public page.")
     review_months = forms.IntegerField(
         required=False, min_value=1, max_value=600, label="Review cycle", help_text="In months."
     )
@@ -68,9 +68,7 @@ class DocumentForm(forms.Form):
         return data
 
 
-class AmendDocumentForm(AsItStandsForm):
-    """What is said of a document, started from how it stands."""
-
+class AmendDocumentForm(PrefilledForm):
     title = forms.CharField(max_length=200)
     overseen_by = forms.ModelChoiceField(
         Body.objects.all(),
@@ -78,15 +76,13 @@ class AmendDocumentForm(AsItStandsForm):
         label="Responsible board",
         help_text="This board’s lead officer writes future drafts.",
     )
-    summary = forms.CharField(required=False, widget=lines(2), help_text="One sentence for the public page.")
+    summary = forms.CharField(required=False, widget=textarea(2), help_text="One sentence for the public page.")
     review_months = forms.IntegerField(
         required=False, min_value=1, max_value=600, label="Review cycle", help_text="In months."
     )
 
 
-class AmendEditionForm(AsItStandsForm):
-    """The same of an edition."""
-
+class AmendEditionForm(PrefilledForm):
     title = forms.CharField(max_length=255)
     period = forms.CharField(max_length=100, required=False, help_text="For example “2026 to 2029”.")
     period_ends = forms.DateField(required=False, widget=DayInput(), label="End date")
@@ -96,7 +92,7 @@ def build_recommendation_field() -> forms.CharField:
     return forms.CharField(
         required=False,
         max_length=5000,
-        widget=lines(3),
+        widget=textarea(3),
         help_text="What each board is asked to agree. It appears on the agenda and is the starting point for the resolution.",
     )
 
@@ -109,7 +105,7 @@ class RouteForm(forms.Form):
 
     def __init__(self, *args: Any, routes: QuerySet[Route], edition: Edition | None = None, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        offer(self, "route", routes)
+        set_queryset(self, "route", routes)
         if edition:
             self.initial.setdefault("recommendation", suggest_recommendation(edition))
             ask_about_groups_not_engaged(self, edition)
@@ -126,7 +122,7 @@ def ask_about_groups_not_engaged(form: forms.BaseForm, edition: Edition) -> None
     if groups := coproduction_selectors.groups_not_engaged(edition):
         form.fields["engagement_reason"] = forms.CharField(
             max_length=2000,
-            widget=lines(3),
+            widget=textarea(3),
             label="Reason for submitting before every group has been engaged",
             help_text=f"Not yet engaged: {'; '.join(group.name for group in groups)}. "
             "The board will see your reason. It is published unless the draft is submitted in private.",
@@ -134,40 +130,40 @@ def ask_about_groups_not_engaged(form: forms.BaseForm, edition: Edition) -> None
         )
 
 
-class AgendaOfForm(forms.Form):
-    """The meeting at which an edition is decided on."""
+class SelectMeetingForm(forms.Form):
+    """Choose the meeting that will consider an edition."""
 
-    meeting = MeetingOfTheBody(Meeting.objects.none(), empty_label=None)
+    meeting = MeetingChoiceField(Meeting.objects.none(), empty_label=None)
 
     def __init__(self, *args: Any, meetings: QuerySet[Meeting], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        offer(self, "meeting", meetings)
+        set_queryset(self, "meeting", meetings)
 
 
 class ImplicationTextForm(forms.Form):
     """One implication statement and its sign-off."""
 
-    text = forms.CharField(required=False, widget=lines(3), label="Implications")
-    none_needed_because = forms.CharField(required=False, widget=lines(1), label="Or the reason why there are none")
+    text = forms.CharField(required=False, widget=textarea(3), label="Implications")
+    none_needed_because = forms.CharField(required=False, widget=textarea(1), label="Or the reason why there are none")
     signed_off_by_post = forms.CharField(
         max_length=200, label="Signed off by", help_text="Job title, for example “Head of Legal Services”."
     )
     signed_off_on = forms.DateField(widget=DayInput(), label="Date signed off", initial=timezone.localdate)
 
 
-class ImplicationForm(ImplicationTextForm, ActForm):
+class ImplicationForm(ImplicationTextForm, BaseActionForm):
     kind = forms.ModelChoiceField(ImplicationType.objects.none(), label="Type of implication", empty_label=None)
 
     field_order = ("kind",)
 
     def choose(self, about: Edition) -> None:
-        found = implications.of_edition(about)
-        asked = [each.kind.pk for each in found]
-        offer(self, "kind", ImplicationType.objects.filter(pk__in=asked))
-        self.initial.setdefault("kind", next((each.kind.pk for each in found if each.said is None), None))
+        implication_lines = implications.of_edition(about)
+        kind_ids = [each.kind.pk for each in implication_lines]
+        set_queryset(self, "kind", ImplicationType.objects.filter(pk__in=kind_ids))
+        self.initial.setdefault("kind", next((each.kind.pk for each in implication_lines if each.said is None), None))
 
 
-class AskForImplicationForm(ActForm):
+class RequireImplicationForm(BaseActionForm):
     name = forms.CharField(max_length=100, help_text="For example “Equality”, “Finance” or “Data protection”.")
     document_kind = forms.ChoiceField(
         choices=[("", "All types"), *Document.Kind.choices], required=False, label="Document type"

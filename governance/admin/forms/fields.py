@@ -1,4 +1,4 @@
-"""What the forms are made of."""
+"""Widgets, fields and helpers shared by the governance forms."""
 
 from collections.abc import Iterable, Sequence
 from typing import Any, cast
@@ -15,7 +15,7 @@ from governance.states import RESOLVABLE
 from signpost.inputs import limits
 from signpost.inputs.uploads import FileSizeValidator
 
-# What can be chosen as what was resolved.
+# The outcomes that a resolution can have.
 OUTCOMES = [(each.value, each.label) for each in RESOLVABLE]
 
 
@@ -33,8 +33,8 @@ class ClockInput(forms.TimeInput):
         super().__init__(attrs, format="%H:%M")
 
 
-def a_paragraph(*, of: str) -> forms.TypedChoiceField:
-    """Under which paragraph of Schedule 12A to the Local Government Act 1972 something is exempt."""
+def build_paragraph_field(*, of: str) -> forms.TypedChoiceField:
+    """Return a field for the exemption paragraph of Schedule 12A to the Local Government Act 1972."""
     return forms.TypedChoiceField(
         choices=[
             ("", "None"),
@@ -48,24 +48,24 @@ def a_paragraph(*, of: str) -> forms.TypedChoiceField:
     )
 
 
-def a_closed_reason() -> forms.CharField:
+def build_exemption_reason_field() -> forms.CharField:
     return forms.CharField(
         required=False,
-        widget=lines(2),
+        widget=textarea(2),
         label="Reason for exemption",
         help_text="Explain why the exemption outweighs the public interest in disclosure. This will be published.",
     )
 
 
-class MeetingOfTheBody(forms.ModelChoiceField):
-    """Those of one body, by day and hour: whose meetings they are stands above."""
+class MeetingChoiceField(forms.ModelChoiceField):
+    """Labels meetings by date and time only, since they all belong to one body."""
 
     def label_from_instance(self, meeting: Meeting) -> str:
         return meeting.date_stated or date_format(timezone.localtime(meeting.starts_at), "j F Y, H:i")
 
 
-class EarlierDecision(forms.ModelChoiceField):
-    """Those of one body, by day and item: what it takes each year is called the same."""
+class DecisionChoiceField(forms.ModelChoiceField):
+    """Labels one body's decisions by date and item number, since recurring items share a title."""
 
     def label_from_instance(self, decision: Decision) -> str:
         day = date_format(decision.decided_on, "j F Y") if decision.decided_on else decision.date_stated
@@ -74,22 +74,20 @@ class EarlierDecision(forms.ModelChoiceField):
         return f"{where}: {decision.get_outcome_display().lower()}, {decision.title}"
 
 
-def lines(rows: int) -> forms.Textarea:
+def textarea(rows: int) -> forms.Textarea:
     return forms.Textarea({"rows": rows})
 
 
-def people() -> QuerySet[Person]:
-    """Who can be given something new to do or to be: nobody whose name was erased."""
+def selectable_people() -> QuerySet[Person]:
+    """Return everyone except people whose name was erased."""
     return Person.objects.exclude(name=ERASED)
 
 
-def offer(form: forms.BaseForm, name: str, found: QuerySet[Any]) -> None:
-    """What can be chosen in a field depends on what the form is about."""
+def set_queryset(form: forms.BaseForm, name: str, found: QuerySet[Any]) -> None:
     cast(forms.ModelChoiceField, form.fields[name]).queryset = found
 
 
-def offer_choices(form: forms.BaseForm, name: str, choices: Iterable[tuple[str, str]]) -> None:
-    """The same, of a field whose choices are no rows."""
+def set_choices(form: forms.BaseForm, name: str, choices: Iterable[tuple[str, str]]) -> None:
     cast(forms.ChoiceField, form.fields[name]).choices = list(choices)
 
 
@@ -108,7 +106,7 @@ SHORTFALL_HELP_TEXT = (
 def build_reason_field(label: str, *, when: str = "") -> forms.CharField:
     """Return the field. It is optional here because `require_reason` gives the more specific error."""
     return forms.CharField(
-        required=False, widget=lines(2), label=label, help_text=f"{when} {SHORTFALL_HELP_TEXT}".strip()
+        required=False, widget=textarea(2), label=label, help_text=f"{when} {SHORTFALL_HELP_TEXT}".strip()
     )
 
 

@@ -1,4 +1,4 @@
-"""What is handed in to be taken into the record: first tried, then taken in as it was tried."""
+"""Upload forms for imports, which are previewed with a dry run and then confirmed."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -6,14 +6,14 @@ from typing import Any
 from django import forms
 from django.db.models import QuerySet
 
-from governance.admin.forms.fields import offer
+from governance.admin.forms.fields import set_queryset
 from governance.models import Body
 from signpost.inputs import limits
 from signpost.inputs.uploads import FileSizeValidator
 
 
 class ImportForm(forms.Form):
-    """A file as text; the second time the text itself, as it was tried."""
+    """Reads an uploaded file as text. The confirmation step posts the previewed text in a hidden field."""
 
     file = forms.FileField(
         required=False,
@@ -45,10 +45,10 @@ class ImportForm(forms.Form):
             return ""
 
     def carried(self) -> "ImportForm":
-        """The same to be sent once more, without the file."""
-        again = self.anew(self.cleaned_data)
-        del again.fields["file"]
-        return again
+        """Return an unbound copy that carries the text and has no file field."""
+        confirmation = self.anew(self.cleaned_data)
+        del confirmation.fields["file"]
+        return confirmation
 
     def anew(self, initial: Mapping[str, Any]) -> "ImportForm":
         return ImportForm(initial=dict(initial))
@@ -62,7 +62,7 @@ class ImportMeetingForm(ImportForm):
     def __init__(self, *args: Any, bodies: QuerySet[Body], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.bodies = bodies
-        offer(self, "body", bodies)
+        set_queryset(self, "body", bodies)
 
     def anew(self, initial: Mapping[str, Any]) -> ImportForm:
         return ImportMeetingForm(initial=dict(initial), bodies=self.bodies)

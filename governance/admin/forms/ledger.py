@@ -6,14 +6,12 @@ from typing import Any
 from django import forms
 from django.utils.text import capfirst
 
-from governance.admin.forms.fields import DayInput, offer_choices
+from governance.admin.forms.fields import DayInput, set_choices
 from governance.ledger import registry as ledger_registry
 from governance.models import Person
 
 
 class LedgerFilter(forms.Form):
-    """Which entries of the ledger are listed."""
-
     kind = forms.ChoiceField(required=False, label="Category")
     record = forms.CharField(required=False, max_length=100, label="Reference", help_text="For example decision:7.")
     person = forms.ModelChoiceField(Person.objects.all(), required=False, empty_label="Anyone", label="Changed by")
@@ -27,16 +25,16 @@ class LedgerFilter(forms.Form):
         for model in ledger_registry.entered():
             if model._meta.model_name == self.data.get("kind"):
                 choices.append((self.data["kind"], capfirst(str(model._meta.verbose_name))))
-        offer_choices(self, "kind", choices)
+        set_choices(self, "kind", choices)
 
     def wanted(self) -> dict[str, Any]:
-        """What `audit.timeline.entries` takes; what was badly asked is left out."""
+        """Return the arguments for `audit.timeline.entries()`, ignoring invalid filters."""
         self.full_clean()
-        asked = self.cleaned_data if hasattr(self, "cleaned_data") else {}
+        values = self.cleaned_data if hasattr(self, "cleaned_data") else {}
         return {
-            "kind": asked.get("kind") or "",
-            "subject": asked.get("record") or "",
-            "by": asked.get("person"),
-            "since": asked.get("since"),
-            "until": asked.get("until"),
+            "kind": values.get("kind") or "",
+            "subject": values.get("record") or "",
+            "by": values.get("person"),
+            "since": values.get("since"),
+            "until": values.get("until"),
         }

@@ -1,5 +1,4 @@
-"""What is typed for what is done to a meeting besides its attendance and decisions: to call it off, to its
-items, papers, minutes and actions."""
+"""Forms for actions on meetings, agenda items, papers, minutes and meeting actions."""
 
 from datetime import datetime
 from typing import Any
@@ -7,7 +6,7 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
-from governance.admin.forms.base import ActForm, AsItStandsForm, ReplacingForm, WhyForm
+from governance.admin.forms.base import BaseActionForm, OptimisticLockForm, PrefilledForm, ReasonForm
 from governance.admin.forms.editions import (
     ask_about_groups_not_engaged,
     build_recommendation_field,
@@ -18,13 +17,13 @@ from governance.admin.forms.fields import (
     ClockInput,
     DayInput,
     DocumentField,
-    MeetingOfTheBody,
-    a_closed_reason,
-    a_paragraph,
-    lines,
-    offer,
-    offer_choices,
-    people,
+    MeetingChoiceField,
+    build_exemption_reason_field,
+    build_paragraph_field,
+    selectable_people,
+    set_choices,
+    set_queryset,
+    textarea,
 )
 from governance.approvals import selectors as approval_selectors
 from governance.exports.minutes import begun
@@ -38,20 +37,20 @@ from governance.scrutiny.actions import recommendations
 from governance.states import HAS_MET, MeetingState, Outcome
 
 
-def a_file(**kwargs: Any) -> forms.FileField:
+def build_file_field(**kwargs: Any) -> forms.FileField:
     return DocumentField(widget=forms.FileInput({"accept": ",".join(ACCEPTED)}), **kwargs)
 
 
-class PublishForm(ActForm):
+class PublishForm(BaseActionForm):
     short_notice_reason = forms.CharField(
         required=False,
-        widget=lines(2),
+        widget=textarea(2),
         label="Reason for late publication",
         help_text="Only needed if the papers are late. Give the reason agreed by the chair. It is published.",
     )
 
 
-class MeetAnewForm(ActForm):
+class MeetingDateForm(BaseActionForm):
     day = forms.DateField(widget=DayInput(), label="Date")
     begins = forms.TimeField(widget=ClockInput(), label="Start time")
     place = forms.CharField(max_length=200, required=False, label="Venue", help_text="Leave blank for the same venue.")
@@ -66,8 +65,8 @@ class MeetAnewForm(ActForm):
         return values
 
 
-class AmendMeetingForm(MeetAnewForm):
-    """The same meeting, with what was typed wrong put right."""
+class AmendMeetingForm(MeetingDateForm):
+    """Correct a meeting's date, time or venue."""
 
     place = forms.CharField(max_length=200, required=False, label="Venue", help_text="A room, or how to join online.")
 
@@ -76,52 +75,52 @@ class AmendMeetingForm(MeetAnewForm):
         self.initial = {**self.initial, "day": timezone.localdate(about.starts_at), "place": about.place}
 
 
-class OtherDayForm(MeetAnewForm, WhyForm):
+class RescheduleForm(MeetingDateForm, ReasonForm):
     field_order = ("day", "begins", "place", "reason")
 
 
-class RelistForm(ActForm):
-    onto = MeetingOfTheBody(Meeting.objects.none(), label="Meeting", empty_label=None)
+class RelistForm(BaseActionForm):
+    onto = MeetingChoiceField(Meeting.objects.none(), label="Meeting", empty_label=None)
 
     def choose(self, about: Meeting) -> None:
-        offer(self, "onto", to_come(about.body))
+        set_queryset(self, "onto", get_scheduled_meetings(about.body))
 
 
-def to_come(body: Body) -> Any:
-    """The meetings whose agendas can still be added to, the next one first."""
-    diary = body.meetings.filter(state=MeetingState.SCHEDULED, starts_at__gt=timezone.now())
-    return diary.select_related("body").order_by("starts_at")
+def get_scheduled_meetings(body: Body) -> Any:
+    """Return the body's future meetings whose agendas are not published yet, earliest first."""
+    meetings = body.meetings.filter(state=MeetingState.SCHEDULED, starts_at__gt=timezone.now())
+    return meetings.select_related("body").order_by("starts_at")
 
 
-class OfficialRecordForm(ActForm):
+class OfficialRecordForm(BaseActionForm):
     address = forms.URLField(required=False, assume_scheme="https", label="URL of the official record")
-    signed = a_file(required=False, label="Signed minutes", help_text="You can upload a scan.")
+    signed = build_file_field(required=False, label="Signed minutes", help_text="You can upload a scan.")
 
     def choose(self, about: Meeting) -> None:
         self.initial.setdefault("address", about.official_record_url)
 
 
-class PaperForm(ActForm):
+class PaperForm(BaseActionForm):
     title = forms.CharField(max_length=255, required=False, help_text="Leave blank to use the name of the file.")
-    file = a_file(required=False, label="File", help_text="Leave blank if the paper is to follow.")
+    file = build_file_field(required=False, label="File", help_text="Leave blank if the paper is to follow.")
     is_background = forms.BooleanField(required=False, label="Background paper")
 
 
-class SupplyForm(ActForm):
-    file = a_file(label="File")
+class SupplyForm(BaseActionForm):
+    file = build_file_field(label="File")
 
 
-class CorrectPaperForm(ActForm):
-    file = a_file(label="Corrected paper")
-    why = forms.CharField(widget=lines(2), label="Reason for correction")
+class CorrectPaperForm(BaseActionForm):
+    file = build_file_field(label="Corrected paper")
+    why = forms.CharField(widget=textarea(2), label="Reason for correction")
 
 
-class AmendItemForm(AsItStandsForm):
+class AmendItemForm(PrefilledForm):
     title = forms.CharField(max_length=255)
     number = forms.IntegerField(
         min_value=1, required=False, label="Item number", help_text="The other items will be renumbered."
     )
-    recommendation = forms.CharField(required=False, widget=lines(3), help_text="What the board is asked to agree.")
+    recommendation = forms.CharField(required=False, widget=textarea(3), help_text="What the board is asked to agree.")
     purpose = forms.ChoiceField(choices=AgendaItem.Purpose)
     presented_by = forms.CharField(max_length=200, required=False, help_text="Job title.")
 
@@ -129,17 +128,17 @@ class AmendItemForm(AsItStandsForm):
         return AgendaItem.Purpose(self.cleaned_data["purpose"])
 
 
-class PrivateForm(ActForm):
-    """On which ground something is private, and what everyone may read of it all the same."""
+class PrivateForm(BaseActionForm):
+    """The exemption ground and the public title of a private item."""
 
     access = forms.ChoiceField(
         choices=[(each.value, each.label) for each in Access if each != Access.OPEN], label="Ground for exclusion"
     )
-    exempt_paragraph = a_paragraph(of="item")
+    exempt_paragraph = build_paragraph_field(of="item")
     public_title = forms.CharField(
         max_length=255, label="Public title", help_text="Must not reveal the exempt information."
     )
-    closed_reason = a_closed_reason()
+    closed_reason = build_exemption_reason_field()
 
     def clean_access(self) -> Access:
         return Access(self.cleaned_data["access"])
@@ -166,20 +165,20 @@ class SubmitPrivatelyForm(PrivateForm):
 
     def choose(self, about: Edition) -> None:
         ask_about_groups_not_engaged(self, about)
-        offer(self, "route", Route.objects.order_by("name"))
+        set_queryset(self, "route", Route.objects.order_by("name"))
         self.initial["route"] = approval_selectors.default_route(about)
         self.initial["recommendation"] = suggest_recommendation(about)
 
 
-class SummaryForm(ReplacingForm):
+class SummaryForm(OptimisticLockForm):
     public_summary = forms.CharField(
-        widget=lines(3),
+        widget=textarea(3),
         label="Public summary",
         help_text="Leave out the exempt information (Local Government Act 1972, section 100C(2)).",
     )
     exclusion_resolution = forms.CharField(
         required=False,
-        widget=lines(2),
+        widget=textarea(2),
         label="Resolution to exclude the press and public",
         help_text="Only for an exempt item.",
     )
@@ -188,82 +187,82 @@ class SummaryForm(ReplacingForm):
         self.initial = {**{name: getattr(about, name) for name in self.fields}, **self.initial}
 
 
-class ActionForm(ActForm):
-    text = forms.CharField(widget=lines(2), label="Action")
+class ActionForm(BaseActionForm):
+    text = forms.CharField(widget=textarea(2), label="Action")
     owner_title = forms.CharField(
         max_length=200, required=False, label="Responsible post", help_text="Job title or role. This is published."
     )
-    owner = forms.ModelChoiceField(people(), required=False, label="Owner", empty_label="Not specified")
+    owner = forms.ModelChoiceField(selectable_people(), required=False, label="Owner", empty_label="Not specified")
     due_on = forms.DateField(required=False, widget=DayInput(), label="Due date")
 
 
-class RecommendForm(ActForm):
+class RecommendForm(BaseActionForm):
     to = forms.ModelChoiceField(Body.objects.none(), empty_label=None)
-    text = forms.CharField(widget=lines(3), label="Recommendation")
+    text = forms.CharField(widget=textarea(3), label="Recommendation")
     received_on = forms.DateField(
         widget=DayInput(), label="Received on", help_text="A response is due within two months of this date."
     )
 
     def choose(self, about: AgendaItem) -> None:
         answering = Terms.objects.on(timezone.localdate()).filter(legal_kind__in=recommendations.ANSWERING)
-        offer(self, "to", Body.objects.filter(terms__in=answering).distinct())
+        set_queryset(self, "to", Body.objects.filter(terms__in=answering).distinct())
 
 
-class ProgressForm(ReplacingForm):
+class ProgressForm(OptimisticLockForm):
     progress = forms.CharField(
-        widget=lines(2), label="Progress", error_messages={"required": "Enter a progress update."}
+        widget=textarea(2), label="Progress", error_messages={"required": "Enter a progress update."}
     )
 
     def standing(self) -> str:
         return str(self.about.progress)
 
 
-class AnswerRecommendationForm(ReplacingForm):
-    answer = forms.CharField(widget=lines(4), label="Response")
+class AnswerRecommendationForm(OptimisticLockForm):
+    answer = forms.CharField(widget=textarea(4), label="Response")
     answered_on = forms.DateField(widget=DayInput(), label="Date of response")
 
     def standing(self) -> str:
         return str(self.about.answer)
 
 
-class EnterOutcomeForm(ActForm):
-    """What the signed minutes of a meeting elsewhere say of an item."""
+class EnterOutcomeForm(BaseActionForm):
+    """Record an item's outcome from signed minutes that are held in another system."""
 
     outcome = forms.ChoiceField(choices=OUTCOMES)
-    wording = forms.CharField(widget=lines(3), label="Resolution")
+    wording = forms.CharField(widget=textarea(3), label="Resolution")
     minute_number = forms.CharField(max_length=20, required=False)
 
     def clean_outcome(self) -> Outcome:
         return Outcome(self.cleaned_data["outcome"])
 
 
-class ReferForm(ActForm):
+class ReferForm(BaseActionForm):
     to = forms.ModelChoiceField(Body.objects.none(), empty_label=None)
-    note = forms.CharField(required=False, widget=lines(2), label="Reason for referral")
+    note = forms.CharField(required=False, widget=textarea(2), label="Reason for referral")
     wanted_by = forms.DateField(required=False, widget=DayInput(), label="Needed by")
 
     def choose(self, about: AgendaItem) -> None:
-        offer(self, "to", Body.objects.exclude(pk=about.meeting.body_id))
+        set_queryset(self, "to", Body.objects.exclude(pk=about.meeting.body_id))
 
 
-class ProgrammeForm(ActForm):
+class ProgrammeForm(BaseActionForm):
     title = forms.CharField(max_length=255, label="Title")
     purpose = forms.ChoiceField(choices=AgendaItem.Purpose, initial=AgendaItem.Purpose.DISCUSS)
-    meeting = MeetingOfTheBody(Meeting.objects.none(), required=False, label="Meeting", empty_label="Not yet decided")
+    meeting = MeetingChoiceField(Meeting.objects.none(), required=False, label="Meeting", empty_label="Not yet decided")
     wanted_by = forms.DateField(required=False, widget=DayInput(), label="Needed by")
-    note = forms.CharField(required=False, widget=lines(2))
+    note = forms.CharField(required=False, widget=textarea(2))
 
     def choose(self, about: AgendaItem) -> None:
         self.initial.setdefault("title", about.title)
-        offer(self, "meeting", to_come(about.meeting.body))
+        set_queryset(self, "meeting", get_scheduled_meetings(about.meeting.body))
 
     def clean_purpose(self) -> AgendaItem.Purpose:
         return AgendaItem.Purpose(self.cleaned_data["purpose"])
 
 
-class MinutesForm(ReplacingForm):
+class MinutesForm(OptimisticLockForm):
     text = forms.CharField(
-        widget=lines(24),
+        widget=textarea(24),
         label="Minutes",
         help_text="Prefilled from the meeting record. "
         "A line that begins with # is a heading; lines that begin with - are a list.",
@@ -286,18 +285,18 @@ class MinutesForm(ReplacingForm):
         return written.text if written else ""
 
 
-class PublishMinutesForm(ActForm):
+class PublishMinutesForm(BaseActionForm):
     says = "The draft minutes, and any later changes to them, will be public."
 
 
-class SignedForm(ActForm):
-    signed = a_file(label="Signed minutes", help_text="You can upload a scan.")
+class SignedForm(BaseActionForm):
+    signed = build_file_field(label="Signed minutes", help_text="You can upload a scan.")
 
 
-class LaterMeetingForm(ActForm):
-    """What a later meeting did with the minutes, or with an action."""
+class LaterMeetingForm(BaseActionForm):
+    """Choose the later meeting that dealt with the minutes or the action."""
 
-    at_meeting = MeetingOfTheBody(Meeting.objects.none(), label="Meeting", empty_label=None)
+    at_meeting = MeetingChoiceField(Meeting.objects.none(), label="Meeting", empty_label=None)
 
     def choose(self, about: Any) -> None:
         body = about.meeting.body if isinstance(about, Minutes) else about.body
@@ -306,20 +305,20 @@ class LaterMeetingForm(ActForm):
             held = held.filter(starts_at__gt=about.meeting.starts_at)
         elif about.agenda_item:
             held = held.filter(starts_at__gte=about.agenda_item.meeting.starts_at)
-        offer(self, "at_meeting", held)
+        set_queryset(self, "at_meeting", held)
 
 
 class ConfirmMinutesForm(LaterMeetingForm):
     correction = forms.CharField(
-        required=False, widget=lines(2), label="Corrections", help_text="Leave blank if there were none."
+        required=False, widget=textarea(2), label="Corrections", help_text="Leave blank if there were none."
     )
-    signed = a_file(required=False, label="Signed minutes", help_text="You can upload a scan.")
+    signed = build_file_field(required=False, label="Signed minutes", help_text="You can upload a scan.")
 
 
 class CorrectMinutesForm(LaterMeetingForm):
-    text = forms.CharField(widget=lines(24), label="Corrected minutes")
-    correction = forms.CharField(widget=lines(2), label="Corrections")
-    signed = a_file(required=False, label="Signed corrected minutes")
+    text = forms.CharField(widget=textarea(24), label="Corrected minutes")
+    correction = forms.CharField(widget=textarea(2), label="Corrections")
+    signed = build_file_field(required=False, label="Signed corrected minutes")
 
     def choose(self, about: Any) -> None:
         super().choose(about)
@@ -328,35 +327,35 @@ class CorrectMinutesForm(LaterMeetingForm):
 
 class CloseActionForm(LaterMeetingForm):
     state = forms.ChoiceField(label="Status")
-    progress = forms.CharField(required=False, widget=lines(2), label="Outcome, or reason for dropping the action")
+    progress = forms.CharField(required=False, widget=textarea(2), label="Outcome, or reason for dropping the action")
 
     def choose(self, about: Any) -> None:
         super().choose(about)
-        offer_choices(self, "state", [(each.value, each.label) for each in MeetingAction.State if each in CLOSED_AS])
+        set_choices(self, "state", [(each.value, each.label) for each in MeetingAction.State if each in CLOSED_AS])
 
     def clean_state(self) -> MeetingAction.State:
         return MeetingAction.State(self.cleaned_data["state"])
 
 
-class AssignForm(ActForm):
-    text = forms.CharField(widget=lines(2), label="Action")
-    owner = forms.ModelChoiceField(people(), required=False, label="Owner")
+class AssignForm(BaseActionForm):
+    text = forms.CharField(widget=textarea(2), label="Action")
+    owner = forms.ModelChoiceField(selectable_people(), required=False, label="Owner")
     owner_title = forms.CharField(
         max_length=200, required=False, label="Responsible post", help_text="Job title or role. This is published."
     )
     due_on = forms.DateField(required=False, widget=DayInput(), label="Due date")
 
 
-class HandOverForm(ActForm):
+class HandOverForm(BaseActionForm):
     owner = forms.ModelChoiceField(
         Person.objects.none(),
         label="Current owner",
         empty_label=None,
         help_text="All their open actions will be reassigned. Your reason is recorded against each one.",
     )
-    to = forms.ModelChoiceField(people(), label="New owner")
-    reason = forms.CharField(widget=lines(2), label="Reason", help_text="For example: they left on 3 May.")
+    to = forms.ModelChoiceField(selectable_people(), label="New owner")
+    reason = forms.CharField(widget=textarea(2), label="Reason", help_text="For example: they left on 3 May.")
 
     def choose(self, about: Body) -> None:
         still_open = MeetingAction.objects.filter(body=about, state=MeetingAction.State.OPEN)
-        offer(self, "owner", Person.objects.filter(pk__in=still_open.values("owner")))
+        set_queryset(self, "owner", Person.objects.filter(pk__in=still_open.values("owner")))

@@ -1,4 +1,4 @@
-"""What is typed of a meeting and its agenda."""
+"""Forms for scheduling a meeting and adding agenda items."""
 
 from datetime import datetime, time
 from typing import Any
@@ -7,7 +7,7 @@ from django import forms
 from django.db.models import QuerySet
 from django.utils import timezone
 
-from governance.admin.forms.fields import ClockInput, DayInput, lines, offer, offer_choices
+from governance.admin.forms.fields import ClockInput, DayInput, set_choices, set_queryset, textarea
 from governance.models import Access, AgendaItem, Body, Meeting, Submission
 from governance.rules import exempt_information
 
@@ -23,7 +23,7 @@ class MeetingForm(forms.Form):
 
     def __init__(self, *args: Any, bodies: QuerySet[Body], submission: Submission | None = None, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        offer(self, "body", bodies.filter(pk=submission.body_id) if submission else bodies)
+        set_queryset(self, "body", bodies.filter(pk=submission.body_id) if submission else bodies)
 
     @property
     def starts_at(self) -> datetime:
@@ -31,15 +31,13 @@ class MeetingForm(forms.Form):
         return timezone.make_aware(moment)
 
 
-class WaitingSubmission(forms.ModelChoiceField):
+class SubmissionChoiceField(forms.ModelChoiceField):
     def label_from_instance(self, submission: Submission) -> str:
         return submission.passage.edition.title
 
 
 class AgendaItemForm(forms.Form):
-    """Another item on an agenda."""
-
-    submission = WaitingSubmission(
+    submission = SubmissionChoiceField(
         Submission.objects.none(),
         required=False,
         label="Edition for decision",
@@ -48,14 +46,14 @@ class AgendaItemForm(forms.Form):
     title = forms.CharField(max_length=255, required=False, help_text="Leave blank to use the edition’s own title.")
     recommendation = forms.CharField(
         required=False,
-        widget=lines(3),
+        widget=textarea(3),
         help_text="This prefills the resolution. Leave blank to use the lead officer’s recommendation for an edition.",
     )
     purpose = forms.ChoiceField(choices=AgendaItem.Purpose, required=False, initial=AgendaItem.Purpose.DECIDE)
     presented_by = forms.CharField(max_length=200, required=False, help_text="Job title.")
     urgent_reason = forms.CharField(
         required=False,
-        widget=lines(2),
+        widget=textarea(2),
         label="Reason for urgency",
         help_text="Only needed after the agenda is published. Give the chair’s reason for accepting a late item.",
     )
@@ -69,9 +67,9 @@ class AgendaItemForm(forms.Form):
 
     def __init__(self, *args: Any, waiting: QuerySet[Submission], meeting: Meeting, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        offer(self, "submission", waiting)
+        set_queryset(self, "submission", waiting)
         lawful = exempt_information.lawful(meeting.body, timezone.localdate(meeting.starts_at))
-        offer_choices(self, "access", [(each.value, each.label) for each in (Access.OPEN, *lawful)])
+        set_choices(self, "access", [(each.value, each.label) for each in (Access.OPEN, *lawful)])
 
     def clean_purpose(self) -> AgendaItem.Purpose:
         return AgendaItem.Purpose(self.cleaned_data["purpose"] or AgendaItem.Purpose.DECIDE)

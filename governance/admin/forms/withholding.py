@@ -4,8 +4,8 @@ from typing import Any
 
 from django import forms
 
-from governance.admin.forms.base import ActForm, WhyForm
-from governance.admin.forms.fields import lines, offer_choices
+from governance.admin.forms.base import BaseActionForm, ReasonForm
+from governance.admin.forms.fields import set_choices, textarea
 from governance.exceptions import ActionError
 from governance.models import Withholding
 from governance.redaction import actions as redaction_actions
@@ -13,7 +13,7 @@ from governance.redaction.references import choices, row_of
 
 
 class ReferenceForm(forms.Form):
-    """Which part of the record is meant."""
+    """Identify a record by its ledger reference."""
 
     reference = forms.CharField(
         max_length=100,
@@ -21,21 +21,21 @@ class ReferenceForm(forms.Form):
     )
 
     def clean_reference(self) -> str:
-        typed = self.cleaned_data["reference"].strip().lower()
+        reference = self.cleaned_data["reference"].strip().lower()
         try:
-            row_of(typed)
-        except ActionError as refused:
-            raise forms.ValidationError(refused.reasons) from refused
-        return typed
+            row_of(reference)
+        except ActionError as error:
+            raise forms.ValidationError(error.reasons) from error
+        return reference
 
 
-class WithholdForm(ActForm):
+class WithholdForm(BaseActionForm):
     part = forms.ChoiceField(required=False, label="Field", help_text="The record’s hash remains in the audit trail.")
     ground = forms.ChoiceField(choices=Withholding.Ground)
-    note = forms.CharField(required=False, widget=lines(2), help_text="Not shown to the public.")
+    note = forms.CharField(required=False, widget=textarea(2), help_text="Not shown to the public.")
 
     def choose(self, about: Any) -> None:
-        offer_choices(self, "part", [("", "Whole record"), *choices(about)])
+        set_choices(self, "part", [("", "Whole record"), *choices(about)])
         if submission := getattr(about, "submission", None):
             edition = submission.passage.edition
             self.says = (
@@ -44,7 +44,7 @@ class WithholdForm(ActForm):
             )
 
 
-class LiftForm(WhyForm):
+class LiftForm(ReasonForm):
     def choose(self, about: Withholding) -> None:
         if (agendas := len(redaction_actions.all_of(about))) > 1:
             self.says = (

@@ -5,8 +5,8 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
-from governance.admin.forms.base import ActForm
-from governance.admin.forms.fields import DayInput, MeetingOfTheBody, lines, offer
+from governance.admin.forms.base import BaseActionForm
+from governance.admin.forms.fields import DayInput, MeetingChoiceField, set_queryset, textarea
 from governance.meetings import work_programme
 from governance.models import (
     AgendaItem,
@@ -18,55 +18,55 @@ from governance.models import (
 from governance.states import MeetingState
 
 
-class PlanItemForm(ActForm):
+class PlanItemForm(BaseActionForm):
     title = forms.CharField(max_length=255)
     purpose = forms.ChoiceField(choices=AgendaItem.Purpose)
     wanted_by = forms.DateField(required=False, widget=DayInput(), label="Target date")
-    meeting = MeetingOfTheBody(Meeting.objects.none(), required=False, label="Meeting")
-    note = forms.CharField(required=False, widget=lines(2))
+    meeting = MeetingChoiceField(Meeting.objects.none(), required=False, label="Meeting")
+    note = forms.CharField(required=False, widget=textarea(2))
 
     def choose(self, about: Any) -> None:
-        offer(self, "meeting", _to_come(about))
+        set_queryset(self, "meeting", _upcoming_meetings(about))
 
 
-class ListPlannedForm(ActForm):
-    meeting = MeetingOfTheBody(Meeting.objects.none(), empty_label=None)
-    recommendation = forms.CharField(required=False, widget=lines(2), label="Recommendation")
+class ListPlannedForm(BaseActionForm):
+    meeting = MeetingChoiceField(Meeting.objects.none(), empty_label=None)
+    recommendation = forms.CharField(required=False, widget=textarea(2), label="Recommendation")
 
     def choose(self, about: WorkItem) -> None:
-        offer(self, "meeting", _to_come(about.body))
+        set_queryset(self, "meeting", _upcoming_meetings(about.body))
 
 
-class PlannedWork(forms.ModelMultipleChoiceField):
+class WorkItemsField(forms.ModelMultipleChoiceField):
     def label_from_instance(self, planned: Any) -> str:
         wanted = f", target date {planned.wanted_by:%-d %B %Y}" if planned.wanted_by else ""
         return f"{planned} ({planned.get_purpose_display().lower()}{wanted})"
 
 
-class DraftAgendaForm(ActForm):
-    work_items = PlannedWork(
+class DraftAgendaForm(BaseActionForm):
+    work_items = WorkItemsField(
         WorkItem.objects.none(), label="From the work programme", widget=forms.CheckboxSelectMultiple
     )
 
     def choose(self, about: Meeting) -> None:
-        found = work_programme.planned_for(about)
-        offer(self, "work_items", found)
-        self.initial["work_items"] = [each.pk for each in found if each.meeting_id == about.pk]
+        work_items = work_programme.planned_for(about)
+        set_queryset(self, "work_items", work_items)
+        self.initial["work_items"] = [each.pk for each in work_items if each.meeting_id == about.pk]
 
 
-class TakeAgainForm(ActForm):
+class RecurringItemsForm(BaseActionForm):
     agenda_items = forms.ModelMultipleChoiceField(
         AgendaItem.objects.none(), label="Items from previous meetings", widget=forms.CheckboxSelectMultiple
     )
 
     def choose(self, about: Meeting) -> None:
-        found = work_programme.taken_before(about)
-        chosen = AgendaItem.objects.filter(pk__in=[each.pk for each in found.items])
-        offer(self, "agenda_items", chosen.order_by("number", "pk"))
-        self.initial["agenda_items"] = [each.pk for each in found.usual]
+        previous = work_programme.taken_before(about)
+        chosen = AgendaItem.objects.filter(pk__in=[each.pk for each in previous.items])
+        set_queryset(self, "agenda_items", chosen.order_by("number", "pk"))
+        self.initial["agenda_items"] = [each.pk for each in previous.usual]
 
 
-class MoveForm(ActForm):
+class MoveForm(BaseActionForm):
     decide_from = forms.DateField(widget=DayInput(), label="Earliest decision date")
     decide_to = forms.DateField(required=False, widget=DayInput(), label="Latest decision date")
 
@@ -74,28 +74,28 @@ class MoveForm(ActForm):
         self.initial.update(decide_from=about.decide_from, decide_to=about.decide_to)
 
 
-def _to_come(body: Any) -> Any:
+def _upcoming_meetings(body: Any) -> Any:
     coming = Meeting.objects.filter(
         body=body, state__in=(MeetingState.SCHEDULED, MeetingState.PUBLISHED), starts_at__gte=timezone.now()
     )
     return coming.select_related("body").order_by("starts_at")
 
 
-class PlanForm(ActForm):
+class PlanForm(BaseActionForm):
     title = forms.CharField(max_length=255)
-    about_it = forms.CharField(required=False, widget=lines(3), label="Description")
+    about_it = forms.CharField(required=False, widget=textarea(3), label="Description")
     is_key = forms.BooleanField(required=False, label="Key decision")
     decide_from = forms.DateField(widget=DayInput(), label="Earliest decision date")
     decide_to = forms.DateField(required=False, widget=DayInput(), label="Latest decision date")
     in_private = forms.BooleanField(required=False, label="To be taken in private")
-    private_reason = forms.CharField(required=False, widget=lines(2), label="Reason for private session")
-    consulted = forms.CharField(required=False, widget=lines(2), label="Consultation")
+    private_reason = forms.CharField(required=False, widget=textarea(2), label="Reason for private session")
+    consulted = forms.CharField(required=False, widget=textarea(2), label="Consultation")
     contact = forms.CharField(max_length=200, required=False)
 
 
-class NoticeForm(ActForm):
+class NoticeForm(BaseActionForm):
     urgency = forms.ChoiceField(choices=Decision.Urgency, required=False)
-    urgency_reason = forms.CharField(required=False, widget=lines(2), label="Reason for urgency")
+    urgency_reason = forms.CharField(required=False, widget=textarea(2), label="Reason for urgency")
     urgency_agreed_by = forms.CharField(
         max_length=200, required=False, label="Agreed by or notified to", help_text="Give a job title, not a name."
     )

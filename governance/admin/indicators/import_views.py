@@ -15,7 +15,7 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from wagtail.admin import messages
 
-from governance.admin.base import form, show
+from governance.admin.base import form_view, render_admin
 from governance.admin.form_pages import post_data
 from governance.admin.indicators.forms import ImportForm, UploadForm
 from governance.admin.indicators.views import check_permission, get_crumbs, get_status
@@ -30,29 +30,29 @@ KEEP_UPLOAD_SECONDS = 24 * 60 * 60
 PREVIEW_ROWS = 12
 
 
-@form
+@form_view
 def upload(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
     indicator = get_object_or_404(Indicator, pk=pk)
     upload_form = UploadForm(post_data(request), request.FILES or None)
-    refusals = check_permission(by)
-    if not refusals and upload_form.is_valid():
+    errors = check_permission(by)
+    if not errors and upload_form.is_valid():
         file = upload_form.cleaned_data["file"]
         token = _store(file)
         request.session[SESSION_KEY] = {"token": str(token), "name": file.name, "layout": asdict(upload_form.layout)}
         return redirect("indicators_admin:preview", pk, token)
-    return show(
+    return render_admin(
         request,
         "form",
         "Import a DfE table",
         *get_crumbs(indicator),
-        status=get_status(request, upload_form, refusals),
+        status=get_status(request, upload_form, errors),
         form=upload_form,
         button="Upload file",
-        refusals=refusals,
+        refusals=errors,
     )
 
 
-@form
+@form_view
 def preview(request: HttpRequest, by: Person | None, pk: int, token: UUID) -> HttpResponse:
     indicator = get_object_or_404(Indicator, pk=pk)
     uploaded, path = request.session.get(SESSION_KEY, {}), _get_folder() / str(token)
@@ -87,7 +87,7 @@ def preview(request: HttpRequest, by: Person | None, pk: int, token: UUID) -> Ht
                 messages.success(request, f"Readings imported: {result}.")
                 return redirect("indicators_admin:detail", pk)
             context = {"result": result, "rows": _list_preview_rows(extract, indicator), "choices": choices}
-    return show(
+    return render_admin(
         request,
         "indicators/import",
         "Choose the figures to import",

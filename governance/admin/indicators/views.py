@@ -9,7 +9,7 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
 
-from governance.admin.base import READS_ONLY, Crumb, acting, form, screen, show
+from governance.admin.base import READ_ONLY_MESSAGE, Crumb, form_view, get_current_person, read_only_view, render_admin
 from governance.admin.form_pages import post_data, process_form
 from governance.admin.indicators.forms import DeleteReadingForm, IndicatorForm, ReadingForm, ValueForm
 from governance.audit import timeline
@@ -24,23 +24,23 @@ NO_COUNCIL = (
 )
 
 
-@screen
+@read_only_view
 def index(request: HttpRequest) -> HttpResponse:
-    return show(
+    return render_admin(
         request,
         "indicators/index",
         "Indicators",
         all_series=selectors.load_series(Indicator.objects.all(), public=False).values(),
-        can_edit=not check_permission(acting(request)),
+        can_edit=not check_permission(get_current_person(request)),
     )
 
 
-@screen
+@read_only_view
 def detail(request: HttpRequest, pk: int) -> HttpResponse:
     indicator = get_object_or_404(Indicator, pk=pk)
     council = areas.get_council()
     readings = indicator.readings.filter(selectors.filter_own_areas(council)).order_by("-period_start", "area_code")
-    return show(
+    return render_admin(
         request,
         "indicators/detail",
         indicator.title,
@@ -49,12 +49,12 @@ def detail(request: HttpRequest, pk: int) -> HttpResponse:
         readings=[(reading, format_value(reading.value, indicator.unit, reading.symbol)) for reading in readings],
         other_readings=indicator.readings.count() - len(readings),
         warning="" if council else NO_COUNCIL,
-        can_edit=not check_permission(acting(request)),
+        can_edit=not check_permission(get_current_person(request)),
         history=timeline.of_record(indicator),
     )
 
 
-@form
+@form_view
 def edit(request: HttpRequest, by: Person | None, pk: int | None = None) -> HttpResponse:
     indicator = get_object_or_404(Indicator, pk=pk) if pk else Indicator()
     return _handle_form(
@@ -69,7 +69,7 @@ def edit(request: HttpRequest, by: Person | None, pk: int | None = None) -> Http
     )
 
 
-@form
+@form_view
 def add_reading(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
     indicator = get_object_or_404(Indicator, pk=pk)
     own_areas = areas.list_own_areas()
@@ -86,7 +86,7 @@ def add_reading(request: HttpRequest, by: Person | None, pk: int) -> HttpRespons
     )
 
 
-@form
+@form_view
 def edit_reading(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
     reading = get_object_or_404(Reading, pk=pk)
     initial = {"value": "" if reading.value is None else to_number(reading.value)}
@@ -102,7 +102,7 @@ def edit_reading(request: HttpRequest, by: Person | None, pk: int) -> HttpRespon
     )
 
 
-@form
+@form_view
 def delete_reading(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
     reading = get_object_or_404(Reading, pk=pk)
     return _handle_form(
@@ -118,7 +118,7 @@ def delete_reading(request: HttpRequest, by: Person | None, pk: int) -> HttpResp
 
 
 def check_permission(by: Person | None) -> list[str]:
-    return validate_partnership_officer(by) if by else [READS_ONLY]
+    return validate_partnership_officer(by) if by else [READ_ONLY_MESSAGE]
 
 
 def get_crumbs(indicator: Indicator | None = None) -> list[Crumb]:

@@ -5,7 +5,7 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
-from governance.admin.forms.fields import DayInput, lines, offer, offer_choices, people
+from governance.admin.forms.fields import DayInput, selectable_people, set_choices, set_queryset, textarea
 from governance.models import (
     Ambition,
     Document,
@@ -50,11 +50,11 @@ class StartYearForm(forms.Form):
         super().__init__(*args, **kwargs)
         this_year = academic_year_of(timezone.localdate())
         offered = range(this_year - 1, this_year + 4)
-        offer_choices(self, "start_year", [(str(year), PlanYear(start_year=year).label) for year in offered])
+        set_choices(self, "start_year", [(str(year), PlanYear(start_year=year).label) for year in offered])
         self.initial["start_year"] = next((year for year in offered[1:] if not years.validate_start_year(year)), None)
         plans = PlanYear.objects.exclude(edition__state__in=years.ABANDONED)
         if latest := plans.select_related("edition").first():
-            offer(self, "document", Document.objects.filter(pk__in=plans.values("edition__document")))
+            set_queryset(self, "document", Document.objects.filter(pk__in=plans.values("edition__document")))
             self.initial["document"] = latest.edition.document_id
         else:
             del self.fields["copy_previous"]
@@ -66,7 +66,7 @@ class StartYearForm(forms.Form):
 
 
 class YearForm(forms.Form):
-    summary = forms.CharField(required=False, widget=lines(3), help_text="Shown at the top of the public plan page.")
+    summary = forms.CharField(required=False, widget=textarea(3), help_text="Shown at the top of the public plan page.")
     update_interval_days = forms.IntegerField(
         label="Days between progress updates",
         min_value=7,
@@ -90,14 +90,14 @@ class AmbitionForm(ItemForm):
     class Meta:
         model = Ambition
         fields = content.EDITABLE_FIELDS[Ambition]
-        widgets = {"text": lines(2)}
+        widgets = {"text": textarea(2)}
 
 
 class PriorityForm(ItemForm):
     class Meta:
         model = Priority
         fields = content.EDITABLE_FIELDS[Priority]
-        widgets = {"description": lines(3), "origin": lines(2)}
+        widgets = {"description": textarea(3), "origin": textarea(2)}
         help_texts = {"origin": "For example, “Identified by young people and families”."}
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
@@ -124,13 +124,13 @@ class ActionForm(ItemForm):
     class Meta:
         model = PlanAction
         fields = content.EDITABLE_FIELDS[PlanAction]
-        widgets = {"description": lines(3), "due_on": DayInput()}
+        widgets = {"description": textarea(3), "due_on": DayInput()}
         help_texts = {"owner": OWNER_HELP_TEXT}
         field_classes = {"owner": OwnerChoiceField}
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        offer(self, "owner", people().select_related("user"))
+        set_queryset(self, "owner", selectable_people().select_related("user"))
 
 
 class MilestoneForm(ItemForm):
@@ -169,7 +169,7 @@ class ProgressUpdateForm(forms.Form):
     status = forms.ChoiceField(choices=ProgressUpdate.Status.choices, widget=forms.RadioSelect)
     text = forms.CharField(
         label="Progress since the last update",
-        widget=lines(4),
+        widget=textarea(4),
         max_length=2000,
         help_text="This is published straight away. Do not name or describe a child or family.",
     )
@@ -181,7 +181,7 @@ class ProgressUpdateForm(forms.Form):
         self.year = progress.action.priority.year
         self.initial["status"] = progress.status
         if progress.milestones:
-            offer(self, "completed_milestones", progress.action.milestones.filter(is_removed=False))
+            set_queryset(self, "completed_milestones", progress.action.milestones.filter(is_removed=False))
             self.initial["completed_milestones"] = [each for each in progress.milestones if each.completed_on]
         else:
             del self.fields["completed_milestones"]
@@ -193,22 +193,22 @@ class ProgressUpdateForm(forms.Form):
 
 
 class OwnerForm(forms.Form):
-    owner = OwnerChoiceField(people().select_related("user"), required=False, help_text=OWNER_HELP_TEXT)
+    owner = OwnerChoiceField(selectable_people().select_related("user"), required=False, help_text=OWNER_HELP_TEXT)
 
 
 class ListingsForm(forms.Form):
     listing_ids = forms.CharField(
         label="Local Offer listings",
         required=False,
-        widget=lines(5),
+        widget=textarea(5),
         help_text="Paste the link to each listing that this action produced, one on each line.",
     )
 
     def clean_listing_ids(self) -> list[str]:
-        found = {url: listings.find_by_url(url) for url in self.cleaned_data["listing_ids"].split()}
-        if unknown := [url for url, listing in found.items() if listing is None]:
+        by_url = {url: listings.find_by_url(url) for url in self.cleaned_data["listing_ids"].split()}
+        if unknown := [url for url, listing in by_url.items() if listing is None]:
             raise forms.ValidationError(f"There is no published listing at {', '.join(unknown)}", code="not_found")
-        return [listing.id for listing in found.values() if listing]
+        return [listing.id for listing in by_url.values() if listing]
 
 
 class RemoveForm(forms.Form):

@@ -11,7 +11,14 @@ from django.views.decorators.http import require_http_methods, require_safe
 from wagtail.admin.auth import user_passes_test
 from wagtail.admin.ui.components import Component
 
-from governance.admin.base import READS_ONLY, Crumb, acting, may_see, show, why_not
+from governance.admin.base import (
+    READ_ONLY_MESSAGE,
+    Crumb,
+    can_view_governance,
+    get_blocking_errors,
+    get_current_person,
+    render_admin,
+)
 from governance.admin.form_pages import post_data, process_form
 from governance.admin.plan import forms
 from governance.admin.plan.base import crumbs_to, detail_url
@@ -23,8 +30,8 @@ from governance.plan.actions import progress as progress_actions
 TITLE = "My plan actions"
 
 
-def may_own_actions(user: Any) -> bool:
-    return user.has_perm(ACTIONS) or may_see(user)
+def can_own_actions(user: Any) -> bool:
+    return user.has_perm(ACTIONS) or can_view_governance(user)
 
 
 class MyActionsPanel(Component):
@@ -42,17 +49,17 @@ class MyActionsPanel(Component):
 
 
 def add_my_actions_panel(request: HttpRequest, panels: list[Component]) -> None:
-    if may_own_actions(request.user) and (unfinished := [each for each in _owned(request) if not each.is_complete]):
+    if can_own_actions(request.user) and (unfinished := [each for each in _owned(request) if not each.is_complete]):
         panels.append(MyActionsPanel(unfinished))
 
 
-@user_passes_test(may_own_actions)
+@user_passes_test(can_own_actions)
 @require_safe
 def my_actions(request: HttpRequest) -> HttpResponse:
-    return show(request, "plan/my_actions", TITLE, actions=_owned(request))
+    return render_admin(request, "plan/my_actions", TITLE, actions=_owned(request))
 
 
-@user_passes_test(may_own_actions)
+@user_passes_test(can_own_actions)
 @require_http_methods(["GET", "HEAD", "POST"])
 def update(request: HttpRequest, pk: int) -> HttpResponse:
     action = get_object_or_404(selectors.actions(), pk=pk)
@@ -67,34 +74,36 @@ def update(request: HttpRequest, pk: int) -> HttpResponse:
         button="Publish update",
         success="Progress update published.",
         next_url=next_url,
-        blocking_errors=why_not(progress_actions.validate_update, by=by, action=action),
+        blocking_errors=get_blocking_errors(progress_actions.validate_update, by=by, action=action),
         template="plan/update",
         action=action,
         progress=progress,
     )
 
 
-@user_passes_test(may_own_actions)
+@user_passes_test(can_own_actions)
 @require_http_methods(["GET", "HEAD", "POST"])
 def remove_update(request: HttpRequest, pk: int) -> HttpResponse:
-    found = get_object_or_404(ProgressUpdate, pk=pk, is_removed=False)
-    by = _reporter(request, found.action)
-    crumbs, next_url = _navigation(found.action, by)
+    progress_update = get_object_or_404(ProgressUpdate, pk=pk, is_removed=False)
+    by = _reporter(request, progress_update.action)
+    crumbs, next_url = _navigation(progress_update.action, by)
     return process_form(
         request,
-        forms.RemoveForm(post_data(request), says=f"This update will be removed from the public plan: “{found.text}”"),
-        partial(progress_actions.remove_update, update=found, by=cast(Person, by)),
+        forms.RemoveForm(
+            post_data(request), says=f"This update will be removed from the public plan: “{progress_update.text}”"
+        ),
+        partial(progress_actions.remove_update, update=progress_update, by=cast(Person, by)),
         title="Remove update",
         crumbs=crumbs,
         button="Remove update",
         success="Progress update removed.",
         next_url=next_url,
-        blocking_errors=why_not(progress_actions.validate_update, by=by, action=found.action),
+        blocking_errors=get_blocking_errors(progress_actions.validate_update, by=by, action=progress_update.action),
     )
 
 
 def _owned(request: HttpRequest) -> list[selectors.ActionProgress]:
-    person = acting(request)
+    person = get_current_person(request)
     return selectors.actions_owned_by(person) if person else []
 
 
@@ -103,11 +112,11 @@ def _reporter(request: HttpRequest, action: PlanAction) -> Person | None:
 
     The result is never None for a POST, which is the only time that an action function is called.
     """
-    by = acting(request)
-    if not may_see(request.user) and (by is None or action.owner_id != by.pk):
+    by = get_current_person(request)
+    if not can_view_governance(request.user) and (by is None or action.owner_id != by.pk):
         raise PermissionDenied
     if by is None and request.method == "POST":
-        raise PermissionDenied(READS_ONLY)
+        raise PermissionDenied(READ_ONLY_MESSAGE)
     return by
 
 

@@ -8,7 +8,7 @@ from typing import Any
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404
 
-from governance.admin.base import acting, form, screen, show, why_not
+from governance.admin.base import form_view, get_blocking_errors, get_current_person, read_only_view, render_admin
 from governance.admin.form_pages import post_data, process_form
 from governance.admin.plan import forms
 from governance.admin.plan.base import crumbs_to, detail_url, warn_about_owner
@@ -42,70 +42,75 @@ ITEM_TYPES = {
 }
 
 
-@screen
+@read_only_view
 def index(request: HttpRequest) -> HttpResponse:
-    return show(
+    return render_admin(
         request,
         "plan/index",
         "Action plan",
         years=PlanYear.objects.select_related("edition"),
-        may_start=not why_not(editions.refusals_to_begin, by=acting(request)),
+        may_start=not get_blocking_errors(editions.refusals_to_begin, by=get_current_person(request)),
     )
 
 
-@screen
+@read_only_view
 def year(request: HttpRequest, pk: int) -> HttpResponse:
-    found = get_object_or_404(PlanYear.objects.select_related("edition__document__overseen_by"), pk=pk)
-    plan = selectors.priorities_with_progress(found)
-    return show(
+    plan_year = get_object_or_404(PlanYear.objects.select_related("edition__document__overseen_by"), pk=pk)
+    plan = selectors.priorities_with_progress(plan_year)
+    return render_admin(
         request,
         "plan/year",
-        str(found),
+        str(plan_year),
         *crumbs_to(),
-        ambitions=selectors.ambitions(found),
+        ambitions=selectors.ambitions(plan_year),
         plan=plan,
         overdue=selectors.overdue_actions(plan),
-        is_public=found in selectors.approved_years(),
-        history=timeline.of_rows(found, *found.ambitions.all(), *found.priorities.all()),
-        **_year_context(found, acting(request)),
+        is_public=plan_year in selectors.approved_years(),
+        history=timeline.of_rows(plan_year, *plan_year.ambitions.all(), *plan_year.priorities.all()),
+        **_year_context(plan_year, get_current_person(request)),
     )
 
 
-@screen
+@read_only_view
 def priority(request: HttpRequest, pk: int) -> HttpResponse:
-    found = get_object_or_404(Priority.objects.select_related("year__edition"), pk=pk, is_removed=False)
-    return show(
+    plan_priority = get_object_or_404(Priority.objects.select_related("year__edition"), pk=pk, is_removed=False)
+    return render_admin(
         request,
         "plan/priority",
-        str(found),
-        *crumbs_to(found.year),
-        priority=found,
-        progress=selectors.priority_progress(found),
-        measures=measures.for_priority(found, public=False),
-        history=timeline.of_rows(found, *found.measures.all(), *found.actions.filter(is_removed=True)),
-        **_year_context(found.year, acting(request)),
+        str(plan_priority),
+        *crumbs_to(plan_priority.year),
+        priority=plan_priority,
+        progress=selectors.priority_progress(plan_priority),
+        measures=measures.for_priority(plan_priority, public=False),
+        history=timeline.of_rows(
+            plan_priority, *plan_priority.measures.all(), *plan_priority.actions.filter(is_removed=True)
+        ),
+        **_year_context(plan_priority.year, get_current_person(request)),
     )
 
 
-@screen
+@read_only_view
 def action(request: HttpRequest, pk: int) -> HttpResponse:
-    found, by = get_object_or_404(selectors.actions().select_related("priority__year__edition"), pk=pk), acting(request)
-    return show(
+    plan_action, by = (
+        get_object_or_404(selectors.actions().select_related("priority__year__edition"), pk=pk),
+        get_current_person(request),
+    )
+    return render_admin(
         request,
         "plan/action",
-        f"Action {found.reference}: {found}",
-        *crumbs_to(found.priority),
-        action=found,
-        progress=selectors.action_progress(found),
-        listings=listings.find_by_ids(found.listing_ids).values(),
-        may_update=not why_not(progress_actions.validate_update, by=by, action=found),
-        is_officer=not why_not(validate_partnership_officer, by=by),
-        history=timeline.of_rows(found, *found.milestones.all(), *found.updates.all()),
-        **_year_context(found.priority.year, by),
+        f"Action {plan_action.reference}: {plan_action}",
+        *crumbs_to(plan_action.priority),
+        action=plan_action,
+        progress=selectors.action_progress(plan_action),
+        listings=listings.find_by_ids(plan_action.listing_ids).values(),
+        may_update=not get_blocking_errors(progress_actions.validate_update, by=by, action=plan_action),
+        is_officer=not get_blocking_errors(validate_partnership_officer, by=by),
+        history=timeline.of_rows(plan_action, *plan_action.milestones.all(), *plan_action.updates.all()),
+        **_year_context(plan_action.priority.year, by),
     )
 
 
-@form
+@form_view
 def start_year(request: HttpRequest, by: Person) -> HttpResponse:
     has_document = Document.objects.filter(kind=Document.Kind.ACTION_PLAN).exists()
     return process_form(
@@ -117,28 +122,29 @@ def start_year(request: HttpRequest, by: Person) -> HttpResponse:
         button="Create draft plan",
         success="Draft plan created.",
         next_url=detail_url,
-        blocking_errors=why_not(editions.refusals_to_begin, by=by) or ([] if has_document else [NO_DOCUMENT]),
+        blocking_errors=get_blocking_errors(editions.refusals_to_begin, by=by)
+        or ([] if has_document else [NO_DOCUMENT]),
     )
 
 
-@form
+@form_view
 def edit_year(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
-    found = get_object_or_404(PlanYear, pk=pk)
-    initial = {name: getattr(found, name) for name in forms.YearForm.base_fields}
+    plan_year = get_object_or_404(PlanYear, pk=pk)
+    initial = {name: getattr(plan_year, name) for name in forms.YearForm.base_fields}
     return process_form(
         request,
         forms.YearForm(post_data(request), initial=initial),
-        partial(years.edit_year, year=found, by=by),
+        partial(years.edit_year, year=plan_year, by=by),
         title="Edit plan details",
-        crumbs=crumbs_to(found),
+        crumbs=crumbs_to(plan_year),
         button="Save details",
         success="Details saved.",
         next_url=detail_url,
-        blocking_errors=why_not(validate_plan_editor, by=by, edition=found.edition),
+        blocking_errors=get_blocking_errors(validate_plan_editor, by=by, edition=plan_year.edition),
     )
 
 
-@form
+@form_view
 def add_item(request: HttpRequest, by: Person | None, item_type: str, pk: int) -> HttpResponse:
     """Add an item under the parent with this `pk`."""
     spec = _item_type(item_type)
@@ -153,11 +159,11 @@ def add_item(request: HttpRequest, by: Person | None, item_type: str, pk: int) -
         button=f"Add {item_type}",
         success=f"{item_type.capitalize()} added.",
         next_url=detail_url,
-        blocking_errors=why_not(content.validate_change, by=by, item=item),
+        blocking_errors=get_blocking_errors(content.validate_change, by=by, item=item),
     )
 
 
-@form
+@form_view
 def edit_item(request: HttpRequest, by: Person, item_type: str, pk: int) -> HttpResponse:
     spec = _item_type(item_type)
     item: Any = get_object_or_404(spec.model, pk=pk, is_removed=False)
@@ -170,11 +176,11 @@ def edit_item(request: HttpRequest, by: Person, item_type: str, pk: int) -> Http
         button=f"Save {item_type}",
         success=f"{item_type.capitalize()} saved.",
         next_url=detail_url,
-        blocking_errors=why_not(content.validate_change, by=by, item=item),
+        blocking_errors=get_blocking_errors(content.validate_change, by=by, item=item),
     )
 
 
-@form
+@form_view
 def remove_item(request: HttpRequest, by: Person, item_type: str, pk: int) -> HttpResponse:
     item: Any = get_object_or_404(_item_type(item_type).model, pk=pk, is_removed=False)
     parent = content.parent_of(item)
@@ -189,40 +195,40 @@ def remove_item(request: HttpRequest, by: Person, item_type: str, pk: int) -> Ht
         button=f"Remove {item_type}",
         success=f"{item_type.capitalize()} removed.",
         next_url=detail_url(parent),
-        blocking_errors=why_not(content.validate_change, by=by, item=item),
+        blocking_errors=get_blocking_errors(content.validate_change, by=by, item=item),
     )
 
 
-@form
+@form_view
 def assign_owner(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
-    found = get_object_or_404(selectors.actions(), pk=pk)
+    plan_action = get_object_or_404(selectors.actions(), pk=pk)
     return process_form(
         request,
-        forms.OwnerForm(post_data(request), initial={"owner": found.owner_id}),
-        warn_about_owner(request, partial(progress_actions.assign_owner, action=found, by=by)),
+        forms.OwnerForm(post_data(request), initial={"owner": plan_action.owner_id}),
+        warn_about_owner(request, partial(progress_actions.assign_owner, action=plan_action, by=by)),
         title="Change owner",
-        crumbs=crumbs_to(found),
+        crumbs=crumbs_to(plan_action),
         button="Save owner",
         success="Owner saved.",
         next_url=detail_url,
-        blocking_errors=why_not(validate_partnership_officer, by=by),
+        blocking_errors=get_blocking_errors(validate_partnership_officer, by=by),
     )
 
 
-@form
+@form_view
 def link_listings(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
-    found = get_object_or_404(selectors.actions(), pk=pk)
-    urls = (request.build_absolute_uri(each.url) for each in listings.find_by_ids(found.listing_ids).values())
+    plan_action = get_object_or_404(selectors.actions(), pk=pk)
+    urls = (request.build_absolute_uri(each.url) for each in listings.find_by_ids(plan_action.listing_ids).values())
     return process_form(
         request,
         forms.ListingsForm(post_data(request), initial={"listing_ids": "\n".join(urls)}),
-        partial(progress_actions.link_listings, action=found, by=by),
+        partial(progress_actions.link_listings, action=plan_action, by=by),
         title="Link Local Offer listings",
-        crumbs=crumbs_to(found),
+        crumbs=crumbs_to(plan_action),
         button="Save listings",
         success="Listings saved.",
         next_url=detail_url,
-        blocking_errors=why_not(validate_partnership_officer, by=by),
+        blocking_errors=get_blocking_errors(validate_partnership_officer, by=by),
     )
 
 
@@ -236,5 +242,5 @@ def _year_context(year: PlanYear, by: Person | None) -> dict[str, Any]:
     return {
         "year": year,
         "locked_because": validate_unlocked(year.edition),
-        "may_edit": not why_not(validate_plan_editor, by=by, edition=year.edition),
+        "may_edit": not get_blocking_errors(validate_plan_editor, by=by, edition=year.edition),
     }

@@ -10,7 +10,7 @@ from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from wagtail.admin import messages
 
-from governance.admin.base import form, screen, show, why_not
+from governance.admin.base import form_view, get_blocking_errors, read_only_view, render_admin
 from governance.admin.plan_import.forms import ConfirmForm, UploadForm
 from governance.exceptions import ActionError
 from governance.models import Person, PlanYear
@@ -19,11 +19,11 @@ from governance.plan.actions import imports
 from signpost.inputs.exceptions import UnreadableInputError
 
 
-@form
+@form_view
 def upload(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
     year = get_object_or_404(PlanYear.objects.select_related("edition__document__overseen_by"), pk=pk)
     year_url = reverse("plan_admin:year", args=[year.pk])
-    blocking_errors = why_not(imports.validate_import, year=year, by=by)
+    blocking_errors = get_blocking_errors(imports.validate_import, year=year, by=by)
     context: dict[str, Any] = {"form": UploadForm(), "year": year, "refusals": blocking_errors}
     if request.method == "POST" and not blocking_errors:
         if "confirm" not in request.POST:
@@ -33,10 +33,12 @@ def upload(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
         else:
             return redirect(year_url)
     status = HTTPStatus.UNPROCESSABLE_ENTITY if request.method == "POST" and "confirm" not in context else HTTPStatus.OK
-    return show(request, "plan_import/upload", "Import actions", (str(year), year_url), status=status, **context)
+    return render_admin(
+        request, "plan_import/upload", "Import actions", (str(year), year_url), status=status, **context
+    )
 
 
-@screen
+@read_only_view
 def template(request: HttpRequest) -> HttpResponse:
     response = HttpResponse(
         content_type="text/csv; charset=utf-8",
@@ -69,8 +71,8 @@ def _import(request: HttpRequest, year: PlanYear, by: Person) -> list[str]:
         return [str(error) for error in confirmation.errors["file"]]
     try:
         result = imports.import_actions(year=year, file=confirmation.cleaned_data["file"], by=by)
-    except ActionError as refused:
-        return refused.reasons
+    except ActionError as exc:
+        return exc.reasons
     except UnreadableInputError as error:
         return [str(error)]
     messages.success(request, f"Actions imported: {result.summary}.")

@@ -5,8 +5,8 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
-from governance.admin.forms.base import AsItStandsForm
-from governance.admin.forms.fields import DayInput, lines
+from governance.admin.forms.base import PrefilledForm
+from governance.admin.forms.fields import DayInput, textarea
 from governance.models import AgendaItem, BoardReport, Body, Indicator, Person
 from governance.reports import actions, selectors
 
@@ -15,10 +15,10 @@ NOTE_ONLY = ("national_context", "local_context", "progress", "strategy_review",
 
 
 def _narrative(label: str, help_text: str) -> forms.CharField:
-    return forms.CharField(label=label, help_text=help_text, required=False, widget=lines(4), max_length=20_000)
+    return forms.CharField(label=label, help_text=help_text, required=False, widget=textarea(4), max_length=20_000)
 
 
-class ReportForm(AsItStandsForm):
+class ReportForm(PrefilledForm):
     says = (
         "Write only the narrative. Dates, approvals, priorities and figures are added for you. "
         "Do not include exempt information: every governance officer can read this report."

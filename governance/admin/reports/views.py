@@ -27,13 +27,13 @@ BUILDERS = {BoardReport.Kind.BRIEFING_NOTE: briefing_note.build, BoardReport.Kin
 INVALID_DATE = "Enter a real date, such as 2025-03-13."
 
 
-@base.screen
+@base.read_only_view
 def index(request: HttpRequest) -> HttpResponse:
-    can_edit = not _permission_errors(base.acting(request))
-    return base.show(request, "reports/index", "Board reports", reports=selectors.reports(), can_edit=can_edit)
+    can_edit = not _permission_errors(base.get_current_person(request))
+    return base.render_admin(request, "reports/index", "Board reports", reports=selectors.reports(), can_edit=can_edit)
 
 
-@base.form
+@base.form_view
 def create(request: HttpRequest, by: Person | None, kind: str) -> HttpResponse:
     if kind not in BoardReport.Kind.values:
         raise Http404
@@ -41,7 +41,7 @@ def create(request: HttpRequest, by: Person | None, kind: str) -> HttpResponse:
     return _edit(request, by, report, f"New {report.get_kind_display().lower()}")
 
 
-@base.form
+@base.form_view
 def edit(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
     report = get_object_or_404(selectors.reports(), pk=pk)
     return _edit(request, by, report, f"Edit {report.get_kind_display().lower()}")
@@ -59,7 +59,7 @@ def _edit(request: HttpRequest, by: Person | None, report: BoardReport, title: s
     return _show_form(request, title, form, "Save report", errors)
 
 
-@base.form
+@base.form_view
 def remove(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
     report = get_object_or_404(selectors.reports(), pk=pk)
     errors = _permission_errors(by)
@@ -70,7 +70,7 @@ def remove(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
     return _show_form(request, f"Remove “{report.title}”", Form(), "Remove report", errors)
 
 
-@base.form
+@base.form_view
 def detail(request: HttpRequest, by: Person | None, pk: int | None = None) -> HttpResponse:
     """Show the report, and attach it to an agenda item on POST."""
     report = _get_report(pk)
@@ -87,7 +87,7 @@ def detail(request: HttpRequest, by: Person | None, pk: int | None = None) -> Ht
         for extension, file_format in FORMS.items()
         if file_format.is_possible()
     ]
-    return base.show(
+    return base.render_admin(
         request,
         "reports/detail",
         outline.title,
@@ -121,7 +121,7 @@ def _attach(request: HttpRequest, form: AttachForm, outline: Outline, by: Person
     return True
 
 
-@base.screen
+@base.read_only_view
 def download(request: HttpRequest, extension: str, pk: int | None = None) -> HttpResponse:
     if extension not in FORMS:
         raise Http404
@@ -138,7 +138,7 @@ def download(request: HttpRequest, extension: str, pk: int | None = None) -> Htt
     return HttpResponse(data, content_type=FORMS[extension].media_type, headers={"Content-Disposition": disposition})
 
 
-@base.screen
+@base.read_only_view
 def download_pack(request: HttpRequest) -> HttpResponseBase:
     as_at = _get_date(request, None)
     if as_at is None:
@@ -166,12 +166,12 @@ def _build(report: BoardReport | None, as_at: date) -> Outline:
 
 
 def _permission_errors(by: Person | None) -> list[str]:
-    return base.why_not(permissions.validate_partnership_officer, by=by)
+    return base.get_blocking_errors(permissions.validate_partnership_officer, by=by)
 
 
 def _show_form(request: HttpRequest, title: str, form: Form, button: str, errors: list[str]) -> HttpResponse:
     status = HTTPStatus.FORBIDDEN if errors and request.method == "POST" else HTTPStatus.OK
-    return base.show(request, "form", title, _crumb(), status=status, form=form, button=button, refusals=errors)
+    return base.render_admin(request, "form", title, _crumb(), status=status, form=form, button=button, refusals=errors)
 
 
 def _back_with_error(request: HttpRequest, error: str) -> HttpResponse:

@@ -5,18 +5,18 @@ from typing import Any
 
 from django import forms
 
-from governance.admin.forms.base import ActForm, AsItStandsForm
-from governance.admin.forms.fields import DayInput, lines, offer
+from governance.admin.forms.base import BaseActionForm, PrefilledForm
+from governance.admin.forms.fields import DayInput, textarea, set_queryset
 from governance.models import MeetingAction, PlanAction
 from governance.scrutiny.actions import questions
 
 
-class QuestionForm(ActForm):
+class QuestionForm(BaseActionForm):
     says = "The question and response will be public, unless the agenda item is exempt."
 
-    text = forms.CharField(widget=lines(3), label="Question")
+    text = forms.CharField(widget=textarea(3), label="Question")
     put_to = forms.CharField(max_length=200, help_text="A post or organisation, such as Head of SEND.")
-    response = forms.CharField(required=False, widget=lines(4), label="Response given at the meeting")
+    response = forms.CharField(required=False, widget=textarea(4), label="Response given at the meeting")
     due_on = forms.DateField(
         required=False,
         widget=DayInput(),
@@ -32,8 +32,8 @@ class QuestionForm(ActForm):
         return due_on
 
 
-class ResponseForm(AsItStandsForm):
-    answer = forms.CharField(widget=lines(5), label="Response")
+class ResponseForm(PrefilledForm):
+    answer = forms.CharField(widget=textarea(5), label="Response")
     answered_on = forms.DateField(widget=DayInput(), label="Date of response")
 
     def clean_answered_on(self) -> date:
@@ -48,7 +48,7 @@ class PlanActionField(forms.ModelChoiceField):
         return f"{action.priority.year.label}, {action.reference}: {action.title}"
 
 
-class PlanActionForm(ActForm):
+class PlanActionForm(BaseActionForm):
     plan_action = PlanActionField(
         PlanAction.objects.none(),
         required=False,
@@ -59,4 +59,4 @@ class PlanActionForm(ActForm):
     def choose(self, about: MeetingAction) -> None:
         self.initial["plan_action"] = about.scrutiny.plan_action_id if hasattr(about, "scrutiny") else None
         choices = PlanAction.objects.filter(is_removed=False).select_related("priority__year")
-        offer(self, "plan_action", choices.order_by("-priority__year__start_year", "priority__number", "number"))
+        set_queryset(self, "plan_action", choices.order_by("-priority__year__start_year", "priority__number", "number"))

@@ -7,7 +7,7 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
 
-from governance.admin.base import Crumb, acting, form, screen, show, why_not
+from governance.admin.base import Crumb, get_current_person, form_view, read_only_view, render_admin, get_blocking_errors
 from governance.admin.form_pages import process_form
 from governance.admin.scrutiny import forms
 from governance.admin.views import agenda_item_panel
@@ -21,24 +21,24 @@ PAGE_SIZE = 25
 RECENT_MEETINGS = 5
 
 
-@screen
+@read_only_view
 def index(request: HttpRequest) -> HttpResponse:
     page = Paginator(selectors.list_actions(public=False), PAGE_SIZE).get_page(request.GET.get("page"))
     boards = Terms.objects.filter(legal_kind=LegalKind.SCRUTINY).values("body")
     meetings = Meeting.objects.filter(body__in=boards, state__in=HAS_MET).order_by("-starts_at")[:RECENT_MEETINGS]
     agenda_items = AgendaItem.objects.listed().filter(meeting__in=meetings).select_related("meeting__body")
-    return show(
+    return render_admin(
         request,
         "scrutiny/index",
         "Scrutiny",
         page=page,
         items=selectors.build_items(page, public=False),
         agenda_items=agenda_items.order_by("-meeting__starts_at", "meeting", "number"),
-        can_edit=not why_not(validate_partnership_officer, by=acting(request)),
+        can_edit=not get_blocking_errors(validate_partnership_officer, by=get_current_person(request)),
     )
 
 
-@form
+@form_view
 def question_form(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
     item = get_object_or_404(AgendaItem.objects.select_related("meeting__body"), pk=pk)
     return process_form(
@@ -46,14 +46,14 @@ def question_form(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
         forms.QuestionForm(request.POST or None, about=item),
         title="Record question",
         crumbs=_crumbs(),
-        about=(item.title, agenda_item_panel.address(item)),
-        blocking_errors=why_not(questions.validate_question, agenda_item=item, by=by),
+        about=(item.title, agenda_item_panel.get_item_url(item)),
+        blocking_errors=get_blocking_errors(questions.validate_question, agenda_item=item, by=by),
         run=partial(questions.record_question, agenda_item=item, by=by),
         success="Question recorded.",
     )
 
 
-@form
+@form_view
 def response_form(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
     question = get_object_or_404(selectors.list_actions(public=False), pk=pk)
     return process_form(
@@ -62,13 +62,13 @@ def response_form(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
         title="Record response",
         crumbs=_crumbs(),
         about=(question.text, reverse("governance_admin:record", args=["meetingaction", pk])),
-        blocking_errors=why_not(questions.validate_response, question=question, by=by),
+        blocking_errors=get_blocking_errors(questions.validate_response, question=question, by=by),
         run=partial(questions.record_response, question=question, by=by),
         success="Response recorded.",
     )
 
 
-@form
+@form_view
 def plan_action_form(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
     action = get_object_or_404(selectors.list_actions(public=False), pk=pk)
     return process_form(
@@ -77,7 +77,7 @@ def plan_action_form(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
         title="Link plan action",
         crumbs=_crumbs(),
         about=(action.text, reverse("governance_admin:record", args=["meetingaction", pk])),
-        blocking_errors=why_not(questions.validate_link, action=action, by=by),
+        blocking_errors=get_blocking_errors(questions.validate_link, action=action, by=by),
         run=partial(questions.link_plan_action, action=action, by=by),
         success="Plan action saved.",
     )

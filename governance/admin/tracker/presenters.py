@@ -101,7 +101,7 @@ def _draft_card(
     edition: Edition, workshop: Workshop | None, not_engaged: list[StakeholderGroup], earlier: Submission | None
 ) -> Card:
     """Return the card of an unsubmitted draft. `earlier` is its last submission, if it has come back from a board."""
-    problems = blockers.of(edition)
+    problems = blockers.get_blockers(edition)
     if workshop and not workshop.is_completed:
         return Card(edition, WORKSHOP, "Workshop planned", KeyDate("Workshop", workshop.held_on), problems)
     names = "; ".join(group.name for group in not_engaged)
@@ -130,7 +130,7 @@ def _get_consultation_date(edition: Edition) -> KeyDate | None:
 
 
 def _submitted_card(edition: Edition, submission: Submission) -> Card:
-    problems = blockers.of(edition)
+    problems = blockers.get_blockers(edition)
     if submission.state in OPEN_STATES and (missing := implications.names_missing(edition, submission.body)):
         problems.append(f"Required implications are missing: {', '.join(missing)}.")
     if submission.state in ON_AN_AGENDA:
@@ -151,7 +151,7 @@ def _approved_card(edition: Edition) -> Card:
     if edition.state == EditionState.ADOPTED:
         if edition.effective_on:
             return Card(edition, IN_FORCE, "Approved", KeyDate("Takes effect", edition.effective_on))
-        return Card(edition, IN_FORCE, "Approved, not yet in force", None, blockers.of(edition))
+        return Card(edition, IN_FORCE, "Approved, not yet in force", None, blockers.get_blockers(edition))
     review_by = edition.review_by or review_dates.next_review(edition)
     dates = [
         KeyDate(label, day) for label, day in (("Review due", review_by), ("End date", edition.period_ends)) if day

@@ -2,17 +2,17 @@
 
 from django.http import HttpRequest, HttpResponse
 
-from governance.admin.base import screen, show
+from governance.admin.base import read_only_view, render_admin
 from governance.admin.tracker import presenters
 from governance.plan import selectors as plan_selectors
 from governance.redaction import permissions as redaction_permissions
 
 
-@screen
+@read_only_view
 def index(request: HttpRequest) -> HttpResponse:
     year = plan_selectors.current_year()
     plan = plan_selectors.priorities_with_progress(year) if year else []
-    return show(
+    return render_admin(
         request,
         "tracker/index",
         "Tracker",

@@ -1,4 +1,4 @@
-"""What a meeting's page shows of one agenda item, and what is saved of it: who was there, and the decision."""
+"""Build the panel for an agenda item on the meeting page, and save its interests and decision."""
 
 from collections.abc import Sequence
 from copy import copy
@@ -10,7 +10,7 @@ from django.db.models import QuerySet
 from django.urls import reverse
 from django.utils import timezone
 
-from governance.admin.base import Possibility, why_not
+from governance.admin.base import AvailableAction, get_blocking_errors
 from governance.admin.forms import ItemForms
 from governance.coproduction import selectors as coproduction_selectors
 from governance.decisions import follow_up
@@ -36,24 +36,27 @@ from governance.states import TO_COME, MeetingState
 
 
 @dataclass(frozen=True, slots=True)
-class ItemActs:
-    """What else can be done with an item: `interests`, `papers` and `actions` each with what can be done with it,
-    `in_place` with forms of their own, `elsewhere` on pages of their own, `after` with its decision; `to_take_off`: what
-    its clerk does instead of taking it off the agenda, once that is out."""
+class ItemActions:
+    """The actions available for an agenda item.
 
-    interests: Sequence[tuple[Interest, Sequence[Possibility]]] = ()
-    papers: Sequence[tuple[Paper, Sequence[Possibility]]] = ()
-    actions: Sequence[tuple[MeetingAction, Sequence[Possibility]]] = ()
-    in_place: Sequence[Possibility] = ()
-    outstanding: Sequence[Possibility] = ()
-    elsewhere: Sequence[Possibility] = ()
+    `interests`, `papers` and `actions` pair each record with its actions. `in_place` actions have inline forms,
+    `elsewhere` actions have their own pages, and `after` actions apply to the decision. `to_take_off` tells the
+    clerk what to do instead of removing the item once the agenda is published.
+    """
+
+    interests: Sequence[tuple[Interest, Sequence[AvailableAction]]] = ()
+    papers: Sequence[tuple[Paper, Sequence[AvailableAction]]] = ()
+    actions: Sequence[tuple[MeetingAction, Sequence[AvailableAction]]] = ()
+    in_place: Sequence[AvailableAction] = ()
+    outstanding: Sequence[AvailableAction] = ()
+    elsewhere: Sequence[AvailableAction] = ()
     to_take_off: Sequence[str] = ()
-    after: Sequence[Possibility] = ()
+    after: Sequence[AvailableAction] = ()
 
 
 @dataclass(frozen=True, slots=True)
 class ItemLine:
-    """One agenda item in a line; what can be done with it is read once it is opened (`panel`)."""
+    """A row of the agenda. Only the expanded row has a `panel`."""
 
     item: AgendaItem
     decision: Decision | None
@@ -61,7 +64,6 @@ class ItemLine:
 
     @property
     def is_asked(self) -> bool:
-        """Whether the body is asked to resolve something."""
         return self.item.submission_id is not None or bool(self.item.recommendation)
 
     @property
@@ -70,12 +72,12 @@ class ItemLine:
 
     @property
     def address(self) -> str:
-        return address(self.item)
+        return get_item_url(self.item)
 
 
 @dataclass(frozen=True, slots=True)
 class ItemPanel:
-    """The agenda item that is open on the page."""
+    """The agenda item that is expanded on the page."""
 
     item: AgendaItem
     forms: ItemForms
@@ -86,27 +88,27 @@ class ItemPanel:
     to_record: list[str]
     to_confirm: list[str]
     refused: list[str]
-    acts: ItemActs
+    acts: ItemActions
     is_sent_back: bool
 
     @property
     def cautions(self) -> list[str]:
-        """What the clerk should know before recording, though nothing forbids it."""
+        """Non-blocking warnings to show before the decision is recorded."""
         return [] if self.decision else record_actions.find_warnings(agenda_item=self.item)
 
     @property
     def public_part_missing(self) -> list[str]:
-        """What anyone may read of a decision taken in private, and is not written yet."""
+        """Errors for the public text that a private decision still lacks."""
         return exempt_information.refusals_to_publish_outcome(self.item) if self.decision else []
 
     @property
     def roll(self) -> list[attendance_rules.OnTheRoll]:
-        """Everybody on the body, and how they stand to this item."""
+        """Every member of the body, with their attendance for this item."""
         return attendance_rules.roll(self.item)
 
     @property
     def difference(self) -> text_diff.Difference | None:
-        """What changed in the text since the body decided on one of its texts, before this item."""
+        """The changes to the text since the body's previous decision on it."""
         pin = self.item.submission.pin if self.item.submission else None
         own = Decision.objects.settled().filter(body=self.item.meeting.body_id).exclude(agenda_item=self.item)
         return text_diff.since_last(own, pin) if pin else None
@@ -117,33 +119,36 @@ class ItemPanel:
 
     @property
     def since(self) -> list[str]:
-        """What became of the decision, in sentences: published, to be called in until when, called in."""
+        """Sentences on the decision's later status: publication, call-in deadline and call-ins."""
         return follow_up.describe(follow_up.for_decision(self.decision)) if self.decision else []
 
     @property
     def ground(self) -> str:
-        """Why it is private, in a sentence; empty when it is open."""
+        """A sentence giving the exemption ground, or an empty string if the item is public."""
         return exempt_information.sentence(self.item)
 
     @property
     def problems(self) -> bool:
-        """Whether something that was typed could not be done."""
+        """Whether the submitted forms have errors."""
         return self.is_sent_back and (bool(self.refused) or any(form.errors for form in self.forms.all))
 
 
-def address(item: AgendaItem) -> str:
-    """Where the item stands open on its meeting's page."""
+def get_item_url(item: AgendaItem) -> str:
+    """Return the URL of the meeting page with this item expanded."""
     return f"{reverse('governance_admin:meeting', args=[item.meeting_id])}?item={item.pk}#item-{item.pk}"
 
 
-def members(meeting: Meeting) -> QuerySet[Membership]:
+def get_members(meeting: Meeting) -> QuerySet[Membership]:
     on_the_day = Membership.objects.on(timezone.localdate(meeting.starts_at)).filter(body=meeting.body_id)
     return on_the_day.select_related("person").order_by("person__name")
 
 
-def forms_of(item: AgendaItem, by: Person | None, data: Any = None, *, presence_is_saved: bool = False) -> ItemForms:
-    """The forms of an item. They offer what the quorum allows, also once it is saved who was there; a decision that is
-    sent to be recorded is judged by the rule, which says more than that it was not on the list."""
+def build_forms(item: AgendaItem, by: Person | None, data: Any = None, *, presence_is_saved: bool = False) -> ItemForms:
+    """Return an item's forms, offering only the outcomes that the quorum allows.
+
+    A decision submitted for recording accepts every outcome, because the action's validator gives a more useful
+    error than "invalid choice".
+    """
     offers_all = bool(data) and not (presence_is_saved and "record" not in data)
     stage = approval_routes.stage(item.submission.passage, item.submission.stage) if item.submission else None
     # Attendance can be saved together with the decision, so the quorum is not known until there is some.
@@ -151,30 +156,30 @@ def forms_of(item: AgendaItem, by: Person | None, data: Any = None, *, presence_
     return ItemForms(
         item,
         outcomes=approval_routes.outcomes(stage, quorum_met=None if offers_all else quorum.for_item(item).met),
-        members=members(item.meeting),
-        replaces=_replaceable(item, by),
+        members=get_members(item.meeting),
+        replaces=_get_replaceable_decision(item, by),
         data=data,
         presence_is_saved=presence_is_saved,
     )
 
 
-def _replaceable(item: AgendaItem, by: Person | None) -> Decision | None:
-    """The decision that stands and that `by`, who recorded it, may still record anew."""
+def _get_replaceable_decision(item: AgendaItem, by: Person | None) -> Decision | None:
+    """Return the item's current decision if `by` recorded it and may still re-record it."""
     last = Decision.objects.standing().filter(agenda_item=item).first()
     if by is None or last is None or record_actions.validate_decision(agenda_item=item, by=by, replaces=last):
         return None
     return last
 
 
-def save_presence(typed: ItemForms, by: Person) -> None:
-    """When the item was taken and who declared an interest, as far as it was changed. Raises ActionError."""
-    if not typed.presence_is_valid():
+def save_presence(item_forms: ItemForms, by: Person) -> None:
+    """Save any changes to the item's time and declared interests. Raise ActionError if they are invalid."""
+    if not item_forms.presence_is_valid():
         raise ActionError(["Correct the errors marked below."])
     with transaction.atomic():
-        if typed.taken.has_changed() and typed.taken.cleaned_data["taken_at"]:
-            attendance.take_item(agenda_item=typed.item, by=by, **typed.taken.cleaned_data)
-        for interest in typed.changed_interests():
-            attendance.declare_interest(agenda_item=typed.item, by=by, **interest)
+        if item_forms.taken.has_changed() and item_forms.taken.cleaned_data["taken_at"]:
+            attendance.take_item(agenda_item=item_forms.item, by=by, **item_forms.taken.cleaned_data)
+        for interest in item_forms.changed_interests():
+            attendance.declare_interest(agenda_item=item_forms.item, by=by, **interest)
 
 
 def validate_recording(*, agenda_item: AgendaItem, by: Person, replaces: Decision | None = None) -> list[str]:
@@ -211,33 +216,33 @@ def record(typed: ItemForms, by: Person, *, replaces: str) -> Decision:
         )
 
 
-def standing_decisions(meeting: Meeting) -> dict[int, Decision]:
-    """What was decided on each item of the meeting, by its number in the record, as it was recorded last."""
-    found = Decision.objects.standing().with_fate().filter(agenda_item__meeting=meeting)
-    related = found.select_related("body", "recorded_by", "confirmation__confirmed_by").reverse()
-    return {each.agenda_item_id: each for each in related if each.agenda_item_id}
+def get_current_decisions(meeting: Meeting) -> dict[int, Decision]:
+    """Return the latest decision on each of the meeting's items, keyed by item ID."""
+    decisions = Decision.objects.standing().with_fate().filter(agenda_item__meeting=meeting)
+    related = decisions.select_related("body", "recorded_by", "confirmation__confirmed_by").reverse()
+    return {decision.agenda_item_id: decision for decision in related if decision.agenda_item_id}
 
 
-def panel(
+def build_panel(
     item: AgendaItem,
     by: Person | None,
     typed: ItemForms | None,
     refused: Sequence[str],
     *,
     decision: Decision | None,
-    acts: ItemActs,
+    acts: ItemActions,
 ) -> ItemPanel:
     is_sent_back = typed is not None and typed.item.pk == item.pk
-    mine = _replaceable(item, by)
+    replaceable = _get_replaceable_decision(item, by)
     return ItemPanel(
         item=item,
-        forms=typed if typed and is_sent_back else forms_of(item, by),
+        forms=typed if typed and is_sent_back else build_forms(item, by),
         quorum=quorum.for_item(item),
         decision=decision,
-        replaces=mine,
-        to_write_up=why_not(attendance.refusals_to_write_up, agenda_item=item, by=by),
-        to_record=why_not(validate_recording, agenda_item=item, by=by, replaces=mine),
-        to_confirm=why_not(confirm.validate_confirmation, decision=decision, by=by) if decision else [],
+        replaces=replaceable,
+        to_write_up=get_blocking_errors(attendance.refusals_to_write_up, agenda_item=item, by=by),
+        to_record=get_blocking_errors(validate_recording, agenda_item=item, by=by, replaces=replaceable),
+        to_confirm=get_blocking_errors(confirm.validate_confirmation, decision=decision, by=by) if decision else [],
         refused=list(refused) if is_sent_back else [],
         acts=acts,
         is_sent_back=is_sent_back,

@@ -1,5 +1,4 @@
-"""What a body's clerk writes into the registers: terms, posts and seats, and when they end. Each goes
-through its gerund, so each stands in the ledger."""
+"""Views for a body's terms of reference, appointments and members. Each calls an action that writes to the ledger."""
 
 from collections.abc import Callable
 from functools import partial
@@ -10,7 +9,7 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 
-from governance.admin.base import change, form, show, why_not
+from governance.admin.base import form_view, get_blocking_errors, render_admin, run_action
 from governance.admin.forms import AppointmentForm, EndForm, MembershipForm, TermsForm
 from governance.bodies.actions import appointments
 from governance.models import Appointment, Body, Membership, Person, Terms
@@ -18,65 +17,67 @@ from governance.models import Appointment, Body, Membership, Person, Terms
 DATED: dict[str, Any] = {"terms": Terms, "appointment": Appointment, "membership": Membership}
 
 
-@form
+@form_view
 def agree_terms(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
-    """New terms of reference of a body, started from those before."""
+    """Add new terms of reference, prefilled from the previous ones."""
     body = get_object_or_404(Body, pk=pk)
-    typed = TermsForm(request.POST or None, before=body.terms.order_by("valid_from").last())
-    return _form(request, by, body, typed, f"New terms of reference for the {body}", _agree)
+    terms_form = TermsForm(request.POST or None, before=body.terms.order_by("valid_from").last())
+    return _handle_form(request, by, body, terms_form, f"New terms of reference for the {body}", _agree)
 
 
-@form
+@form_view
 def appoint(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
-    """Gives a person a post at a body."""
-    body, typed = get_object_or_404(Body, pk=pk), AppointmentForm(request.POST or None)
-    return _form(request, by, body, typed, f"New appointment to the {body}", _appoint)
+    """Appoint a person to a post at a body."""
+    body, appointment_form = get_object_or_404(Body, pk=pk), AppointmentForm(request.POST or None)
+    return _handle_form(request, by, body, appointment_form, f"New appointment to the {body}", _appoint)
 
 
-@form
+@form_view
 def seat_member(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
-    """Gives a person a seat on a body."""
-    body, typed = get_object_or_404(Body, pk=pk), MembershipForm(request.POST or None)
-    return _form(request, by, body, typed, f"New member of the {body}", _seat)
+    """Add a member to a body."""
+    body, membership_form = get_object_or_404(Body, pk=pk), MembershipForm(request.POST or None)
+    return _handle_form(request, by, body, membership_form, f"New member of the {body}", _seat)
 
 
-@form
+@form_view
 def end(request: HttpRequest, by: Person | None, kind: str, pk: int) -> HttpResponse:
-    """The last day of terms, of a post or of a seat."""
+    """Set the end date of terms of reference, an appointment or a membership."""
     dated = get_object_or_404(DATED[kind].objects.select_related("body"), pk=pk, body__isnull=False)
-    return _form(request, by, dated.body, EndForm(request.POST or None), f"Set end date: {dated}", partial(_end, dated))
+    return _handle_form(
+        request, by, dated.body, EndForm(request.POST or None), f"Set end date: {dated}", partial(_end, dated)
+    )
 
 
-def _agree(body: Body, typed: Any, by: Person) -> Terms:
-    return appointments.agree_terms(body=body, by=by, quorum_rule=typed.rule, **typed.agreed)
+def _agree(body: Body, terms_form: Any, by: Person) -> Terms:
+    return appointments.agree_terms(body=body, by=by, quorum_rule=terms_form.rule, **terms_form.agreed)
 
 
-def _appoint(body: Body, typed: Form, by: Person) -> Appointment:
-    return appointments.appoint(body=body, by=by, **typed.cleaned_data)
+def _appoint(body: Body, bound_form: Form, by: Person) -> Appointment:
+    return appointments.appoint(body=body, by=by, **bound_form.cleaned_data)
 
 
-def _seat(body: Body, typed: Form, by: Person) -> Membership:
-    return appointments.seat_member(body=body, by=by, **typed.cleaned_data)
+def _seat(body: Body, bound_form: Form, by: Person) -> Membership:
+    return appointments.seat_member(body=body, by=by, **bound_form.cleaned_data)
 
 
-def _end(dated: Any, body: Body, typed: Form, by: Person) -> Any:
-    appointments.end(dated=dated, by=by, **typed.cleaned_data)
+def _end(dated: Any, body: Body, bound_form: Form, by: Person) -> Any:
+    appointments.end(dated=dated, by=by, **bound_form.cleaned_data)
     return dated
 
 
-def _form(
+def _handle_form(
     request: HttpRequest,
     by: Person | None,
     body: Body,
-    typed: Form,
+    bound_form: Form,
     title: str,
-    writes: Callable[[Body, Any, Any], Any],
+    save: Callable[[Body, Any, Any], Any],
 ) -> HttpResponse:
-    """The form, or back to the body once it is done."""
-    there = reverse("governance_bodies_modeladmin_inspect", args=[body.pk])
-    is_filled = by is not None and typed.is_valid()
-    if is_filled and change(request, "Saved.", partial(writes, body, typed, by)):
-        return redirect(there)
-    crumbs = ("Committees and boards", reverse("governance_bodies_modeladmin_index")), (str(body), there)
-    refusals = why_not(appointments.refusals_to_keep, body=body, by=by)
-    return show(request, "form", title, *crumbs, form=typed, refusals=refusals, button="Save")
+    """Save a valid form and redirect to the body, or show the form."""
+    body_url = reverse("governance_bodies_modeladmin_inspect", args=[body.pk])
+    is_valid = by is not None and bound_form.is_valid()
+    if is_valid and run_action(request, "Saved.", partial(save, body, bound_form, by)):
+        return redirect(body_url)
+    crumbs = ("Committees and boards", reverse("governance_bodies_modeladmin_index")), (str(body), body_url)
+    errors = get_blocking_errors(appointments.refusals_to_keep, body=body, by=by)
+    return render_admin(request, "form", title, *crumbs, form=bound_form, refusals=errors, button="Save")

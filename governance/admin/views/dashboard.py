@@ -1,11 +1,11 @@
-"""The desk: what is due from the person signed in, where every edition stands, whether the ledger holds."""
+"""The dashboard: the user's tasks, the editions in progress and the last integrity check."""
 
 from django.http import HttpRequest, HttpResponse
 from django.urls import reverse
 from django.utils import timezone
 from wagtail.admin.ui.components import Component
 
-from governance.admin.base import acting, may_see, screen, show
+from governance.admin.base import can_view_governance, get_current_person, read_only_view, render_admin
 from governance.admin.dashboard import blockers
 from governance.admin.dashboard import todo as desks
 from governance.admin.views import agenda_item_panel, available_actions, my_papers
@@ -29,25 +29,28 @@ from governance.models import (
 from governance.public import selectors as public_selectors
 from governance.states import EditionState
 
-# Before it is in force, or given up.
-ON_THE_WAY = (EditionState.DRAFTING, EditionState.IN_GOVERNANCE, EditionState.ADOPTED)
+IN_PROGRESS_STATES = (EditionState.DRAFTING, EditionState.IN_GOVERNANCE, EditionState.ADOPTED)
 
 
-@screen
-def desk(request: HttpRequest) -> HttpResponse:
-    on_the_way = Edition.objects.filter(state__in=ON_THE_WAY).select_related("document").order_by("document", "pk")
-    return show(
+@read_only_view
+def index(request: HttpRequest) -> HttpResponse:
+    in_progress = (
+        Edition.objects.filter(state__in=IN_PROGRESS_STATES).select_related("document").order_by("document", "pk")
+    )
+    return render_admin(
         request,
         "dashboard/index",
         "Dashboard",
-        person=acting(request),
-        due=due_lines(request),
-        editions=[(edition, public_selectors.route_of(edition), blockers.of(edition)) for edition in on_the_way],
+        person=get_current_person(request),
+        due=get_task_rows(request),
+        editions=[
+            (edition, public_selectors.route_of(edition), blockers.get_blockers(edition)) for edition in in_progress
+        ],
         check=last_check.last(),
     )
 
 
-class DuePanel(Component):
+class TasksPanel(Component):
     """The “My tasks” panel on the admin home page."""
 
     name = "governance-due"
@@ -58,29 +61,32 @@ class DuePanel(Component):
         self.request = request
 
     def get_context_data(self, parent_context: dict | None) -> dict:
-        return {"due": due_lines(self.request)}
+        return {"due": get_task_rows(self.request)}
 
 
-def add_due_panel(request: HttpRequest, panels: list[Component]) -> None:
-    if may_see(request.user):
-        panels.append(DuePanel(request))
-    elif my_papers.title(request.user):
-        panels.append(my_papers.OwnPanel(request))
+def add_tasks_panel(request: HttpRequest, panels: list[Component]) -> None:
+    if can_view_governance(request.user):
+        panels.append(TasksPanel(request))
+    elif my_papers.get_title(request.user):
+        panels.append(my_papers.MyPapersPanel(request))
 
 
-def due_lines(request: HttpRequest) -> list[tuple[desks.Due, str, str]]:
-    """Each thing to do, how far away it is, and where it is done."""
-    person, today = acting(request), timezone.localdate()
+def get_task_rows(request: HttpRequest) -> list[tuple[desks.Task, str, str]]:
+    """Return the user's tasks, each with its relative date and URL."""
+    person, today = get_current_person(request), timezone.localdate()
     return (
-        [(each, each.in_days(today), _shortcut(each, person) or address(each)) for each in desks.due(person, on=today)]
+        [
+            (task, task.in_days(today), _shortcut(task, person) or get_task_url(task))
+            for task in desks.get_tasks(person, on=today)
+        ]
         if person
         else []
     )
 
 
-def _shortcut(due: desks.Due, person: Person) -> str:
+def _shortcut(task: desks.Task, person: Person) -> str:
     """Return the URL of the confirmation or scheduling screen if that is the task, otherwise an empty string."""
-    match due.subject:
+    match task.subject:
         case Decision() as decision if not confirm.validate_confirmation(decision=decision, by=person):
             return reverse("governance_admin:decision-confirm", args=[decision.pk])
         case Submission() as submission if available_actions.needs_meeting(submission):
@@ -88,17 +94,16 @@ def _shortcut(due: desks.Due, person: Person) -> str:
     return ""
 
 
-def address(due: desks.Due) -> str:
-    """Where that is done."""
+def get_task_url(due: desks.Task) -> str:
     match due.subject:
         case (AgendaItem() as item) | Decision(agenda_item=AgendaItem() as item):
-            return agenda_item_panel.address(item)
+            return agenda_item_panel.get_item_url(item)
         case Decision() | CallIn() | Condition() as part:
-            return action_registry.there(part)
+            return action_registry.get_detail_url(part)
         case ErasureRequest(basis=ErasureRequest.Basis.RETENTION):
             return reverse("governance_admin:disposal")
-        case ErasureRequest() | LegalHold() as asked:
-            return action_registry.record_address(asked)
+        case ErasureRequest() | LegalHold() as record:
+            return action_registry.get_record_url(record)
         case MeetingAction() as recommended:
             return reverse("governance_admin:act", args=["action", recommended.pk, "answer"])
         case Meeting() as meeting:

@@ -10,8 +10,15 @@ from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils import timezone
 
-from governance.admin.base import acting, change, form, screen, show, why_not
-from governance.admin.forms.data_protection import BatchForm, DisclosureForm
+from governance.admin.base import (
+    form_view,
+    get_blocking_errors,
+    get_current_person,
+    read_only_view,
+    render_admin,
+    run_action,
+)
+from governance.admin.forms.data_protection import DisposalBatchForm, SubjectAccessForm
 from governance.admin.views.actions import registry as action_registry
 from governance.data_protection import retention, subject_access
 from governance.data_protection.actions import dispose, erase
@@ -22,106 +29,106 @@ from governance.models import ErasureRequest, LegalHold, Person, RetentionRule
 COLUMNS = [field.name for field in fields(subject_access.Found)]
 
 
-@screen
-def disclosures(request: HttpRequest) -> HttpResponse:
-    """The form, what was found, or the same as a file."""
-    refusals = why_not(subject_access.refusals, by=acting(request), on=timezone.localdate())
-    typed = DisclosureForm(request.GET or None)
-    found = subject_access.about(**typed.cleaned_data) if not refusals and typed.is_valid() else []
-    if found and (form := request.GET.get("as")):
-        return _file(form, found)
-    context: dict[str, Any] = {"refusals": refusals, "form": typed, "found": found, "asked": bool(request.GET)}
-    if not refusals and typed.is_valid():
-        within = {name: value for name, value in typed.cleaned_data.items() if name != "name"}
-        context["files"] = [(each, action_registry.record_address(each)) for each in subject_access.files(**within)]
-    return show(request, "data_protection/subject_access", "Subject access search", **context)
+@read_only_view
+def subject_access_search(request: HttpRequest) -> HttpResponse:
+    """Show the search form and its results, or download the results."""
+    errors = get_blocking_errors(subject_access.refusals, by=get_current_person(request), on=timezone.localdate())
+    search_form = SubjectAccessForm(request.GET or None)
+    matches = subject_access.about(**search_form.cleaned_data) if not errors and search_form.is_valid() else []
+    if matches and (file_format := request.GET.get("as")):
+        return _download(file_format, matches)
+    context: dict[str, Any] = {"refusals": errors, "form": search_form, "found": matches, "asked": bool(request.GET)}
+    if not errors and search_form.is_valid():
+        filters = {name: value for name, value in search_form.cleaned_data.items() if name != "name"}
+        context["files"] = [(each, action_registry.get_record_url(each)) for each in subject_access.files(**filters)]
+    return render_admin(request, "data_protection/subject_access", "Subject access search", **context)
 
 
-def _file(form: str, found: list[subject_access.Found]) -> HttpResponse:
-    """Without the name that was asked for in the file’s own name."""
+def _download(file_format: str, matches: list[subject_access.Found]) -> HttpResponse:
+    """Return the results as JSON or CSV. The file name omits the name that was searched for."""
     name = f"held-{timezone.localdate()}"
-    if form == "json":
+    if file_format == "json":
         headers = {"Content-Disposition": f'attachment; filename="{name}.json"'}
-        return JsonResponse({"held": [asdict(each) for each in found]}, headers=headers)
+        return JsonResponse({"held": [asdict(each) for each in matches]}, headers=headers)
     headers = {"Content-Disposition": f'attachment; filename="{name}.csv"'}
-    text = csv_export.written(COLUMNS, [astuple(each) for each in found])
+    text = csv_export.written(COLUMNS, [astuple(each) for each in matches])
     return HttpResponse(text, content_type="text/csv; charset=utf-8", headers=headers)
 
 
 Basis, State = ErasureRequest.Basis, ErasureRequest.State
-# As many as somebody looks through at once; the others follow.
-AT_ONCE = 200
+# The most rows that one person is asked to review at a time.
+BATCH_SIZE = 200
 
 
-@screen
+@read_only_view
 def disposal(request: HttpRequest) -> HttpResponse:
-    """What is due, what waits for a second officer, what is kept longer, and the rules."""
-    return _disposal(request, acting(request), BatchForm(due=_due()[:AT_ONCE]))
+    """Show the records due for disposal, pending requests, legal holds and retention rules."""
+    return _render_disposal(request, get_current_person(request), DisposalBatchForm(due=_get_due()[:BATCH_SIZE]))
 
 
-@form
-def put_forward(request: HttpRequest, by: Person | None) -> HttpResponse:
-    """The chosen rows, asked for together."""
+@form_view
+def request_disposal(request: HttpRequest, by: Person | None) -> HttpResponse:
+    """Request disposal of the selected records as one batch."""
     if request.method != "POST" or by is None:
         return redirect("governance_admin:disposal")
-    typed = BatchForm(request.POST, due=_due()[:AT_ONCE])
-    said = "Disposal requested. A second officer must approve it before anything is erased."
-    if typed.is_valid() and change(
+    batch_form = DisposalBatchForm(request.POST, due=_get_due()[:BATCH_SIZE])
+    message = "Disposal requested. A second officer must approve it before anything is erased."
+    if batch_form.is_valid() and run_action(
         request,
-        said,
-        lambda: dispose.put_forward(rows=typed.chosen(), reason=typed.cleaned_data["reason"], by=by),
+        message,
+        lambda: dispose.put_forward(rows=batch_form.chosen(), reason=batch_form.cleaned_data["reason"], by=by),
     ):
         return redirect("governance_admin:disposal")
-    return _disposal(request, by, typed, status=HTTPStatus.UNPROCESSABLE_ENTITY)
+    return _render_disposal(request, by, batch_form, status=HTTPStatus.UNPROCESSABLE_ENTITY)
 
 
-@form
-def agree(request: HttpRequest, by: Person | None) -> HttpResponse:
-    """The second officer agrees to those of a batch that are ticked, or to all whose time is over up to the last one that
-    the page showed."""
+@form_view
+def approve_disposal(request: HttpRequest, by: Person | None) -> HttpResponse:
+    """Approve the selected requests, or every retention request up to the last one that the page showed."""
     if request.method == "POST" and by is not None:
         ticked = Q(pk__in=[each for each in request.POST.getlist("requests") if each.isdecimal()])
         if (last := request.POST.get("every", "")).isdecimal():
             ticked |= Q(pk__lte=last, basis=Basis.RETENTION) & ~Q(asked_by=by)
         waiting = ErasureRequest.objects.filter(ticked, state=State.ASKED)
-        said = "Records disposed of. The receipts are under Erasure requests."
-        change(request, said, lambda: dispose.dispose(requests=list(waiting), by=by))
+        message = "Records disposed of. The receipts are under Erasure requests."
+        run_action(request, message, lambda: dispose.dispose(requests=list(waiting), by=by))
     return redirect("governance_admin:disposal")
 
 
-@screen
+@read_only_view
 def receipt(request: HttpRequest, pk: int) -> HttpResponse:
-    """What was erased, when, on which basis and by whom: what the person who asked is told."""
-    found = get_object_or_404(ErasureRequest.objects.select_related("asked_by", "answered_by"), pk=pk)
+    """Show the receipt for the requester: what was erased, when, on what basis and by whom."""
+    erasure = get_object_or_404(ErasureRequest.objects.select_related("asked_by", "answered_by"), pk=pk)
     crumb = ("Erasure requests", reverse("governance_admin:register-erasures"))
-    return show(
+    return render_admin(
         request,
         "data_protection/erasure_receipt",
-        f"Receipt: {found}",
+        f"Receipt: {erasure}",
         crumb,
-        erasure=found,
-        receipts=found.erasures.all(),
+        erasure=erasure,
+        receipts=erasure.erasures.all(),
     )
 
 
-def _due() -> list[retention.DueForDisposal]:
-    """What can go before what is kept or waits, the longest due first."""
+def _get_due() -> list[retention.DueForDisposal]:
+    """Return the records due for disposal, oldest first, with held and already requested ones last."""
     return sorted(retention.due(), key=lambda line: line.waits or bool(line.kept_because))
 
 
-def _disposal(request: HttpRequest, by: Person | None, typed: BatchForm, *, status: int = 200) -> HttpResponse:
-    """The lines that can be chosen carry the box to choose them by."""
-    ticked, lines = typed["rows"].value() or [], _due()
+def _render_disposal(
+    request: HttpRequest, by: Person | None, batch_form: DisposalBatchForm, *, status: int = 200
+) -> HttpResponse:
+    ticked, lines = batch_form["rows"].value() or [], _get_due()
     due = [
-        (subject_of(line.row), line, action_registry.record_address(line.row), subject_of(line.row) in ticked)
-        for line in lines[:AT_ONCE]
+        (subject_of(line.row), line, action_registry.get_record_url(line.row), subject_of(line.row) in ticked)
+        for line in lines[:BATCH_SIZE]
     ]
-    asked = ErasureRequest.objects.filter(state=State.ASKED).select_related("asked_by").order_by("pk")
+    pending = ErasureRequest.objects.filter(state=State.ASKED).select_related("asked_by").order_by("pk")
     waiting = [
-        (each, why_not(erase.refusals_to_agree, by=by, request=each), action_registry.record_address(each))
-        for each in asked[:AT_ONCE]
+        (each, get_blocking_errors(erase.refusals_to_agree, by=by, request=each), action_registry.get_record_url(each))
+        for each in pending[:BATCH_SIZE]
     ]
-    return show(
+    return render_admin(
         request,
         "data_protection/disposal",
         "Retention and disposal",
@@ -129,13 +136,13 @@ def _disposal(request: HttpRequest, by: Person | None, typed: BatchForm, *, stat
         rules=RetentionRule.objects.all(),
         due=due,
         more_due=len(lines) - len(due),
-        form=typed,
+        form=batch_form,
         can_choose=any(not line.kept_because and not line.waits for _, line, *_ in due),
         waiting=waiting,
         last_over=max(
-            (each.pk for each, refusals, _ in waiting if each.basis == Basis.RETENTION and not refusals), default=None
+            (each.pk for each, errors, _ in waiting if each.basis == Basis.RETENTION and not errors), default=None
         ),
-        can_agree=any(not refusals for _, refusals, _ in waiting),
-        holds=[(each, action_registry.record_address(each)) for each in LegalHold.objects.filter(lifted_at=None)],
-        refusals=why_not(erase.lacks, by=by),
+        can_agree=any(not errors for _, errors, _ in waiting),
+        holds=[(each, action_registry.get_record_url(each)) for each in LegalHold.objects.filter(lifted_at=None)],
+        refusals=get_blocking_errors(erase.lacks, by=by),
     )

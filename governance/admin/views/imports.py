@@ -1,5 +1,4 @@
-"""What was decided elsewhere is taken in by upload: a meeting as Modern.gov published it, past decisions from a
-table. What would happen is shown first; only then is it taken in, as it was tried."""
+"""Views that import a meeting from Modern.gov or past decisions from CSV. Each previews a dry run first."""
 
 import io
 from collections.abc import Callable, Sequence
@@ -12,10 +11,10 @@ from django.urls import reverse
 from django.utils.formats import date_format
 from wagtail.admin import messages
 
-from governance.admin.base import READS_ONLY, form, show
+from governance.admin.base import READ_ONLY_MESSAGE, form_view, render_admin
 from governance.admin.forms.imports import ImportForm, ImportMeetingForm
 from governance.admin.views.meetings.context import crumb
-from governance.admin.views.meetings.views import clerked
+from governance.admin.views.meetings.views import get_clerked_bodies
 from governance.exceptions import ActionError
 from governance.imports import moderngov
 from governance.imports.actions import decisions_csv, meetings
@@ -23,92 +22,94 @@ from governance.models import Body, Person
 from signpost.inputs.exceptions import UnreadableInputError
 
 
-class Taken(NamedTuple):
-    """What was taken in, in a sentence and line by line, and where it stands now."""
+class ImportResult(NamedTuple):
+    """The summary of an import, the URL of the imported records, and a line for each one."""
 
     said: str
     address: str
     lines: Sequence[object]
 
 
-# Takes in what was typed, or only tries to (`dry_run`); gives what a person must see to to `say`.
-Takes = Callable[..., Taken]
+# Imports the form's data, or only checks it if `dry_run` is set. It passes warnings to `say`.
+Importer = Callable[..., ImportResult]
 
 
-@form
+@form_view
 def meeting(request: HttpRequest, by: Person | None) -> HttpResponse:
-    """A meeting from Modern.gov's saved XML, of a body whose official record is there."""
-    bodies = clerked(by).filter(official_record=Body.OfficialRecord.ELSEWHERE)
-    refusals = [] if bodies else ["You must be the clerk of a body whose official record is held in another system."]
-    typed = ImportMeetingForm(*_sent(request), bodies=bodies)
+    """Import a meeting from Modern.gov XML, for a body whose official record is held there."""
+    bodies = get_clerked_bodies(by).filter(official_record=Body.OfficialRecord.ELSEWHERE)
+    errors = [] if bodies else ["You must be the clerk of a body whose official record is held in another system."]
+    import_form = ImportMeetingForm(*_form_args(request), bodies=bodies)
     about = "Upload the XML file from Modern.gov’s GetMeeting service, without editing it."
-    return _import(request, by, typed, _take_in_meeting, "Import from Modern.gov", about, refusals)
+    return _import(request, by, import_form, _import_meeting, "Import from Modern.gov", about, errors)
 
 
-@form
+@form_view
 def decisions(request: HttpRequest, by: Person | None) -> HttpResponse:
-    """Past decisions from a CSV table."""
-    refusals = [] if clerked(by) else ["You must be the clerk of a committee or board to import its decisions."]
+    """Import past decisions from a CSV file."""
+    errors = (
+        [] if get_clerked_bodies(by) else ["You must be the clerk of a committee or board to import its decisions."]
+    )
     about = f"Upload a CSV file (UTF-8) with these column headings: {', '.join(decisions_csv.HEADINGS)}."
     return _import(
-        request, by, ImportForm(*_sent(request)), _take_in_decisions, "Import past decisions", about, refusals
+        request, by, ImportForm(*_form_args(request)), _import_decisions, "Import past decisions", about, errors
     )
 
 
-def _sent(request: HttpRequest) -> tuple[Any, ...]:
+def _form_args(request: HttpRequest) -> tuple[Any, ...]:
     return (request.POST, request.FILES) if request.method == "POST" else ()
 
 
-def _take_in_meeting(*, text: str, body: Body, **how: Any) -> Taken:
+def _import_meeting(*, text: str, body: Body, **options: Any) -> ImportResult:
     published = moderngov.read(text.encode())
-    done = meetings.import_meeting(published=published, body=body, **how)
-    day = date_format(done.meeting.starts_at, "j F Y")
-    return Taken(
-        f"The meeting of {day}: {done}.", reverse("governance_admin:meeting", args=[done.meeting.pk]), done.agenda
+    result = meetings.import_meeting(published=published, body=body, **options)
+    day = date_format(result.meeting.starts_at, "j F Y")
+    return ImportResult(
+        f"The meeting of {day}: {result}.", reverse("governance_admin:meeting", args=[result.meeting.pk]), result.agenda
     )
 
 
-def _take_in_decisions(*, text: str, **how: Any) -> Taken:
+def _import_decisions(*, text: str, **options: Any) -> ImportResult:
     table = decisions_csv.read(io.StringIO(text, newline=""))
-    done = decisions_csv.import_decisions(table=table, **how)
-    return Taken(f"{done}.", reverse("governance_decisions_modeladmin_index"), done.new)
+    result = decisions_csv.import_decisions(table=table, **options)
+    return ImportResult(f"{result}.", reverse("governance_decisions_modeladmin_index"), result.new)
 
 
 def _import(
     request: HttpRequest,
     by: Person | None,
-    typed: ImportForm,
-    takes: Takes,
+    import_form: ImportForm,
+    importer: Importer,
     title: str,
     about: str,
-    refusals: list[str],
+    errors: list[str],
 ) -> HttpResponse:
-    said: list[str] = []
-    done, is_trial = None, "take-in" not in request.POST
-    if by and not refusals and typed.is_valid():
-        done = _done(typed, partial(takes, by=by, dry_run=is_trial, say=said.append))
-    if done and not is_trial:
-        messages.success(request, f"Imported. {done.said}")
-    status = HTTPStatus.UNPROCESSABLE_ENTITY if typed.errors else HTTPStatus.OK
-    return show(
+    warnings: list[str] = []
+    result, is_trial = None, "take-in" not in request.POST
+    if by and not errors and import_form.is_valid():
+        result = _run_importer(import_form, partial(importer, by=by, dry_run=is_trial, say=warnings.append))
+    if result and not is_trial:
+        messages.success(request, f"Imported. {result.said}")
+    status = HTTPStatus.UNPROCESSABLE_ENTITY if import_form.errors else HTTPStatus.OK
+    return render_admin(
         request,
         "imports/upload",
         title,
         crumb(),
         status=status,
-        form=typed.carried() if done and is_trial else typed,
+        form=import_form.carried() if result and is_trial else import_form,
         about=about,
-        refusals=refusals if by else [READS_ONLY],
-        done=done,
+        refusals=errors if by else [READ_ONLY_MESSAGE],
+        done=result,
         is_trial=is_trial,
-        said=said,
+        said=warnings,
     )
 
 
-def _done(typed: ImportForm, takes: Takes) -> Taken | None:
-    """What was done; None, with the reason beside the file, when nothing was."""
+def _run_importer(import_form: ImportForm, importer: Importer) -> ImportResult | None:
+    """Return the result, or add the error to the form and return None."""
     try:
-        return takes(**typed.cleaned_data)
+        return importer(**import_form.cleaned_data)
     except (ActionError, UnreadableInputError) as error:
-        typed.add_error(None, str(error))
+        import_form.add_error(None, str(error))
         return None

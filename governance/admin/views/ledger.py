@@ -1,4 +1,4 @@
-"""The ledger in sentences, its check, and its export."""
+"""Views to browse, verify and export the ledger."""
 
 import tempfile
 from pathlib import Path
@@ -9,34 +9,36 @@ from django.shortcuts import redirect
 from django.utils import timezone
 from wagtail.admin import messages
 
-from governance.admin.base import ask, screen, show
+from governance.admin.base import post_only_view, read_only_view, render_admin
 from governance.admin.forms import LedgerFilter
 from governance.audit import integrity, last_check, timeline
 from governance.ledger.chain import export as write_export
 from governance.lib import csv_export
 
-A_PAGE = 50
+PAGE_SIZE = 50
 COLUMNS = ("entry", "at", "about", "what", "why", "changed")
 
 
-@screen
+@read_only_view
 def ledger(request: HttpRequest) -> HttpResponse:
-    """The entries, the latest first."""
-    asked = LedgerFilter(request.GET, kinds=timeline.kinds())
-    page = Paginator(timeline.entries(**asked.wanted()), A_PAGE).get_page(request.GET.get("p"))
+    """List the entries, newest first."""
+    filter_form = LedgerFilter(request.GET, kinds=timeline.kinds())
+    page = Paginator(timeline.entries(**filter_form.wanted()), PAGE_SIZE).get_page(request.GET.get("p"))
     lines = timeline.sentences(page.object_list)
-    return show(request, "ledger/index", "Audit trail", filter=asked, page=page, lines=lines, check=last_check.last())
+    return render_admin(
+        request, "ledger/index", "Audit trail", filter=filter_form, page=page, lines=lines, check=last_check.last()
+    )
 
 
-@screen
+@read_only_view
 def entries(request: HttpRequest) -> HttpResponse:
-    """The same entries to take away, all that the filter finds: as CSV, or as JSON."""
-    asked = LedgerFilter(request.GET, kinds=timeline.kinds())
-    lines = [_row(line) for line in timeline.sentences(timeline.entries(**asked.wanted()))]
+    """Download all entries that match the filter, as CSV or JSON."""
+    filter_form = LedgerFilter(request.GET, kinds=timeline.kinds())
+    lines = [_row(line) for line in timeline.sentences(timeline.entries(**filter_form.wanted()))]
     name = f"timeline-{timezone.localdate()}"
     if request.GET.get("as") == "json":
-        told = [dict(zip(COLUMNS, line, strict=True)) for line in lines]
-        return JsonResponse({"entries": told}, headers={"Content-Disposition": f'attachment; filename="{name}.json"'})
+        rows = [dict(zip(COLUMNS, line, strict=True)) for line in lines]
+        return JsonResponse({"entries": rows}, headers={"Content-Disposition": f'attachment; filename="{name}.json"'})
     headers = {"Content-Disposition": f'attachment; filename="{name}.csv"'}
     return HttpResponse(csv_export.written(COLUMNS, lines), content_type="text/csv; charset=utf-8", headers=headers)
 
@@ -46,9 +48,9 @@ def _row(line: timeline.Line) -> tuple[object, ...]:
     return line.seq, line.at.isoformat(), line.subject, line.sentence, line.why, changed
 
 
-@ask
+@post_only_view
 def verify(request: HttpRequest) -> HttpResponse:
-    """Checks everything now. Changes nothing, so whoever reads the record may ask for it."""
+    """Run the full integrity check. It changes no governance data, so any reader may run it."""
     check = last_check.keep(integrity.verify())
     if check.report.is_whole:
         messages.success(request, f"Integrity check passed: {check.report.entries} entries checked.")
@@ -57,11 +59,11 @@ def verify(request: HttpRequest) -> HttpResponse:
     return redirect("governance_admin:ledger")
 
 
-@screen
+@read_only_view
 def export(request: HttpRequest) -> FileResponse:
-    """The whole chain, for `python -m governance.verify`."""
+    """Download the whole hash chain, for `python -m governance.verify`."""
     with tempfile.TemporaryDirectory() as folder:
         file = Path(folder) / "ledger.jsonl"
         write_export(file)
-        # The open file outlives its name.
+        # The open file remains readable after its directory is deleted.
         return FileResponse(file.open("rb"), as_attachment=True, filename=f"ledger-{timezone.localdate()}.jsonl")

@@ -1,5 +1,4 @@
-"""The registers of what bodies decided, planned, owe and withheld: lists with filters, each to be taken away as CSV or
-XLSX. One table says what stands in which; nothing is written here."""
+"""Read-only registers: filterable lists that export to CSV or XLSX, configured by `REGISTERS`."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -16,7 +15,7 @@ from wagtail.admin.ui.tables import BooleanColumn, Column, TitleColumn
 from wagtail.admin.views.reports import ReportView
 from wagtail.admin.widgets.button import Button
 
-from governance.admin.base import acting, screen, show
+from governance.admin.base import get_current_person, read_only_view, render_admin
 from governance.admin.views.actions import registry as action_registry
 from governance.models import (
     Body,
@@ -38,7 +37,7 @@ from governance.states import EditionState
 
 @dataclass(frozen=True, slots=True)
 class Register:
-    """One register: its word in the address, its columns by what they are read from, and what it is filtered by."""
+    """A register's configuration. `word` is its URL slug, and `columns` maps accessors to headings."""
 
     word: str
     title: str
@@ -47,7 +46,7 @@ class Register:
     columns: dict[str, str]
     filters: tuple[str, ...]
     rows: Callable[[], QuerySet]
-    # The act, to a body, by which a line is added.
+    # The name of the body action that adds an entry.
     adds: str = ""
 
 
@@ -275,7 +274,7 @@ SECTIONS = {
 
 
 class RegisterView(ReportView):
-    """One register as a report."""
+    """A Wagtail report view for one register."""
 
     register: Register
     header_icon = "clipboard-list"
@@ -297,54 +296,59 @@ class RegisterView(ReportView):
     def columns(self) -> list[Column]:
         first, *others = self.register.columns.items()
         return [
-            TitleColumn("title", label=first[1], accessor=first[0], get_url=_address),
-            *(self._column(read)(read.replace(".", "_"), label=label, accessor=read) for read, label in others),
+            TitleColumn("title", label=first[1], accessor=first[0], get_url=_row_url),
+            *(
+                self._column_class(accessor)(accessor.replace(".", "_"), label=label, accessor=accessor)
+                for accessor, label in others
+            ),
         ]
 
-    def _column(self, read: str) -> type[Column]:
-        """What is yes or no is shown so."""
-        is_yes_or_no = read in {
+    def _column_class(self, accessor: str) -> type[Column]:
+        is_boolean = accessor in {
             each.name for each in self.register.model._meta.concrete_fields if isinstance(each, BooleanField)
         }
-        return BooleanColumn if is_yes_or_no else Column
+        return BooleanColumn if is_boolean else Column
 
     @cached_property
     def header_more_buttons(self) -> list[Button]:
         """Return the buttons that add an entry: for most registers, one for each body that the user clerks."""
         if self.register.model is Withholding:
             return [Button("Redact a record", url=reverse("governance_admin:withhold"), icon_name="no-view")]
-        person = acting(self.request)
+        person = get_current_person(self.request)
         if not self.register.adds or person is None:
             return []
-        found = []
+        buttons = []
         for body in Body.objects.all():
-            for each in action_registry.possible("body", body, person, names=[self.register.adds]):
-                found.append(Button(f"{each.label}: {body}", url=each.url, icon_name="plus"))
-        return found
+            for action in action_registry.get_available("body", body, person, names=[self.register.adds]):
+                buttons.append(Button(f"{action.label}: {body}", url=action.url, icon_name="plus"))
+        return buttons
 
 
-def _address(row: Model) -> str:
-    """Where a line of a register is looked into, and acted on."""
+def _row_url(row: Model) -> str:
     if isinstance(row, ErasureRequest) and row.state == ErasureRequest.State.DONE:
         return reverse("governance_admin:erasure-receipt", args=[row.pk])
-    return action_registry.there(row) if isinstance(row, Decision | Edition) else action_registry.record_address(row)
+    return (
+        action_registry.get_detail_url(row)
+        if isinstance(row, Decision | Edition)
+        else action_registry.get_record_url(row)
+    )
 
 
-def addresses() -> list[URLPattern]:
-    """Each register at its own address, and one page that leads to all."""
-    found = [path("registers/", registers, name="registers")]
+def get_urlpatterns() -> list[URLPattern]:
+    """Return the URL patterns for each register and for the index page."""
+    patterns = [path("registers/", registers, name="registers")]
     for register in REGISTERS:
         for results in (False, True):
             view = _view(register).as_view(results_only=results)
             ending, name = ("results/", "-results") if results else ("", "")
-            found.append(
+            patterns.append(
                 path(
                     f"registers/{register.word}/{ending}",
                     permission_required(PERMISSION)(view),
                     name=f"register-{register.word}{name}",
                 )
             )
-    return found
+    return patterns
 
 
 def _view(register: Register) -> type[RegisterView]:
@@ -365,7 +369,7 @@ def _view(register: Register) -> type[RegisterView]:
     )
 
 
-@screen
+@read_only_view
 def registers(request: HttpRequest) -> HttpResponse:
     """List the everyday registers by section, with the number of entries in each."""
     by_slug = {each.word: each for each in REGISTERS}
@@ -376,4 +380,4 @@ def registers(request: HttpRequest) -> HttpResponse:
         ]
         for heading, slugs in SECTIONS.items()
     }
-    return show(request, "registers/index", "Registers", sections=sections)
+    return render_admin(request, "registers/index", "Registers", sections=sections)

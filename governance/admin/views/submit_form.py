@@ -57,8 +57,8 @@ class SubmitForm(RouteForm):
     @property
     def subforms(self) -> list[forms.Form]:
         """The subforms that were filled in. An implication that is left blank can be added later."""
-        found = [self.workshop, *(form for _, form in self.implications)]
-        return [form for form in found if form is not None and form.is_bound]
+        candidates = [self.workshop, *(form for _, form in self.implications)]
+        return [form for form in candidates if form is not None and form.is_bound]
 
     def is_valid(self) -> bool:
         results = [super().is_valid(), *(form.is_valid() for form in self.subforms)]

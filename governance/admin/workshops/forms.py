@@ -4,14 +4,14 @@ from typing import Any
 
 from django import forms
 
-from governance.admin.forms.base import AsItStandsForm
-from governance.admin.forms.fields import DayInput, lines, offer
+from governance.admin.forms.base import PrefilledForm
+from governance.admin.forms.fields import DayInput, textarea, set_queryset
 from governance.approvals import selectors
 from governance.approvals.actions import workshops
 from governance.models import Body, Route, Workshop
 
 
-class PlanWorkshopForm(AsItStandsForm):
+class PlanWorkshopForm(PrefilledForm):
     says = "These details and the draft’s title are published on the document’s public page. The draft’s text is not."
 
     route = forms.ModelChoiceField(Route.objects.none(), empty_label=None, label="Approval route")
@@ -25,7 +25,7 @@ class PlanWorkshopForm(AsItStandsForm):
     )
 
     def choose(self, about: Workshop) -> None:
-        offer(self, "route", selectors.workshop_routes())
+        set_queryset(self, "route", selectors.workshop_routes())
         if about.pk or selectors.workshop_routes().count() < 2:
             del self.fields["route"]
         super().choose(about)
@@ -47,14 +47,14 @@ class PlanWorkshopForm(AsItStandsForm):
 class CompleteWorkshopForm(PlanWorkshopForm):
     organisations = forms.CharField(
         max_length=5000,
-        widget=lines(6),
+        widget=textarea(6),
         label="Organisations that attended",
         help_text="One on each line. Do not name individuals.",
         error_messages={"required": "Enter at least one organisation that attended."},
     )
     shared_priorities = forms.CharField(
         max_length=5000,
-        widget=lines(6),
+        widget=textarea(6),
         label="Shared priorities agreed",
         help_text="One on each line.",
         error_messages={"required": "Enter at least one shared priority."},
@@ -66,7 +66,7 @@ class CompleteWorkshopForm(PlanWorkshopForm):
 class CancelWorkshopForm(forms.Form):
     says = "The workshop will be removed from the route and from public pages. It stays in the audit trail."
 
-    reason = forms.CharField(max_length=1000, widget=lines(3))
+    reason = forms.CharField(max_length=1000, widget=textarea(3))
 
 
 class DefaultRouteForm(forms.Form):

@@ -6,7 +6,7 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
 
-from governance.admin.base import Crumb, form, screen, show, why_not
+from governance.admin.base import Crumb, form_view, read_only_view, render_admin, get_blocking_errors
 from governance.admin.form_pages import post_data, process_form
 from governance.admin.workshops.forms import (
     CancelWorkshopForm,
@@ -20,11 +20,11 @@ from governance.models import Edition, Person, Workshop
 from governance.states import EditionState
 
 
-@screen
+@read_only_view
 def index(request: HttpRequest) -> HttpResponse:
     current = selectors.current_workshops()
     drafts = Edition.objects.filter(state=EditionState.DRAFTING).exclude(pk__in=current.values("edition"))
-    return show(
+    return render_admin(
         request,
         "workshops/index",
         "Workshops",
@@ -34,7 +34,7 @@ def index(request: HttpRequest) -> HttpResponse:
     )
 
 
-@form
+@form_view
 def plan(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
     edition = get_object_or_404(Edition, pk=pk)
     workshop = _get_or_build(edition)
@@ -44,12 +44,12 @@ def plan(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
         partial(workshops.plan_workshop, edition=edition, route=workshop.route if workshop.route_id else None, by=by),
         title="Plan workshop",
         crumbs=_crumbs(edition),
-        blocking_errors=why_not(workshops.validate_planning, edition=edition, by=by),
+        blocking_errors=get_blocking_errors(workshops.validate_planning, edition=edition, by=by),
         success="Workshop saved.",
     )
 
 
-@form
+@form_view
 def complete(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
     edition = get_object_or_404(Edition, pk=pk)
     workshop = _get_or_build(edition)
@@ -66,13 +66,13 @@ def complete(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
         ),
         title=title,
         crumbs=_crumbs(edition),
-        blocking_errors=why_not(workshops.validate_completion, edition=edition, by=by),
+        blocking_errors=get_blocking_errors(workshops.validate_completion, edition=edition, by=by),
         button=button,
         success=success,
     )
 
 
-@form
+@form_view
 def cancel(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
     edition = get_object_or_404(Edition, pk=pk)
     workshop = selectors.workshop_for(edition)
@@ -84,13 +84,13 @@ def cancel(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
         partial(workshops.cancel_workshop, workshop=workshop, by=by),
         title="Cancel workshop",
         crumbs=_crumbs(edition),
-        blocking_errors=why_not(workshops.validate_cancellation, workshop=workshop, by=by),
+        blocking_errors=get_blocking_errors(workshops.validate_cancellation, workshop=workshop, by=by),
         button="Cancel workshop",
         success="Workshop cancelled.",
     )
 
 
-@form
+@form_view
 def create_default_route(request: HttpRequest, by: Person) -> HttpResponse:
     return process_form(
         request,
@@ -98,7 +98,7 @@ def create_default_route(request: HttpRequest, by: Person) -> HttpResponse:
         partial(default_route.create_default_route, by=by),
         title="Set up the default strategy route",
         crumbs=_crumbs(),
-        blocking_errors=why_not(default_route.validate_default_route, by=by),
+        blocking_errors=get_blocking_errors(default_route.validate_default_route, by=by),
         button="Create route",
         success="Default strategy route created.",
         next_url=lambda route: reverse("governance_routes_modeladmin_inspect", args=[route.pk]),

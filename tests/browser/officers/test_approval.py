@@ -157,7 +157,7 @@ def confirm(chair: Page) -> None:
     chair.get_by_text("Reason given: The papers went out by email.").wait_for()
     press(chair.get_by_role("button", name="Confirm decision"))
     chair.get_by_role("heading", name="Decision confirmed").wait_for()
-    chair.goto(agenda_item_panel.address(AgendaItem.objects.get(title="Strategy for the browser")))
+    chair.goto(agenda_item_panel.get_item_url(AgendaItem.objects.get(title="Strategy for the browser")))
 
 
 def test_every_control_of_a_meeting_is_reached_with_the_tab_key(officer, tonight):
@@ -192,7 +192,7 @@ def test_a_long_word_moves_nothing_out_of_the_window(officer, tonight):
     schedule.hold_meeting(meeting=tonight, by=clerk)
     page = officer("clerk")
 
-    for address in (agenda_item_panel.address(item), "/admin/governance/", "/admin/governance/ledger/"):
+    for address in (agenda_item_panel.get_item_url(item), "/admin/governance/", "/admin/governance/ledger/"):
         page.goto(address)
         for size in ("phone", "desktop"):
             page.set_viewport_size(SIZES[size])

@@ -132,14 +132,14 @@ def ask_for_two_duties(clerk: Page, tonight: AgendaItem) -> None:
 
 
 def agree_to_two_duties(monitoring: Page, tonight: AgendaItem) -> None:
-    monitoring.goto(agenda_item_panel.address(tonight))
+    monitoring.goto(agenda_item_panel.get_item_url(tonight))
     open_by_tab(monitoring.get_by_role("link", name="Approve separation-of-duties override"))
     checks.in_the_window(monitoring, ".governance-form")
     done(monitoring, "Approve separation-of-duties override", "Override approved")
 
 
 def take_in_private(clerk: Page, tonight: AgendaItem) -> None:
-    clerk.goto(agenda_item_panel.address(tonight))
+    clerk.goto(agenda_item_panel.get_item_url(tonight))
     open_by_tab(clerk.locator("summary", has_text="More actions for item"))
     open_by_tab(clerk.get_by_role("link", name="Make exempt (Part 2)"))
     type_by_tab(clerk.get_by_label("Ground for exclusion"), "Not")

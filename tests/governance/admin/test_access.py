@@ -187,10 +187,10 @@ def test_the_clerk_of_one_board_has_no_power_over_another_at_any_address(address
     stranger.user.groups.add(Group.objects.get(name="Governance officer"))
     client, before = officers._client(stranger.user), officers.entries()
 
-    for word, model in action_registry.ABOUT.items():
+    for word, model in action_registry.MODELS.items():
         # One row of each kind: who may do it is asked in the same way of all.
         for row in model._base_manager.exclude(pk__in=own(model))[:1]:
-            for name in action_registry.ACTS[word]:
+            for name in action_registry.ACTIONS[word]:
                 client.post(reverse("governance_admin:act", args=[word, row.pk, name]), TYPED)
     for name, address in addresses.items():
         if name != VERIFY and "_modeladmin_" not in name:

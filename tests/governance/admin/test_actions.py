@@ -631,7 +631,7 @@ def test_what_was_typed_is_kept_when_it_is_refused(send, clerk):
 
 
 def test_every_act_names_what_its_function_takes():
-    for each in (act for kind in action_registry.ACTS.values() for act in kind.values()):
+    for each in (act for kind in action_registry.ACTIONS.values() for act in kind.values()):
         assert each.subject in inspect.signature(each.run).parameters
         assert each.subject in inspect.signature(each.asks).parameters
 

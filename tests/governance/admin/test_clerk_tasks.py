@@ -53,11 +53,11 @@ def coming(send):
 
 
 def told(person):
-    return [(each.action, each.sentence.partition(":")[0]) for each in todo.due(person)]
+    return [(each.action, each.sentence.partition(":")[0]) for each in todo.get_tasks(person)]
 
 
 def test_papers_are_due_with_their_clear_days_until_they_are_out(send, coming):
-    due = todo.due(send.clerk)
+    due = todo.get_tasks(send.clerk)
     assert told(send.clerk) == [("Publish", "Publish the papers")]
     assert due[0].on < timezone.localdate(coming.starts_at) - timedelta(days=5)
 
@@ -91,7 +91,7 @@ def test_the_items_of_a_meeting_called_off_are_due_until_they_are_on_another_age
 def test_a_past_meeting_that_nobody_said_was_held_is_named(send):
     meeting = item(send, held=False, days_ago=3).meeting
 
-    assert todo.due(send.clerk)[0].sentence == f"Record whether this meeting was held: {meeting}"
+    assert todo.get_tasks(send.clerk)[0].sentence == f"Record whether this meeting was held: {meeting}"
 
 
 def test_minutes_are_due_once_a_later_meeting_could_have_confirmed_them(send):
@@ -122,11 +122,11 @@ def test_a_draft_is_to_be_published_though_a_later_meeting_was_held(send):
 
 def test_minutes_that_nobody_wrote_are_asked_for_a_week_after_the_meeting(send):
     in_time, late = item(send, days_ago=6).meeting, item(send, days_ago=8).meeting
-    assert [each.sentence for each in todo.due(send.clerk)] == [f"Write the minutes: {late}"]
+    assert [each.sentence for each in todo.get_tasks(send.clerk)] == [f"Write the minutes: {late}"]
 
     minutes_actions.write_minutes(meeting=late, text="All came.", by=send.clerk)
 
-    assert "Write" not in [each.action for each in todo.due(send.clerk) if each.subject != in_time]
+    assert "Write" not in [each.action for each in todo.get_tasks(send.clerk) if each.subject != in_time]
 
 
 @pytest.mark.slow
@@ -138,7 +138,7 @@ def test_minutes_are_put_right_after_a_decision_was_recorded_anew(send, item):
 
     record(send, item, replaces=first, wording="That it be approved, and sent to schools.")
 
-    assert [each.action for each in todo.due(send.clerk)] == ["Update"]
+    assert [each.action for each in todo.get_tasks(send.clerk)] == ["Update"]
     assert "before the decision on item 1 was recorded" in minutes_actions.behind(minutes)
     minutes_actions.write_minutes(meeting=item.meeting, text="Eight voted for it.", by=send.clerk)
     assert told(send.clerk) == []
@@ -151,7 +151,7 @@ def test_confirmed_minutes_that_lack_what_was_recorded_after_them_are_corrected(
     minutes = minutes_actions.confirm_minutes(minutes=minutes, at_meeting=later.meeting, by=send.clerk)
     settle(send, record(send, late, wording="That it be approved, and sent to schools."))
 
-    found = [each.sentence for each in todo.due(send.clerk) if each.action == "Correct"]
+    found = [each.sentence for each in todo.get_tasks(send.clerk) if each.action == "Correct"]
     assert found == [f"Correct the minutes, which do not include the resolution on item 1: {late.meeting}"]
 
     minutes_actions.correct_minutes(
@@ -161,7 +161,7 @@ def test_confirmed_minutes_that_lack_what_was_recorded_after_them_are_corrected(
         at_meeting=later.meeting,
         by=send.clerk,
     )
-    assert "Correct" not in [each.action for each in todo.due(send.clerk)]
+    assert "Correct" not in [each.action for each in todo.get_tasks(send.clerk)]
 
 
 @pytest.mark.slow
@@ -173,7 +173,7 @@ def test_minutes_are_put_right_after_it_was_put_right_who_came(send):
 
     making.attend(listed, send.clerk, member)
 
-    assert [each.action for each in todo.due(send.clerk)] == ["Update"]
+    assert [each.action for each in todo.get_tasks(send.clerk)] == ["Update"]
     assert minutes_actions.behind(minutes).endswith("written before attendance was last updated")
     minutes_actions.write_minutes(meeting=listed.meeting, text="Asha Nurse came.", by=send.clerk)
     assert told(send.clerk) == []
@@ -184,7 +184,7 @@ def test_terms_that_end_with_none_after_them_are_asked_for_and_nothing_is_decide
     listed, today = item(send), timezone.localdate()
     appointments.end(dated=send.body.terms.get(), on=today - timedelta(days=1), by=making.BY)
 
-    assert [each.action for each in todo.due(send.clerk)] == ["Add terms"]
+    assert [each.action for each in todo.get_tasks(send.clerk)] == ["Add terms"]
     with raises_code(ActionError, "terms_ended"):
         record(send, listed)
 
@@ -197,11 +197,11 @@ def test_terms_that_end_with_none_after_them_are_asked_for_and_nothing_is_decide
 @pytest.mark.slow
 def test_nobody_owes_a_condition_of_a_text_that_was_given_up(send, edition, submission):
     decide(send, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[condition(due_on=timezone.localdate())])
-    assert [each.sentence.partition(",")[0] for each in todo.due(send.clerk)] == ["A condition falls due"]
+    assert [each.sentence.partition(",")[0] for each in todo.get_tasks(send.clerk)] == ["A condition falls due"]
 
     submit_actions.withdraw_edition(edition=edition, reason="There is no money.", by=send.lead)
 
-    assert todo.due(send.clerk) == []
+    assert todo.get_tasks(send.clerk) == []
 
 
 @pytest.mark.slow
@@ -210,11 +210,11 @@ def test_a_condition_of_a_text_is_owed_no_more_once_the_body_is_asked_about_anot
 ):
     decide(send, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[condition(due_on=timezone.localdate())])
     decide(wellbeing, edition, Outcome.REFERRED_BACK, reasons="Say more of schools.")
-    assert "A condition falls due" in todo.due(send.clerk)[0].sentence
+    assert "A condition falls due" in todo.get_tasks(send.clerk)[0].sentence
 
     making.submit(edition, route, send)
 
-    assert [each.sentence.partition(" ")[0] for each in todo.due(send.clerk)] == ["Put"]
+    assert [each.sentence.partition(" ")[0] for each in todo.get_tasks(send.clerk)] == ["Put"]
 
 
 def test_an_overdue_action_is_named_with_its_owner(send):
@@ -226,7 +226,7 @@ def test_an_overdue_action_is_named_with_its_owner(send):
         by=send.clerk,
     )
 
-    assert [each.sentence for each in todo.due(send.clerk)] == [
+    assert [each.sentence for each in todo.get_tasks(send.clerk)] == [
         "Overdue action for Head of SEND: Send the figures. (SEND Board)"
     ]
 
@@ -252,18 +252,18 @@ def test_a_condition_is_due_from_the_clerk_a_week_before_its_day(send, wellbeing
     decide(send, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[owed])
     assert told(send.clerk) == []
 
-    tomorrow = todo.due(send.clerk, on=today + timedelta(days=1))
-    late = todo.due(send.clerk, on=today + timedelta(days=9))
+    tomorrow = todo.get_tasks(send.clerk, on=today + timedelta(days=1))
+    late = todo.get_tasks(send.clerk, on=today + timedelta(days=9))
 
     assert [each.sentence.partition(",")[0] for each in tomorrow] == ["A condition falls due"]
     assert [each.sentence.partition(",")[0] for each in late] == ["A condition is overdue"]
-    assert "That the finance officer agrees" in blockers.of(edition)[-1]
+    assert "That the finance officer agrees" in blockers.get_blockers(edition)[-1]
 
 
 @pytest.mark.slow
 def test_a_decision_that_nobody_confirmed_in_time_is_asked_for_again(send):
     record(send, item(send))
-    in_time, late = (todo.due(send.clerk, on=timezone.localdate() + timedelta(days=days)) for days in (14, 15))
+    in_time, late = (todo.get_tasks(send.clerk, on=timezone.localdate() + timedelta(days=days)) for days in (14, 15))
 
     assert "Follow up" not in [each.action for each in in_time]
     assert "Follow up" in [each.action for each in late]
@@ -278,22 +278,22 @@ def test_what_can_be_called_in_is_due_until_it_is_published(db):
     decision = record(executive, item(executive, submission), reasons="It is needed.", alternatives="None.")
     settle(executive, decision)
     edition.refresh_from_db()
-    assert [each.subject for each in todo.due(executive.clerk) if each.action == "Publish"] == [decision]
-    assert "has not been published" in blockers.of(edition)[0]
+    assert [each.subject for each in todo.get_tasks(executive.clerk) if each.action == "Publish"] == [decision]
+    assert "has not been published" in blockers.get_blockers(edition)[0]
     assert "not yet in effect" in " ".join(follow_up.describe(follow_up.for_decision(decision)))
 
     publish.publish_notice(decision=decision, by=executive.clerk)
 
     edition.refresh_from_db()
     assert told(executive.clerk) == []
-    assert "It waits for" in blockers.of(edition)[0]
+    assert "It waits for" in blockers.get_blockers(edition)[0]
     assert "not yet in effect" not in " ".join(follow_up.describe(follow_up.for_decision(decision)))
 
 
 def test_a_chair_who_confirms_by_a_link_is_sent_one(db):
     linked = making.board("Schools Forum", confirming=Terms.Confirming.LINK)
     decision = record(linked, item(linked))
-    assert [each.action for each in todo.due(linked.clerk)] == ["Send"]
+    assert [each.action for each in todo.get_tasks(linked.clerk)] == ["Send"]
 
     confirm.send_link(decision=decision, person=linked.chair, by=linked.clerk)
 
@@ -305,22 +305,22 @@ def test_the_forward_plan_is_due_while_its_notice_is_in_time_and_once_its_day_we
     planned = forward_plan_actions.plan_decision(
         body=executive.body, title="New buses", decide_from=today + timedelta(days=40), is_key=True, by=executive.clerk
     )
-    (due,) = todo.due(executive.clerk)
+    (due,) = todo.get_tasks(executive.clerk)
     assert (due.action, due.on) == ("Give notice", today + timedelta(days=11))
 
     forward_plan_actions.give_notice(planned=planned, by=executive.clerk)
 
     assert told(executive.clerk) == []
-    assert [each.action for each in todo.due(executive.clerk, on=today + timedelta(days=41))] == ["Open"]
+    assert [each.action for each in todo.get_tasks(executive.clerk, on=today + timedelta(days=41))] == ["Open"]
 
 
 @pytest.mark.slow
 def test_the_lead_officer_is_asked_for_what_a_body_wants_set_out(send, submission):
-    assert "Write" not in [each.action for each in todo.due(send.lead)]
+    assert "Write" not in [each.action for each in todo.get_tasks(send.lead)]
 
     registers.enter(row=ImplicationType(body=send.body, code="equality", name="Equality"), by=making.BY)
 
-    (due,) = [each for each in todo.due(send.lead) if each.action == "Write"]
+    (due,) = [each for each in todo.get_tasks(send.lead) if each.action == "Write"]
     assert due.subject == submission.passage.edition
     assert due.sentence.endswith("requires for Strategy 2026: Equality")
 
@@ -360,7 +360,7 @@ def test_the_second_officer_is_asked_to_agree_and_the_first_is_not(send, item, m
     overridden = ("Review", "Review a separation-of-duties override request")
     erased = ("Review", "Review an erasure request")
 
-    assert "Review an erasure request: Ring Sam Jones." in [each.sentence for each in todo.due(monitoring)]
+    assert "Review an erasure request: Ring Sam Jones." in [each.sentence for each in todo.get_tasks(monitoring)]
     assert overridden in told(send.lead)
     assert {overridden, erased} <= set(told(monitoring))
     assert not {overridden, erased} & {*told(send.clerk), *told(protection)}
@@ -372,8 +372,8 @@ def test_a_review_is_due_from_the_lead_officer_of_its_document(send):
     edition.review_by = timezone.localdate() + timedelta(days=90)
     making.slip_in(edition)
 
-    assert [each.subject for each in todo.due(send.lead)] == [edition]
-    assert edition not in [each.subject for each in todo.due(send.clerk)]
+    assert [each.subject for each in todo.get_tasks(send.lead)] == [edition]
+    assert edition not in [each.subject for each in todo.get_tasks(send.clerk)]
 
 
 def test_an_edition_before_a_body_without_a_clerk_says_that_nobody_lists_it(send, submission):
@@ -381,17 +381,17 @@ def test_an_edition_before_a_body_without_a_clerk_says_that_nobody_lists_it(send
 
     appointments.end(dated=clerk, on=timezone.localdate() - timedelta(days=1), by=making.BY)
 
-    assert "That body has no clerk" in blockers.of(submission.passage.edition)[1]
+    assert "That body has no clerk" in blockers.get_blockers(submission.passage.edition)[1]
 
 
 @pytest.mark.slow
 def test_what_stops_an_edition_follows_it_along_its_route(send, wellbeing, submission):
     edition = submission.passage.edition
-    assert blockers.of(edition) == [f"Not yet on an agenda of the {send.body}."]
+    assert blockers.get_blockers(edition) == [f"Not yet on an agenda of the {send.body}."]
 
     decision = record(send, item(send, waiting(edition)))
-    assert blockers.of(edition) == [f"The decision of the {send.body} is awaiting sign-off."]
+    assert blockers.get_blockers(edition) == [f"The decision of the {send.body} is awaiting sign-off."]
 
     settle(send, decision)
     edition.refresh_from_db()
-    assert blockers.of(edition) == [f"Not yet on an agenda of the {wellbeing.body}."]
+    assert blockers.get_blockers(edition) == [f"Not yet on an agenda of the {wellbeing.body}."]

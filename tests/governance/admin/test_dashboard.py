@@ -32,7 +32,7 @@ def submission(cast):
 
 
 def told(person) -> list[str]:
-    return [each.sentence for each in todo.due(person)]
+    return [each.sentence for each in todo.get_tasks(person)]
 
 
 def test_the_lead_officer_has_a_draft_to_finish(cast):

@@ -199,7 +199,7 @@ def test_all_that_is_due_is_put_forward_and_agreed_at_once_and_no_other_erasure_
 
 
 def test_more_than_somebody_looks_through_at_once_follows(protection, seat, monkeypatch):
-    monkeypatch.setattr(data_protection, "AT_ONCE", 1)
+    monkeypatch.setattr(data_protection, "BATCH_SIZE", 1)
 
     shown = officers.text(browser(protection).get(reverse("governance_admin:disposal")))
 

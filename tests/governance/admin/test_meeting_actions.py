@@ -532,7 +532,7 @@ def test_what_its_words_left_unclear_is_entered_on_the_item_once(elsewhere, cler
     budget = AgendaItem.objects.get(title="Budget")
     address = reverse("governance_admin:act", args=["item", budget.pk, "outcome"])
     typed = {"outcome": "approved_with_conditions", "wording": "That the budget be approved, if the Secretary agrees."}
-    assert address in officers.text(clerk.get(agenda_item_panel.address(budget)))
+    assert address in officers.text(clerk.get(agenda_item_panel.get_item_url(budget)))
 
     clerk.post(address, typed)
     again = clerk.post(address, typed)

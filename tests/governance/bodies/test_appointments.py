@@ -59,7 +59,7 @@ def test_the_clerk_of_another_body_gives_themselves_no_seat_on_one_that_has_no_c
 
 def test_a_body_whose_only_clerk_left_is_given_another_by_the_clerk_of_any_body(send, wellbeing):
     def asked():
-        return [each.subject for each in todo.due(wellbeing.clerk) if each.sentence.startswith("Appoint a clerk")]
+        return [each.subject for each in todo.get_tasks(wellbeing.clerk) if each.sentence.startswith("Appoint a clerk")]
 
     today = {"on": timezone.localdate(), "by": wellbeing.clerk}
     assert asked() == []

@@ -76,7 +76,7 @@ def test_the_reason_typed_at_submission_reaches_the_board(cast, lead, clerk, cli
     papers.publish_papers(meeting=meeting, by=cast.clerk)
 
     for response in (
-        clerk.get(agenda_item_panel.address(item)),
+        clerk.get(agenda_item_panel.get_item_url(item)),
         client.get(reverse("governance:paper", args=[meeting.pk, 1])),
         client.get(reverse("governance:printed", args=[meeting.pk, "agenda"])),
     ):

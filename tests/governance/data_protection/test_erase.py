@@ -306,19 +306,19 @@ class TestRefusals:
         meeting = decision.agenda_item.meeting
         day = timezone.localdate() + timedelta(days=9)
         placed = dispose.hold(subject=meeting, reason="An inquiry sits.", until=day, by=protection)
-        assert todo.due(protection) == []
+        assert todo.get_tasks(protection) == []
 
         with making.clock(timezone.now() + timedelta(days=10)):
             with pytest.raises(ActionError, match="An inquiry sits"):
                 erase.ask_erasure(subject=decision, by=protection, **ASKED)
-            (due,) = todo.due(protection)
+            (due,) = todo.get_tasks(protection)
             assert due.subject == placed
             assert due.sentence == f"Review a legal hold: {meeting} (An inquiry sits.)"
 
             later = timezone.localdate() + timedelta(days=30)
             dispose.keep_hold(placed=placed, until=later, why="It still sits.", by=protection)
 
-            assert todo.due(protection) == []
+            assert todo.get_tasks(protection) == []
             assert "An inquiry sits" in erase.refusals(subject=decision, by=protection)[0]
         assert integrity.verify().problems == ()
 

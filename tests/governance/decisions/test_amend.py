@@ -88,13 +88,13 @@ class TestMinorAndMaterial:
         agenda_item = item(wellbeing, resubmitted(send, edition))
         to_judge = f"Decide whether the change to {edition} is minor ({wellbeing.body})"
 
-        assert to_judge in [each.sentence for each in todo.due(wellbeing.clerk)]
+        assert to_judge in [each.sentence for each in todo.get_tasks(wellbeing.clerk)]
         assert "minor_change_not_agreed" in error_codes(why_not_recorded(agenda_item=agenda_item, by=wellbeing.clerk))
 
         amend_actions.agree_minor(passage=agenda_item.submission.passage, by=wellbeing.clerk)
         agenda_item.refresh_from_db()
         assert why_not_recorded(agenda_item=agenda_item, by=wellbeing.clerk) == []
-        assert to_judge not in [each.sentence for each in todo.due(wellbeing.clerk)]
+        assert to_judge not in [each.sentence for each in todo.get_tasks(wellbeing.clerk)]
 
     def test_the_bodies_before_keep_their_decisions(self, send, wellbeing, edition, submission):
         again = resubmitted(send, edition)

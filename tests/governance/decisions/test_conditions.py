@@ -429,7 +429,7 @@ def test_what_the_edition_waited_for_is_not_found_unmet_once_it_went_on(send, ed
 def test_what_was_asked_of_an_earlier_text_holds_up_neither_the_next_nor_an_erasure(send, route, edition, submission):
     """Nobody can meet it any more."""
     owed = approved_with(send, edition, suspensive=True)
-    assert owed.text in " ".join(blockers.of(edition))
+    assert owed.text in " ".join(blockers.get_blockers(edition))
     assert erasure_scope.duties(owed.decision) == ["A condition of the decision is still open."]
 
     submit_actions.return_to_draft(edition=edition, reason="It is rewritten.", by=send.lead)
@@ -438,5 +438,5 @@ def test_what_was_asked_of_an_earlier_text_holds_up_neither_the_next_nor_an_eras
     submit(edition, route, send)
     edition.refresh_from_db()
 
-    assert owed.text not in " ".join(blockers.of(edition))
+    assert owed.text not in " ".join(blockers.get_blockers(edition))
     assert erasure_scope.duties(owed.decision) == []

@@ -179,8 +179,8 @@ def test_what_was_recorded_without_a_quorum_before_that_was_refused_is_not_confi
 def test_too_few_are_not_offered_to_rescind_or_correct(three, quorate):
     settle(three, record(three, quorate(three, 2)))
 
-    assert "kind" in agenda_item_panel.forms_of(quorate(three, 2), three.clerk).decision.fields
-    assert "kind" not in agenda_item_panel.forms_of(quorate(three, 0), three.clerk).decision.fields
+    assert "kind" in agenda_item_panel.build_forms(quorate(three, 2), three.clerk).decision.fields
+    assert "kind" not in agenda_item_panel.build_forms(quorate(three, 0), three.clerk).decision.fields
 
 
 class TestRescission:
@@ -309,7 +309,7 @@ class TestRescission:
         rescinded = record(send, item(send), **about(first, RESCISSION))
         corrected = later(send, first, CORRECTION, wording="That it be approved, with thanks.")
         refused("rescinded_decision_corrected", confirm.confirm_decision, decision=rescinded, by=send.chair)
-        assert "Re-record the rescission against the corrected decision" in todo.due(send.clerk)[0].sentence
+        assert "Re-record the rescission against the corrected decision" in todo.get_tasks(send.clerk)[0].sentence
 
         again = record(send, rescinded.agenda_item, replaces=rescinded, **about(corrected, RESCISSION))
         settle(send, again)
@@ -318,7 +318,7 @@ class TestRescission:
         assert edition.state == EditionState.DRAFTING
         assert approval_status.acceptances(submission.passage) == {}
         assert follow_up.for_decision(first).rescinded_by == again
-        assert todo.due(send.clerk) == []
+        assert todo.get_tasks(send.clerk) == []
 
 
 class TestCorrection:

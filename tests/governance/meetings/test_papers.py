@@ -116,7 +116,7 @@ def test_what_was_tabled_at_the_meeting_is_public_once_it_is_published(send, mai
     meeting = tabled_at.meeting
     papers.publish_papers(meeting=meeting, by=send.clerk)
     papers.attach_paper(agenda_item=tabled_at, file=report(send.clerk), by=send.clerk)
-    assert f"Publish the tabled papers: {meeting}" in [each.sentence for each in todo.due(send.clerk)]
+    assert f"Publish the tabled papers: {meeting}" in [each.sentence for each in todo.get_tasks(send.clerk)]
 
     published = papers.publish_papers(meeting=meeting, by=send.clerk)
 

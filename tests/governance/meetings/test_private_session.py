@@ -425,7 +425,7 @@ def test_nothing_is_recorded_of_a_private_item_without_what_anyone_may_read(comm
     with raises_code(ActionError, "public_wording_required"):
         making.record(committee, secret, public_wording=" ")
     decision = making.record(committee, secret)
-    waiting = [each.sentence for each in todo.due(committee.clerk)]
+    waiting = [each.sentence for each in todo.get_tasks(committee.clerk)]
 
     assert decision.public_title == "A contract"
     assert any("Write the public summary of item 1" in sentence for sentence in waiting)

@@ -9,7 +9,7 @@ from django.utils import timezone
 
 from governance.admin.dashboard import todo
 from governance.admin.forms import ItemForms
-from governance.admin.forms.decisions import AnswerForm
+from governance.admin.forms.decisions import CallInOutcomeForm
 from governance.approvals.actions import adopt
 from governance.approvals.actions import submit as submit_actions
 from governance.audit import integrity
@@ -507,12 +507,12 @@ class TestTheAnswer:
         accepted = accepted_call_in(executive, lease)
         answer(scrutiny, accepted, CallInState.REFERRED_BACK, may(18, 14))
         due = f"Arrange for this called-in decision to be reconsidered: {lease.title}, {executive.body}"
-        assert due in [each.sentence for each in todo.due(executive.clerk)]
+        assert due in [each.sentence for each in todo.get_tasks(executive.clerk)]
 
         with clock(may(20, 14)):
             settle(executive, record(executive, item(executive), concerns=lease, **WHY))
 
-        assert due not in [each.sentence for each in todo.due(executive.clerk)]
+        assert due not in [each.sentence for each in todo.get_tasks(executive.clerk)]
 
     def test_reversed_the_edition_is_not_adopted(self, executive, scrutiny, published, call_in):
         answer(scrutiny, call_in, CallInState.REFERRED_BACK, may(18, 14))
@@ -533,7 +533,7 @@ class TestTheAnswer:
         council = board("Full Council", kind=LegalKind.COUNCIL_COMMITTEE)
         with pytest.raises(ActionError, match="Name the meeting of scrutiny"):
             answer(council, call_in, CallInState.UPHELD, may(12, 14))
-        heard_at = AnswerForm(about=call_in).fields["heard_at"]
+        heard_at = CallInOutcomeForm(about=call_in).fields["heard_at"]
         assert not heard_at.queryset.exists()
         assert heard_at.help_text.startswith("No meeting of scrutiny is recorded as held since the request came.")
 
@@ -548,10 +548,10 @@ class TestTheAnswer:
         """Else one press would have whichever stands first answer it."""
         meeting = heard(scrutiny, may(18, 14))
 
-        choices = [value for value, _ in AnswerForm(about=call_in).fields["heard_at"].choices]
+        choices = [value for value, _ in CallInOutcomeForm(about=call_in).fields["heard_at"].choices]
 
         assert [str(value) for value in choices] == ["", str(meeting.pk)]
-        assert AnswerForm(about=call_in).fields["heard_at"].help_text == ""
+        assert CallInOutcomeForm(about=call_in).fields["heard_at"].help_text == ""
 
     def test_a_scrutiny_board_entered_as_another_kind_answers_once_its_terms_say_so(self, executive, call_in):
         mistaken = board("Health Scrutiny", kind=LegalKind.COUNCIL_COMMITTEE)
@@ -569,7 +569,7 @@ class TestTheAnswer:
                 by=mistaken.clerk,
             )
 
-            assert AnswerForm(about=call_in).fields["heard_at"].queryset.get() == meeting
+            assert CallInOutcomeForm(about=call_in).fields["heard_at"].queryset.get() == meeting
             call_in_actions.answer_call_in(heard_at=meeting, **answering)
 
     def test_only_a_meeting_that_was_held_and_hears_call_ins_answers(

@@ -45,10 +45,10 @@ def _of_rows() -> Iterator[str]:
     for kind, model in record_detail.KINDS.items():
         for pk in _told_apart(model):
             yield reverse("governance_admin:record", args=[kind, pk])
-    for word, model in action_registry.ABOUT.items():
+    for word, model in action_registry.MODELS.items():
         for pk in model._base_manager.values_list("pk", flat=True):
             yield from (
-                reverse("governance_admin:act", args=[word, pk, name]) for name in action_registry.ACTS.get(word, {})
+                reverse("governance_admin:act", args=[word, pk, name]) for name in action_registry.ACTIONS.get(word, {})
             )
 
 

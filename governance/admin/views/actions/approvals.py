@@ -15,8 +15,8 @@ from governance.models import (
 )
 
 
-def _may_bring_into_force(*, edition: Edition, by: Person) -> list[str]:
-    """Its day brings it into force; who would not wait for the night is its lead officer."""
+def _validate_bring_into_force(*, edition: Edition, by: Person) -> list[str]:
+    """The daily job brings an edition into force on its date. Only the lead officer may do so ahead of that job."""
     lead = permissions.lacks(by, post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=timezone.localdate())
     return [*lead, *adopt.validate_bring_into_force(edition=edition)]
 
@@ -54,7 +54,7 @@ EDITION = {
         "Brought into force: {about}.",
         adopt.bring_into_force,
         "edition",
-        _may_bring_into_force,
+        _validate_bring_into_force,
     ),
     "review": GovernanceAction(
         "Set review date",

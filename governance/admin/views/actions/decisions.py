@@ -4,8 +4,8 @@ from typing import Any
 
 from governance.admin.forms import decisions as act_forms
 from governance.admin.forms.agenda_items import FormalitiesForm
-from governance.admin.forms.base import WhyForm
-from governance.admin.views.actions.base import GovernanceAction, with_files
+from governance.admin.forms.base import ReasonForm
+from governance.admin.views.actions.base import GovernanceAction, store_uploads
 from governance.decisions.actions import amend, conditions, confirm, delegated, duty_overrides, publish
 from governance.imports.actions import historic
 from governance.meetings.actions import private_session
@@ -16,18 +16,18 @@ from governance.rules.types import Formalities, Mandate, Privacy, Resolution, Vo
 from governance.scrutiny.actions import call_in
 
 
-def _discharge(typed: dict[str, Any], by: Person) -> dict[str, Any]:
-    return with_files({"outcome": typed.pop("is_met"), **typed}, by)
+def _discharge_kwargs(data: dict[str, Any], by: Person) -> dict[str, Any]:
+    return store_uploads({"outcome": data.pop("is_met"), **data}, by)
 
 
-def _between_meetings(typed: dict[str, Any], by: Person) -> dict[str, Any]:
-    power = ("basis", "decided_by", "authorised_by", "clause")
-    mandate = Mandate(**{name: typed.pop(name) for name in power})
-    privacy = Privacy(**{name: typed.pop(name) for name in ("access", "exempt_paragraph", "closed_reason")})
-    about = {name: typed.pop(name) for name in ("submission", "title") if name in typed}
-    formal = Formalities(**{name: typed.pop(name) for name in FormalitiesForm.base_fields if name in typed})
-    votes = Votes(**{name: typed.pop(name) for name in act_forms.ANSWERS if name in typed})
-    resolution = Resolution(formalities=formal, votes=votes, **typed)
+def _between_meetings_kwargs(data: dict[str, Any], by: Person) -> dict[str, Any]:
+    mandate_fields = ("basis", "decided_by", "authorised_by", "clause")
+    mandate = Mandate(**{name: data.pop(name) for name in mandate_fields})
+    privacy = Privacy(**{name: data.pop(name) for name in ("access", "exempt_paragraph", "closed_reason")})
+    about = {name: data.pop(name) for name in ("submission", "title") if name in data}
+    formal = Formalities(**{name: data.pop(name) for name in FormalitiesForm.base_fields if name in data})
+    votes = Votes(**{name: data.pop(name) for name in act_forms.WRITTEN_VOTE_FIELDS if name in data})
+    resolution = Resolution(formalities=formal, votes=votes, **data)
     return {**about, "mandate": mandate, "privacy": privacy, "resolution": resolution}
 
 
@@ -46,8 +46,8 @@ DECISION = {
         delegated.rerecord_decision,
         "replaces",
         delegated.validate_rerecord,
-        form=act_forms.RecordAnewForm,
-        reads=_between_meetings,
+        form=act_forms.RerecordDecisionForm,
+        reads=_between_meetings_kwargs,
     ),
     "strike-out": GovernanceAction(
         "Void decision",
@@ -55,7 +55,7 @@ DECISION = {
         delegated.void_decision,
         "replaces",
         delegated.validate_void,
-        form=act_forms.StrikeOutForm,
+        form=act_forms.VoidDecisionForm,
     ),
     "put-right": GovernanceAction(
         "Correct imported decision",
@@ -63,7 +63,7 @@ DECISION = {
         historic.put_right,
         "decision",
         historic.refusals_to_put_right,
-        form=act_forms.PutRightForm,
+        form=act_forms.CorrectImportedDecisionForm,
     ),
     "publish": GovernanceAction(
         "Publish decision", "Published: {about}.", publish.publish_notice, "decision", publish.validate_publication
@@ -83,7 +83,7 @@ DECISION = {
         "decision",
         confirm.validate_sheet_confirmation,
         form=act_forms.SheetForm,
-        reads=with_files,
+        reads=store_uploads,
     ),
     "call-in": GovernanceAction(
         "Record call-in",
@@ -114,7 +114,7 @@ DECISION = {
         amend.rerecord_correction,
         "replaces",
         amend.validate_rerecord_correction,
-        form=act_forms.CorrectionAnewForm,
+        form=act_forms.RerecordCorrectionForm,
     ),
     "open": GovernanceAction(
         "Make public",
@@ -122,7 +122,7 @@ DECISION = {
         private_session.open_decision,
         "decision",
         private_session.refusals_to_open_decision,
-        form=act_forms.OpenForm,
+        form=act_forms.MakePublicForm,
     ),
 }
 
@@ -134,7 +134,7 @@ CONDITION = {
         "condition",
         conditions.validate_discharge,
         form=act_forms.DischargeForm,
-        reads=_discharge,
+        reads=_discharge_kwargs,
     ),
     "anew": GovernanceAction(
         "Re-record discharge",
@@ -142,8 +142,8 @@ CONDITION = {
         conditions.rerecord_discharge,
         "condition",
         conditions.validate_rerecord_discharge,
-        form=act_forms.DischargeAnewForm,
-        reads=_discharge,
+        form=act_forms.RerecordDischargeForm,
+        reads=_discharge_kwargs,
     ),
 }
 
@@ -157,7 +157,7 @@ CALL_IN = {
         call_in.refuse_call_in,
         "call_in",
         call_in.refusals_to_refuse,
-        form=WhyForm,
+        form=ReasonForm,
     ),
     "answer": GovernanceAction(
         "Record call-in outcome",
@@ -165,7 +165,7 @@ CALL_IN = {
         call_in.answer_call_in,
         "call_in",
         call_in.refusals_to_answer,
-        form=act_forms.AnswerForm,
+        form=act_forms.CallInOutcomeForm,
     ),
     "end": GovernanceAction(
         "Close without a hearing",
@@ -173,7 +173,7 @@ CALL_IN = {
         call_in.end_call_in,
         "call_in",
         call_in.refusals_to_end,
-        form=WhyForm,
+        form=ReasonForm,
     ),
 }
 
@@ -199,7 +199,7 @@ ITEM = {
         duty_overrides.agree_override,
         "agenda_item",
         duty_overrides.validate_approval,
-        form=act_forms.AgreeForm,
+        form=act_forms.ApproveOverrideForm,
     ),
 }
 
@@ -211,6 +211,6 @@ BODY = {
         "body",
         delegated.validate_delegated_decision,
         form=act_forms.BetweenMeetingsForm,
-        reads=_between_meetings,
+        reads=_between_meetings_kwargs,
     ),
 }

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from governance.admin.forms.base import WhyForm
+from governance.admin.forms.base import ReasonForm
 from governance.admin.forms.work_programme import MoveForm, NoticeForm, PlanForm
 from governance.admin.views.actions.base import GovernanceAction
 from governance.forward_plan import actions as forward_plan_actions
@@ -11,8 +11,8 @@ from governance.models import (
 )
 
 
-def _plan(typed: dict[str, Any], by: Person) -> dict[str, Any]:
-    return {"about": typed.pop("about_it"), **typed}
+def _plan_kwargs(data: dict[str, Any], by: Person) -> dict[str, Any]:
+    return {"about": data.pop("about_it"), **data}
 
 
 BODY = {
@@ -23,7 +23,7 @@ BODY = {
         "body",
         forward_plan_actions.refusals,
         form=PlanForm,
-        reads=_plan,
+        reads=_plan_kwargs,
     ),
 }
 
@@ -42,7 +42,7 @@ PLAN = {
         forward_plan_actions.withdraw_plan,
         "planned",
         forward_plan_actions.refusals_to_withdraw,
-        form=WhyForm,
+        form=ReasonForm,
     ),
     "move": GovernanceAction(
         "Change decision dates",

@@ -4,19 +4,19 @@ from typing import Any
 
 from governance.admin.forms import data_protection as erasing_forms
 from governance.admin.forms import withholding as forms
-from governance.admin.forms.base import WhyForm
+from governance.admin.forms.base import ReasonForm
 from governance.admin.views.actions.base import GovernanceAction
 from governance.data_protection.actions import dispose, erase, rectify
 from governance.models import Person
 from governance.redaction import actions as redaction_actions
 
 
-def _why(typed: dict[str, Any], by: Person) -> dict[str, Any]:
-    return {"why": typed["reason"]}
+def _reason_kwargs(data: dict[str, Any], by: Person) -> dict[str, Any]:
+    return {"why": data["reason"]}
 
 
-# To every part of the record that the public reads.
-PUBLIC_PART = {
+# Actions for every record that the public can read.
+REDACTABLE = {
     "withhold": GovernanceAction(
         "Redact from public view",
         "Redacted from public view.",
@@ -35,12 +35,12 @@ WITHHOLDING = {
         "withholding",
         redaction_actions.refusals_to_lift,
         form=forms.LiftForm,
-        reads=_why,
+        reads=_reason_kwargs,
     ),
 }
 
-# To every part of the record that holds words.
-WORDS = {
+# Actions for every record that has free text.
+ERASABLE = {
     "erase": GovernanceAction(
         "Request erasure",
         "Erasure requested. A second officer must approve it.",
@@ -59,7 +59,7 @@ WORDS = {
     ),
 }
 
-# To a decision and to what is recorded of a meeting.
+# Actions for decisions and meetings.
 NOTE = {
     "note": GovernanceAction(
         "Add rectification note",
@@ -78,7 +78,7 @@ ERASURE = {
         erase.agree_erasure,
         "request",
         erase.refusals_to_agree,
-        form=erasing_forms.AgreeForm,
+        form=erasing_forms.ApproveErasureForm,
         reads=lambda typed, by: {},
     ),
     "refuse": GovernanceAction(
@@ -87,8 +87,8 @@ ERASURE = {
         erase.refuse_erasure,
         "request",
         erase.refusals_to_refuse,
-        form=WhyForm,
-        reads=_why,
+        form=ReasonForm,
+        reads=_reason_kwargs,
     ),
 }
 
@@ -110,7 +110,7 @@ HOLD = {
         dispose.keep_hold,
         "placed",
         dispose.refusals_to_lift,
-        form=erasing_forms.KeepHoldForm,
+        form=erasing_forms.ExtendHoldForm,
         reads=lambda typed, by: {"why": typed["reason"], "until": typed["until"]},
     ),
     "lift": GovernanceAction(
@@ -119,7 +119,7 @@ HOLD = {
         dispose.lift_hold,
         "placed",
         dispose.refusals_to_lift,
-        form=WhyForm,
-        reads=_why,
+        form=ReasonForm,
+        reads=_reason_kwargs,
     ),
 }

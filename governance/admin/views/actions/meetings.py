@@ -1,13 +1,13 @@
-"""What is done to a meeting, its items, papers, minutes and actions, besides attendance and decisions."""
+"""Actions on meetings, agenda items, papers, minutes and meeting actions."""
 
 from functools import partial
 from typing import Any
 
 from governance.admin.forms import meeting_actions as forms
-from governance.admin.forms.base import WhyForm
-from governance.admin.forms.decisions import OpenForm
-from governance.admin.forms.work_programme import DraftAgendaForm, TakeAgainForm
-from governance.admin.views.actions.base import GovernanceAction, with_files
+from governance.admin.forms.base import ReasonForm
+from governance.admin.forms.decisions import MakePublicForm
+from governance.admin.forms.work_programme import DraftAgendaForm, RecurringItemsForm
+from governance.admin.views.actions.base import GovernanceAction, store_uploads
 from governance.imports.actions import meetings
 from governance.lib import dates
 from governance.meetings.actions import action_items, base, papers, private_session, schedule, work_programme
@@ -19,20 +19,20 @@ from governance.scrutiny.actions import recommendations
 from governance.states import MeetingState
 
 
-def _may_plan(*, agenda_item: AgendaItem, by: Person) -> list[str]:
+def _validate_add_to_programme(*, agenda_item: AgendaItem, by: Person) -> list[str]:
     return [*agenda.refusals(agenda_item), *work_programme.refusals(body=agenda_item.meeting.body, by=by)]
 
 
-def _plan(*, agenda_item: AgendaItem, by: Person, **typed: Any) -> WorkItem:
-    """What an item asked for, in its own body's work programme."""
-    return work_programme.plan_item(body=agenda_item.meeting.body, arose_from=agenda_item, by=by, **typed)
+def _add_to_programme(*, agenda_item: AgendaItem, by: Person, **values: Any) -> WorkItem:
+    """Add work arising from an item to the work programme of the same body."""
+    return work_programme.plan_item(body=agenda_item.meeting.body, arose_from=agenda_item, by=by, **values)
 
 
-def _may_assign(*, agenda_item: AgendaItem, by: Person) -> list[str]:
+def _validate_assign(*, agenda_item: AgendaItem, by: Person) -> list[str]:
     return action_items.refusals(body=agenda_item.meeting.body, agenda_item=agenda_item, by=by)
 
 
-def _may_close(*, agenda_item: AgendaItem, by: Person) -> list[str]:
+def _validate_make_exempt(*, agenda_item: AgendaItem, by: Person) -> list[str]:
     clerk = base.refusals(body=agenda_item.meeting.body, by=by)
     return [
         *agenda.refusals(agenda_item),
@@ -41,21 +41,21 @@ def _may_close(*, agenda_item: AgendaItem, by: Person) -> list[str]:
     ]
 
 
-def _may_summarise(*, agenda_item: AgendaItem, by: Person) -> list[str]:
-    is_open = (
+def _validate_summarise(*, agenda_item: AgendaItem, by: Person) -> list[str]:
+    errors = (
         agenda.refusals(agenda_item)
         if exempt_information.is_private(agenda_item)
         else ["This item is public, so it does not need a public summary."]
     )
-    return [*is_open, *base.refusals(body=agenda_item.meeting.body, by=by)]
+    return [*errors, *base.refusals(body=agenda_item.meeting.body, by=by)]
 
 
-def _may_call_off(state: MeetingState) -> partial[list[str]]:
+def _call_off_validator(state: MeetingState) -> partial[list[str]]:
     return partial(schedule.refusals_to_call_off, state=state)
 
 
-def _on_the_clock(typed: dict[str, Any]) -> str:
-    return dates.caution(typed["starts_at"])
+def _start_time_warning(data: dict[str, Any]) -> str:
+    return dates.caution(data["starts_at"])
 
 
 MEETING = {
@@ -74,7 +74,7 @@ MEETING = {
         "meeting",
         schedule.refusals_to_amend_meeting,
         form=forms.AmendMeetingForm,
-        cautions=_on_the_clock,
+        cautions=_start_time_warning,
     ),
     "postpone": GovernanceAction(
         "Postpone meeting",
@@ -82,24 +82,24 @@ MEETING = {
         schedule.postpone_meeting,
         "meeting",
         schedule.refusals_to_postpone,
-        form=forms.OtherDayForm,
-        cautions=_on_the_clock,
+        form=forms.RescheduleForm,
+        cautions=_start_time_warning,
     ),
     "cancel": GovernanceAction(
         "Cancel meeting",
         "Cancelled: {about}.",
         schedule.cancel_meeting,
         "meeting",
-        _may_call_off(MeetingState.CANCELLED),
-        form=WhyForm,
+        _call_off_validator(MeetingState.CANCELLED),
+        form=ReasonForm,
     ),
     "inquorate": GovernanceAction(
         "Record as inquorate",
         "Recorded as inquorate: {about}.",
         schedule.find_inquorate,
         "meeting",
-        _may_call_off(MeetingState.INQUORATE),
-        form=WhyForm,
+        _call_off_validator(MeetingState.INQUORATE),
+        form=ReasonForm,
     ),
     "not-held": GovernanceAction(
         "Mark as not held",
@@ -107,7 +107,7 @@ MEETING = {
         schedule.take_back_held,
         "meeting",
         schedule.refusals_to_take_back_held,
-        form=WhyForm,
+        form=ReasonForm,
     ),
     "adjourn": GovernanceAction(
         "Adjourn meeting",
@@ -115,8 +115,8 @@ MEETING = {
         schedule.adjourn_meeting,
         "meeting",
         schedule.refusals_to_adjourn,
-        form=forms.OtherDayForm,
-        cautions=_on_the_clock,
+        form=forms.RescheduleForm,
+        cautions=_start_time_warning,
     ),
     "relist": GovernanceAction(
         "Move items to another meeting",
@@ -132,8 +132,8 @@ MEETING = {
         schedule.relist_anew,
         "meeting",
         schedule.refusals_to_relist_anew,
-        form=forms.MeetAnewForm,
-        cautions=_on_the_clock,
+        form=forms.MeetingDateForm,
+        cautions=_start_time_warning,
     ),
     "draft-agenda": GovernanceAction(
         "Add planned items",
@@ -149,7 +149,7 @@ MEETING = {
         work_programme.take_again,
         "meeting",
         work_programme.refusals_to_take_again,
-        form=TakeAgainForm,
+        form=RecurringItemsForm,
     ),
     "minutes": GovernanceAction(
         "Write minutes",
@@ -167,7 +167,7 @@ MEETING = {
         "meeting",
         minutes_actions.refusals_to_file_record,
         form=forms.OfficialRecordForm,
-        reads=with_files,
+        reads=store_uploads,
     ),
 }
 ITEM = {
@@ -178,14 +178,14 @@ ITEM = {
         "agenda_item",
         papers.refusals,
         form=forms.PaperForm,
-        reads=with_files,
+        reads=store_uploads,
     ),
     "action": GovernanceAction(
         "Add action",
         "Action added: {about}.",
         action_items.assign_action,
         "agenda_item",
-        _may_assign,
+        _validate_assign,
         form=forms.ActionForm,
     ),
     "outcome": GovernanceAction(
@@ -215,9 +215,9 @@ ITEM = {
     "programme": GovernanceAction(
         "Add to work programme",
         "Added to the work programme: {about}.",
-        _plan,
+        _add_to_programme,
         "agenda_item",
-        _may_plan,
+        _validate_add_to_programme,
         form=forms.ProgrammeForm,
     ),
     "put-right": GovernanceAction(
@@ -234,14 +234,14 @@ ITEM = {
         agenda_actions.take_off_item,
         "agenda_item",
         agenda_actions.refusals_to_take_off,
-        form=WhyForm,
+        form=ReasonForm,
     ),
     "close": GovernanceAction(
         "Make exempt (Part 2)",
         "Moved to Part 2: {about}.",
         private_session.close_item,
         "agenda_item",
-        _may_close,
+        _validate_make_exempt,
         form=forms.CloseItemForm,
     ),
     "open": GovernanceAction(
@@ -250,14 +250,14 @@ ITEM = {
         private_session.open_item,
         "agenda_item",
         private_session.refusals_to_open_item,
-        form=OpenForm,
+        form=MakePublicForm,
     ),
     "summarise": GovernanceAction(
         "Write public summary",
         "Public summary saved: {about}.",
         private_session.summarise_item,
         "agenda_item",
-        _may_summarise,
+        _validate_summarise,
         form=forms.SummaryForm,
     ),
 }
@@ -269,7 +269,7 @@ PAPER = {
         "paper",
         papers.refusals_to_supply,
         form=forms.SupplyForm,
-        reads=with_files,
+        reads=store_uploads,
     ),
     "correct": GovernanceAction(
         "Replace paper",
@@ -278,7 +278,7 @@ PAPER = {
         "paper",
         papers.refusals_to_correct,
         form=forms.CorrectPaperForm,
-        reads=with_files,
+        reads=store_uploads,
     ),
 }
 MINUTES = {
@@ -297,7 +297,7 @@ MINUTES = {
         "minutes",
         minutes_actions.refusals_to_confirm,
         form=forms.ConfirmMinutesForm,
-        reads=with_files,
+        reads=store_uploads,
     ),
     "correct": GovernanceAction(
         "Correct minutes",
@@ -306,7 +306,7 @@ MINUTES = {
         "minutes",
         minutes_actions.refusals_to_correct,
         form=forms.CorrectMinutesForm,
-        reads=with_files,
+        reads=store_uploads,
     ),
     "sign": GovernanceAction(
         "Attach signed minutes",
@@ -315,7 +315,7 @@ MINUTES = {
         "minutes",
         minutes_actions.refusals_to_sign,
         form=forms.SignedForm,
-        reads=with_files,
+        reads=store_uploads,
     ),
 }
 ACTION = {

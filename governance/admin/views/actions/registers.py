@@ -2,10 +2,10 @@
 
 from typing import Any
 
-from governance.admin.forms.base import WhyForm
-from governance.admin.forms.bodies import AmendMemberForm, AmendTermsForm, AmendVoteForm, GiveToAnotherForm
-from governance.admin.forms.decisions import OpenForm, WithdrawForm
-from governance.admin.forms.editions import AmendDocumentForm, AmendEditionForm, AskForImplicationForm, ImplicationForm
+from governance.admin.forms.base import ReasonForm
+from governance.admin.forms.bodies import AmendMemberForm, AmendTermsForm, AmendVoteForm, CorrectHolderForm
+from governance.admin.forms.decisions import MakePublicForm, WithdrawForm
+from governance.admin.forms.editions import AmendDocumentForm, AmendEditionForm, ImplicationForm, RequireImplicationForm
 from governance.admin.forms.meeting_actions import AssignForm, HandOverForm, SubmitPrivatelyForm
 from governance.admin.forms.work_programme import ListPlannedForm, PlanItemForm
 from governance.admin.views.actions.base import GovernanceAction
@@ -17,9 +17,9 @@ from governance.models import Person
 from governance.rules.types import Privacy
 
 
-def _privately(typed: dict[str, Any], by: Person) -> dict[str, Any]:
-    privacy = Privacy(**{name: typed.pop(name) for name in ("access", "exempt_paragraph", "closed_reason")})
-    return {"privacy": privacy, **typed}
+def _private_submission_kwargs(data: dict[str, Any], by: Person) -> dict[str, Any]:
+    privacy = Privacy(**{name: data.pop(name) for name in ("access", "exempt_paragraph", "closed_reason")})
+    return {"privacy": privacy, **data}
 
 
 BODY = {
@@ -53,7 +53,7 @@ BODY = {
         implications.ask_for,
         "body",
         implications.refusals_to_ask,
-        form=AskForImplicationForm,
+        form=RequireImplicationForm,
     ),
 }
 
@@ -84,7 +84,7 @@ EDITION = {
         "edition",
         submit.validate_submission,
         form=SubmitPrivatelyForm,
-        reads=_privately,
+        reads=_private_submission_kwargs,
     ),
     "open": GovernanceAction(
         "Make public",
@@ -92,7 +92,7 @@ EDITION = {
         private_session.open_text,
         "edition",
         private_session.refusals_to_open_text,
-        form=OpenForm,
+        form=MakePublicForm,
     ),
     "take-back": GovernanceAction(
         "Return to draft",
@@ -100,7 +100,7 @@ EDITION = {
         submit.return_to_draft,
         "edition",
         submit.validate_return_to_draft,
-        form=WhyForm,
+        form=ReasonForm,
     ),
     "withdraw": GovernanceAction(
         "Withdraw edition",
@@ -135,7 +135,7 @@ WORK = {
         work_programme.drop_planned,
         "work_item",
         work_programme.refusals_to_drop,
-        form=WhyForm,
+        form=ReasonForm,
     ),
 }
 
@@ -147,21 +147,21 @@ INTEREST = {
         attendance.take_back_interest,
         "interest",
         attendance.refusals_to_take_back,
-        form=WhyForm,
+        form=ReasonForm,
     ),
 }
-GIVEN_TO_ANOTHER = {
+CORRECT_HOLDER = {
     "give": GovernanceAction(
         "Correct the person named",
         "Corrected. The previous entry was: {about}.",
         appointments.give_to_another,
         "held",
         appointments.refusals_to_give,
-        form=GiveToAnotherForm,
+        form=CorrectHolderForm,
     ),
 }
 MEMBERSHIP = {
-    **GIVEN_TO_ANOTHER,
+    **CORRECT_HOLDER,
     "put-right": GovernanceAction(
         "Edit public details",
         "Updated: {about}.",
@@ -196,6 +196,6 @@ ROUTE_STAGE = {
         registers.take_off,
         "stage",
         registers.refusals_to_take_off,
-        form=WhyForm,
+        form=ReasonForm,
     ),
 }

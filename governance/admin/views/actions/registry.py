@@ -10,7 +10,7 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 
-from governance.admin.base import Possibility, change, form, show, why_not
+from governance.admin.base import AvailableAction, form_view, get_blocking_errors, render_admin, run_action
 from governance.admin.views import agenda_item_panel
 from governance.admin.views.actions import (
     approvals,
@@ -60,8 +60,8 @@ from governance.models import (
 )
 from governance.redaction.references import kinds
 
-# What acts are done to, by the word in the address.
-ABOUT: dict[str, type[Model]] = {
+# The models that actions apply to, keyed by URL slug.
+MODELS: dict[str, type[Model]] = {
     "decision": Decision,
     "condition": Condition,
     "call-in": CallIn,
@@ -99,7 +99,7 @@ ABOUT: dict[str, type[Model]] = {
 }
 
 
-ACTS: dict[str, dict[str, GovernanceAction]] = {
+ACTIONS: dict[str, dict[str, GovernanceAction]] = {
     "decision": decisions.DECISION | information_governance.NOTE,
     "condition": decisions.CONDITION,
     "call-in": decisions.CALL_IN,
@@ -115,7 +115,7 @@ ACTS: dict[str, dict[str, GovernanceAction]] = {
     "work": registers.WORK,
     "route-stage": registers.ROUTE_STAGE,
     "interest": registers.INTEREST,
-    "appointment": registers.GIVEN_TO_ANOTHER,
+    "appointment": registers.CORRECT_HOLDER,
     "membership": registers.MEMBERSHIP,
     "terms": registers.TERMS,
     "withholding": information_governance.WITHHOLDING,
@@ -124,99 +124,99 @@ ACTS: dict[str, dict[str, GovernanceAction]] = {
     "retention-rule": information_governance.RETENTION_RULE,
     "plan": forward_plan.PLAN,
 }
-# Whatever the public reads can be taken from it.
-for _word, _model in ABOUT.items():
+# Add the redaction, erasure and legal hold actions to every model that supports them.
+for _kind, _model in MODELS.items():
     if _model._meta.model_name in kinds():
-        ACTS[_word] = ACTS.get(_word, {}) | information_governance.PUBLIC_PART
+        ACTIONS[_kind] = ACTIONS.get(_kind, {}) | information_governance.REDACTABLE
     if not issubclass(_model, ErasureRequest | LegalHold | RetentionRule | Withholding):
-        ACTS[_word] = ACTS.get(_word, {}) | information_governance.WORDS
+        ACTIONS[_kind] = ACTIONS.get(_kind, {}) | information_governance.ERASABLE
 
 
-@form
-def act(request: HttpRequest, by: Person | None, kind: str, pk: int, name: str) -> HttpResponse:
-    """One act: its form with what stands in its way, or what was typed, done."""
-    chosen = ACTS.get(kind, {}).get(name)
-    if chosen is None:
+@form_view
+def perform_action(request: HttpRequest, by: Person | None, kind: str, pk: int, name: str) -> HttpResponse:
+    """Show an action's form and blocking errors, or run the action on a valid POST."""
+    action = ACTIONS.get(kind, {}).get(name)
+    if action is None:
         raise Http404
-    about = get_object_or_404(ABOUT[kind], pk=pk)
-    sent = request.method == "POST"
-    typed = chosen.form(*((request.POST, request.FILES) if sent else ()), about=about)
-    if sent and by and typed.is_valid() and _do(request, chosen, about, typed, by):
-        return redirect(there(about))
-    status = HTTPStatus.UNPROCESSABLE_ENTITY if sent else HTTPStatus.OK
-    refusals = [] if sent else why_not(chosen.asks, by=by, **{chosen.subject: about})
-    way_back = (str(about), there(about))
-    context = {"form": typed, "refusals": refusals, "button": chosen.button or chosen.label, "about": way_back}
-    return show(request, "form", chosen.label, way_back, status=status, **context)
+    about = get_object_or_404(MODELS[kind], pk=pk)
+    is_post = request.method == "POST"
+    action_form = action.form(*((request.POST, request.FILES) if is_post else ()), about=about)
+    if is_post and by and action_form.is_valid() and _run(request, action, about, action_form, by):
+        return redirect(get_detail_url(about))
+    status = HTTPStatus.UNPROCESSABLE_ENTITY if is_post else HTTPStatus.OK
+    errors = [] if is_post else get_blocking_errors(action.asks, by=by, **{action.subject: about})
+    crumb = (str(about), get_detail_url(about))
+    context = {"form": action_form, "refusals": errors, "button": action.button or action.label, "about": crumb}
+    return render_admin(request, "form", action.label, crumb, status=status, **context)
 
 
-def _do(request: HttpRequest, chosen: GovernanceAction, about: Model, typed: Form, by: Person) -> Any:
-    def writes() -> Any:
-        # What takes the form away must stop it too when it is sent all the same.
-        raise_if_errors(chosen.asks(by=by, **{chosen.subject: about}))
-        read = chosen.reads(dict(typed.cleaned_data), by)
-        return chosen.run(by=by, **{chosen.subject: about}, **read)
+def _run(request: HttpRequest, action: GovernanceAction, about: Model, action_form: Form, by: Person) -> Any:
+    def run() -> Any:
+        # The errors that hide the form must also block a direct POST.
+        raise_if_errors(action.asks(by=by, **{action.subject: about}))
+        kwargs = action.reads(dict(action_form.cleaned_data), by)
+        return action.run(by=by, **{action.subject: about}, **kwargs)
 
-    done = chosen.success_message.format(about=str(about).rstrip("."))
-    return change(request, done + chosen.cautions(typed.cleaned_data), writes)
+    message = action.success_message.format(about=str(about).rstrip("."))
+    return run_action(request, message + action.cautions(action_form.cleaned_data), run)
 
 
-def possible(
+def get_available(
     kind: str, about: Model, by: Person | None, *, names: Collection[str] | None = None, in_place: bool = False
-) -> list[Possibility]:
-    """What can be done to it now, each with its address (and, `in_place`, with its form); what cannot is left out."""
-    return [each for each in survey(kind, about, by, names=names, in_place=in_place) if not each.refusals]
+) -> list[AvailableAction]:
+    """Return the actions that can be run on `about` now. With `in_place`, each one includes its form."""
+    return [action for action in get_all(kind, about, by, names=names, in_place=in_place) if not action.refusals]
 
 
-def survey(
+def get_all(
     kind: str, about: Model, by: Person | None, *, names: Collection[str] | None = None, in_place: bool = False
-) -> list[Possibility]:
-    """Every act there is for it, or those of `names` in their order, with what stands in the way of it."""
-    found = ACTS.get(kind, {}) if names is None else {name: ACTS[kind][name] for name in names}
+) -> list[AvailableAction]:
+    """Return every action for `about`, or those in `names` in that order, each with its blocking errors."""
+    actions = ACTIONS.get(kind, {}) if names is None else {name: ACTIONS[kind][name] for name in names}
     return [
-        Possibility(
-            chosen.label,
-            why_not(chosen.asks, by=by, **{chosen.subject: about}),
+        AvailableAction(
+            action.label,
+            get_blocking_errors(action.asks, by=by, **{action.subject: about}),
             reverse("governance_admin:act", args=[kind, about.pk, name]),
-            # Several forms stand on one page, so each has its own names for what is labelled.
-            chosen.form(about=about, auto_id=f"{kind}-{about.pk}-{name}-%s") if in_place else None,
+            # Several forms share the page, so their field IDs must be unique.
+            action.form(about=about, auto_id=f"{kind}-{about.pk}-{name}-%s") if in_place else None,
             name=name,
         )
-        for name, chosen in found.items()
+        for name, action in actions.items()
     ]
 
 
-def there(about: Model) -> str:
-    """The page on which it stands."""
+def get_detail_url(about: Model) -> str:
+    """Return the URL of the admin page that shows `about`, which may be its parent's page."""
     match about:
         case Decision():
             return reverse("governance_decisions_modeladmin_inspect", args=[about.pk])
         case Edition():
             return reverse("governance_admin:edition", args=[about.pk])
         case AgendaItem():
-            return agenda_item_panel.address(about)
+            return agenda_item_panel.get_item_url(about)
         case Meeting():
             return reverse("governance_admin:meeting", args=[about.pk])
         case Body():
             return reverse("governance_bodies_modeladmin_inspect", args=[about.pk])
         case RouteStage():
             return reverse("governance_routes_modeladmin_inspect", args=[about.route_id])
-    part_of = _part_of(about)
-    return there(part_of) if part_of else record_address(about)
+    parent = _get_parent(about)
+    return get_detail_url(parent) if parent else get_record_url(about)
 
 
-def record_address(about: Model) -> str:
-    """The page that shows one row of the record as it is held, with its history."""
+def get_record_url(about: Model) -> str:
+    """Return the URL of the generic page that shows a record's fields and history."""
     return reverse("governance_admin:record", args=[about._meta.model_name, about.pk])
 
 
-def word_of(about: Model) -> str:
-    """Its word in the addresses of acts; empty when nothing is done to it."""
-    return next((word for word, model in ABOUT.items() if isinstance(about, model)), "")
+def get_kind(about: Model) -> str:
+    """Return the record's slug in action URLs, or an empty string if it has no actions."""
+    return next((kind for kind, model in MODELS.items() if isinstance(about, model)), "")
 
 
-def _part_of(about: Model) -> Model | None:
-    """What it is a part of; None for what has a page of its own."""
+def _get_parent(about: Model) -> Model | None:
+    """Return the record on whose page `about` is shown, or None if it has its own page."""
     match about:
         case Condition() | CallIn():
             return about.decision

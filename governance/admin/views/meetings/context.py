@@ -1,5 +1,4 @@
-"""What a meeting's page shows: its state and what can follow, who came, each item, the minutes as they grow,
-when something was saved last, and what can be printed."""
+"""Render the meeting page: status, available actions, attendance, agenda items, minutes and printable documents."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
@@ -12,13 +11,13 @@ from django.urls import reverse
 from django.utils import timezone
 
 from governance import permissions
-from governance.admin.base import Possibility, acting, show, why_not
+from governance.admin.base import AvailableAction, get_blocking_errors, get_current_person, render_admin
 from governance.admin.forms import AgendaItemForm, AttendanceForm, ItemForms, attendance_forms
-from governance.admin.forms.meeting_actions import to_come
+from governance.admin.forms.meeting_actions import get_scheduled_meetings
 from governance.admin.views import agenda_item_panel
 from governance.admin.views.actions import meetings
 from governance.admin.views.actions import registry as action_registry
-from governance.admin.views.agenda_item_panel import ItemActs, ItemLine, ItemPanel
+from governance.admin.views.agenda_item_panel import ItemActions, ItemLine, ItemPanel
 from governance.admin.views.meetings import next_step
 from governance.audit import timeline
 from governance.exports import minutes as minutes_export
@@ -45,13 +44,13 @@ from governance.redaction import permissions as redaction_permissions
 from governance.rules import quorum
 from governance.states import CALLED_OFF, HAS_MET, ItemState, MeetingState, SubmissionState
 
-# What is done to a meeting itself, in the order in which it comes up.
-OF_THE_MEETING = ("publish", "put-right", "postpone", "cancel", "inquorate", "adjourn", "not-held")
-# What has a form of its own on the page.
-IN_PLACE = ("paper", "action")
+# Actions on the meeting itself, in the order in which they usually arise.
+MEETING_ACTIONS = ("publish", "put-right", "postpone", "cancel", "inquorate", "adjourn", "not-held")
+# Item actions whose forms are shown inline.
+INLINE_ITEM_ACTIONS = ("paper", "action")
 # Offered only while they are waiting to be done, so they are shown outside "More actions".
-OUTSTANDING = ("outcome", "summarise", "agree-override")
-ELSEWHERE = (
+OUTSTANDING_ITEM_ACTIONS = ("outcome", "summarise", "agree-override")
+OTHER_ITEM_ACTIONS = (
     "put-right",
     "take-off",
     "recommend",
@@ -62,12 +61,12 @@ ELSEWHERE = (
     "amend",
     "override",
 )
-AFTER = ("publish", "link", "sheet")
+DECISION_ACTIONS = ("publish", "link", "sheet")
 
 
 @dataclass(frozen=True, slots=True)
-class Typed:
-    """What was typed and is not saved: it stands on the page again, with what was wrong with it."""
+class UnsavedInput:
+    """Submitted forms that were not saved, to be shown again with their errors."""
 
     item: ItemForms | None = None
     refused: Sequence[str] = ()
@@ -80,23 +79,23 @@ class Typed:
         return bool(self.refused) or any(form.errors for form in forms)
 
 
-NOTHING = Typed()
+NO_INPUT = UnsavedInput()
 
 
 @permissions.asked_once()
-def page(request: HttpRequest, pk: int, typed: Typed = NOTHING) -> HttpResponse:
-    """The page as it stands, with what was `typed` and could not be done."""
-    meeting, by = meeting_of(pk), acting(request)
+def render_meeting(request: HttpRequest, pk: int, typed: UnsavedInput = NO_INPUT) -> HttpResponse:
+    """Render the meeting page, with any unsaved input."""
+    meeting, by = get_meeting(pk), get_current_person(request)
     minutes = minutes_actions.latest(meeting)
-    items = _lines(meeting, by, typed, asked_for=request.GET.get("item", ""))
-    acts = action_registry.survey("meeting", meeting, by, names=OF_THE_MEETING)
-    minutes_acts = list(_minutes_acts(meeting, by))
-    to_take = why_not(attendance_actions.refusals, meeting=meeting, by=by)
-    rows, recorded = typed.attendance or attendance_forms(meeting), _register(meeting)
+    items = _build_item_lines(meeting, by, typed, requested_id=request.GET.get("item", ""))
+    meeting_actions = action_registry.get_all("meeting", meeting, by, names=MEETING_ACTIONS)
+    actions_on_minutes = list(_minutes_actions(meeting, by))
+    attendance_blockers = get_blocking_errors(attendance_actions.refusals, meeting=meeting, by=by)
+    rows, recorded = typed.attendance or attendance_forms(meeting), _recorded_attendance(meeting)
     is_elsewhere = meeting.body.official_record == Body.OfficialRecord.ELSEWHERE
     has_open_form = any(line.panel and not line.decision and not line.panel.to_write_up for line in items)
-    step = next_step.find(meeting, by, items=items, actions=[*acts, *minutes_acts]) if by else None
-    return show(
+    step = next_step.find(meeting, by, items=items, actions=[*meeting_actions, *actions_on_minutes]) if by else None
+    return render_admin(
         request,
         "meetings/meeting",
         str(meeting),
@@ -109,13 +108,13 @@ def page(request: HttpRequest, pk: int, typed: Typed = NOTHING) -> HttpResponse:
         is_elsewhere=is_elsewhere,
         next_step=step,
         # The first decision and the attendance share one form, so that one save records both.
-        attendance_with_item=bool(has_open_form and rows and not (recorded or to_take or is_elsewhere)),
+        attendance_with_item=bool(has_open_form and rows and not (recorded or attendance_blockers or is_elsewhere)),
         notice=_notice(meeting),
-        to_hold=why_not(schedule.refusals_to_hold, meeting=meeting, by=by),
-        acts=[each for each in acts if not (step and each.url == step.url)],
-        relist=_relist(meeting, by),
-        official_record=action_registry.possible("meeting", meeting, by, names=("record",), in_place=True),
-        to_take=to_take,
+        to_hold=get_blocking_errors(schedule.refusals_to_hold, meeting=meeting, by=by),
+        acts=[each for each in meeting_actions if not (step and each.url == step.url)],
+        relist=_relist_actions(meeting, by),
+        official_record=action_registry.get_available("meeting", meeting, by, names=("record",), in_place=True),
+        to_take=attendance_blockers,
         attendance=rows,
         chairs=permissions.holders(post=Post.CHAIR, body=meeting.body, on=timezone.localdate(meeting.starts_at)),
         has_attendance_details=any(row.has_details for row in rows),
@@ -124,31 +123,33 @@ def page(request: HttpRequest, pk: int, typed: Typed = NOTHING) -> HttpResponse:
         quorum=quorum.of_meeting(meeting),
         open_actions=_open_actions(meeting, by),
         items=items,
-        taken_off=[(each, action_registry.record_address(each)) for each in _taken_off(meeting)],
-        take_again=action_registry.possible("meeting", meeting, by, names=("take-again",), in_place=True),
-        draft_agenda=action_registry.possible("meeting", meeting, by, names=("draft-agenda",), in_place=True),
-        to_list=why_not(agenda_actions.refusals_to_list, meeting=meeting, by=by),
-        to_list_without_reason=why_not(agenda_actions.refusals_to_list, meeting=meeting, by=by, urgent_reason=""),
-        new_item=typed.new_item or AgendaItemForm(waiting=waiting(meeting), meeting=meeting),
+        taken_off=[(each, action_registry.get_record_url(each)) for each in _taken_off(meeting)],
+        take_again=action_registry.get_available("meeting", meeting, by, names=("take-again",), in_place=True),
+        draft_agenda=action_registry.get_available("meeting", meeting, by, names=("draft-agenda",), in_place=True),
+        to_list=get_blocking_errors(agenda_actions.refusals_to_list, meeting=meeting, by=by),
+        to_list_without_reason=get_blocking_errors(
+            agenda_actions.refusals_to_list, meeting=meeting, by=by, urgent_reason=""
+        ),
+        new_item=typed.new_item or AgendaItemForm(waiting=get_waiting_submissions(meeting), meeting=meeting),
         minutes=minutes,
         minutes_behind=minutes_actions.behind(minutes) if minutes else "",
         minutes_lack=minutes_actions.missing(minutes) if minutes else "",
         opens_signed=minutes is not None and redaction_permissions.opens_files_of(minutes, request.user),
-        minutes_acts=minutes_acts,
+        minutes_acts=actions_on_minutes,
         draft=parts(minutes_export.minutes(meeting, with_checkpoint=False)) if meeting.state in HAS_MET else None,
-        printed=printed(meeting),
+        printed=get_printable_documents(meeting),
         now_day=f"{timezone.localdate():%Y-%m-%d}",
         saved=timeline.last_of_meeting(meeting),
     )
 
 
 def _notice(meeting: Meeting) -> papers.Notice | None:
-    """What notice its papers gave, or when they are due; nothing once it has begun without them, or is over."""
+    """Return the notice period of the papers, or None if the meeting is over or started without them."""
     is_due = meeting.papers_published_at is not None or meeting.starts_at > timezone.now()
     return papers.notice(meeting) if is_due and meeting.state in schedule.TO_COME else None
 
 
-def meeting_of(pk: int) -> Meeting:
+def get_meeting(pk: int) -> Meeting:
     return get_object_or_404(Meeting.objects.select_related("body", "continued_as__body"), pk=pk)
 
 
@@ -156,19 +157,19 @@ def crumb() -> tuple[str, str]:
     return "Meetings", reverse("governance_admin:meetings")
 
 
-def waiting(meeting: Meeting) -> QuerySet[Submission]:
-    """What waits for a meeting of this body."""
-    found = Submission.objects.filter(body=meeting.body_id, state=SubmissionState.PROPOSED)
-    return found.select_related("passage__edition")
+def get_waiting_submissions(meeting: Meeting) -> QuerySet[Submission]:
+    """Return the submissions that are waiting for a meeting of this body."""
+    submissions = Submission.objects.filter(body=meeting.body_id, state=SubmissionState.PROPOSED)
+    return submissions.select_related("passage__edition")
 
 
 def parts(outline: Outline) -> list[tuple[str, Part]]:
-    """The parts of a printed document, each with what it is, for a template."""
+    """Return the parts of an outline, each with its type name, for a template."""
     return [(type(part).__name__.lower(), part) for part in outline.parts]
 
 
-def printed(meeting: Meeting) -> list[tuple[str, str, bool]]:
-    """What can be printed: its kind, its name, and whether anyone may read it yet."""
+def get_printable_documents(meeting: Meeting) -> list[tuple[str, str, bool]]:
+    """Return (kind, title, is public) for each printable document."""
     public = export_registry.public(meeting)
     return [(kind, each.title, kind in public) for kind, each in export_registry.KINDS.items()]
 
@@ -182,46 +183,55 @@ def _taken_off(meeting: Meeting) -> QuerySet[AgendaItem]:
     return meeting.items.filter(state=ItemState.TAKEN_OFF).order_by("pk")
 
 
-def _lines(meeting: Meeting, by: Person | None, typed: Typed, *, asked_for: str) -> list[ItemLine]:
-    """The agenda, each item a line. One is open: what was typed and could not be done, what was `asked_for`, or else
-    the first on which nothing is recorded."""
-    agenda, decided = list(_agenda(meeting)), agenda_item_panel.standing_decisions(meeting)
-    wanted = str(typed.item.item.pk) if typed.item else asked_for
-    chosen = [each for each in agenda if str(each.pk) == wanted] or [each for each in agenda if each.pk not in decided]
+def _build_item_lines(
+    meeting: Meeting, by: Person | None, unsaved: UnsavedInput, *, requested_id: str
+) -> list[ItemLine]:
+    """Return the agenda rows. The expanded one is the item with unsaved input, the requested item, or the first
+    undecided.
+    """
+    agenda, decided = list(_agenda(meeting)), agenda_item_panel.get_current_decisions(meeting)
+    item_id = str(unsaved.item.item.pk) if unsaved.item else requested_id
+    chosen = [each for each in agenda if str(each.pk) == item_id] or [each for each in agenda if each.pk not in decided]
     opened = (chosen or agenda)[:1]
     return [
-        ItemLine(item, decided.get(item.pk), _panel(item, by, typed, decided.get(item.pk)) if item in opened else None)
+        ItemLine(
+            item, decided.get(item.pk), _panel(item, by, unsaved, decided.get(item.pk)) if item in opened else None
+        )
         for item in agenda
     ]
 
 
-def _panel(item: AgendaItem, by: Person | None, typed: Typed, decision: Decision | None) -> ItemPanel:
-    acts_of_item = _acts(item, by, decision)
-    return agenda_item_panel.panel(item, by, typed.item, typed.refused, decision=decision, acts=acts_of_item)
+def _panel(item: AgendaItem, by: Person | None, unsaved: UnsavedInput, decision: Decision | None) -> ItemPanel:
+    item_actions = _item_actions(item, by, decision)
+    return agenda_item_panel.build_panel(item, by, unsaved.item, unsaved.refused, decision=decision, acts=item_actions)
 
 
-def _register(meeting: Meeting) -> list[Attendance]:
-    """Attendance as it was recorded, for who only reads it."""
+def _recorded_attendance(meeting: Meeting) -> list[Attendance]:
+    """Return the saved attendance, for read-only display."""
     return list(meeting.attendance.select_related("membership__person").order_by("membership__person__name"))
 
 
-def _acts(item: AgendaItem, by: Person | None, decision: Decision | None) -> ItemActs:
+def _item_actions(item: AgendaItem, by: Person | None, decision: Decision | None) -> ItemActions:
     attached = papers.standing(item.meeting).filter(agenda_item=item)
     declared = item.interests.select_related("membership__person").order_by("pk")
-    return ItemActs(
-        interests=[(each, action_registry.possible("interest", each, by, names=("take-back",))) for each in declared],
-        papers=[(each, action_registry.possible("paper", each, by)) for each in attached],
-        actions=[(each, action_registry.possible("action", each, by)) for each in item.actions.select_related("owner")],
-        in_place=action_registry.possible("item", item, by, names=IN_PLACE, in_place=True),
-        outstanding=action_registry.possible("item", item, by, names=OUTSTANDING),
-        elsewhere=action_registry.possible("item", item, by, names=ELSEWHERE),
-        to_take_off=_to_take_off(item, by, decision),
-        after=action_registry.possible("decision", decision, by, names=AFTER) if decision else (),
+    return ItemActions(
+        interests=[
+            (each, action_registry.get_available("interest", each, by, names=("take-back",))) for each in declared
+        ],
+        papers=[(each, action_registry.get_available("paper", each, by)) for each in attached],
+        actions=[
+            (each, action_registry.get_available("action", each, by)) for each in item.actions.select_related("owner")
+        ],
+        in_place=action_registry.get_available("item", item, by, names=INLINE_ITEM_ACTIONS, in_place=True),
+        outstanding=action_registry.get_available("item", item, by, names=OUTSTANDING_ITEM_ACTIONS),
+        elsewhere=action_registry.get_available("item", item, by, names=OTHER_ITEM_ACTIONS),
+        to_take_off=_removal_guidance(item, by, decision),
+        after=action_registry.get_available("decision", decision, by, names=DECISION_ACTIONS) if decision else (),
     )
 
 
-def _to_take_off(item: AgendaItem, by: Person | None, decision: Decision | None) -> list[str]:
-    """What a clerk does instead once the agenda is out; nothing to say while it is not, or when it is decided."""
+def _removal_guidance(item: AgendaItem, by: Person | None, decision: Decision | None) -> list[str]:
+    """Return what the clerk should do instead of removing an undecided item from a published agenda."""
     if decision or by is None or item.meeting.state not in {MeetingState.PUBLISHED, *HAS_MET}:
         return []
     return (
@@ -231,23 +241,24 @@ def _to_take_off(item: AgendaItem, by: Person | None, decision: Decision | None)
     )
 
 
-def _relist(meeting: Meeting, by: Person | None) -> Sequence[Possibility]:
-    """The ways for what a meeting left undone onto another agenda: first one in the diary, where there is any, then
-    that of a meeting yet to be made."""
+def _relist_actions(meeting: Meeting, by: Person | None) -> Sequence[AvailableAction]:
+    """Return the actions that move unfinished items to an existing meeting, if there is one, or to a new meeting."""
     if meeting.state not in {*CALLED_OFF, MeetingState.ADJOURNED} or not schedule.left_undone(meeting):
         return ()
-    in_the_diary = ("relist",) if to_come(meeting.body).exists() else ()
-    return action_registry.possible("meeting", meeting, by, names=(*in_the_diary, "relist-anew"), in_place=True)
+    existing = ("relist",) if get_scheduled_meetings(meeting.body).exists() else ()
+    return action_registry.get_available("meeting", meeting, by, names=(*existing, "relist-anew"), in_place=True)
 
 
-def _open_actions(meeting: Meeting, by: Person | None) -> list[tuple[MeetingAction, Sequence[Possibility]]]:
-    """What earlier meetings asked for and nobody has closed: it comes first at the next one."""
-    found = work_programme.open_actions(meeting.body).select_related("body", "owner", "agenda_item__meeting")
-    return [(each, action_registry.possible("action", each, by, names=meetings.ACTION)) for each in found]
+def _open_actions(meeting: Meeting, by: Person | None) -> list[tuple[MeetingAction, Sequence[AvailableAction]]]:
+    """Return the open actions from earlier meetings (matters arising), each with its admin actions."""
+    open_actions = work_programme.open_actions(meeting.body).select_related("body", "owner", "agenda_item__meeting")
+    return [
+        (action, action_registry.get_available("action", action, by, names=meetings.ACTION)) for action in open_actions
+    ]
 
 
-def _minutes_acts(meeting: Meeting, by: Person | None) -> Iterator[Possibility]:
-    yield from action_registry.possible("meeting", meeting, by, names=("minutes",))
+def _minutes_actions(meeting: Meeting, by: Person | None) -> Iterator[AvailableAction]:
+    yield from action_registry.get_available("meeting", meeting, by, names=("minutes",))
     written: Minutes | None = minutes_actions.latest(meeting)
     if written:
-        yield from action_registry.possible("minutes", written, by)
+        yield from action_registry.get_available("minutes", written, by)

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from django.urls import reverse
 from django.utils import timezone
 
-from governance.admin.base import Possibility
+from governance.admin.base import AvailableAction
 from governance.admin.views.actions import registry as action_registry
 from governance.admin.views.agenda_item_panel import ItemLine, validate_recording
 from governance.decisions.actions import confirm
@@ -15,8 +15,8 @@ from governance.states import HAS_MET, TO_COME, MeetingState
 
 
 def find(
-    meeting: Meeting, by: Person, *, items: Sequence[ItemLine], actions: Sequence[Possibility]
-) -> Possibility | None:
+    meeting: Meeting, by: Person, *, items: Sequence[ItemLine], actions: Sequence[AvailableAction]
+) -> AvailableAction | None:
     """Return the next thing for `by` to do, or None. `actions` are the registry's actions on the meeting and minutes."""
     if meeting.state in TO_COME and meeting.starts_at > timezone.now():
         steps = _before_meeting(meeting, by, items, actions)
@@ -28,39 +28,39 @@ def find(
 
 
 def _before_meeting(
-    meeting: Meeting, by: Person, items: Sequence[ItemLine], actions: Sequence[Possibility]
-) -> Iterator[Possibility]:
+    meeting: Meeting, by: Person, items: Sequence[ItemLine], actions: Sequence[AvailableAction]
+) -> Iterator[AvailableAction]:
     if agenda.refusals_to_list(meeting=meeting, by=by):
         return
     if not items:
-        yield Possibility("Add agenda item", [], "#add-item")
+        yield AvailableAction("Add agenda item", [], "#add-item")
     # Until the agenda is out, publishing is the next step even when something blocks it.
     is_due = meeting.state == MeetingState.SCHEDULED
     yield from (each for each in actions if each.name == "publish" and (is_due or not each.refusals))
 
 
 def _after_start(
-    meeting: Meeting, by: Person, items: Sequence[ItemLine], actions: Sequence[Possibility]
-) -> Iterator[Possibility]:
+    meeting: Meeting, by: Person, items: Sequence[ItemLine], actions: Sequence[AvailableAction]
+) -> Iterator[AvailableAction]:
     for line in items:
         is_waiting = line.is_asked and not line.decision and not line.item.is_withdrawn
         if is_waiting and not validate_recording(agenda_item=line.item, by=by):
             url = f"#item-{line.item.pk}" if line.panel else line.address
-            yield Possibility(f"Record decision for item {line.item.number}", [], url)
+            yield AvailableAction(f"Record decision for item {line.item.number}", [], url)
     if not schedule.refusals_to_hold(meeting=meeting, by=by):
-        yield Possibility("Mark as held", [], reverse("governance_admin:meeting-hold", args=[meeting.pk]), name="held")
+        yield AvailableAction("Mark as held", [], reverse("governance_admin:meeting-hold", args=[meeting.pk]), name="held")
     for line in items:
         if line.decision is None:
             continue
         if not line.decision.is_settled and not confirm.validate_confirmation(decision=line.decision, by=by):
             url = reverse("governance_admin:decision-confirm", args=[line.decision.pk])
-            yield Possibility(f"Confirm decision for item {line.item.number}", [], url)
+            yield AvailableAction(f"Confirm decision for item {line.item.number}", [], url)
         names = ("sheet",) if line.decision.confirmation_links.exists() else ("link", "sheet")
-        yield from action_registry.possible(
+        yield from action_registry.get_available(
             "decision", line.decision, by, names=() if line.decision.is_settled else names
         )
     minutes = meeting.minutes.order_by("pk").last()
     if minutes is None:
         yield from (each for each in actions if each.name == "minutes" and not each.refusals)
     elif minutes.state == Minutes.State.DRAFT:
-        yield from action_registry.possible("minutes", minutes, by, names=("publish",))
+        yield from action_registry.get_available("minutes", minutes, by, names=("publish",))

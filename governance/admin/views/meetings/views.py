@@ -1,5 +1,7 @@
-"""A meeting on one page: the clerk holds it, takes attendance and records what was resolved; the chair
-confirms. Every refusal stands on the page before the button; what was typed stays on it after one."""
+"""Views for running a meeting: the clerk records attendance and decisions, and the chair confirms them.
+
+Blocking errors are shown before a form is submitted, and input is preserved if it is rejected.
+"""
 
 from datetime import time
 from functools import partial
@@ -13,11 +15,18 @@ from django.urls import reverse
 from django.utils import timezone
 from wagtail.admin import messages
 
-from governance.admin.base import act, change, form, screen, show, why_not
+from governance.admin.base import action_view, form_view, get_blocking_errors, read_only_view, render_admin, run_action
 from governance.admin.forms import AgendaItemForm, AttendanceForm, MeetingForm, attendance_forms
 from governance.admin.views import agenda_item_panel, available_actions
 from governance.admin.views.actions import registry as action_registry
-from governance.admin.views.meetings.context import Typed, crumb, meeting_of, page, parts, waiting
+from governance.admin.views.meetings.context import (
+    UnsavedInput,
+    crumb,
+    get_meeting,
+    get_waiting_submissions,
+    parts,
+    render_meeting,
+)
 from governance.audit import timeline
 from governance.decisions import confirmation_summary
 from governance.decisions.actions import confirm as confirm_actions
@@ -50,41 +59,41 @@ from governance.rules import attendance as attendance_rules
 from governance.rules import quorum, terms_of_reference
 
 
-@screen
+@read_only_view
 def meetings(request: HttpRequest) -> HttpResponse:
-    """All meetings, those to come first."""
-    found = Meeting.objects.select_related("body").order_by("starts_at")
-    to_come = found.filter(state__in=schedule_actions.TO_COME)
-    past = found.exclude(state__in=schedule_actions.TO_COME).reverse()
-    return show(request, "meetings/meetings", "Meetings", to_come=to_come, past=past)
+    """List all meetings, upcoming ones first."""
+    queryset = Meeting.objects.select_related("body").order_by("starts_at")
+    upcoming = queryset.filter(state__in=schedule_actions.TO_COME)
+    past = queryset.exclude(state__in=schedule_actions.TO_COME).reverse()
+    return render_admin(request, "meetings/meetings", "Meetings", to_come=upcoming, past=past)
 
 
-@form
+@form_view
 def schedule(request: HttpRequest, by: Person | None) -> HttpResponse:
     """Schedule a meeting. With `?submission=`, schedule it for that draft's board and add the draft to the agenda."""
     submission = _requested_submission(request)
-    bodies = clerked(by)
-    typed = MeetingForm(request.POST or None, bodies=bodies, submission=submission, initial=request.GET.dict())
+    bodies = get_clerked_bodies(by)
+    meeting_form = MeetingForm(request.POST or None, bodies=bodies, submission=submission, initial=request.GET.dict())
     if submission:
-        refusals = why_not(meeting_base.refusals, body=submission.body, by=by)
+        errors = get_blocking_errors(meeting_base.refusals, body=submission.body, by=by)
     else:
-        refusals = [] if bodies else ["Only the clerk of a committee or board can schedule its meetings."]
-    if by and typed.is_valid():
-        values = {name: typed.cleaned_data[name] for name in ("body", "place", "in_the_past")}
-        writes = partial(_schedule, submission, starts_at=typed.starts_at, by=by, **values)
+        errors = [] if bodies else ["Only the clerk of a committee or board can schedule its meetings."]
+    if by and meeting_form.is_valid():
+        values = {name: meeting_form.cleaned_data[name] for name in ("body", "place", "in_the_past")}
+        create = partial(_schedule, submission, starts_at=meeting_form.starts_at, by=by, **values)
         added = f" “{submission.passage.edition}” is on the agenda." if submission else ""
-        if made := change(request, f"Meeting scheduled.{added}{dates.caution(typed.starts_at)}", writes):
-            return redirect("governance_admin:meeting", made.pk)
-    return show(
+        if created := run_action(request, f"Meeting scheduled.{added}{dates.caution(meeting_form.starts_at)}", create):
+            return redirect("governance_admin:meeting", created.pk)
+    return render_admin(
         request,
         "meetings/schedule",
         "Schedule a meeting",
         crumb(),
-        form=typed,
-        refusals=refusals,
+        form=meeting_form,
+        refusals=errors,
         button="Schedule meeting",
         submission=submission,
-        existing=available_actions.add_to_existing_meeting(submission) if submission and not refusals else None,
+        existing=available_actions.add_to_existing_meeting(submission) if submission and not errors else None,
     )
 
 
@@ -97,41 +106,43 @@ def _requested_submission(request: HttpRequest) -> Submission | None:
 
 @transaction.atomic
 def _schedule(submission: Submission | None, *, by: Person, **values: Any) -> Meeting:
-    made = schedule_actions.schedule_meeting(by=by, **values)
+    created = schedule_actions.schedule_meeting(by=by, **values)
     if submission:
-        agenda.list_item(meeting=made, submission=submission, by=by)
-    return made
+        agenda.list_item(meeting=created, submission=submission, by=by)
+    return created
 
 
-@screen
+@read_only_view
 def meeting(request: HttpRequest, pk: int) -> HttpResponse:
-    return page(request, pk)
+    return render_meeting(request, pk)
 
 
-@act
+@action_view
 def hold(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
-    change(request, "Meeting marked as held.", partial(schedule_actions.hold_meeting, meeting=meeting_of(pk), by=by))
+    run_action(
+        request, "Meeting marked as held.", partial(schedule_actions.hold_meeting, meeting=get_meeting(pk), by=by)
+    )
     return redirect("governance_admin:meeting", pk)
 
 
-@act
+@action_view
 def list_item(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
-    """Adds an item to the agenda."""
-    found = meeting_of(pk)
-    typed = AgendaItemForm(request.POST, waiting=waiting(found), meeting=found)
-    if typed.is_valid():
-        writes = partial(agenda.list_item, meeting=found, by=by, **typed.cleaned_data)
-        if item := change(request, "Added to the agenda.", writes):
-            return _to_item(item)
-    return page(request, pk, Typed(new_item=typed))
+    """Add an item to the agenda."""
+    meeting = get_meeting(pk)
+    item_form = AgendaItemForm(request.POST, waiting=get_waiting_submissions(meeting), meeting=meeting)
+    if item_form.is_valid():
+        add_item = partial(agenda.list_item, meeting=meeting, by=by, **item_form.cleaned_data)
+        if item := run_action(request, "Added to the agenda.", add_item):
+            return _redirect_to_item(item)
+    return render_meeting(request, pk, UnsavedInput(new_item=item_form))
 
 
-@act
+@action_view
 def take_attendance(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
-    """Records every row that was changed, or none."""
-    found = meeting_of(pk)
-    if rows := _save_attendance(request, found, by):
-        return page(request, pk, Typed(attendance=rows))
+    """Save all changed attendance rows, or none of them."""
+    meeting = get_meeting(pk)
+    if rows := _save_attendance(request, meeting, by):
+        return render_meeting(request, pk, UnsavedInput(attendance=rows))
     messages.success(request, "Attendance saved.")
     return redirect(f"{reverse('governance_admin:meeting', args=[pk])}#attendance")
 
@@ -143,24 +154,24 @@ def _save_attendance(request: HttpRequest, meeting: Meeting, by: Person) -> list
         return rows
     try:
         _record_attendance(meeting, request.POST, by)
-    except ActionError as refused:
-        messages.error(request, " ".join(refused.reasons))
-        overtaken = _overtaken(attendance_forms(meeting, request.POST))
-        return _told_of(overtaken, meeting, request.POST) if overtaken else rows
+    except ActionError as error:
+        messages.error(request, " ".join(error.reasons))
+        conflicts = _find_conflicts(attendance_forms(meeting, request.POST))
+        return _add_conflict_errors(conflicts, meeting, request.POST) if conflicts else rows
     return []
 
 
-@screen
-def quorum_as_typed(request: HttpRequest, pk: int) -> HttpResponse:
-    """The quorum sentence for attendance that is not saved yet, for the page to show while one types."""
-    found = meeting_of(pk)
-    rows = [row for row in attendance_forms(found, request.GET) if row.is_valid() and row.has_a_vote]
-    came = [_presence(row) for row in rows if row.cleaned_data["state"] == Attendance.State.PRESENT]
-    unsaid = sum(not row.cleaned_data["state"] for row in rows if not row.membership.substitute)
-    return JsonResponse({"sentences": quorum.of_meeting(found, came, not_said=unsaid).sentences})
+@read_only_view
+def preview_quorum(request: HttpRequest, pk: int) -> HttpResponse:
+    """Return the quorum sentences for unsaved attendance as JSON, for the live preview."""
+    meeting = get_meeting(pk)
+    rows = [row for row in attendance_forms(meeting, request.GET) if row.is_valid() and row.has_a_vote]
+    present = [_presence(row) for row in rows if row.cleaned_data["state"] == Attendance.State.PRESENT]
+    unrecorded = sum(not row.cleaned_data["state"] for row in rows if not row.membership.substitute)
+    return JsonResponse({"sentences": quorum.of_meeting(meeting, present, not_said=unrecorded).sentences})
 
 
-@act
+@action_view
 def write_up(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
     """Save any attendance sent with an item, its time and interests and, if `record` was pressed, its decision.
 
@@ -168,103 +179,105 @@ def write_up(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
     """
     item = _item(pk)
     if "with-attendance" in request.POST and (rows := _save_attendance(request, item.meeting, by)):
-        typed = agenda_item_panel.forms_of(item, by, data=request.POST)
-        return page(request, item.meeting_id, Typed(item=typed.unjudged(), attendance=rows))
-    typed = agenda_item_panel.forms_of(item, by, data=request.POST)
+        item_forms = agenda_item_panel.build_forms(item, by, data=request.POST)
+        return render_meeting(
+            request, item.meeting_id, UnsavedInput(item=item_forms.without_validation(), attendance=rows)
+        )
+    item_forms = agenda_item_panel.build_forms(item, by, data=request.POST)
     try:
-        agenda_item_panel.save_presence(typed, by)
-        typed = agenda_item_panel.forms_of(_item(pk), by, data=request.POST, presence_is_saved=True)
+        agenda_item_panel.save_presence(item_forms, by)
+        item_forms = agenda_item_panel.build_forms(_item(pk), by, data=request.POST, presence_is_saved=True)
         if "record" in request.POST:
-            agenda_item_panel.record(typed, by, replaces=request.POST.get("replaces", ""))
-            messages.success(request, f"Decision recorded for item {item.number}. {_who_confirms(item)}")
-            return _to_item(item)
-    except ActionError as refusal:
-        return page(request, item.meeting_id, Typed(item=typed, refused=refusal.reasons))
+            agenda_item_panel.record(item_forms, by, replaces=request.POST.get("replaces", ""))
+            messages.success(request, f"Decision recorded for item {item.number}. {_describe_sign_off(item)}")
+            return _redirect_to_item(item)
+    except ActionError as error:
+        return render_meeting(request, item.meeting_id, UnsavedInput(item=item_forms, refused=error.reasons))
     messages.success(request, f"Attendance and interests saved for item {item.number}.")
     more = "add-condition" in request.POST
-    return page(request, item.meeting_id, Typed(item=typed.unjudged(more=more)))
+    return render_meeting(request, item.meeting_id, UnsavedInput(item=item_forms.without_validation(more=more)))
 
 
-@screen
+@read_only_view
 def printed(request: HttpRequest, pk: int, kind: str) -> HttpResponse:
-    """What is printed of the meeting as it would come out now, also before anyone else may read it."""
-    found = _printable(pk, kind)
-    outline = export_registry.KINDS[kind].outline(found)
-    return show(
+    """Preview a printable document, including one that is not public yet."""
+    meeting = _printable(pk, kind)
+    outline = export_registry.KINDS[kind].outline(meeting)
+    return render_admin(
         request,
         "meetings/printed",
         outline.title,
         crumb(),
-        (str(found), reverse("governance_admin:meeting", args=[pk])),
-        meeting=found,
+        (str(meeting), reverse("governance_admin:meeting", args=[pk])),
+        meeting=meeting,
         kind=kind,
         outline=outline,
         parts=parts(outline),
         forms=export_registry.FORMS,
-        is_public=kind in export_registry.public(found),
+        is_public=kind in export_registry.public(meeting),
     )
 
 
-@screen
+@read_only_view
 def printed_file(request: HttpRequest, pk: int, kind: str, form: str) -> HttpResponse:
     return as_file(request, _printable(pk, kind), kind, form)
 
 
-@screen
+@read_only_view
 def signed(request: HttpRequest, pk: int) -> HttpResponse:
-    """The signed minutes: the file itself, and what it says otherwise than the text that stands here."""
-    found = get_object_or_404(Minutes.objects.select_related("meeting__body", "signed"), pk=pk, signed__isnull=False)
+    """Show the signed minutes file and its differences from the recorded text."""
+    minutes = get_object_or_404(Minutes.objects.select_related("meeting__body", "signed"), pk=pk, signed__isnull=False)
     if not (
-        redaction_permissions.opens_files_of(found, request.user)
-        and found.signed
-        and file_actions.is_intact(found.signed)
+        redaction_permissions.opens_files_of(minutes, request.user)
+        and minutes.signed
+        and file_actions.is_intact(minutes.signed)
     ):
         raise Http404
-    is_word = signed_minutes_diff.can_be_compared(found)
-    return show(
+    is_word = signed_minutes_diff.can_be_compared(minutes)
+    return render_admin(
         request,
         "meetings/signed_minutes",
         "Signed minutes",
         crumb(),
-        (str(found.meeting), reverse("governance_admin:meeting", args=[found.meeting_id])),
-        minutes=found,
+        (str(minutes.meeting), reverse("governance_admin:meeting", args=[minutes.meeting_id])),
+        minutes=minutes,
         is_word=is_word,
-        changed=signed_minutes_diff.otherwise(found, letterhead.of(request)) if is_word else (),
+        changed=signed_minutes_diff.otherwise(minutes, letterhead.of(request)) if is_word else (),
     )
 
 
 def _printable(pk: int, kind: str) -> Meeting:
     if kind not in export_registry.KINDS:
         raise Http404
-    return meeting_of(pk)
+    return get_meeting(pk)
 
 
-@form
+@form_view
 def confirm(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
     """Show the chair a recorded decision on a page of its own, and confirm it."""
     decision = get_object_or_404(Decision, pk=pk)
     if by and request.method == "POST":
-        change(request, "Decision confirmed.", partial(confirm_actions.confirm_decision, decision=decision, by=by))
+        run_action(request, "Decision confirmed.", partial(confirm_actions.confirm_decision, decision=decision, by=by))
         return redirect("governance_admin:decision-confirm", pk)
     item = decision.agenda_item
     edition = decision.submission.passage.edition if decision.submission else None
-    return show(
+    return render_admin(
         request,
         "decisions/confirm",
         "Decision confirmed" if decision.is_settled else "Confirm decision",
-        (str(item.meeting), agenda_item_panel.address(item))
+        (str(item.meeting), agenda_item_panel.get_item_url(item))
         if item
-        else (str(decision), action_registry.there(decision)),
+        else (str(decision), action_registry.get_detail_url(decision)),
         decision=decision,
         edition=edition,
         is_public=edition is not None and approval_status.is_public(edition),
         made_final=confirmation_summary.build_summary(decision),
-        refusals=why_not(confirm_actions.validate_confirmation, decision=decision, by=by),
+        refusals=get_blocking_errors(confirm_actions.validate_confirmation, decision=decision, by=by),
     )
 
 
-def _who_confirms(item: AgendaItem) -> str:
-    """What comes next, as the body's terms say."""
+def _describe_sign_off(item: AgendaItem) -> str:
+    """Return a sentence on how the decision is confirmed under the body's terms of reference."""
     body = item.meeting.body
     manner = terms_of_reference.manner_of_confirming(body, attendance_rules.day_of(item.meeting))
     if manner == Terms.Confirming.SHEET:
@@ -280,22 +293,24 @@ def _item(pk: int) -> AgendaItem:
     return get_object_or_404(AgendaItem.objects.select_related("meeting__body", "submission__pin"), pk=pk)
 
 
-def _to_item(item: AgendaItem) -> HttpResponse:
-    return redirect(agenda_item_panel.address(item))
+def _redirect_to_item(item: AgendaItem) -> HttpResponse:
+    return redirect(agenda_item_panel.get_item_url(item))
 
 
-def clerked(by: Person | None) -> QuerySet[Body]:
-    """The bodies that `by` is clerk of today."""
+def get_clerked_bodies(by: Person | None) -> QuerySet[Body]:
+    """Return the bodies that `by` is clerk of today."""
     today = Appointment.objects.on(timezone.localdate()).filter(person=by, post=Post.CLERK)
     return Body.objects.filter(appointments__in=today).distinct()
 
 
-def _record_attendance(meeting: Meeting, sent: QueryDict, by: Person) -> list[Attendance]:
-    """What was sent, compared with what is recorded while nobody else writes. Raises ActionError when somebody did before."""
+def _record_attendance(meeting: Meeting, data: QueryDict, by: Person) -> list[Attendance]:
+    """Save the changed rows, comparing them with the saved ones under the write lock. Raise ActionError on a
+    conflict.
+    """
 
-    def said() -> list[dict[str, Any]]:
-        rows = attendance_forms(meeting, sent)
-        if _overtaken(rows):
+    def get_changes() -> list[dict[str, Any]]:
+        rows = attendance_forms(meeting, data)
+        if _find_conflicts(rows):
             raise ActionError(
                 ["Someone else recorded attendance while you were editing. Compare their entries with yours below."]
             )
@@ -305,29 +320,28 @@ def _record_attendance(meeting: Meeting, sent: QueryDict, by: Person) -> list[At
             if row.cleaned_data["state"] and (row.has_changed() or row.is_first)
         ]
 
-    return attendance.record_all(meeting=meeting, said=said, by=by)
+    return attendance.record_all(meeting=meeting, said=get_changes, by=by)
 
 
-def _overtaken(rows: list[AttendanceForm]) -> list[AttendanceForm]:
-    return [row for row in rows if row.is_valid() and row.is_overtaken]
+def _find_conflicts(rows: list[AttendanceForm]) -> list[AttendanceForm]:
+    return [row for row in rows if row.is_valid() and row.has_conflict]
 
 
-def _told_of(overtaken: list[AttendanceForm], meeting: Meeting, sent: QueryDict) -> list[AttendanceForm]:
-    """The rows as they were typed, each that somebody else recorded in the meantime with what they said. Sent again, what
-    was typed takes its place."""
-    sent = sent.copy()
-    for row in overtaken:
-        for name, value in row.as_recorded().items():
-            sent[name] = "" if value is None else f"{value:%H:%M}" if isinstance(value, time) else str(value)
-    rows = {row.membership.pk: row for row in attendance_forms(meeting, sent)}
+def _add_conflict_errors(conflicts: list[AttendanceForm], meeting: Meeting, data: QueryDict) -> list[AttendanceForm]:
+    """Return the submitted rows with an error on each conflict. Submitting them again overwrites the saved values."""
+    data = data.copy()
+    for row in conflicts:
+        for name, value in row.get_hidden_initial().items():
+            data[name] = "" if value is None else f"{value:%H:%M}" if isinstance(value, time) else str(value)
+    rows = {row.membership.pk: row for row in attendance_forms(meeting, data)}
     recorded = {each.membership_id: each for each in meeting.attendance.select_related("membership__person")}
-    for row in overtaken:
-        said = recorded[row.membership.pk]
+    for row in conflicts:
+        saved = recorded[row.membership.pk]
         rows[row.membership.pk].full_clean()
-        who, at = timeline.last_said_of(said)
+        who, at = timeline.last_said_of(saved)
         rows[row.membership.pk].add_error(
             "state",
-            f"{row.membership.person}: already recorded by {who} {when(at)}: {said.get_state_display().lower()}. Your entry "
+            f"{row.membership.person}: already recorded by {who} {when(at)}: {saved.get_state_display().lower()}. Your entry "
             "has not been saved. Save again to replace theirs.",
         )
     return list(rows.values())
