@@ -32,7 +32,7 @@ for register in (BodyAdmin, PersonAdmin, DecisionAdmin, RouteAdmin, RouteStageAd
 hooks.register("construct_homepage_panels", dashboard.add_tasks_panel)
 hooks.register("construct_homepage_panels", owner_views.add_my_actions_panel)
 hooks.register("after_edit_page", editions.continue_to_submit)
-hooks.register("before_serve_document", attachments.keep_from_others)
+hooks.register("before_serve_document", attachments.check_document_access)
 hooks.register("register_page_header_buttons", menu.edition_button)
 hooks.register("register_admin_menu_item", menu.delivery_menu)
 hooks.register("register_admin_menu_item", menu.coproduction_menu)
@@ -46,7 +46,7 @@ def pages_to_choose(pages: QuerySet, request: HttpRequest) -> QuerySet:
 
 @hooks.register("construct_admin_api", order=100)
 def documents_for_choosing(router: Any) -> None:
-    router.register_endpoint("documents", attachments.DocumentsForChoosing)
+    router.register_endpoint("documents", attachments.RestrictedDocumentsAdminAPIViewSet)
 
 
 @hooks.register("register_log_actions")

@@ -13,7 +13,7 @@ from wagtail.admin.auth import require_admin_access
 from wagtail.admin.menu import MenuItem
 from wagtail.admin.views.reports.workflows import WorkflowTasksView, WorkflowView
 
-from governance.documents.pages import SEES_RECORD
+from governance.documents.pages import VIEW_GOVERNANCE_PERMISSION
 
 REPORTS = ("workflow", "workflow_tasks")
 
@@ -22,7 +22,7 @@ class GovernanceAccessMixin:
     """Require permission to view governance data."""
 
     def dispatch(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
-        if not request.user.has_perm(SEES_RECORD):
+        if not request.user.has_perm(VIEW_GOVERNANCE_PERMISSION):
             raise PermissionDenied
         return super().dispatch(request, *args, **kwargs)  # type: ignore[misc]  # a mixin
 
@@ -36,7 +36,7 @@ class WorkflowTasksReportView(GovernanceAccessMixin, WorkflowTasksView):
 
 
 def hide_report_menu_items(request: HttpRequest, items: list[MenuItem]) -> None:
-    if not request.user.has_perm(SEES_RECORD):
+    if not request.user.has_perm(VIEW_GOVERNANCE_PERMISSION):
         items[:] = [item for item in items if not item.url.endswith(tuple(f"/{name}/" for name in REPORTS))]
 
 

@@ -54,7 +54,7 @@ class GovernanceBoards:
         page = model(title=paper.title, slug=f"{document.slug}-{slug}", live=False, owner=by)
         assert isinstance(page, EditionPage)
         page.summary, page.body = paper.summary, page.body.stream_block.to_python(list(_to_blocks(paper.parts)))
-        if errors := editions.refusals(document=document, slug=slug):
+        if errors := editions.validate_create_edition(document=document, slug=slug):
             raise NotPlacedError(" ".join(errors))
         index_page.add_child(instance=page)
         page.save_revision(user=by)

@@ -6,7 +6,7 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from wagtail.models import Page
 
-from governance.documents.permissions import GovernedShelfPermissions
+from governance.documents.permissions import GovernedIndexPermissions
 
 
 class StrategiesPage(Page):
@@ -29,8 +29,8 @@ class StrategiesPage(Page):
     class Meta:
         verbose_name = "strategies and plans"
 
-    def permissions_for_user(self, user: Any) -> GovernedShelfPermissions:
-        return GovernedShelfPermissions(user, self)
+    def permissions_for_user(self, user: Any) -> GovernedIndexPermissions:
+        return GovernedIndexPermissions(user, self)
 
     def serve(self, request: HttpRequest, *args: object, **kwargs: object) -> HttpResponse:
         return redirect("governance:documents")

@@ -215,7 +215,7 @@ def _changes(subject: str, now: dict[str, Any], seq: int, then: dict[str, Any]) 
 
 def _pins_that_differ(chain: _Chain) -> Iterator[str]:
     for pin in Pin.objects.order_by("pk").iterator(chunk_size=50):
-        if f"pin:{pin.pk}" not in chain.erased and not snapshots.is_whole(pin):
+        if f"pin:{pin.pk}" not in chain.erased and not snapshots.is_intact(pin):
             yield f"pin:{pin.pk} does not match its hash."
 
 

@@ -126,7 +126,7 @@ def get_gap(submission: Submission) -> EngagementGap | None:
     gaps = list(EngagementGap.objects.filter(edition=submission.passage.edition_id).order_by("-pk").for_the_public())
     if not gaps:
         return None
-    submitted_at = min(passage.started_at for passage in approval_status.with_those_it_continues(submission.passage))
+    submitted_at = min(passage.started_at for passage in approval_status.get_continuous_passages(submission.passage))
     return next((gap for gap in gaps if gap.recorded_on == timezone.localdate(submitted_at)), None)
 
 

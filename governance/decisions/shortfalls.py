@@ -36,7 +36,7 @@ def find_missing_implications(submission: Submission | None, *, before: datetime
     recorded = Implication.history.filter(edition=edition.pk)
     if before:
         recorded = recorded.filter(history_date__lte=before)
-    required = implications.asked_of(edition, [submission.body_id]).filter(required=True)
+    required = implications.get_implication_types(edition, [submission.body_id]).filter(required=True)
     names = ", ".join(required.exclude(pk__in=recorded.values("kind")).values_list("name", flat=True))
     if not names:
         return []

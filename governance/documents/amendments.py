@@ -1,6 +1,9 @@
-"""Which amended text stands for which accepted one. A pin that amends another does so by a decision and by
-nothing else: the body changed the wording in its meeting, let a minor change go on, had a condition met by
-it, or left the correction of a slip to someone. The bodies after it must have seen the amended text."""
+"""Work out when an amended snapshot is a valid substitute for the one that a body accepted.
+
+Only a decision can authorise an amendment: the body changed the wording at its meeting, allowed a minor change, set
+a condition that the amendment meets, or delegated a clerical correction. Later bodies must have seen the amended
+text.
+"""
 
 from collections.abc import Iterator
 
@@ -12,100 +15,101 @@ from governance.models.decisions import OUTSIDE_A_MEETING, DecisionQuerySet
 from governance.rules import approval_routes
 from governance.states import GRANTING, ConditionState, EditionState, Outcome
 
-# What was in force stays readable: what a body takes back later has effect from then on.
+# An edition that was in force stays readable, because a later rescission is not retrospective.
 ENDED = frozenset({EditionState.SUPERSEDED, EditionState.LAPSED})
 
 
-def counted(edition: Edition) -> DecisionQuerySet:
-    """The decisions that count for an edition: those that hold, or held while it was in force."""
+def get_effective_decisions(edition: Edition) -> DecisionQuerySet:
+    """Return the decisions that are in effect or, for an ended edition, were in effect when it came into force."""
     return Decision.objects.holding(in_force_from=edition.effective_on if edition.state in ENDED else None)
 
 
-def held_in_force() -> DecisionQuerySet:
-    """The same of many editions that were in force from a day until a body took them back, each by its own day."""
-    day = "submission__passage__edition__effective_on"
+def get_decisions_effective_at_start() -> DecisionQuerySet:
+    """Bulk version of `get_effective_decisions` for ended editions, each as at its own effective date."""
+    start_field = "submission__passage__edition__effective_on"
     undone = Q(kind=Decision.Kind.RESCISSION, outcome__in=GRANTING) | Q(kind=Decision.Kind.CORRECTION)
     before = Decision.objects.settled().filter(
-        undone, concerns=OuterRef("pk"), confirmation__confirmed_at__date__lt=OuterRef(day)
+        undone, concerns=OuterRef("pk"), confirmation__confirmed_at__date__lt=OuterRef(start_field)
     )
-    held = Decision.objects.settled().carried_out()
-    corrected_since = Q(kind=Decision.Kind.CORRECTION, confirmation__confirmed_at__date__gte=F(day))
-    return held.exclude(corrected_since).exclude(Exists(before))
+    decisions = Decision.objects.settled().carried_out()
+    corrected_since = Q(kind=Decision.Kind.CORRECTION, confirmation__confirmed_at__date__gte=F(start_field))
+    return decisions.exclude(corrected_since).exclude(Exists(before))
 
 
-def stands_for(pin: Pin, accepted: Pin, *, stage: int) -> bool:
-    """Whether `pin` is what the body at a stage accepted, or amends it by leave of that body or a later one."""
+def is_valid_substitute(pin: Pin, accepted: Pin, *, stage: int) -> bool:
+    """Return whether `pin` is `accepted`, or amends it with the authority of the body at `stage` or a later one."""
     while pin.pk != accepted.pk:
-        leave = leave_of(pin)
-        if leave is None or leave < stage or pin.amends is None:
+        authorising_stage = get_authorising_stage(pin)
+        if authorising_stage is None or authorising_stage < stage or pin.amends is None:
             return False
         pin = pin.amends
     return True
 
 
-def newest(pin: Pin, *, stage: int) -> Pin:
-    """The text that stands today for the pin that a body at a stage accepted: corrected since, or amended to meet a
-    condition, by leave of that body."""
-    for amended in sorted(pin.amended_by.all(), key=lambda each: each.pk, reverse=True):
-        leave = _left_to_someone(amended)
-        if leave and leave.submission and leave.submission.stage >= stage:
-            return newest(amended, stage=stage)
+def get_latest_version(pin: Pin, *, stage: int) -> Pin:
+    """Return the latest version of `pin` after corrections and met conditions authorised at `stage` or later."""
+    for amended in sorted(pin.amended_by.all(), key=lambda snapshot: snapshot.pk, reverse=True):
+        decision = _get_delegating_decision(amended)
+        if decision and decision.submission and decision.submission.stage >= stage:
+            return get_latest_version(amended, stage=stage)
     return pin
 
 
-def newest_of(decision: Decision) -> Pin | None:
-    """The text that stands today for what was decided on; None when no text was."""
+def get_latest_decided_version(decision: Decision) -> Pin | None:
+    """Return the latest version of the decision's snapshot, or None if it has none."""
     if decision.pin is None:
         return None
-    return newest(decision.pin, stage=decision.submission.stage) if decision.submission else decision.pin
+    return get_latest_version(decision.pin, stage=decision.submission.stage) if decision.submission else decision.pin
 
 
-def leave_of(pin: Pin) -> int | None:
-    """The stage of the body by whose leave the pin amends the one before it; None without any."""
-    for decision in (_in_its_meeting(pin), _left_to_someone(pin), _referred_back(pin)):
+def get_authorising_stage(pin: Pin) -> int | None:
+    """Return the stage of the body that authorised this amendment, or None."""
+    for decision in (_get_meeting_amendment(pin), _get_delegating_decision(pin), _get_referral(pin)):
         if decision is not None and decision.submission is not None:
             return decision.submission.stage
     return None
 
 
-def _in_its_meeting(pin: Pin) -> Decision | None:
-    """The decision of a body that changed the wording and, by its route, need not ask those before it."""
-    decided = counted(pin.edition).filter(pin=pin, submission__pin=pin.amends_id)
+def _get_meeting_amendment(pin: Pin) -> Decision | None:
+    """Return the decision that amended the wording at a stage that need not refer back to earlier bodies."""
+    decided = get_effective_decisions(pin.edition).filter(pin=pin, submission__pin=pin.amends_id)
     for decision in decided.select_related("submission__passage").order_by("-pk"):
         stage = approval_routes.stage(decision.submission.passage, decision.submission.stage)
-        goes_on = approval_routes.lets_go_on(
+        advances = approval_routes.lets_go_on(
             stage, outcome=decision.outcome, quorum_met=decision.quorum_of_outcome.get("met")
         )
-        if goes_on and stage.amending == RouteStage.Amending.ALONE and is_as_entered(decision, pin):
+        if advances and stage.amending == RouteStage.Amending.ALONE and matches_ledger(decision, pin):
             return decision
     return None
 
 
-def _left_to_someone(pin: Pin) -> Decision | None:
-    """The decision that a condition met, or a slip corrected, with this text rests on."""
-    held = counted(pin.edition)
-    decided = held.filter(pin=pin, submission=None, outcome__in=GRANTING)
+def _get_delegating_decision(pin: Pin) -> Decision | None:
+    """Return the decision whose condition this snapshot meets, or whose clerical error it corrects."""
+    effective = get_effective_decisions(pin.edition)
+    decided = effective.filter(pin=pin, submission=None, outcome__in=GRANTING)
     for decision in decided.select_related("concerns__submission__passage").order_by("-pk"):
-        told = decision.original
-        first = told.concerns
-        if first is None or first.submission is None or not _is_among(held.filter(outcome__in=GRANTING), first):
+        original = decision.original
+        first = original.concerns
+        if first is None or first.submission is None or not _is_among(effective.filter(outcome__in=GRANTING), first):
             continue
-        if not is_as_entered(decision, first, pin):
+        if not matches_ledger(decision, first, pin):
             continue
-        if told.kind == Decision.Kind.DISCHARGE and _meets_its_condition(decision):
+        if original.kind == Decision.Kind.DISCHARGE and _meets_its_condition(decision):
             return first
-        if told.kind == Decision.Kind.RESOLUTION and told.basis in OUTSIDE_A_MEETING:
+        if original.kind == Decision.Kind.RESOLUTION and original.basis in OUTSIDE_A_MEETING:
             return first
     return None
 
 
-def _is_among(held: DecisionQuerySet, decision: Decision) -> bool:
-    """Whether the decision is one of those that hold, itself or by the correction of its minutes: what it gave leave to
-    stands when a word of the record is put right."""
-    told = [decision]
-    while corrected := told[-1].later.settled().filter(kind=Decision.Kind.CORRECTION).first():
-        told.append(corrected)
-    return held.filter(pk__in=[each.pk for each in told]).exists()
+def _is_among(effective: DecisionQuerySet, decision: Decision) -> bool:
+    """Return whether the decision, or a correction of it, is in `effective`.
+
+    Correcting the minutes does not cancel an amendment that the decision authorised.
+    """
+    versions = [decision]
+    while corrected := versions[-1].later.settled().filter(kind=Decision.Kind.CORRECTION).first():
+        versions.append(corrected)
+    return effective.filter(pk__in=[version.pk for version in versions]).exists()
 
 
 def _meets_its_condition(decision: Decision) -> bool:
@@ -113,8 +117,8 @@ def _meets_its_condition(decision: Decision) -> bool:
     return condition is not None and condition.state == ConditionState.MET and chain.agrees(condition)
 
 
-def _referred_back(pin: Pin) -> Decision | None:
-    """The referral under which a change that is agreed to be minor was made."""
+def _get_referral(pin: Pin) -> Decision | None:
+    """Return the referral back under which an agreed minor change was made."""
     decision = pin.amended_under
     if decision is None or decision.outcome != Outcome.REFERRED_BACK or decision.submission is None:
         return None
@@ -125,19 +129,19 @@ def _referred_back(pin: Pin) -> Decision | None:
         first_stage=decision.submission.stage,
         submissions__pin=pin,
     )
-    referring = counted(pin.edition).filter(outcome=Outcome.REFERRED_BACK, pin=pin.amends_id)
-    holds = _is_among(referring, decision)
-    is_known = holds and is_as_entered(decision, pin) and any(chain.agrees(passage) for passage in agreed)
-    return decision if is_known else None
+    referring = get_effective_decisions(pin.edition).filter(outcome=Outcome.REFERRED_BACK, pin=pin.amends_id)
+    is_effective = _is_among(referring, decision)
+    is_valid = is_effective and matches_ledger(decision, pin) and any(chain.agrees(passage) for passage in agreed)
+    return decision if is_valid else None
 
 
-def is_as_entered(*rows: Decision | Pin) -> bool:
-    """Whether the ledger knows these and all that makes them count, exactly so."""
-    return chain.agrees(*(part for row in rows for part in parts(row)))
+def matches_ledger(*rows: Decision | Pin) -> bool:
+    """Return whether these rows, and the rows they depend on, match their ledger entries."""
+    return chain.agrees(*(part for row in rows for part in iter_dependencies(row)))
 
 
-def parts(row: Decision | Pin) -> Iterator:
-    """The row and all that makes it count."""
+def iter_dependencies(row: Decision | Pin) -> Iterator:
+    """Yield the row and every row that its validity depends on."""
     yield row
     if isinstance(row, Pin):
         return

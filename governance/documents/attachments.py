@@ -1,6 +1,8 @@
-"""A file that a governed page refers to belongs to its text. Anyone is served a document of Wagtail's only where a published
-ordinary page links to it, and never one whose bytes are withheld: of a governed text the public is served the pinned
-copy. What is before a body in private is opened by right of a body alone, in the admin too."""
+"""Access control for Wagtail documents.
+
+A Wagtail document is public only if a published ordinary page links to it and it is not withheld. For a governed
+page, the public gets the snapshot's copy instead. Documents in exempt text are restricted in the admin too.
+"""
 
 from collections.abc import Collection, Iterable, Iterator
 from typing import Any
@@ -24,10 +26,10 @@ from governance.models.redaction.reader import hides
 from governance.redaction import permissions as redaction_permissions
 
 
-def keep_from_others(document: AbstractDocument, request: HttpRequest) -> None:
-    """For Wagtail, before it serves a document. Raises Http404 to whoever may not open it."""
+def check_document_access(document: AbstractDocument, request: HttpRequest) -> None:
+    """Raise Http404 if the user may not open the document. Called before Wagtail serves it."""
     if request.user.has_perm("wagtailadmin.access_admin"):
-        may_open = document.pk not in private_to(request.user)
+        may_open = document.pk not in get_hidden_document_ids(request.user)
     else:
         may_open = is_shown(document, request) and not _is_withheld(document)
     if not may_open:
@@ -35,23 +37,25 @@ def keep_from_others(document: AbstractDocument, request: HttpRequest) -> None:
 
 
 class DocumentPolicy(CollectionOwnershipPermissionPolicy):
-    """Wagtail's own for documents, but what is private to somebody is not there for them."""
+    """Wagtail's document permission policy, excluding documents that are private to other users."""
 
     def instances_user_has_any_permission_for(self, user: Any, actions: Collection[str]) -> QuerySet:
-        return super().instances_user_has_any_permission_for(user, actions).exclude(pk__in=private_to(user))
+        return (
+            super().instances_user_has_any_permission_for(user, actions).exclude(pk__in=get_hidden_document_ids(user))
+        )
 
     def user_has_any_permission_for_instance(
         self, user: Any, actions: Collection[str], instance: AbstractDocument
     ) -> bool:
         allowed = super().user_has_any_permission_for_instance(user, actions, instance)
-        return allowed and instance.pk not in private_to(user)
+        return allowed and instance.pk not in get_hidden_document_ids(user)
 
 
-class DocumentsForChoosing(DocumentsAdminAPIViewSet):
-    """The admin's own API."""
+class RestrictedDocumentsAdminAPIViewSet(DocumentsAdminAPIViewSet):
+    """The admin API for documents, excluding those that the user may not read."""
 
     def get_queryset(self) -> QuerySet:
-        return super().get_queryset().exclude(pk__in=private_to(self.request.user))
+        return super().get_queryset().exclude(pk__in=get_hidden_document_ids(self.request.user))
 
 
 def policy() -> DocumentPolicy:
@@ -66,7 +70,7 @@ def is_shown(document: AbstractDocument, request: HttpRequest | None = None) -> 
     A page with a privacy setting counts only if `request` is allowed to view it.
     """
     return any(
-        all(request is not None and each.accept_request(request) for each in page.get_view_restrictions())
+        all(request is not None and restriction.accept_request(request) for restriction in page.get_view_restrictions())
         for page in ordinary_pages_linking_to(document).live()
     )
 
@@ -80,31 +84,30 @@ def ordinary_pages_linking_to(document: AbstractDocument) -> PageQuerySet:
     return Page.objects.filter(pk__in=ids).not_type(GovernedPage)
 
 
-def private_to(user: Any) -> set[int]:
-    """The documents of texts, also of earlier drafts, that bodies took in private or that are withheld, and `user` has no
-    right to read."""
+def get_hidden_document_ids(user: Any) -> set[int]:
+    """Return the IDs of documents in exempt or withheld text that `user` may not read, including earlier drafts."""
     reading = redaction_permissions.of(user)
     if reading not in _private:
-        found = {each.pk: each for each in documents_of(Edition.objects.filter(page__in=reading.rights.pages))}
-        _private[reading] = {pk for pk, document in found.items() if not is_shown(document)}
+        documents = {item.pk: item for item in documents_of(Edition.objects.filter(page__in=reading.rights.pages))}
+        _private[reading] = {pk for pk, document in documents.items() if not is_shown(document)}
     return _private[reading]
 
 
-# Asked once a request, like all that an account reads: a list asks for every document in it.
+# Cached per request, because a listing checks every document in it.
 _private: WeakKeyDictionary[redaction_permissions.OfficerReading, set[int]] = WeakKeyDictionary()
 
 
 def documents_of(editions: Iterable[Edition]) -> Iterator[AbstractDocument]:
-    """Every document that the drafts of these editions refer to."""
+    """Yield every document that any revision of these editions refers to."""
     pages = [str(edition.page_id) for edition in editions if edition.page_id]
     for draft in Revision.page_revisions.filter(object_id__in=pages).iterator(chunk_size=50):
         for stream in draft.as_object().pinned_streams():
             yield from serializers.documents(stream.stream_block, stream)
 
 
-def same_bytes(sha256: str) -> list[AbstractDocument]:
-    """The documents that hold what a kept file holds: what was handed in before it was pinned."""
-    return [each for each in get_document_model().objects.all() if _sha256(each) == sha256]
+def find_documents_by_hash(sha256: str) -> list[AbstractDocument]:
+    """Return the Wagtail documents with this content: the uploads from which a snapshot's file was copied."""
+    return [document for document in get_document_model().objects.all() if _sha256(document) == sha256]
 
 
 def _is_withheld(document: AbstractDocument) -> bool:

@@ -1,4 +1,4 @@
-"""An edition's draft beside the text that was last put before a body."""
+"""Compare an edition's draft with the version last submitted."""
 
 import difflib
 from dataclasses import dataclass
@@ -12,8 +12,7 @@ BLOCKS = frozenset({"h2", "h3", "h4", "p", "br", "hr", "blockquote", "li", "capt
 
 @dataclass(frozen=True, slots=True)
 class Draft:
-    """The last pin and what the draft has since: lines taken out and lines put in. Nothing is said of a draft that is not
-    read."""
+    """The last submitted snapshot and the lines changed since. Empty if the user may not read the draft."""
 
     pin: Pin | None
     is_read: bool = True
@@ -27,8 +26,7 @@ class Draft:
 
 
 def compare(edition: Edition, *, is_read: bool = True) -> Draft:
-    """The page's latest draft against the edition's last pin, for who may read it (`is_read`). Without a page or a pin there
-    is nothing to compare."""
+    """Compare the latest draft with the last submitted snapshot. `is_read` is whether the user may read the draft."""
     pin = edition.pins.filter(consultation=None).order_by("-pinned_at").first()
     if not is_read:
         return Draft(pin, is_read=False)
@@ -38,8 +36,8 @@ def compare(edition: Edition, *, is_read: bool = True) -> Draft:
     page = revision.as_object()
     if canonical(page.pinned_content()).decode() == pin.content:
         return Draft(pin)
-    then, now = [pin.title, *_lines(pin.html)], [page.title, *_lines(page.readable_html())]
-    changes = list(difflib.ndiff(then, now))
+    old_lines, new_lines = [pin.title, *_lines(pin.html)], [page.title, *_lines(page.readable_html())]
+    changes = list(difflib.ndiff(old_lines, new_lines))
     return Draft(
         pin,
         is_same=False,
@@ -48,8 +46,8 @@ def compare(edition: Edition, *, is_read: bool = True) -> Draft:
     )
 
 
-class _Text(HTMLParser):
-    """Words as they are read, a line for each block."""
+class _TextExtractor(HTMLParser):
+    """Extract text from HTML, one line per block element."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -66,7 +64,7 @@ class _Text(HTMLParser):
 
 
 def _lines(html: str) -> list[str]:
-    parser = _Text()
+    parser = _TextExtractor()
     parser.feed(html)
     parser.close()
     return [" ".join(line.split()) for line in "".join(parser.text).split("\n") if line.strip()]

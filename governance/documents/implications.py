@@ -1,5 +1,4 @@
-"""What papers to a body must set out (equality, finance, the law and the like): a list for each body and kind of
-document, and beside each what an edition says of it and which post signed that off."""
+"""Read the report implications (equality, finance, legal) that bodies require, and an edition's statement for each."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -18,7 +17,7 @@ HEALTH_INEQUALITIES = "Health inequalities impact"
 
 @dataclass(frozen=True, slots=True)
 class Line:
-    """One kind of implication, and what an edition says of it, if it says anything yet."""
+    """An implication type and the edition's statement for it (`said`), if there is one."""
 
     kind: ImplicationType
     said: Implication | None
@@ -29,14 +28,14 @@ class Line:
 
     @property
     def text(self) -> str:
-        """For a reader: what it means, or why nothing needs to be said; “Not yet provided”."""
+        """The statement, the reason why none is needed, or a placeholder."""
         if self.said is None:
             return "Not yet provided."
         return self.said.text or f"None needed: {self.said.none_needed_because}"
 
     @property
     def signed_off(self) -> str:
-        """Which post signed it off, and when."""
+        """A sentence giving the post that signed it off and the date."""
         if self.said is None or self.said.signed_off_on is None:
             return ""
         return f"Signed off by the {self.said.signed_off_by_post}, {date_format(self.said.signed_off_on, 'j F Y')}."
@@ -46,20 +45,20 @@ class Line:
         return self.kind.required and self.said is None
 
 
-def asked_of(edition: Edition, bodies: Iterable[Body | int]) -> QuerySet[ImplicationType]:
-    """The kinds that papers on the edition must set out for any of the bodies."""
-    asked = ImplicationType.objects.filter(Q(body=None) | Q(body__in=bodies))
-    return asked.filter(document_kind__in=["", edition.document.kind])
+def get_implication_types(edition: Edition, bodies: Iterable[Body | int]) -> QuerySet[ImplicationType]:
+    """Return the implication types that any of the bodies asks for on this edition."""
+    types = ImplicationType.objects.filter(Q(body=None) | Q(body__in=bodies))
+    return types.filter(document_kind__in=["", edition.document.kind])
 
 
 def of_edition(edition: Edition, *, body: Body | None = None, also: Iterable[int] = ()) -> list[Line]:
     """Return the implications that `body` asks for. Without one, return those of the overseeing body, the boards on the
     edition's approval route and the bodies whose IDs are in `also`."""
-    bodies: list[Body | int] = [body] if body else [edition.document.overseen_by, *_before(edition), *also]
-    found = edition.implications.select_related("kind").for_the_public()
-    said = {each.kind_id: each for each in found}
-    kinds = asked_of(edition, bodies) | ImplicationType.objects.filter(pk__in=said)
-    return _without_repeats(Line(kind, said.get(kind.pk)) for kind in kinds.distinct())
+    bodies: list[Body | int] = [body] if body else [edition.document.overseen_by, *_get_board_ids(edition), *also]
+    statements = edition.implications.select_related("kind").for_the_public()
+    by_kind = {statement.kind_id: statement for statement in statements}
+    kinds = get_implication_types(edition, bodies) | ImplicationType.objects.filter(pk__in=by_kind)
+    return _without_repeats(Line(kind, by_kind.get(kind.pk)) for kind in kinds.distinct())
 
 
 def kinds_answered_by(kind: ImplicationType) -> list[ImplicationType]:
@@ -79,41 +78,45 @@ def _without_repeats(lines: Iterable[Line]) -> list[Line]:
 
 
 def before_meeting(meeting: Meeting, edition: Edition) -> list[Line]:
-    """What the papers of a meeting said of the edition. Once it has begun they say that for good, whatever was set out for
-    another body since, or is asked for now."""
-    out = meeting.papers_published_at
-    if out is None or meeting.starts_at > timezone.now():
+    """Return the edition's implications as they appear in a meeting's papers.
+
+    Once the papers are published and the meeting has started, later edits and new requirements are ignored.
+    """
+    published_at = meeting.papers_published_at
+    if published_at is None or meeting.starts_at > timezone.now():
         return of_edition(edition, body=meeting.body)
-    history = Implication.history.filter(edition=edition.pk, history_date__lte=max(out, meeting.starts_at))
-    then = {each.id: each.instance for each in history.order_by("history_id")}
-    return _without_repeats(Line(each.kind, redacted(each, Reading())) for _, each in sorted(then.items()))
+    history = Implication.history.filter(edition=edition.pk, history_date__lte=max(published_at, meeting.starts_at))
+    statements = {version.id: version.instance for version in history.order_by("history_id")}
+    return _without_repeats(
+        Line(version.kind, redacted(version, Reading())) for _, version in sorted(statements.items())
+    )
 
 
 def names_missing(edition: Edition, body: Body) -> list[str]:
-    """What the body asks for and the edition does not say yet."""
-    return [each.name for each in of_edition(edition, body=body) if each.is_missing]
+    """Return the names of the implications that the body requires and the edition lacks."""
+    return [line.name for line in of_edition(edition, body=body) if line.is_missing]
 
 
-def missing(meeting: Meeting) -> list[str]:
-    """What the papers of a meeting must still set out, in sentences: an edition each."""
+def validate_meeting_implications(meeting: Meeting) -> list[str]:
+    """Return an error for each agenda item whose edition lacks required implications."""
     items = meeting.agenda.order_by("number")
-    sentences: list[str] = []
+    errors: list[str] = []
     for item in items.select_related("submission__passage__edition__document"):
         if item.submission is None:
             continue
         edition = item.submission.passage.edition
-        if short := names_missing(edition, meeting.body):
-            sentences.append(
+        if names := names_missing(edition, meeting.body):
+            errors.append(
                 ErrorDetail(
-                    f"Item {item.number} is missing required implications: {', '.join(short)}. "
+                    f"Item {item.number} is missing required implications: {', '.join(names)}. "
                     f"Ask the lead officer to add them to “{edition}”.",
                     code="implications_missing",
                 )
             )
-    return sentences
+    return errors
 
 
-def _before(edition: Edition) -> list[int]:
+def _get_board_ids(edition: Edition) -> list[int]:
     """Return the IDs of the boards that have considered the edition or are due to."""
     so_far = Submission.objects.filter(passage__edition=edition).values_list("body", flat=True)
     current = edition.passages.filter(ended_at__isnull=True).values_list("stages", flat=True)

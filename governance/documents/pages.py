@@ -1,6 +1,8 @@
-"""Pages whose text boards decide. A governed page holds the draft of one edition; the public never
-reads it: it is served from the pin (governance/middleware.py). Every road to publishing that a
-page has of its own ends here and asks the record."""
+"""The base class for pages that boards approve.
+
+A governed page holds the draft of one edition. The public is served the snapshot instead (see
+governance/middleware.py). Every way of publishing the page checks the approval status first.
+"""
 
 import logging
 from typing import Any
@@ -30,11 +32,11 @@ from governance.states import EditionState
 
 logger = logging.getLogger(__name__)
 
-# What `publish_scheduled` calls its own publishing.
+# The log action that `publish_scheduled` passes.
 SCHEDULED = "wagtail.publish.scheduled"
 
-# Who sees the Governance section; an editor who only drafts does not.
-SEES_RECORD = "governance.view_edition"
+# Grants access to the Governance section. Editors who only draft do not have it.
+VIEW_GOVERNANCE_PERMISSION = "governance.view_edition"
 
 READABLE_TAGS = {
     *("h2", "h3", "h4", "p", "br", "hr", "blockquote", "strong", "b", "em", "i", "a", "ul", "ol", "li"),
@@ -51,7 +53,7 @@ READABLE_ATTRIBUTES = {
 
 
 class PassageLock(BaseLock):
-    """No one changes a text while boards decide on it. Rests on the record, not on Wagtail's workflow."""
+    """Lock the page for everyone during approval. Based on the governance tables, not on Wagtail's workflow."""
 
     def for_user(self, user: Any) -> bool:
         return True
@@ -70,10 +72,10 @@ class PassageLock(BaseLock):
 
 
 class SettledLock(BaseLock):
-    """Once an edition is no longer drafted, its text is for those who keep the record: an amendment is theirs."""
+    """Restrict editing to governance officers once the edition is no longer a draft."""
 
     def for_user(self, user: Any) -> bool:
-        return not user.has_perm(SEES_RECORD)
+        return not user.has_perm(VIEW_GOVERNANCE_PERMISSION)
 
     def get_message(self, user: Any) -> str:
         return format_html(
@@ -89,7 +91,7 @@ class SettledLock(BaseLock):
 
 
 class EditionPanel(Panel):
-    """Above the text: which edition is drafted here, how it stands, and the way to where it is submitted."""
+    """Show the page's edition and status above the editor, with a link to submit it."""
 
     class BoundPanel(Panel.BoundPanel):
         template_name = "governance/admin/documents/page_edition.html"
@@ -102,24 +104,27 @@ class EditionPanel(Panel):
             return super().get_context_data(parent_context) | {
                 "edition": edition,
                 "is_drafted": edition is not None and edition.state == EditionState.DRAFTING,
-                "may_see": self.request.user.has_perm(SEES_RECORD),
+                "may_see": self.request.user.has_perm(VIEW_GOVERNANCE_PERMISSION),
             }
 
 
 class GovernedPage(Page):
-    """The draft of one edition. `pinned_fields` names, in reading order, all that a body decides
-    when it decides on the text; raise `pinned_schema` when the list or a field's form changes."""
+    """The draft of one edition.
+
+    `pinned_fields` lists the fields that a body approves, in reading order. Increase `pinned_schema` when that list
+    or a field's format changes.
+    """
 
     pinned_fields: tuple[str, ...] = ()
     pinned_schema = 0
-    # The kind of document whose editions are written on such pages (`Document.Kind`).
+    # The `Document.Kind` whose editions use this page type.
     document_kind = ""
     may_use_reserved_urls = True
 
     content_panels = [EditionPanel(), *Page.content_panels]
     # No "Show in menus": the public reads the approved version, not this page.
     promote_panels = ["slug", "seo_title", "search_description"]
-    # No schedule and no privacy: when and by whom it is read is for the record to say.
+    # No scheduling or privacy settings: decisions determine when the text is public, and to whom.
     settings_panels: list[Any] = []
 
     class Meta:
@@ -129,7 +134,7 @@ class GovernedPage(Page):
     def check(cls, **kwargs: Any) -> list[checks.CheckMessage]:
         return [*super().check(**kwargs), *_pinned_field_errors(cls)]
 
-    # What is pinned
+    # Snapshots
 
     def pinned_content(self) -> dict[str, Any]:
         """Return the declared fields as JSON values, which are equal exactly when the draft is the same.
@@ -169,7 +174,7 @@ class GovernedPage(Page):
         return linebreaks(value, autoescape=True) if value else ""
 
     def pinned_streams(self) -> list[StreamValue]:
-        """The values of those declared fields that are made of blocks."""
+        """Return the values of the StreamFields in `pinned_fields`."""
         return [
             getattr(self, name) for name in self.pinned_fields if isinstance(self._meta.get_field(name), StreamField)
         ]
@@ -179,18 +184,20 @@ class GovernedPage(Page):
         for stream in self.pinned_streams():
             serializers.require_image_files(stream)
         documents = (
-            each for stream in self.pinned_streams() for each in serializers.documents(stream.stream_block, stream)
+            document
+            for stream in self.pinned_streams()
+            for document in serializers.documents(stream.stream_block, stream)
         )
         files = {file.anchor: file for file in (*self._images(), *map(serializers.attachment, documents))}
         return sorted(files.values(), key=lambda file: (file.name, file.sha256))
 
     def faults(self) -> list[str]:
-        """Why the draft is not a text that could be put before a body. A draft may be saved with gaps."""
-        found = self._faults_of_fields()
+        """Check that the draft is complete enough to submit. Wagtail allows incomplete drafts to be saved."""
+        errors = self._validate_pinned_fields()
         for stream in self.pinned_streams():
-            found.extend(serializers.faults(stream))
-        if found:
-            return found
+            errors.extend(serializers.validate_stream(stream))
+        if errors:
+            return errors
         text = strip_tags(self.readable_html())
         if not text.strip():
             return ["There is no text yet."]
@@ -200,18 +207,18 @@ class GovernedPage(Page):
             ]
         return []
 
-    def _faults_of_fields(self) -> list[str]:
+    def _validate_pinned_fields(self) -> list[str]:
         try:
             self.clean_fields(exclude={field.name for field in self._meta.fields} - set(self.pinned_fields))
-        except ValidationError as invalid:
+        except ValidationError as error:
             return [
                 f"{str(self._meta.get_field(name).verbose_name).capitalize()}: {message}"
-                for name, messages in invalid.message_dict.items()
+                for name, messages in error.message_dict.items()
                 for message in messages
             ]
         return []
 
-    # Writing is refused
+    # Publishing and locking
 
     def permissions_for_user(self, user: Any) -> GovernedPagePermissions:
         return GovernedPagePermissions(user, self)
@@ -225,15 +232,16 @@ class GovernedPage(Page):
         previous_revision: Revision | None = None,
         skip_permission_checks: bool = False,
     ) -> None:
-        """Publishes `revision` if it is the adopted text and its day has come. Raises PermissionDenied
-        otherwise; a scheduled run only loses its schedule, since an exception would end the run and
-        keep every later page from going live."""
-        if refusals := approval_status.refusals(revision):
+        """Publish `revision` if it is the adopted version and is in force, or else raise PermissionDenied.
+
+        A scheduled publication only loses its schedule, because an exception would stop later pages from going live.
+        """
+        if errors := approval_status.validate_publish(revision):
             if log_action == SCHEDULED:
                 self.revisions.update(approved_go_live_at=None)
-                logger.warning("Page %s was scheduled but not published: %s", self.pk, " ".join(refusals))
+                logger.warning("Page %s was scheduled but not published: %s", self.pk, " ".join(errors))
                 return
-            raise PermissionDenied(" ".join(refusals))
+            raise PermissionDenied(" ".join(errors))
         action = PublishPageRevisionAction(
             revision, user=user, changed=changed, log_action=log_action, previous_revision=previous_revision
         )
@@ -241,13 +249,13 @@ class GovernedPage(Page):
         action.execute(skip_permission_checks=skip_permission_checks)
 
     def unpublish(self, *args: Any, **kwargs: Any) -> None:
-        """Raises PermissionDenied while an edition stands on this page: a body withdraws or replaces it."""
+        """Raise PermissionDenied if the page has an edition, which only a decision can withdraw or replace."""
         if Edition.objects.filter(page_id=self.pk).exists():
             raise PermissionDenied("An edition is withdrawn or replaced through the record, never unpublished.")
         super().unpublish(*args, **kwargs)
 
     def get_lock(self) -> BaseLock | None:
-        if approval_status.is_before_its_boards(self):
+        if approval_status.is_locked_for_approval(self):
             return PassageLock(self)
         if Edition.objects.filter(page_id=self.pk).exclude(state=EditionState.DRAFTING).exists():
             return SettledLock(self)
@@ -255,37 +263,39 @@ class GovernedPage(Page):
 
     @property
     def has_workflow(self) -> bool:
-        """No workflow can be started by hand: `documents.workflow` starts the one that follows the record."""
+        """Prevent manual workflows. `documents.workflow` starts one that mirrors the approval status."""
         return False
 
     def get_workflow(self) -> None:
         return None
 
-    # Reading is guarded
+    # Read access
 
     def get_admin_display_title(self) -> str:
-        """Where Wagtail names a page without asking its policy, whoever may not read the text reads that there is one."""
+        """Hide the title from users who may not read the text, as Wagtail shows it in places without a permission
+        check.
+        """
         officer = reader.officer()
         is_private = officer is not None and self.pk in redaction_permissions.private_pages(officer.user)
         return "Private" if is_private else str(super().get_admin_display_title())
 
     @property
     def edition(self) -> Edition | None:
-        """The edition drafted here, or of which this page is an alias or a translation."""
+        """The edition of this page, or of the page that it is an alias or translation of."""
         same_text = Q(page_id__in=[self.pk, self.alias_of_id]) | Q(page__translation_key=self.translation_key)
         return Edition.objects.filter(same_text).select_related("document").first()
 
     def get_template(self, request: HttpRequest, *args: Any, **kwargs: Any) -> str:
-        """Only previews use it."""
+        """Return the template for previews. The page itself is never served."""
         return "governance/documents/draft.html"
 
     def get_url_parts(self, request: HttpRequest | None = None) -> tuple[int, str, str] | None:
-        """The edition's own address, which stays when the page moves."""
+        """Use the edition's URL, which does not change when the page moves."""
         parts, edition = super().get_url_parts(request), self.edition
         return (parts[0], parts[1], edition.get_absolute_url()) if parts and edition else parts
 
     def serve(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
-        """Leads to the edition's address if it is public; the row itself is never shown."""
+        """Redirect to the edition if it is public, or else raise Http404."""
         edition = self.edition
         if edition is None or not approval_status.is_public(edition):
             raise Http404

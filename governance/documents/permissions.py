@@ -1,5 +1,4 @@
-"""What anyone may do to a governed page: the one point that the admin, bulk actions and the API all ask.
-Superusers are refused like everybody else."""
+"""Page permissions for governed pages, used by the admin, bulk actions and the API. They apply to superusers too."""
 
 from collections.abc import Collection
 from typing import Any
@@ -15,19 +14,21 @@ from governance.redaction import permissions as redaction_permissions
 
 
 class GovernedPagePermissions(PagePermissionTester):
-    """Drafts are edited freely, but what was put before a body in private, or withheld since, is opened by right of a body alone.
-    Publishing and locking are for the record alone, and what the record knows stays where it is. (That a text is
-    written only while its edition is drafted, the page's lock sees to.)"""
+    """Permissions for a governed page.
+
+    Exempt or withheld text needs read access through a body. Nobody can publish or lock the page by hand, or move or
+    delete one that has an edition. The page's lock, not this class, restricts editing to drafts.
+    """
 
     def can_edit(self) -> bool:
-        return self._may_read() and super().can_edit()
+        return self._can_read() and super().can_edit()
 
     def can_copy(self) -> bool:
-        # Of a copy the record knows nothing: whoever sees the shelf reads it.
+        # A copy has no edition, so anyone with access to the index page could read it.
         return self.page.pk not in redaction_permissions.kept_from_anybody() and super().can_copy()
 
     def can_view_revisions(self) -> bool:
-        return self._may_read() and super().can_view_revisions()
+        return self._can_read() and super().can_view_revisions()
 
     def can_publish(self) -> bool:
         return False
@@ -45,43 +46,44 @@ class GovernedPagePermissions(PagePermissionTester):
         return False
 
     def can_unlock(self) -> bool:
-        return not approval_status.is_before_its_boards(self.page) and super().can_unlock()
+        return not approval_status.is_locked_for_approval(self.page) and super().can_unlock()
 
     def can_delete(self, ignore_bulk: bool = False) -> bool:
-        return not _holds_editions(self.page) and super().can_delete(ignore_bulk)
+        return not _contains_editions(self.page) and super().can_delete(ignore_bulk)
 
     def can_move(self) -> bool:
-        return not _holds_editions(self.page) and super().can_move()
+        return not _contains_editions(self.page) and super().can_move()
 
     def can_move_to(self, destination: Page) -> bool:
-        return not _holds_editions(self.page) and super().can_move_to(destination)
+        return not _contains_editions(self.page) and super().can_move_to(destination)
 
-    def _may_read(self) -> bool:
+    def _can_read(self) -> bool:
         return self.page.pk not in redaction_permissions.of(self.user).rights.pages
 
 
 class PagePolicy(PagePermissionPolicy):
-    """Wagtail's own for pages, but a page whose text is private to somebody is not there for them: in no list, search,
-    report or log."""
+    """Wagtail's page permission policy, hiding pages that the user may not read from lists, searches, reports and
+    logs.
+    """
 
     def explorable_instances(self, user: Any) -> QuerySet:
         return super().explorable_instances(user).exclude(pk__in=redaction_permissions.private_pages(user))
 
     def instances_user_has_any_permission_for(self, user: Any, actions: Collection[str]) -> QuerySet:
-        found = super().instances_user_has_any_permission_for(user, actions)
-        return found.exclude(pk__in=redaction_permissions.private_pages(user))
+        pages = super().instances_user_has_any_permission_for(user, actions)
+        return pages.exclude(pk__in=redaction_permissions.private_pages(user))
 
 
-class GovernedShelfPermissions(PagePermissionTester):
-    """The page under which governed pages stand: nothing below it is created or copied live."""
+class GovernedIndexPermissions(PagePermissionTester):
+    """Permissions for the parent of governed pages. Children cannot be created or copied as live pages."""
 
     def can_publish_subpage(self) -> bool:
         return False
 
     def can_delete(self, ignore_bulk: bool = False) -> bool:
-        return not _holds_editions(self.page) and super().can_delete(ignore_bulk)
+        return not _contains_editions(self.page) and super().can_delete(ignore_bulk)
 
 
-def _holds_editions(page: Page) -> bool:
-    """Whether an edition is drafted on `page` or on a page below it."""
+def _contains_editions(page: Page) -> bool:
+    """Return whether `page` or a descendant has an edition."""
     return Edition.objects.filter(page__path__startswith=page.path).exists()

@@ -1,5 +1,7 @@
-"""What happens when Wagtail thinks a workflow is finished: nothing is published but what the record
-adopted. Imports stay inside, since Wagtail loads this module while its own models are loading."""
+"""Publish a governed page only when its text has been adopted.
+
+Imports are inside the functions because Wagtail loads this module while its own models are loading.
+"""
 
 from __future__ import annotations
 
@@ -10,9 +12,11 @@ if TYPE_CHECKING:
 
 
 def publish_adopted(workflow_state: Any, user: Any = None) -> None:
-    """Wagtail's finish action. A workflow of an ordinary page publishes as always. A governed page's is
-    refused (PermissionDenied, which undoes the finish) unless every body has adopted the text; adopted
-    text goes live when its day has come."""
+    """Finish a Wagtail workflow. Ordinary pages are published as usual.
+
+    For a governed page, raise PermissionDenied (rolling back the finish) unless every body has adopted the text.
+    Adopted text goes live on its effective date.
+    """
     from django.core.exceptions import PermissionDenied
     from wagtail.workflows import publish_workflow_state
 
@@ -33,8 +37,10 @@ def publish_adopted(workflow_state: Any, user: Any = None) -> None:
 
 
 def publish_edition(edition: Edition) -> None:
-    """Brings an edition's page in line with the record: live with the adopted text once it is in force,
-    not live otherwise. The public reads the pin in any case; this is for the page explorer's sake."""
+    """Publish the adopted revision if the edition is public, and unpublish the page otherwise.
+
+    This only keeps the page explorer accurate. The public is always served the snapshot.
+    """
     from wagtail.actions.unpublish_page import UnpublishPageAction
 
     from governance.documents import approval_status
@@ -47,8 +53,8 @@ def publish_edition(edition: Edition) -> None:
         return
     if pin.revision is None:
         return
-    if approval_status.refusals(pin.revision):
-        return  # a file was replaced since: the difference is listed, the pin is served
+    if approval_status.validate_publish(pin.revision):
+        return  # a file has been replaced since; the snapshot is still served
     page = pin.revision.content_object
     if not page.live or page.live_revision_id != pin.revision_id:
         page.publish(pin.revision, skip_permission_checks=True)

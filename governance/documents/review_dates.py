@@ -1,4 +1,4 @@
-"""When editions in force must be looked at again, and which of them are past the end they were written for."""
+"""Review dates and end dates of editions in force."""
 
 from calendar import monthrange
 from dataclasses import dataclass
@@ -9,13 +9,13 @@ from django.utils import timezone
 from governance.models import Edition
 from governance.states import EditionState
 
-# How long before its day a review begins.
-LEAD = timedelta(days=91)
+# A review starts this long before its deadline.
+REVIEW_LEAD_TIME = timedelta(days=91)
 
 
 @dataclass(frozen=True, slots=True)
 class Review:
-    """An edition in force, and what the register of reviews says of it."""
+    """An edition's entry in the review register on a given date."""
 
     edition: Edition
     on: date
@@ -26,8 +26,8 @@ class Review:
 
     @property
     def is_due(self) -> bool:
-        """Whether its review should have begun."""
-        return self.edition.review_by is not None and self.edition.review_by - LEAD <= self.on
+        """Whether the review should have started."""
+        return self.edition.review_by is not None and self.edition.review_by - REVIEW_LEAD_TIME <= self.on
 
     @property
     def is_past_its_end(self) -> bool:
@@ -39,23 +39,23 @@ class Review:
 
 
 def register(on: date | None = None) -> list[Review]:
-    """Every edition in force, the one whose review is due first at the head: without a day for it, by the end that it was
-    written for. Those that have neither stand last."""
+    """Return every edition in force, ordered by review date or else by end date. Those with neither come last."""
     on = on or timezone.localdate()
     in_force = Edition.objects.filter(state=EditionState.IN_FORCE).select_related("document__overseen_by")
-    found = [Review(edition, on) for edition in in_force]
+    reviews = [Review(edition, on) for edition in in_force]
     return sorted(
-        found, key=lambda each: (each.edition.review_by or each.edition.period_ends or date.max, each.edition.pk)
+        reviews,
+        key=lambda review: (review.edition.review_by or review.edition.period_ends or date.max, review.edition.pk),
     )
 
 
 def due(on: date | None = None) -> list[Review]:
-    """Those whose review should have begun, or that run on past the end they were written for."""
-    return [each for each in register(on) if each.is_due or each.is_past_its_end]
+    """Return the reviews that are due, or whose edition is past its end date."""
+    return [review for review in register(on) if review.is_due or review.is_past_its_end]
 
 
 def next_review(edition: Edition) -> date | None:
-    """The day by which the edition must be looked at again, by its document's rule; None without one."""
+    """Return the review date from the document's review cycle, or None if there is no cycle or effective date."""
     months = edition.document.review_months
     if not months or edition.effective_on is None:
         return None
@@ -63,7 +63,7 @@ def next_review(edition: Edition) -> date | None:
 
 
 def months_after(day: date, months: int) -> date:
-    """The same day so many months later, or the last of that month."""
+    """Add months to a date, using the last day of the month if it is shorter."""
     ahead = day.month - 1 + months
     year, month = day.year + ahead // 12, ahead % 12 + 1
     return date(year, month, min(day.day, monthrange(year, month)[1]))

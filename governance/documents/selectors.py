@@ -1,4 +1,4 @@
-"""What the public sees of documents and their editions, read from the record alone."""
+"""Queries for the public pages of documents and editions. They never read Wagtail pages."""
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
@@ -14,22 +14,22 @@ from governance.states import EditionState
 
 
 @dataclass(frozen=True, slots=True)
-class Shelf:
-    """One document with its editions, as they stand on a day."""
+class DocumentOverview:
+    """A document and its editions on a given date."""
 
     document: Document
     in_force: Edition | None
-    # The text of the edition in force, where one is held.
+    # The snapshot of the edition in force, if it has one.
     text: Pin | None
     on_its_route: tuple[Edition, ...]
     before: tuple[Edition, ...]
     on: date
-    # By edition, what anyone may read of it.
-    readings: Mapping[int, approval_status.Reading]
+    # Keyed by edition ID.
+    readings: Mapping[int, approval_status.PublicAccess]
 
     @property
     def earlier(self) -> list[Edition]:
-        """The editions that were in force before and can still be seen."""
+        """The previous editions that are still public."""
         return [edition for edition in self.before if self.readings[edition.pk].is_public]
 
     @property
@@ -39,14 +39,14 @@ class Shelf:
 
 @dataclass(frozen=True, slots=True)
 class PublicEdition:
-    """One public edition: its text if one is held, what stands over it, and the decisions behind it."""
+    """A public edition with its snapshot, its decisions and the document's edition in force."""
 
     edition: Edition
     pin: Pin | None
     in_force: Edition | None
     decisions: tuple[Decision, ...]
     on: date
-    # When the next edition took its place, where that is known.
+    # The date it was superseded, if known.
     until: date | None = None
 
     @property
@@ -59,32 +59,35 @@ class PublicEdition:
 
     @property
     def standing(self) -> str:
-        """How the edition stands, in a sentence."""
+        """The edition's status as a sentence."""
         return self.edition.standing_on(self.on)
 
 
-def documents(on: date | None = None) -> list[Shelf]:
-    """Every document of which there is something to show, in the order of their titles."""
-    shelves = [shelf(document, on) for document in Document.objects.prefetch_related("editions").order_by("title")]
-    return [each for each in shelves if each.in_force or each.on_its_route or each.before]
+def documents(on: date | None = None) -> list[DocumentOverview]:
+    """Return an overview of each document that has something to show, ordered by title."""
+    overviews = [
+        get_document_overview(document, on)
+        for document in Document.objects.prefetch_related("editions").order_by("title")
+    ]
+    return [overview for overview in overviews if overview.in_force or overview.on_its_route or overview.before]
 
 
-def shelf(document: Document, on: date | None = None) -> Shelf:
+def get_document_overview(document: Document, on: date | None = None) -> DocumentOverview:
     on = on or timezone.localdate()
     private = set(visibility.editions().filter(document=document).values_list("pk", flat=True))
-    known = [edition for edition in document.editions.all() if edition.pk not in private]
-    editions = sorted(known, key=lambda edition: edition.pk, reverse=True)
+    visible = [edition for edition in document.editions.all() if edition.pk not in private]
+    editions = sorted(visible, key=lambda edition: edition.pk, reverse=True)
     for edition in editions:
         edition.document = document
     with chain.read_together(editions):
         begun = [edition for edition in editions if approval_status.has_begun(edition, on)]
-        readings = approval_status.readings(editions, on)
-    found = reading_in_force(begun, readings, on)
-    in_force = found.edition if found else None
-    return Shelf(
+        readings = approval_status.get_public_access_by_edition(editions, on)
+    current = find_in_force(begun, readings, on)
+    in_force = current.edition if current else None
+    return DocumentOverview(
         document=document,
         in_force=in_force,
-        text=found.pin if found else None,
+        text=current.pin if current else None,
         on_its_route=tuple(edition for edition in editions if is_on_its_route(edition, on)),
         before=tuple(edition for edition in begun if edition != in_force),
         on=on,
@@ -92,23 +95,25 @@ def shelf(document: Document, on: date | None = None) -> Shelf:
     )
 
 
-def reading_in_force(
-    begun: Iterable[Edition], readings: Mapping[int, approval_status.Reading], on: date
-) -> approval_status.Reading | None:
-    """Of the editions that have begun, the one in force, as anyone may read it: an adopted edition replaces its predecessor on
-    its day, whether or not the nightly job has noted it yet."""
-    standing = [edition for edition in begun if edition.state not in ENDED or _was_superseded_after(edition, on)]
+def find_in_force(
+    begun: Iterable[Edition], readings: Mapping[int, approval_status.PublicAccess], on: date
+) -> approval_status.PublicAccess | None:
+    """Return the `PublicAccess` of the edition in force.
+
+    An adopted edition replaces its predecessor on its effective date, even if the nightly job has not run yet.
+    """
+    candidates = [edition for edition in begun if edition.state not in ENDED or _was_superseded_after(edition, on)]
     newest_first = sorted(
-        standing,
+        candidates,
         key=lambda edition: (edition.state == EditionState.ADOPTED, edition.effective_on or date.min, edition.pk),
         reverse=True,
     )
-    found = (readings[edition.pk] for edition in newest_first)
-    return next((reading for reading in found if reading.is_public), None)
+    ordered = (readings[edition.pk] for edition in newest_first)
+    return next((reading for reading in ordered if reading.is_public), None)
 
 
 def _was_superseded_after(edition: Edition, on: date) -> bool:
-    """Whether the edition, superseded by now, still stood on a day in the past."""
+    """Return whether a superseded edition was still in force on the past date `on`."""
     if edition.state == EditionState.LAPSED:
         return False
     later = edition.document.editions.filter(state__in=approval_status.BEGUN, effective_on__gt=on)
@@ -116,30 +121,32 @@ def _was_superseded_after(edition: Edition, on: date) -> bool:
 
 
 def is_on_its_route(edition: Edition, on: date) -> bool:
-    """Before its bodies, or adopted and waiting for its day."""
+    """Return whether the edition is awaiting approval, or is adopted but not yet in force."""
     waits = edition.state == EditionState.ADOPTED and not approval_status.has_begun(edition, on)
     return waits or edition.state == EditionState.IN_GOVERNANCE
 
 
 def public_edition(edition: Edition, on: date | None = None) -> PublicEdition | None:
-    """The edition as the public reads it; None when nothing of it may be seen."""
+    """Return the edition's public details, or None if it is not public."""
     on = on or timezone.localdate()
     if not approval_status.is_public(edition, on):
         return None
     decisions = Decision.objects.open().standing().with_fate().filter(submission__passage__edition=edition)
-    around = shelf(edition.document, on)
-    began = [each.effective_on for each in (around.in_force, *around.before) if each and each.effective_on]
+    overview = get_document_overview(edition.document, on)
+    start_dates = [
+        other.effective_on for other in (overview.in_force, *overview.before) if other and other.effective_on
+    ]
     return PublicEdition(
         edition=edition,
         pin=approval_status.public_pin(edition, on),
-        in_force=around.in_force,
+        in_force=overview.in_force,
         decisions=tuple(decisions.select_related("body", "confirmation").order_by("decided_on", "pk")),
         on=on,
-        until=min((day for day in began if edition.effective_on and day > edition.effective_on), default=None),
+        until=min((day for day in start_dates if edition.effective_on and day > edition.effective_on), default=None),
     )
 
 
 def assumption(edition: Edition) -> str:
-    """What is only assumed about the edition's route, when no paper says it."""
+    """Return the note on any part of the approval route that is assumed rather than documented."""
     latest = edition.latest_passage
     return latest.assumption if latest else ""

@@ -1,5 +1,7 @@
-"""What a governed page says, as plain values and as files: the form in which it is pinned. A row's
-number and a block's id change while the text does not, so neither stands in it."""
+"""Serialize a governed page's blocks and files for a snapshot.
+
+Primary keys and block IDs are left out, because they can change while the text does not.
+"""
 
 import hashlib
 import json
@@ -26,7 +28,7 @@ from governance.files import images
 
 @dataclass(frozen=True)
 class Attachment:
-    """A file that a page refers to, with its bytes as they are now."""
+    """A file that a page refers to, with its current contents."""
 
     name: str
     data: bytes
@@ -44,98 +46,107 @@ class Attachment:
 
     @property
     def anchor(self) -> str:
-        """Where the page's list of files shows this one: the pinned text links to it, whatever
-        address the text is read at."""
+        """The file's HTML ID in the page's list of files. A fragment link works at any URL."""
         return f"file-{self.sha256}"
 
 
-def faults(stream: StreamValue) -> list[str]:
-    """What is missing or wrong in a text made of blocks, in sentences that say where. Wagtail asks this when
-    a page is published, never of a draft."""
+def validate_stream(stream: StreamValue) -> list[str]:
+    """Return the stream's validation errors, each with its location. Wagtail does not validate drafts."""
     try:
         stream.stream_block.clean(stream)
-    except StreamBlockValidationError as invalid:
-        whole = [] if invalid.non_block_errors is None else [str(message) for message in invalid.non_block_errors]
-        return whole + [
-            f"{', '.join([_place(stream, index), *parts])}: {message}"
-            for index, error in sorted(invalid.block_errors.items())
-            for parts, message in dict.fromkeys(_within(stream[index].block, error))
+    except StreamBlockValidationError as stream_error:
+        stream_errors = (
+            [] if stream_error.non_block_errors is None else [str(message) for message in stream_error.non_block_errors]
+        )
+        return stream_errors + [
+            f"{', '.join([_describe_location(stream, index), *parts])}: {message}"
+            for index, error in sorted(stream_error.block_errors.items())
+            for parts, message in dict.fromkeys(_flatten_errors(stream[index].block, error))
         ]
     return []
 
 
-def _place(stream: StreamValue, index: int) -> str:
-    """Where a block stands, as its reader would say it: “Under “Early help”, table 2”. It has a number where
-    several of its kind stand under the same heading."""
-    headings = [position for position in range(index) if _heading(stream[position])]
-    begins = headings[-1] if headings else -1
-    ends = next((position for position in range(index + 1, len(stream)) if _heading(stream[position])), len(stream))
-    alike = [
-        position for position in range(begins + 1, ends) if stream[position].block_type == stream[index].block_type
+def _describe_location(stream: StreamValue, index: int) -> str:
+    """Describe a block's location, such as “Under “Early help”, table 2”.
+
+    The number is added only if the section has several blocks of that type.
+    """
+    headings = [position for position in range(index) if _get_heading_text(stream[position])]
+    start = headings[-1] if headings else -1
+    end = next(
+        (position for position in range(index + 1, len(stream)) if _get_heading_text(stream[position])), len(stream)
+    )
+    same_type = [
+        position for position in range(start + 1, end) if stream[position].block_type == stream[index].block_type
     ]
     label = str(stream[index].block.label).lower()
-    kind = f"{label} {alike.index(index) + 1}" if len(alike) > 1 else label
+    kind = f"{label} {same_type.index(index) + 1}" if len(same_type) > 1 else label
     if headings:
-        return f"Under “{_heading(stream[begins])}”, {kind}"
-    return f"Before the first heading, {kind}" if ends < len(stream) else kind.capitalize()
+        return f"Under “{_get_heading_text(stream[start])}”, {kind}"
+    return f"Before the first heading, {kind}" if end < len(stream) else kind.capitalize()
 
 
-def _heading(child: StreamValue.StreamChild) -> str:
-    """The words of a block that reads as a heading; empty for every other."""
+def _get_heading_text(child: StreamValue.StreamChild) -> str:
+    """Return the block's text if it renders as a heading, or else ""."""
     html = str(child.render()).strip()
     return strip_tags(html).strip() if re.match(r"<h[1-6]\b", html) else ""
 
 
-def _within(block: Block, error: Any) -> Iterator[tuple[tuple[str, ...], str]]:
-    """What is wrong at the innermost, each with the names of the fields that lead there: around it Wagtail only
-    says that something is."""
-    inner = _inner(block, error)
+def _flatten_errors(block: Block, error: Any) -> Iterator[tuple[tuple[str, ...], str]]:
+    """Yield (field labels, message) for the innermost errors. Wagtail's outer errors have only a generic message."""
+    inner = _get_child_errors(block, error)
     if not inner:
-        for each in error.error_list:
-            yield (), "this cannot be left blank." if each.code == "required" else " ".join(each.messages)
+        for leaf in error.error_list:
+            yield (), "this cannot be left blank." if leaf.code == "required" else " ".join(leaf.messages)
     for name, part, part_error in inner:
-        for parts, message in _within(part, part_error):
+        for parts, message in _flatten_errors(part, part_error):
             yield (name, *parts), message
 
 
-def _inner(block: Block, error: Any) -> list[tuple[str, Block, Any]]:
-    """The faulty parts of `block`: what each is called, its own block and its own error."""
+def _get_child_errors(block: Block, error: Any) -> list[tuple[str, Block, Any]]:
+    """Return (label, block, error) for each invalid child of `block`."""
     if isinstance(block, BaseTypedTableBlock):
-        cells = ((row, column, each) for row, errors in error.cell_errors.items() for column, each in errors.items())
-        return [(f"row {row + 1}, column {column + 1}", block, each) for row, column, each in cells]
-    found = getattr(error, "block_errors", {})
+        cells = (
+            (row, column, child_error)
+            for row, errors in error.cell_errors.items()
+            for column, child_error in errors.items()
+        )
+        return [(f"row {row + 1}, column {column + 1}", block, child_error) for row, column, child_error in cells]
+    block_errors = getattr(error, "block_errors", {})
     match block:
         case ListBlock():
-            return [(f"number {index + 1}", block.child_block, each) for index, each in found.items()]
+            return [
+                (f"number {index + 1}", block.child_block, child_error) for index, child_error in block_errors.items()
+            ]
         case BaseStructBlock():
             return [
-                (str(block.child_blocks[name].label).lower(), block.child_blocks[name], each)
-                for name, each in found.items()
+                (str(block.child_blocks[name].label).lower(), block.child_blocks[name], child_error)
+                for name, child_error in block_errors.items()
             ]
     return []
 
 
 def attachment(document: AbstractDocument) -> Attachment:
-    """`document` as a file. Raises FileNotFoundError when its bytes are gone."""
+    """Read a document into an `Attachment`. Raises FileNotFoundError if its file is missing."""
     with document.open_file() as file:
         return Attachment(name=document.filename, data=file.read())
 
 
 def values(block: Block, value: Any) -> Any:
-    """`value` of `block` in JSON's own types."""
+    """Return the block's value as JSON types."""
     return json.loads(json.dumps(_values(block, value), cls=DjangoJSONEncoder))
 
 
 def _values(block: Block, value: Any) -> Any:
     match block:
         case DocumentChooserBlock():
-            return _described(value)
+            return _describe_document(value)
         case ImageChooserBlock():
             return _describe_image(value)
         case BaseStreamBlock():
             return [{"type": child.block_type, "value": _values(child.block, child.value)} for child in value]
         case ListBlock():
-            return [_values(block.child_block, each) for each in value]
+            return [_values(block.child_block, item) for item in value]
         case BaseStructBlock():
             return {name: _values(child, value.get(name)) for name, child in block.child_blocks.items()}
         case BaseTypedTableBlock():
@@ -147,7 +158,7 @@ def _values(block: Block, value: Any) -> Any:
     return block.get_prep_value(value)
 
 
-def _described(document: AbstractDocument | None) -> dict[str, str] | None:
+def _describe_document(document: AbstractDocument | None) -> dict[str, str] | None:
     if document is None:
         return None
     try:
@@ -167,24 +178,24 @@ def _describe_image(image: AbstractImage | None) -> dict[str, str] | None:
 
 
 def documents(block: Block, value: Any) -> Iterator[AbstractDocument]:
-    """Every document that `value` refers to, however deep."""
-    return _chosen(DocumentChooserBlock, block, value)
+    """Yield every document that `value` refers to, at any depth."""
+    return _iter_chosen(DocumentChooserBlock, block, value)
 
 
 def require_image_files(stream: StreamValue) -> None:
     """Raise FileNotFoundError if the file of an image in the stream is missing."""
-    for image in _chosen(ImageChooserBlock, stream.stream_block, stream):
+    for image in _iter_chosen(ImageChooserBlock, stream.stream_block, stream):
         if not image.file.storage.exists(image.file.name):
             raise FileNotFoundError(image.file.name)
 
 
-def _chosen(chooser: type[Block], block: Block, value: Any) -> Iterator[Any]:
+def _iter_chosen(chooser: type[Block], block: Block, value: Any) -> Iterator[Any]:
     if isinstance(block, chooser):
         if value is not None:
             yield value
         return
     for child, child_value in _children(block, value):
-        yield from _chosen(chooser, child, child_value)
+        yield from _iter_chosen(chooser, child, child_value)
 
 
 def _children(block: Block, value: Any) -> Iterator[tuple[Block, Any]]:
@@ -192,7 +203,7 @@ def _children(block: Block, value: Any) -> Iterator[tuple[Block, Any]]:
         case BaseStreamBlock():
             yield from ((child.block, child.value) for child in value)
         case ListBlock():
-            yield from ((block.child_block, each) for each in value)
+            yield from ((block.child_block, item) for item in value)
         case BaseStructBlock():
             yield from ((child, value.get(name)) for name, child in block.child_blocks.items())
         case BaseTypedTableBlock():

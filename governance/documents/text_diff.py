@@ -1,5 +1,7 @@
-"""What changed between two texts, as text: paragraph by paragraph, word by word. A body is shown what changed since
-*its own* last decision, not since the last draft."""
+"""Compare two versions of a text by paragraph and by word.
+
+A body is shown the changes since its own last decision, not since the last draft.
+"""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -12,10 +14,10 @@ from governance.models import Body, Decision, Pin
 from governance.models.decisions import DecisionQuerySet
 from governance.states import Outcome
 
-# What stands as one paragraph to a reader.
-_PARAGRAPHS = ("h2", "h3", "h4", "p", "li", "blockquote", "caption", "tr", "figcaption", "summary")
-# From here on two paragraphs are the same one, changed.
-_ALIKE = 0.6
+# Elements that count as one paragraph.
+_PARAGRAPH_TAGS = ("h2", "h3", "h4", "p", "li", "blockquote", "caption", "tr", "figcaption", "summary")
+# Two paragraphs at least this similar are shown as one changed paragraph.
+_SIMILARITY_THRESHOLD = 0.6
 
 
 class Change(Enum):
@@ -27,7 +29,7 @@ class Change(Enum):
 
 @dataclass(frozen=True, slots=True)
 class Words:
-    """Some words of a paragraph: the same in both texts, added or removed."""
+    """A run of words that is unchanged, added or removed."""
 
     text: str
     change: Change
@@ -35,31 +37,31 @@ class Words:
 
 @dataclass(frozen=True, slots=True)
 class Paragraph:
-    """A paragraph in either text. A changed one holds the words that went and those that came."""
+    """A paragraph of the diff. A changed one holds both the removed and the added words."""
 
     change: Change
     words: tuple[Words, ...]
 
     @property
     def before(self) -> str:
-        """The paragraph as it read; empty for one that came."""
-        return " ".join(each.text for each in self.words if each.change != Change.ADDED)
+        """The old text. Empty for an added paragraph."""
+        return " ".join(run.text for run in self.words if run.change != Change.ADDED)
 
     @property
     def after(self) -> str:
-        """The paragraph as it reads now; empty for one that went."""
-        return " ".join(each.text for each in self.words if each.change != Change.REMOVED)
+        """The new text. Empty for a removed paragraph."""
+        return " ".join(run.text for run in self.words if run.change != Change.REMOVED)
 
     @property
     def text(self) -> str:
-        """The paragraph as it reads now, or read before it went."""
-        kept = [each.text for each in self.words if self.change == Change.REMOVED or each.change != Change.REMOVED]
-        return " ".join(kept)
+        """The new text, or the old text of a removed paragraph."""
+        parts = [run.text for run in self.words if self.change == Change.REMOVED or run.change != Change.REMOVED]
+        return " ".join(parts)
 
 
 @dataclass(frozen=True, slots=True)
 class Difference:
-    """What changed from one pin to another; `since` is the decision that the first was decided by, if it was."""
+    """The diff between two snapshots. `since` is the decision on the first, if any."""
 
     before: Pin
     after: Pin
@@ -68,7 +70,7 @@ class Difference:
 
     @property
     def changed(self) -> list[Paragraph]:
-        return [each for each in self.paragraphs if each.change != Change.SAME]
+        return [paragraph for paragraph in self.paragraphs if paragraph.change != Change.SAME]
 
     @property
     def is_none(self) -> bool:
@@ -76,7 +78,7 @@ class Difference:
 
     @property
     def sentence(self) -> str:
-        """How much changed, in a sentence."""
+        """A one-sentence summary of the diff."""
         if self.is_none:
             return "Nothing changed."
         if not self.changed:
@@ -86,74 +88,79 @@ class Difference:
 
 
 def between(before: Pin, after: Pin, *, since: Decision | None = None) -> Difference:
-    """What changed from one pinned text to another."""
-    return Difference(before, after, since, tuple(_paragraphs(_read(before), _read(after))))
+    """Return the diff between two snapshots."""
+    return Difference(
+        before, after, since, tuple(_diff_paragraphs(_extract_paragraphs(before), _extract_paragraphs(after)))
+    )
 
 
 def since_own_decision(body: Body, pin: Pin) -> Difference | None:
-    """What changed since the body's own last settled decision on a text of the edition; None when it has decided on
-    none of its texts yet."""
+    """Return the diff since the body's last settled decision on this edition, or None if there is none."""
     return since_last(Decision.objects.settled().filter(body=body), pin)
 
 
 def since_last(decisions: DecisionQuerySet, pin: Pin) -> Difference | None:
-    """What changed since the last of `decisions` on a text of the edition; None when none of them is on one. To put it off
-    says nothing of a text: that counts only where nothing else was decided."""
-    on_its_texts = decisions.made().filter(pin__edition=pin.edition_id).select_related("pin").order_by("-pk")
-    last = on_its_texts.exclude(outcome=Outcome.DEFERRED).first() or on_its_texts.first()
+    """Return the diff since the last of `decisions` on this edition, or None if there is none.
+
+    A deferral expresses no view on the text, so it is used only if there is no other decision.
+    """
+    on_edition = decisions.made().filter(pin__edition=pin.edition_id).select_related("pin").order_by("-pk")
+    last = on_edition.exclude(outcome=Outcome.DEFERRED).first() or on_edition.first()
     return between(last.pin, pin, since=last) if last and last.pin else None
 
 
 def between_lines(before: list[str], after: list[str]) -> tuple[Paragraph, ...]:
-    """What changed from one text to another, each given by its paragraphs."""
-    return tuple(_paragraphs(before, after))
+    """Return the diff between two lists of paragraphs."""
+    return tuple(_diff_paragraphs(before, after))
 
 
 def words_between(before: str, after: str) -> tuple[Words, ...]:
-    """What changed from one short text to another, word by word."""
-    return tuple(_words(before.split(), after.split()))
+    """Return the word diff between two short texts."""
+    return tuple(_diff_words(before.split(), after.split()))
 
 
-def _read(pin: Pin) -> list[str]:
-    """The paragraphs of a text, the title first."""
+def _extract_paragraphs(pin: Pin) -> list[str]:
+    """Return the snapshot's title and paragraphs."""
     soup = BeautifulSoup(pin.html, "html.parser")
-    found = [pin.title]
-    for element in soup.find_all(_PARAGRAPHS):
-        if not element.find(_PARAGRAPHS) and (text := " ".join(element.get_text(" ").split())):
+    paragraphs = [pin.title]
+    for element in soup.find_all(_PARAGRAPH_TAGS):
+        if not element.find(_PARAGRAPH_TAGS) and (text := " ".join(element.get_text(" ").split())):
             # The hash shows that an image was replaced even when its alt text is the same.
             image = element.select_one("[data-image]")
-            found.append(f"{text} (file {image['data-image'][:8]})" if image else text)
-    return found
+            paragraphs.append(f"{text} (file {image['data-image'][:8]})" if image else text)
+    return paragraphs
 
 
-def _paragraphs(before: list[str], after: list[str]) -> Iterator[Paragraph]:
+def _diff_paragraphs(before: list[str], after: list[str]) -> Iterator[Paragraph]:
     matcher = SequenceMatcher(a=before, b=after, autojunk=False)
-    for what, old_from, old_to, new_from, new_to in matcher.get_opcodes():
-        if what == "equal":
-            yield from (_whole(text, Change.SAME) for text in after[new_from:new_to])
+    for tag, old_from, old_to, new_from, new_to in matcher.get_opcodes():
+        if tag == "equal":
+            yield from (_make_paragraph(text, Change.SAME) for text in after[new_from:new_to])
         else:
-            yield from _replaced(before[old_from:old_to], after[new_from:new_to])
+            yield from _diff_replaced(before[old_from:old_to], after[new_from:new_to])
 
 
-def _replaced(old: list[str], new: list[str]) -> Iterator[Paragraph]:
-    """Paragraphs that are alike stand as one that changed; the others went or came."""
-    waiting = list(old)
+def _diff_replaced(old: list[str], new: list[str]) -> Iterator[Paragraph]:
+    """Pair similar paragraphs as changed, and yield the rest as added or removed."""
+    unmatched = list(old)
     for text in new:
-        alike = next((each for each in waiting if _in_common(each, text) >= _ALIKE), None)
-        if alike is None:
-            yield _whole(text, Change.ADDED)
+        similar = next(
+            (old_text for old_text in unmatched if _similarity(old_text, text) >= _SIMILARITY_THRESHOLD), None
+        )
+        if similar is None:
+            yield _make_paragraph(text, Change.ADDED)
             continue
-        place = waiting.index(alike)
-        yield from (_whole(each, Change.REMOVED) for each in waiting[:place])
-        yield Paragraph(Change.CHANGED, tuple(_words(alike.split(), text.split())))
-        waiting = waiting[place + 1 :]
-    yield from (_whole(each, Change.REMOVED) for each in waiting)
+        index = unmatched.index(similar)
+        yield from (_make_paragraph(old_text, Change.REMOVED) for old_text in unmatched[:index])
+        yield Paragraph(Change.CHANGED, tuple(_diff_words(similar.split(), text.split())))
+        unmatched = unmatched[index + 1 :]
+    yield from (_make_paragraph(old_text, Change.REMOVED) for old_text in unmatched)
 
 
-def _words(before: list[str], after: list[str]) -> Iterator[Words]:
+def _diff_words(before: list[str], after: list[str]) -> Iterator[Words]:
     matcher = SequenceMatcher(a=before, b=after, autojunk=False)
-    for what, old_from, old_to, new_from, new_to in matcher.get_opcodes():
-        if what == "equal":
+    for tag, old_from, old_to, new_from, new_to in matcher.get_opcodes():
+        if tag == "equal":
             yield Words(" ".join(after[new_from:new_to]), Change.SAME)
             continue
         if old_from < old_to:
@@ -162,12 +169,12 @@ def _words(before: list[str], after: list[str]) -> Iterator[Words]:
             yield Words(" ".join(after[new_from:new_to]), Change.ADDED)
 
 
-def _in_common(old: str, new: str) -> float:
-    """How much of the shorter paragraph stands in the other, in the same order."""
+def _similarity(old: str, new: str) -> float:
+    """Return the fraction of the shorter paragraph's words that appear in the other, in order."""
     before, after = old.split(), new.split()
     blocks = SequenceMatcher(a=before, b=after, autojunk=False).get_matching_blocks()
     return sum(block.size for block in blocks) / (min(len(before), len(after)) or 1)
 
 
-def _whole(text: str, change: Change) -> Paragraph:
+def _make_paragraph(text: str, change: Change) -> Paragraph:
     return Paragraph(change, (Words(text, change),))

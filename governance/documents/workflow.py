@@ -1,5 +1,7 @@
-"""Wagtail's workflow as wheels: it shows an edition's progress in the admin and locks its page. It
-follows the record and is never asked. Whatever was done to it in between, `follow` puts it right."""
+"""Mirror an edition's approval status into a Wagtail workflow, which shows progress and locks the page.
+
+The governance tables are the source of truth. `sync_workflow()` is idempotent and repairs manual changes.
+"""
 
 from collections import Counter
 
@@ -13,44 +15,42 @@ from governance.models.workflow import BoardStageTask
 
 
 @transaction.atomic
-def follow(edition: Edition) -> None:
-    """Makes the page's lock and workflow show where the edition stands, by its latest passage. May be called again at
-    any time. An edition without a page has no wheels."""
+def sync_workflow(edition: Edition) -> None:
+    """Update the page's lock and workflow from the edition's latest approval round. Does nothing without a page."""
     passage = edition.latest_passage
     if passage is None or edition.page_id is None:
         return
     page = Page.objects.get(pk=edition.page_id).specific
     if passage.ended_at is None:
         _lock(page)
-        _run_to(_waiting_task(passage), page, passage)
+        _advance_to(_get_pending_task(passage), page, passage)
     else:
         _stop(page, passage)
         _unlock(page)
-        # Off the admin's list of workflows; its history stays.
-        Workflow.objects.filter(name=_name(passage)).update(active=False)
+        # Deactivating hides the workflow from the admin's list but keeps its history.
+        Workflow.objects.filter(name=_get_workflow_name(passage)).update(active=False)
         publishing.publish_edition(edition)
 
 
-def workflow(passage: Passage) -> Workflow:
-    """The workflow of this passage, with one task a stage in the order of the route as it was snapshotted.
-    Puts back what was removed since."""
-    found, _ = Workflow.objects.get_or_create(name=_name(passage))
-    wanted = _tasks(passage)
-    present = list(found.workflow_tasks.order_by("sort_order").values_list("task_id", flat=True))
-    if present != [task.pk for task in wanted]:
-        WorkflowTask.objects.filter(workflow=found).delete()
-        for position, task in enumerate(wanted):
-            WorkflowTask.objects.create(workflow=found, task=task, sort_order=position)
-    return found
+def get_or_create_workflow(passage: Passage) -> Workflow:
+    """Return the approval round's workflow, with one task per stage. Restores any tasks that were removed."""
+    workflow, _ = Workflow.objects.get_or_create(name=_get_workflow_name(passage))
+    tasks = _get_or_create_tasks(passage)
+    existing_ids = list(workflow.workflow_tasks.order_by("sort_order").values_list("task_id", flat=True))
+    if existing_ids != [task.pk for task in tasks]:
+        WorkflowTask.objects.filter(workflow=workflow).delete()
+        for position, task in enumerate(tasks):
+            WorkflowTask.objects.create(workflow=workflow, task=task, sort_order=position)
+    return workflow
 
 
-def _name(passage: Passage) -> str:
-    """By numbers: Wagtail shows it to whoever sees its reports, and titles and addresses can be withheld."""
+def _get_workflow_name(passage: Passage) -> str:
+    """Use IDs only: titles and slugs can be withheld, and Wagtail shows the name in its reports."""
     return f"Edition {passage.edition_id}, passage {passage.number}"
 
 
-def _tasks(passage: Passage) -> list[BoardStageTask]:
-    """The stages' tasks, in order, each able to run."""
+def _get_or_create_tasks(passage: Passage) -> list[BoardStageTask]:
+    """Return an active task for each stage, in order."""
     tasks, visits = [], Counter[int]()
     for stage in passage.stages:
         visits[stage["body"]] += 1
@@ -63,54 +63,53 @@ def _tasks(passage: Passage) -> list[BoardStageTask]:
     return tasks
 
 
-def _run_to(waiting: BoardStageTask, page: Page, passage: Passage) -> WorkflowState:
-    """Brings the page's workflow to the stage where the record stands."""
-    state = _running(page, passage, waiting)
-    while state.current_task_state.task_id != waiting.pk:
+def _advance_to(target: BoardStageTask, page: Page, passage: Passage) -> WorkflowState:
+    """Advance the page's workflow to the `target` task."""
+    state = _get_or_restart_state(page, passage, target)
+    while state.current_task_state.task_id != target.pk:
         state.current_task_state.approve(user=None)
         state.refresh_from_db()
-    _show_pinned_text(state, passage)
+    _set_task_revision(state, passage)
     return state
 
 
-def _running(page: Page, passage: Passage, waiting: BoardStageTask) -> WorkflowState:
-    """The workflow in progress at or before the task that waits; started anew when there is none, or when the one
-    there is ran ahead of the record or is another's."""
-    ours = workflow(passage)
+def _get_or_restart_state(page: Page, passage: Passage, target: BoardStageTask) -> WorkflowState:
+    """Return a running workflow state at or before `target`. Restart one that is past it or from another workflow."""
+    expected = get_or_create_workflow(passage)
     state = page.current_workflow_state
     if state is not None:
-        reached = [each.task_id for each in state.task_states.filter(status=TaskState.STATUS_APPROVED)]
-        astray = state.workflow_id != ours.pk or state.status != WorkflowState.STATUS_IN_PROGRESS
-        if astray or state.current_task_state is None or waiting.pk in reached:
+        approved = [task_state.task_id for task_state in state.task_states.filter(status=TaskState.STATUS_APPROVED)]
+        is_stale = state.workflow_id != expected.pk or state.status != WorkflowState.STATUS_IN_PROGRESS
+        if is_stale or state.current_task_state is None or target.pk in approved:
             _cancel(state)
             state = None
-    return state or ours.start(page, user=None)
+    return state or expected.start(page, user=None)
 
 
-def _waiting_task(passage: Passage) -> BoardStageTask:
-    """The first stage that has not accepted, or the last when all have and the passage is not ended yet."""
+def _get_pending_task(passage: Passage) -> BoardStageTask:
+    """Return the task of the first stage that has not accepted, or the last task if all have."""
     accepted = approval_status.acceptances(passage)
-    tasks = _tasks(passage)
+    tasks = _get_or_create_tasks(passage)
     pairs = zip(passage.stages, tasks, strict=True)
     return next((task for stage, task in pairs if stage["number"] not in accepted), tasks[-1])
 
 
-def _show_pinned_text(state: WorkflowState, passage: Passage) -> None:
-    """A task names the revision that its body has before it, not the latest draft."""
+def _set_task_revision(state: WorkflowState, passage: Passage) -> None:
+    """Point the current task at the submitted revision instead of the latest draft."""
     submission = Submission.objects.filter(passage=passage).order_by("-stage").select_related("pin").first()
     if submission and submission.pin and submission.pin.revision_id:
         TaskState.objects.filter(pk=state.current_task_state_id).update(revision=submission.pin.revision_id)
 
 
 def _stop(page: Page, passage: Passage) -> None:
-    """Ends the workflow as the passage ended: approved when every body accepted, cancelled otherwise."""
+    """Approve the workflow if every body accepted, and cancel it otherwise."""
     state = page.current_workflow_state
     if state is None:
         return
     if len(approval_status.acceptances(passage)) < len(passage.stages):
         _cancel(state)
         return
-    _run_to(_tasks(passage)[-1], page, passage).current_task_state.approve(user=None)
+    _advance_to(_get_or_create_tasks(passage)[-1], page, passage).current_task_state.approve(user=None)
 
 
 def _cancel(state: WorkflowState) -> None:
@@ -121,8 +120,10 @@ def _cancel(state: WorkflowState) -> None:
 
 
 def _lock(page: Page) -> None:
-    """Locked by nobody in particular, so that nobody can unlock it or cancel the workflow; and no
-    schedule made earlier can take the page live on the way."""
+    """Lock the page and clear any publishing schedule.
+
+    The lock has no owner, so that nobody can unlock the page or cancel the workflow.
+    """
     page.revisions.exclude(approved_go_live_at=None).update(approved_go_live_at=None)
     Page.objects.filter(pk=page.pk, locked=False).update(locked=True, locked_by=None, locked_at=timezone.now())
     Page.objects.filter(pk=page.pk).update(go_live_at=None, expire_at=None, locked_by=None)

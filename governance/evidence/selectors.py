@@ -8,7 +8,7 @@ from django.db.models import Prefetch, QuerySet
 from django.utils import timezone
 
 from governance.documents import approval_status
-from governance.documents.selectors import reading_in_force
+from governance.documents.selectors import find_in_force
 from governance.models import Citation, Edition, Finding, FindingIndicator, Judgement, NationalDocument, Priority
 
 
@@ -69,11 +69,11 @@ def _find_public_editions(ids: Collection[int], on: date) -> dict[int, tuple[Edi
     """Map the ID of each public edition of the same documents to itself and its document's edition in force."""
     documents = Edition.objects.filter(pk__in=ids).values("document")
     editions = list(Edition.objects.filter(document__in=documents).select_related("document").for_the_public())
-    readings = approval_status.readings(editions, on)
+    readings = approval_status.get_public_access_by_edition(editions, on)
     public = [edition for edition in editions if readings[edition.pk].is_public]
     in_force = {}
     for document_id in {edition.document_id for edition in public}:
-        reading = reading_in_force([edition for edition in public if edition.document_id == document_id], readings, on)
+        reading = find_in_force([edition for edition in public if edition.document_id == document_id], readings, on)
         in_force[document_id] = reading.edition if reading else None
     return {edition.pk: (edition, in_force[edition.document_id]) for edition in public if not edition.is_withheld}
 

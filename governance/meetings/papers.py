@@ -147,7 +147,7 @@ def difference(paper: Paper) -> Difference | None:
 def faults(paper: Paper) -> list[str]:
     """What no longer holds of a paper: its text, or the bytes of its file."""
     if paper.pin:
-        return snapshots.faults(paper.pin)
+        return snapshots.validate_integrity(paper.pin)
     if paper.file and not storage.is_intact(paper.file.sha256):
         return [
             ErrorDetail(

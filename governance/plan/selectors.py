@@ -113,7 +113,7 @@ class StatusChange:
 def approved_years(as_at: date | None = None) -> list[PlanYear]:
     """Return the years whose edition was approved and public by `as_at`, newest first."""
     years = list(PlanYear.objects.select_related("edition__document"))
-    readings = approval_status.readings([year.edition for year in years], as_at)
+    readings = approval_status.get_public_access_by_edition([year.edition for year in years], as_at)
     return [year for year in years if readings[year.edition_id].is_public]
 
 

@@ -14,7 +14,7 @@ from governance.approvals import selectors as approval_selectors
 from governance.decisions import follow_up
 from governance.documents import approval_status
 from governance.documents import selectors as document_selectors
-from governance.documents.approval_status import Reading
+from governance.documents.approval_status import PublicAccess
 from governance.imports.actions.historic import NOT_STATED
 from governance.meetings import papers
 from governance.models import (
@@ -72,7 +72,7 @@ class Step:
 
 def edition_in_force(document: Document, on: date) -> InForce | None:
     """The edition of `document` that is in force on the day, if any."""
-    edition = document_selectors.shelf(document, on).in_force
+    edition = document_selectors.get_document_overview(document, on).in_force
     return InForce(edition, approval_status.public_pin(edition, on)) if edition else None
 
 
@@ -156,7 +156,7 @@ def public_summaries(decisions: Collection[Decision]) -> list[dict[str, Any]]:
     entries = LedgerEntry.objects.filter(subject__in=subjects, action__in=RECORDING).order_by("-seq")
     records = dict(entries.values_list("subject", "hash"))
     editions = {edition for decision in decisions if (edition := _edition(decision))}
-    readings = approval_status.readings(editions)
+    readings = approval_status.get_public_access_by_edition(editions)
     return [
         _summary(
             decision,
@@ -167,7 +167,7 @@ def public_summaries(decisions: Collection[Decision]) -> list[dict[str, Any]]:
     ]
 
 
-def _summary(decision: Decision, reading: Reading | None, *, record: str) -> dict[str, Any]:
+def _summary(decision: Decision, reading: PublicAccess | None, *, record: str) -> dict[str, Any]:
     summary: dict[str, Any] = {
         "id": decision.pk,
         "title": decision.title,
@@ -186,7 +186,7 @@ def _summary(decision: Decision, reading: Reading | None, *, record: str) -> dic
 
 
 def public_record(
-    decision: Decision, came_of_it: follow_up.FollowUp | None = None, reading: Reading | None = None
+    decision: Decision, came_of_it: follow_up.FollowUp | None = None, reading: PublicAccess | None = None
 ) -> dict[str, Any]:
     """A decision in full, as `/decisions/<id>.json`; with what came of it and what anyone may read of its edition, where
     that is known already."""
@@ -326,19 +326,19 @@ def _edition(decision: Decision) -> Edition | None:
     return decision.submission.passage.edition if decision.submission else None
 
 
-def _reading(decision: Decision) -> Reading | None:
+def _reading(decision: Decision) -> PublicAccess | None:
     edition = _edition(decision)
-    return approval_status.reading(edition) if edition else None
+    return approval_status.get_public_access(edition) if edition else None
 
 
-def _page_url(decision: Decision, reading: Reading | None) -> str:
+def _page_url(decision: Decision, reading: PublicAccess | None) -> str:
     """Where anyone can read what became of it: until the edition is public, its document's page."""
     if reading is None:
         return decision.get_absolute_url()
     return (reading.edition if reading.is_public else reading.edition.document).get_absolute_url()
 
 
-def _is_adopted(reading: Reading, decision: Decision) -> bool:
+def _is_adopted(reading: PublicAccess, decision: Decision) -> bool:
     """Whether the edition, with the very text of this decision, has been adopted."""
     if reading.edition.state not in approval_status.BEGUN or decision.outcome == Outcome.ENTERED_BY_MISTAKE:
         return False
@@ -368,7 +368,7 @@ def _confirmed(confirmation: Confirmation) -> str:
     return f"{'Who decided it' if decided_it else 'The chair'} confirmed it on {day}."
 
 
-def _since(decision: Decision, reading: Reading | None) -> list[str]:
+def _since(decision: Decision, reading: PublicAccess | None) -> list[str]:
     """What came after the decision was recorded, in sentences."""
     came = []
     if hasattr(decision, "confirmation"):

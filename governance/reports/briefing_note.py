@@ -93,7 +93,7 @@ def _change(line: Line) -> str:
 def _evidence(as_at: date) -> Iterator[Part]:
     for kind, name in EVIDENCE.items():
         for document in Document.objects.filter(kind=kind):
-            if edition := document_selectors.shelf(document, as_at).in_force:
+            if edition := document_selectors.get_document_overview(document, as_at).in_force:
                 findings = tuple(each.title for each in edition.findings.filter(is_removed=False, is_invented=False))
                 yield _paragraph(
                     f"The current {name} is the {edition.title}.",
@@ -149,7 +149,7 @@ def _strategies(as_at: date) -> Iterator[Part]:
     for document in Document.objects.filter(kind=Document.Kind.STRATEGY).select_related("overseen_by"):
         drafts = selectors.drafts(document, as_at)
         workshops = {draft: workshop for draft in drafts if (workshop := workshop_as_at(draft, as_at))}
-        if current := document_selectors.shelf(document, as_at).in_force:
+        if current := document_selectors.get_document_overview(document, as_at).in_force:
             is_submitted = any(draft.passages.filter(started_at__date__lte=as_at).exists() for draft in drafts)
             yield _current_strategy(current, as_at, has_draft=bool(workshops) or is_submitted)
         for draft in sorted(drafts, key=lambda each: each.pk):

@@ -12,7 +12,7 @@ from django.utils import timezone
 from django.utils.text import slugify
 
 from governance.documents import selectors as document_selectors
-from governance.documents.selectors import Shelf
+from governance.documents.selectors import DocumentOverview
 from governance.exports import minutes, to_html
 from governance.exports.letterhead import Letterhead
 from governance.exports.outline import Outline
@@ -64,7 +64,7 @@ def _year(decision: Decision) -> str:
     return str(day.year) if day else "undated"
 
 
-def _subjects(shelves: Sequence[Shelf], decisions: Sequence[Decision]) -> set[str]:
+def _subjects(shelves: Sequence[DocumentOverview], decisions: Sequence[Decision]) -> set[str]:
     """Return the rows whose ledger entries keep their contents. The ledger also holds drafts and officers' notes."""
     public = [each for each in decisions if not exempt_information.covers(each)]
     confirmations = [each.confirmation for each in public if hasattr(each, "confirmation")]
@@ -81,7 +81,7 @@ class _Writer:
         self.archive.writestr(name, to_html.written(outline, self.letterhead))
         return outline.title, name
 
-    def add_document(self, shelf: Shelf) -> list[Link]:
+    def add_document(self, shelf: DocumentOverview) -> list[Link]:
         stem = f"documents/{shelf.document.slug}"
         links = [self.add_page(f"{stem}.html", pack_pages.document(shelf))]
         for attachment in PinnedFile.objects.filter(pin=shelf.text) if shelf.text else ():

@@ -10,7 +10,7 @@ from django.template.defaultfilters import pluralize
 from governance.approvals.selectors import public_workshops
 from governance.coproduction import selectors as coproduction_selectors
 from governance.documents import selectors as document_selectors
-from governance.documents.selectors import Shelf
+from governance.documents.selectors import DocumentOverview
 from governance.exports import decision_notice
 from governance.exports.outline import Bullets, Heading, Outline, Paragraph, Part, PinnedText, Table, paragraphs
 from governance.files import snapshot_html
@@ -58,7 +58,7 @@ def _summary(as_at: date) -> Iterator[Part]:
     )
 
 
-def document(shelf: Shelf) -> Outline:
+def document(shelf: DocumentOverview) -> Outline:
     """Return the edition in force, with its approvals and its findings or judgements."""
     edition = shelf.in_force
     assert edition is not None

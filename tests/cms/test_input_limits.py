@@ -105,7 +105,7 @@ def test_an_oversized_decisions_file_is_rejected(tmp_path, size, message):
     file = write(tmp_path / "decisions.csv", b"body,outcome,source\nBoard,approved," + b"x" * size * MB)
 
     with pytest.raises(UnreadableInputError, match=message):
-        list(decisions_csv.rows(file))
+        list(decisions_csv.read_file(file))
 
 
 @pytest.mark.parametrize(

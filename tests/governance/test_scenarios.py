@@ -332,7 +332,7 @@ def test_scenario_15_what_the_board_saw_is_shown_after_everything_changed(db):
     pin = Decision.objects.get(pk=decision.pk).pin
     assert "Every child is heard." in pin.html
     assert [storage.path(file.sha256).read_bytes() for file in pin.files.all()] == [b"the plan as it was"]
-    assert snapshots.faults(pin) == []
+    assert snapshots.validate_integrity(pin) == []
 
 
 def test_scenario_16_the_chairs_urgent_action_is_put_before_the_next_meeting(send):

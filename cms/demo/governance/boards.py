@@ -507,7 +507,7 @@ def _create_draft(
 
 def record_health_inequalities(edition: Edition, lead: Person) -> None:
     """Add the statement that both boards require in their papers."""
-    implications.set_out(
+    implications.record_implication(
         edition=edition,
         kind=edition.document.overseen_by.implication_types.get(name=HEALTH_INEQUALITIES),
         text="It aims to improve life outcomes for children and young people with additional needs, starting with the "

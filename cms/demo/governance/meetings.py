@@ -127,8 +127,8 @@ def _add_implications(health: Body, lead: Person, clerk: Person, today: date) ->
         ("Finance", {"text": "Its cost is within the agreed budget for three years."}, "Head of Finance"),
         ("Data protection", {"none_needed_because": "Nothing in it is about a person."}, "Data protection officer"),
     ):
-        kind = implications.ask_for(body=health, name=name, document_kind=Document.Kind.STRATEGY, by=clerk)
-        implications.set_out(
+        kind = implications.add_implication_type(body=health, name=name, document_kind=Document.Kind.STRATEGY, by=clerk)
+        implications.record_implication(
             edition=edition,
             kind=kind,
             signed_off_by_post=post,

@@ -471,7 +471,7 @@ def _review_tasks(bodies: list[Body], lead: Person, on: date) -> Iterator[Task]:
         edition = review.edition
         if edition.document.overseen_by in bodies and not edition.under_review_since:
             day = edition.review_by or edition.period_ends or on
-            action = "Set review date" if reviews.refusals_to_begin(edition=edition, by=lead) else "Start review"
+            action = "Set review date" if reviews.validate_begin_review(edition=edition, by=lead) else "Start review"
             yield Task(day, f"{edition} is due for review: {review.sentence}", action, edition)
         elif edition.document.overseen_by in bodies and review.is_overdue:
             sentence = f"Close the review of {edition}, or submit a new edition: {review.sentence}"

@@ -191,7 +191,7 @@ class CorrectionForm(BaseActionForm):
     decided_on = forms.DateField(widget=DayInput(), label="Date of decision")
 
     def choose(self, about: Decision) -> None:
-        newest = amendments.newest_of(about)
+        newest = amendments.get_latest_decided_version(about)
         set_queryset(self, "amended", newest.amended_by.all() if newest else Pin.objects.none())
         # Any decision-making body can delegate to an officer. A chair or member may decide only where the law
         # allows.
@@ -257,7 +257,7 @@ class DischargeForm(BaseActionForm):
             )
             self.fields["decided_by"].required = self.fields["agenda_item"].required = False
             self.fields["agenda_item"].label = "Or the agenda item at which the board signed it off"
-        newest = amendments.newest_of(about.decision)
+        newest = amendments.get_latest_decided_version(about.decision)
         set_queryset(self, "amended", newest.amended_by.all() if newest else Pin.objects.none())
 
     def clean(self) -> dict[str, Any]:

@@ -49,7 +49,7 @@ def index(request: HttpRequest) -> HttpResponse:
         "plan/index",
         "Action plan",
         years=PlanYear.objects.select_related("edition"),
-        may_start=not get_blocking_errors(editions.refusals_to_begin, by=get_current_person(request)),
+        may_start=not get_blocking_errors(editions.validate_begin_edition, by=get_current_person(request)),
     )
 
 
@@ -122,7 +122,7 @@ def start_year(request: HttpRequest, by: Person) -> HttpResponse:
         button="Create draft plan",
         success="Draft plan created.",
         next_url=detail_url,
-        blocking_errors=get_blocking_errors(editions.refusals_to_begin, by=by)
+        blocking_errors=get_blocking_errors(editions.validate_begin_edition, by=by)
         or ([] if has_document else [NO_DOCUMENT]),
     )
 

@@ -61,7 +61,7 @@ def new(request: HttpRequest, by: Person | None) -> HttpResponse:
             for warning in _parallel_warnings(created):
                 messages.warning(request, warning)
             return redirect("wagtailadmin_pages:edit", created.page_id)
-    errors = get_blocking_errors(edition_actions.refusals_to_begin, by=by)
+    errors = get_blocking_errors(edition_actions.validate_begin_edition, by=by)
     return render_admin(
         request, "form", "New edition", _crumb(), form=edition_form, refusals=errors, button="Create draft"
     )
@@ -80,7 +80,7 @@ def new_document(request: HttpRequest, by: Person | None) -> HttpResponse:
             return redirect("wagtailadmin_pages:edit", created.page_id)
         if created:
             return redirect(f"{reverse('governance_admin:edition-new')}?document={created.pk}")
-    errors = get_blocking_errors(edition_actions.refusals_to_begin, by=by)
+    errors = get_blocking_errors(edition_actions.validate_begin_edition, by=by)
     return render_admin(
         request, "form", "New strategy or plan", _crumb(), form=document_form, refusals=errors, button="Save"
     )
@@ -125,7 +125,7 @@ def edition(request: HttpRequest, pk: int) -> HttpResponse:
         may_edit_page=edition.page and edition.page.specific.permissions_for_user(request.user).can_edit(),
         route=public_selectors.route_of(edition),
         warnings=_parallel_warnings(edition),
-        draft_errors=snapshots.refusals(edition=edition) if is_blocked else [],
+        draft_errors=snapshots.validate_snapshot(edition=edition) if is_blocked else [],
         possibilities=next_steps,
         actions=[each for each in others if not each.refusals and not each.is_rare],
         rare_actions=[each for each in others if not each.refusals and each.is_rare],

@@ -74,5 +74,5 @@ class SubmitForm(RouteForm):
         submission = submit.submit_edition(edition=edition, by=by, **self.cleaned_data)
         for kind, form in self.implications:
             if form.is_bound:
-                implication_actions.set_out(edition=edition, kind=kind, by=by, **form.cleaned_data)
+                implication_actions.record_implication(edition=edition, kind=kind, by=by, **form.cleaned_data)
         return submission

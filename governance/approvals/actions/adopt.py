@@ -33,7 +33,7 @@ def adopt_edition(*, passage: Passage, by: Actor) -> Edition:
         if not validate_bring_into_force(edition=edition):
             edition = bring_into_force(edition=edition, by=by)
         else:
-            workflow.follow(edition)
+            workflow.sync_workflow(edition)
             record_changed.send(sender=Edition, pk=edition.pk)
         return edition
 
@@ -210,7 +210,7 @@ def _supersede(edition: Edition, *, newer: Edition, by: Actor) -> Edition:
 
 
 def _broadcast_change(edition: Edition) -> None:
-    workflow.follow(edition)
+    workflow.sync_workflow(edition)
     record_changed.send(sender=Edition, pk=edition.pk)
 
 

@@ -76,7 +76,7 @@ def _current_snapshot(passage: Passage) -> Pin | None:
     """Return the latest text that the last body approved or, failing that, the text submitted to it."""
     last = passage.submissions.order_by("-stage")[0]
     decided = last.decisions.standing().made().order_by("pk").last()
-    return amendments.newest_of(decided) if decided and decided.outcome in GRANTING else last.pin
+    return amendments.get_latest_decided_version(decided) if decided and decided.outcome in GRANTING else last.pin
 
 
 def restart_round(*, passage: Passage, pin: Pin, by: Actor, why: str = "") -> Passage:
@@ -89,7 +89,7 @@ def restart_round(*, passage: Passage, pin: Pin, by: Actor, why: str = "") -> Pa
         new_passage.first_stage = first.stage
         chain.keep(new_passage, action="passage.asks", by=by)
         _set_edition_state(edition, EditionState.IN_GOVERNANCE, by=by)
-        workflow.follow(edition)
+        workflow.sync_workflow(edition)
         return new_passage
 
 
@@ -118,7 +118,7 @@ def _apply_resolution(decision: Decision, submission: Submission, *, by: Actor) 
         submission.state = SubmissionState.PROPOSED
         chain.keep(submission, action="submission.relisted", by=by)
         _link_to_existing_item(submission, by=by)
-        workflow.follow(passage.edition)
+        workflow.sync_workflow(passage.edition)
     record_changed.send(sender=Edition, pk=passage.edition_id)
 
 
@@ -156,7 +156,7 @@ def _advance_to_next_stage(passage: Passage, decision: Decision, *, by: Actor) -
     ahead = [stage for stage in approval_routes.stages(passage) if stage.number not in accepted]
     text = approval_status.newest_text(accepted)
     if decision.submission is None or accepted.get(decision.submission.stage) != decision:
-        workflow.follow(passage.edition)
+        workflow.sync_workflow(passage.edition)
     elif decision.pin and _needs_concurrence(passage, decision, accepted):
         restart_round(passage=passage, pin=decision.pin, by=by, why=f"The {decision.body} changed the wording.")
     elif not ahead or text is None:
@@ -166,7 +166,7 @@ def _advance_to_next_stage(passage: Passage, decision: Decision, *, by: Actor) -
         restart_round(passage=passage, pin=text, by=by, why=f"The minutes of the {decision.body} were corrected.")
     else:
         submit.submit_to_stage(passage=passage, stage=ahead[0], pin=text, by=by)
-        workflow.follow(passage.edition)
+        workflow.sync_workflow(passage.edition)
 
 
 def _needs_concurrence(passage: Passage, decision: Decision, accepted: dict[int, Decision]) -> bool:
@@ -181,7 +181,7 @@ def _end_round(passage: Passage, state: EditionState, *, by: Actor) -> None:
     close_passage(passage=passage, by=by)
     edition = Edition.objects.select_for_update().get(pk=passage.edition_id)
     _set_edition_state(edition, state, by=by)
-    workflow.follow(edition)
+    workflow.sync_workflow(edition)
 
 
 def close_passage(*, passage: Passage, by: Actor, why: str = "") -> None:
@@ -246,7 +246,7 @@ def _apply_rescission(original: Decision, *, by: Actor) -> None:
     elif _is_affected_by(original, edition):
         close_passage(passage=passage, by=by)
         _set_edition_state(edition, EditionState.DRAFTING, by=by)
-    workflow.follow(edition)
+    workflow.sync_workflow(edition)
 
 
 def _is_affected_by(decision: Decision, edition: Edition) -> bool:
@@ -267,7 +267,7 @@ def _lapse_conditions(decision: Decision, *, by: Actor) -> None:
 def _apply_correction(original: Decision, corrected: Decision, *, by: Actor) -> None:
     """Substitute a correction, with its own conditions and date. If the outcome changes, so do its effects."""
     _reassess_condition(original, corrected, by=by)
-    waited = approval_status.waits_for_conditions(original)
+    waited = approval_status.has_unmet_conditions(original)
     _carry_over_met_conditions(original, corrected, by=by)
     _lapse_conditions(original, by=by)
     if approval_routes.is_still_to_come(corrected):
@@ -291,7 +291,7 @@ def _apply_correction(original: Decision, corrected: Decision, *, by: Actor) -> 
             _advance_to_next_stage(passage, corrected, by=by)
         else:
             adopt.update_effective_date(edition=passage.edition, by=by)
-            workflow.follow(passage.edition)
+            workflow.sync_workflow(passage.edition)
     elif (had_advanced, ended) != (advances, ends):
         _apply_changed_outcome(passage, original, corrected, went_on=had_advanced, goes_on=advances, by=by)
 
@@ -378,7 +378,7 @@ def _dependent_passage(decision: Decision) -> Passage | None:
         return None
     submission = decision.submission
     latest = submission.passage.edition.latest_passage
-    if latest is None or submission.passage not in approval_status.with_those_it_continues(latest):
+    if latest is None or submission.passage not in approval_status.get_continuous_passages(latest):
         return None
     resubmitted = Submission.objects.filter(
         passage__edition=latest.edition_id, passage__number__gt=submission.passage.number, stage=submission.stage

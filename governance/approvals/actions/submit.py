@@ -68,7 +68,7 @@ def submit_edition(
         submission = submit_to_stage(
             passage=passage, stage=first, pin=pin, by=by, private=private, recommendation=recommendation
         )
-        workflow.follow(edition)
+        workflow.sync_workflow(edition)
         record_changed.send(sender=Edition, pk=edition.pk)
         return submission
 
@@ -92,7 +92,7 @@ def validate_submission(
     if route:
         errors += approval_routes.faults(route) + _validate_privacy(route, privacy, public_title)
         errors += _validate_workshop(edition, route)
-    return errors + snapshots.refusals(edition=edition)
+    return errors + snapshots.validate_snapshot(edition=edition)
 
 
 def _validate_workshop(edition: Edition, route: Route) -> list[str]:
@@ -199,7 +199,7 @@ def _remove_from_route(edition: Edition, state: EditionState, action: str, *, re
         chain.keep(passage, action="passage.ended", by=by, why=reason)
     edition.state = state
     chain.keep(edition, action=action, by=by, why=reason)
-    workflow.follow(edition)
+    workflow.sync_workflow(edition)
     record_changed.send(sender=Edition, pk=edition.pk)
     return edition
 

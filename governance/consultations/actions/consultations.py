@@ -75,7 +75,7 @@ def validate_create(*, edition: Edition, by: Person) -> list[str]:
         return ["You can only consult on a draft that has not been approved, rejected or withdrawn."]
     if edition.passages.filter(submissions__access__in=CLOSED).exists():
         return ["This draft was submitted as an exempt or confidential item, so it cannot be published."]
-    return snapshots.refusals(edition=edition)
+    return snapshots.validate_snapshot(edition=edition)
 
 
 def validate_update(*, consultation: Consultation, by: Person) -> list[str]:

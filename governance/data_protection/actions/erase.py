@@ -274,7 +274,7 @@ def _erase(request: ErasureRequest, row: Model, by: Person) -> list[Erasure]:
     pages = _pages(row, is_over=_is_disposal(request))
     # Found while the drafts still name them, and the bytes are still there to compare.
     hashes = {each.sha256 for each in files if isinstance(each, KeptFile | PinnedFile)}
-    uploads = [each for sha256 in hashes for each in attachments.same_bytes(sha256)]
+    uploads = [each for sha256 in hashes for each in attachments.find_documents_by_hash(sha256)]
     if _is_disposal(request):
         uploads = [each for each in uploads if not attachments.ordinary_pages_linking_to(each).exists()]
     taken = [own, *(erasure_scope.own(each) for each in files if subject_of(each) != own.subject)]

@@ -76,7 +76,7 @@ def validate_meeting_amendment(*, agenda_item: AgendaItem, by: Person) -> list[s
                 code="decision_confirmed",
             )
         )
-    return errors + snapshots.refusals(edition=edition)
+    return errors + snapshots.validate_snapshot(edition=edition)
 
 
 def amend_under(*, decision: Decision, by: Person) -> Pin:
@@ -88,7 +88,7 @@ def amend_under(*, decision: Decision, by: Person) -> Pin:
         raise_if_errors(validate_amendment_under(decision=decision, by=by))
         if decision.pin is None:
             raise LookupError(f"{decision} has no text")
-        newest = amendments.newest_of(decision)
+        newest = amendments.get_latest_decided_version(decision)
         return snapshots.pin_edition(edition=decision.pin.edition, by=by, amends=newest, amended_under=decision)
 
 
@@ -96,12 +96,12 @@ def validate_amendment_under(*, decision: Decision, by: Person) -> list[str]:
     if decision.pin is None:
         return [ErrorDetail("That decision does not relate to a submitted document.", code="decision_has_no_snapshot")]
     errors = _validate_lead_officer(decision.pin.edition, by)
-    return errors + _validate_amendable(decision) + snapshots.refusals(edition=decision.pin.edition)
+    return errors + _validate_amendable(decision) + snapshots.validate_snapshot(edition=decision.pin.edition)
 
 
 def validate_amended_snapshot(*, decision: Decision, amended: Pin) -> list[str]:
-    newest = amendments.newest_of(decision)
-    errors = _validate_amendable(decision) + snapshots.faults(amended)
+    newest = amendments.get_latest_decided_version(decision)
+    errors = _validate_amendable(decision) + snapshots.validate_integrity(amended)
     if newest is None or amended.amends_id != newest.pk:
         errors.append(
             ErrorDetail(
@@ -249,7 +249,7 @@ def resubmit_as_minor(*, edition: Edition, reason: str, by: Person) -> Submissio
         chain.keep(passage, action="passage.asks", by=by)
         edition.state = EditionState.IN_GOVERNANCE
         chain.keep(edition, action="edition.submitted", by=by)
-        workflow.follow(edition)
+        workflow.sync_workflow(edition)
         record_changed.send(sender=Edition, pk=edition.pk)
         return submission
 
@@ -273,7 +273,7 @@ def validate_resubmission(*, edition: Edition, by: Person, reason: str | None = 
         )
     if reason is not None and not reason.strip():
         errors.append(ErrorDetail("Enter what has changed and why the change is minor.", code="reason_required"))
-    return errors + snapshots.refusals(edition=edition)
+    return errors + snapshots.validate_snapshot(edition=edition)
 
 
 def find_referral(edition: Edition) -> Decision | None:
@@ -292,7 +292,7 @@ def agree_minor(*, passage: Passage, by: Person) -> Passage:
         raise_if_errors(validate_change_assessment(passage=passage, by=by))
         passage.change_agreed_by = by
         chain.keep(passage, action="passage.agreed_minor", by=by)
-        workflow.follow(passage.edition)
+        workflow.sync_workflow(passage.edition)
         return passage
 
 
@@ -309,7 +309,7 @@ def mark_as_material(*, passage: Passage, reason: str, by: Person) -> Submission
         submission = submit.submit_to_stage(
             passage=following, stage=approval_routes.stages(following)[0], pin=pin, by=by
         )
-        workflow.follow(following.edition)
+        workflow.sync_workflow(following.edition)
         record_changed.send(sender=Edition, pk=passage.edition_id)
         return submission
 

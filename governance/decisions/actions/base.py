@@ -40,7 +40,7 @@ def save_decision(*, decision: Decision, resolution: Resolution, by: Person) -> 
         condition.discharge = decision
         chain.keep(condition, action="condition.discharge_recorded", by=by)
     if decision.submission:
-        workflow.follow(decision.submission.passage.edition)
+        workflow.sync_workflow(decision.submission.passage.edition)
     for changed in filter(None, (decision, decision.replaces, decision.concerns)):
         record_changed.send(sender=Decision, pk=changed.pk)
     emails.waits_for_its_confirmation(decision)
@@ -162,7 +162,7 @@ def validate_is_latest(last: Decision, replaces: Decision) -> list[str]:
 def validate_submitted_text(submission: Submission) -> list[str]:
     """Check that the snapshot is intact and that the clerk has agreed any minor change."""
     passage = submission.passage
-    errors = snapshots.faults(submission.pin) if submission.pin else []
+    errors = snapshots.validate_integrity(submission.pin) if submission.pin else []
     if passage.change == Passage.Change.MINOR and passage.change_agreed_by_id is None:
         errors.append(
             ErrorDetail(
@@ -194,7 +194,7 @@ def _find_reconsidered_decision(submission: Submission | None) -> Decision | Non
     if submission is None:
         return None
     sent_back = Decision.objects.filter(
-        submission__passage__in=approval_status.with_those_it_continues(submission.passage),
+        submission__passage__in=approval_status.get_continuous_passages(submission.passage),
         submission__stage=submission.stage,
         call_ins__state=CallInState.REFERRED_BACK,
     )

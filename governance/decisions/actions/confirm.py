@@ -300,7 +300,7 @@ def _validate_confirmable(decision: Decision, by: Person) -> list[str]:
         )
     errors += separation_of_duties.refusals_to_confirm_own(by, decision)
     if decision.pin:
-        errors += snapshots.faults(decision.pin)
+        errors += snapshots.validate_integrity(decision.pin)
     # An author of the text cannot confirm a voided record of it either.
     text = decision.pin or decision_base.snapshot_decided_on(decision.submission, None)
     return (

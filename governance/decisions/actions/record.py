@@ -138,7 +138,7 @@ def find_warnings(*, agenda_item: AgendaItem) -> list[str]:
     if pin is None:
         return []
     warnings: list[str] = []
-    if snapshots.is_as_erased(pin):
+    if snapshots.matches_erasure_entry(pin):
         warnings.append(
             ErrorDetail(
                 "Personal data has been erased from this text since it was submitted, and readers will see a "
@@ -198,7 +198,7 @@ def _validate_no_new_suspension(resolution: Resolution) -> list[str]:
     had_advanced = approval_routes.lets_go_on(
         stage, outcome=original.outcome, quorum_met=original.quorum_of_outcome.get("met")
     )
-    if not had_advanced or approval_status.waits_for_conditions(original):
+    if not had_advanced or approval_status.has_unmet_conditions(original):
         return []
     met = list(original.conditions.filter(state=ConditionState.MET))
     return [
@@ -222,7 +222,7 @@ def _validate_condition_stays_met(resolution: Resolution) -> list[str]:
     if condition is None:
         return []
     stays_met = (resolution.kind == Decision.Kind.CORRECTION) == (resolution.outcome in GRANTING)
-    if stays_met or approval_status.waits_for_conditions(condition.decision):
+    if stays_met or approval_status.has_unmet_conditions(condition.decision):
         return []
     return [
         ErrorDetail(
@@ -313,7 +313,7 @@ def _validate_amendment(item: AgendaItem, amended: Pin | None) -> list[str]:
     submission = item.submission
     if submission is None:
         return [] if amended.amends_id else [ErrorDetail("That version is not an amendment.", code="not_an_amendment")]
-    errors = snapshots.faults(amended)
+    errors = snapshots.validate_integrity(amended)
     if amended.amends_id != submission.pin_id:
         errors.append(
             ErrorDetail(

@@ -1,4 +1,4 @@
-"""New documents and editions, before any body sees them; and what was typed of them, put right."""
+"""Create and amend documents and their editions."""
 
 import re
 from datetime import date
@@ -33,18 +33,17 @@ def create_document(
     summary: str = "",
     review_months: int | None = None,
 ) -> Document:
-    """A document that will be written anew every few years; its editions hold the text."""
+    """Create a document. Its text is held by its editions."""
     with chain.writing():
-        raise_if_errors(refusals_of_document(slug=slug, overseen_by=overseen_by, by=by))
+        raise_if_errors(validate_create_document(slug=slug, overseen_by=overseen_by, by=by))
         document = Document(
             title=title, slug=slug, kind=kind, overseen_by=overseen_by, summary=summary, review_months=review_months
         )
         return chain.keep(document, action="document.created", by=by)
 
 
-def refusals_of_document(*, slug: str, overseen_by: Body | None = None, by: Actor | None = None) -> list[str]:
-    """Why there can be no such document, or why `by` may not enter it: the lead officer of the body that
-    oversees it does, or a command."""
+def validate_create_document(*, slug: str, overseen_by: Body | None = None, by: Actor | None = None) -> list[str]:
+    """Check that the slug is free and that a person is the overseeing body's lead officer. Commands need no post."""
     reasons: list[str] = []
     if isinstance(by, Person) and overseen_by is not None:
         reasons += permissions.lacks(by, post=Post.LEAD_OFFICER, body=overseen_by, on=timezone.localdate())
@@ -67,10 +66,10 @@ def amend_document(
     summary: str = "",
     review_months: int | None = None,
 ) -> Document:
-    """Puts right what is said of a document, or gives it to the body that oversees it from now on. Its address stays."""
+    """Update a document's details or move it to another overseeing body. The slug does not change."""
     with chain.writing():
         document = Document.objects.select_for_update().get(pk=document.pk)
-        raise_if_errors(refusals_to_amend_document(document=document, by=by, overseen_by=overseen_by))
+        raise_if_errors(validate_amend_document(document=document, by=by, overseen_by=overseen_by))
         document.title, document.summary = title, summary
         document.overseen_by, document.review_months = overseen_by, review_months
         chain.keep(document, action="document.amended", by=by)
@@ -79,9 +78,11 @@ def amend_document(
         return document
 
 
-def refusals_to_amend_document(*, document: Document, by: Person, overseen_by: Body | None = None) -> list[str]:
-    """Why `by` does not put it right: the lead officer of the body that oversees it does. A clerk of a body that has none
-    appoints one, also to give its documents to the body that takes its place."""
+def validate_amend_document(*, document: Document, by: Person, overseen_by: Body | None = None) -> list[str]:
+    """Check that `by` is the overseeing body's lead officer, and that a move would not expose exempt text.
+
+    If the body has no lead officer, its clerk must appoint one, even to hand its documents to a successor body.
+    """
     reasons = permissions.lacks(by, post=Post.LEAD_OFFICER, body=document.overseen_by, on=timezone.localdate())
     private = Submission.objects.filter(passage__edition__document=document, access__in=CLOSED)
     if overseen_by and overseen_by != document.overseen_by and private.exists():
@@ -109,9 +110,9 @@ def create_edition(
     provenance: Edition.Provenance = Edition.Provenance.OURS,
     source: str = "",
 ) -> Edition:
-    """An edition to be drafted, on its page if that exists yet."""
+    """Create a draft edition, linked to `page` if given."""
     with chain.writing():
-        raise_if_errors(refusals(document=document, slug=slug, page=page, predecessor=predecessor))
+        raise_if_errors(validate_create_edition(document=document, slug=slug, page=page, predecessor=predecessor))
         edition = Edition(
             document=document,
             slug=slug,
@@ -129,10 +130,9 @@ def create_edition(
         return edition
 
 
-def refusals(
+def validate_create_edition(
     *, document: Document, slug: str, page: Page | None = None, predecessor: Edition | None = None
 ) -> list[str]:
-    """Why there can be no such edition of `document`."""
     reasons: list[str] = []
     if document.editions.filter(slug=slug).exists():
         reasons.append(
@@ -163,8 +163,8 @@ def begin_edition(
     The page is empty, unless `copy_current` is set and `current_text` finds a text to start from.
     """
     with chain.writing():
-        raise_if_errors(refusals_to_begin(by=by, document=document, period=period))
-        slug = _free_address(document, period)
+        raise_if_errors(validate_begin_edition(by=by, document=document, period=period))
+        slug = _get_available_slug(document, period)
         predecessor = document.editions.filter(state__in=approval_status.BEGUN).order_by("pk").last()
         source = current_text(document) if copy_current else None
         return create_edition(
@@ -193,14 +193,14 @@ def current_text(document: Document) -> GovernedPage | None:
     return pin.revision.as_object()
 
 
-def refusals_to_begin(*, by: Person, document: Document | None = None, period: str | None = None) -> list[str]:
-    """Why `by` may not begin an edition: of that document, or of any."""
+def validate_begin_edition(*, by: Person, document: Document | None = None, period: str | None = None) -> list[str]:
+    """Check that `by` may start an edition of `document`, or of any document if it is None."""
     today = timezone.localdate()
     if document is None:
-        leads = Appointment.objects.on(today).filter(person=by, post=Post.LEAD_OFFICER).exists()
+        is_lead_officer = Appointment.objects.on(today).filter(person=by, post=Post.LEAD_OFFICER).exists()
         return (
             []
-            if leads
+            if is_lead_officer
             else [
                 ErrorDetail(
                     "Only a lead officer can create an edition. You do not currently hold that appointment.",
@@ -209,7 +209,7 @@ def refusals_to_begin(*, by: Person, document: Document | None = None, period: s
             ]
         )
     reasons = permissions.lacks(by, post=Post.LEAD_OFFICER, body=document.overseen_by, on=today)
-    if shelf_for(page_model_for(document)) is None:
+    if get_index_page(page_model_for(document)) is None:
         reasons.append(
             ErrorDetail(
                 "The index page for these documents does not exist yet. Ask the site administrator to run "
@@ -219,29 +219,29 @@ def refusals_to_begin(*, by: Person, document: Document | None = None, period: s
         )
     if period is None:
         return reasons
-    if not _address_of(period):
+    if not _slugify_period(period):
         return [
             *reasons,
             ErrorDetail(
                 "The period must include letters or numbers, because it is used in the URL.", code="invalid_period"
             ),
         ]
-    return reasons + refusals(document=document, slug=_free_address(document, period))
+    return reasons + validate_create_edition(document=document, slug=_get_available_slug(document, period))
 
 
 def amend_edition(*, edition: Edition, title: str, period: str, by: Person, period_ends: date | None = None) -> Edition:
-    """Puts right what an edition is called and for which time it was written. Its address stays, and so does its text."""
+    """Update an edition's title and period. Its slug and text do not change."""
     with chain.writing():
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
-        raise_if_errors(refusals_to_amend_edition(edition=edition, title=title, by=by))
+        raise_if_errors(validate_amend_edition(edition=edition, title=title, by=by))
         edition.title, edition.period, edition.period_ends = title, period, period_ends
         chain.keep(edition, action="edition.amended", by=by)
         record_changed.send(sender=Edition, pk=edition.pk)
         return edition
 
 
-def refusals_to_amend_edition(*, edition: Edition, by: Person, title: str | None = None) -> list[str]:
-    """Why it stays as it was typed. What bodies had before them keeps the name under which they decided on it."""
+def validate_amend_edition(*, edition: Edition, by: Person, title: str | None = None) -> list[str]:
+    """Check the user's post. The title is locked once submitted, so that it matches the boards' decisions."""
     reasons = permissions.lacks(by, post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=timezone.localdate())
     if title is not None and title != edition.title and edition.passages.exists():
         reasons.append(
@@ -254,34 +254,34 @@ def refusals_to_amend_edition(*, edition: Edition, by: Person, title: str | None
     return reasons
 
 
-def _address_of(period: str) -> str:
-    """2027/28 is read as 2027-28, not as one number."""
+def _slugify_period(period: str) -> str:
+    """Return a slug that keeps the years apart: 2027/28 becomes 2027-28."""
     return slugify(_BETWEEN_YEARS.sub("-", period))
 
 
-def _free_address(document: Document, period: str) -> str:
-    """What was given up or rejected stays at its address, and the next try for the same period has one beside it."""
-    slug, number = _address_of(period), 1
-    given_up = document.editions.filter(state__in=[EditionState.WITHDRAWN, EditionState.REJECTED])
-    taken = set(given_up.values_list("slug", flat=True))
-    while (found := slug if number == 1 else f"{slug}-{number}") in taken:
+def _get_available_slug(document: Document, period: str) -> str:
+    """Return the period's slug, with a numeric suffix if a withdrawn or rejected edition already has it."""
+    slug, number = _slugify_period(period), 1
+    abandoned = document.editions.filter(state__in=[EditionState.WITHDRAWN, EditionState.REJECTED])
+    taken = set(abandoned.values_list("slug", flat=True))
+    while (candidate := slug if number == 1 else f"{slug}-{number}") in taken:
         number += 1
-    return found
+    return candidate
 
 
 def page_model_for(document: Document) -> type[GovernedPage]:
-    """The kind of page on which editions of the document are written. Raises LookupError if there is none."""
+    """Return the page model for the document's editions. Raises LookupError if there is none."""
     for model in apps.get_models():
         if issubclass(model, GovernedPage) and model.document_kind == document.kind:
             return model
     raise LookupError(f"No kind of page holds the text of a document of kind {document.kind}.")
 
 
-def shelf_for(page_model: type[GovernedPage]) -> Page | None:
-    """The page under which pages of that kind stand."""
+def get_index_page(page_model: type[GovernedPage]) -> Page | None:
+    """Return the parent page for pages of this type, or None."""
     for parent in page_model.allowed_parent_page_models():
-        if found := parent.objects.first():
-            return found
+        if index_page := parent.objects.first():
+            return index_page
     return None
 
 
@@ -289,27 +289,26 @@ def _create_page(document: Document, *, title: str, slug: str, by: Person, sourc
     model = page_model_for(document)
     copied = {name: getattr(source, name) for name in model.pinned_fields if name != "title"} if source else {}
     page = model(title=title, slug=slug, live=False, owner=by.user, **copied)
-    shelf = shelf_for(model)
-    if shelf is None:
+    index_page = get_index_page(model)
+    if index_page is None:
         raise LookupError("The index page for these documents does not exist.")
-    shelf.add_child(instance=page)
+    index_page.add_child(instance=page)
     page.save_revision(user=by.user)
     return page
 
 
 def place_on_page(*, edition: Edition, page: Page, by: Actor) -> Edition:
-    """Says on which page an edition is drafted."""
+    """Link a draft edition to its page."""
     with chain.writing():
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
-        raise_if_errors(refusals_to_place(edition=edition, page=page))
+        raise_if_errors(validate_place_on_page(edition=edition, page=page))
         edition.page_id = page.pk
         chain.keep(edition, action="edition.placed", by=by)
         record_changed.send(sender=Edition, pk=edition.pk)
         return edition
 
 
-def refusals_to_place(*, edition: Edition, page: Page) -> list[str]:
-    """Why the edition cannot be drafted on `page`."""
+def validate_place_on_page(*, edition: Edition, page: Page) -> list[str]:
     reasons: list[str] = []
     if edition.state != EditionState.DRAFTING:
         reasons.append(

@@ -1,5 +1,4 @@
-"""What an edition means for equality, finance, the law and the like is set out, and a post signs it off; a body says
-what its papers must set out."""
+"""Record an edition's report implications (equality, finance, legal), and the types that a body requires."""
 
 from datetime import date
 
@@ -14,11 +13,11 @@ from governance.models import Body, Document, Edition, Implication, ImplicationT
 from governance.states import EditionState
 from signpost.errors import ErrorDetail
 
-# While it can still be decided on; what was decided stands as it was then.
-OPEN = (EditionState.DRAFTING, EditionState.IN_GOVERNANCE)
+# Implications are locked once the edition has been decided.
+EDITABLE_STATES = (EditionState.DRAFTING, EditionState.IN_GOVERNANCE)
 
 
-def set_out(
+def record_implication(
     *,
     edition: Edition,
     kind: ImplicationType,
@@ -28,27 +27,26 @@ def set_out(
     signed_off_by_post: str = "",
     signed_off_on: date | None = None,
 ) -> Implication:
-    """What the edition means in one respect, or why nothing needs to be said of it; said again, it takes the place of
-    what was said before, which stays in its history."""
+    """Record an implication, or the reason why none applies. Any earlier version stays in the history."""
     with chain.writing():
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
-        words = [each.strip() for each in (text, none_needed_because, signed_off_by_post)]
-        reasons = refusals_of_words(edition, kind, *words, signed_off_on=signed_off_on)
-        raise_if_errors([*refusals(edition=edition, by=by), *reasons])
+        values = [item.strip() for item in (text, none_needed_because, signed_off_by_post)]
+        reasons = validate_implication_values(edition, kind, *values, signed_off_on=signed_off_on)
+        raise_if_errors([*validate_record_implication(edition=edition, by=by), *reasons])
         saved = []
-        for each in implications.kinds_answered_by(kind):
-            said = edition.implications.filter(kind=each).first() or Implication(edition=edition, kind=each)
-            said.text, said.none_needed_because, said.signed_off_by_post = words
-            said.signed_off_on = signed_off_on
-            saved.append(chain.keep(said, action="implication.set_out", by=by))
+        for item in implications.kinds_answered_by(kind):
+            implication = edition.implications.filter(kind=item).first() or Implication(edition=edition, kind=item)
+            implication.text, implication.none_needed_because, implication.signed_off_by_post = values
+            implication.signed_off_on = signed_off_on
+            saved.append(chain.keep(implication, action="implication.set_out", by=by))
         return saved[0]
 
 
-def refusals(*, edition: Edition, by: Person) -> list[str]:
-    """Why nothing more is set out: the lead officer does it, until the edition is decided on."""
+def validate_record_implication(*, edition: Edition, by: Person) -> list[str]:
+    """Check that `by` is the lead officer, and that the edition needs implications and is still undecided."""
     overseen_by = edition.document.overseen_by
     reasons = permissions.lacks(by, post=Post.LEAD_OFFICER, body=overseen_by, on=timezone.localdate())
-    if edition.state not in OPEN:
+    if edition.state not in EDITABLE_STATES:
         reasons.append(
             ErrorDetail(
                 "The implications can no longer be changed because the edition’s status is "
@@ -65,7 +63,7 @@ def refusals(*, edition: Edition, by: Person) -> list[str]:
     return reasons
 
 
-def refusals_of_words(
+def validate_implication_values(
     edition: Edition,
     kind: ImplicationType,
     text: str,
@@ -74,7 +72,6 @@ def refusals_of_words(
     *,
     signed_off_on: date | None,
 ) -> list[str]:
-    """Why it cannot be set out so."""
     reasons: list[str] = []
     if bool(text) == bool(none_needed_because):
         reasons.append(
@@ -91,7 +88,7 @@ def refusals_of_words(
         )
     elif signed_off_on > timezone.localdate():
         reasons.append(ErrorDetail("The sign-off date must be today or in the past.", code="sign_off_in_future"))
-    if kind not in [each.kind for each in implications.of_edition(edition)]:
+    if kind not in [line.kind for line in implications.of_edition(edition)]:
         reasons.append(
             ErrorDetail(
                 f"No committee or board requires “{kind}” implications for this document.",
@@ -101,12 +98,12 @@ def refusals_of_words(
     return reasons
 
 
-def ask_for(
+def add_implication_type(
     *, body: Body, name: str, by: Person, document_kind: Document.Kind | str = "", required: bool = True
 ) -> ImplicationType:
-    """From now on the papers of the body set it out: of one kind of document, or of all."""
+    """Add an implication to the body's papers, for one kind of document or for all."""
     with chain.writing():
-        raise_if_errors(refusals_to_ask(body=body, name=name, document_kind=document_kind, by=by))
+        raise_if_errors(validate_add_implication_type(body=body, name=name, document_kind=document_kind, by=by))
         kind = ImplicationType(
             body=body,
             name=name.strip(),
@@ -118,8 +115,10 @@ def ask_for(
         return chain.keep(kind, action="implicationtype.asked_for", by=by)
 
 
-def refusals_to_ask(*, body: Body, by: Person, name: str | None = None, document_kind: str = "") -> list[str]:
-    """Why its papers do not set it out from now on: the clerk of the body says so."""
+def validate_add_implication_type(
+    *, body: Body, by: Person, name: str | None = None, document_kind: str = ""
+) -> list[str]:
+    """Check that `by` is the body's clerk and that the name is valid and unused."""
     reasons = permissions.lacks(by, post=Post.CLERK, body=body, on=timezone.localdate())
     if name is not None and not slugify(name):
         reasons.append(ErrorDetail("Enter a name, such as “Equality” or “Finance”.", code="name_required"))

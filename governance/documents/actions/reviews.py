@@ -1,4 +1,4 @@
-"""The review of an edition in force: by when, since when it is under way, and that it ended without a new edition."""
+"""Schedule, start and end the review of an edition in force."""
 
 from datetime import date
 
@@ -16,10 +16,10 @@ from signpost.errors import ErrorDetail
 
 
 def set_review(*, edition: Edition, review_by: date, by: Person) -> Edition:
-    """By when the edition must be looked at again."""
+    """Set the date by which the edition must be reviewed."""
     with chain.writing():
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
-        raise_if_errors(refusals(edition=edition, by=by, review_by=review_by))
+        raise_if_errors(validate_set_review(edition=edition, by=by, review_by=review_by))
         edition.review_by = review_by
         chain.keep(edition, action="edition.review_set", by=by)
         record_changed.send(sender=Edition, pk=edition.pk)
@@ -27,52 +27,54 @@ def set_review(*, edition: Edition, review_by: date, by: Person) -> Edition:
 
 
 def begin_review(*, edition: Edition, by: Person) -> Edition:
-    """The lead officer begins to look at the edition again. It stays in force meanwhile."""
+    """Start a review. The edition stays in force meanwhile."""
     with chain.writing():
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
-        raise_if_errors(refusals_to_begin(edition=edition, by=by))
+        raise_if_errors(validate_begin_review(edition=edition, by=by))
         return _begin(edition, by=by)
 
 
 def end_review(*, edition: Edition, review_by: date, reason: str, by: Person) -> Edition:
-    """It was looked at again and stays as it is, until the next review."""
+    """End a review with no changes, and set the next review date."""
     with chain.writing():
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
-        raise_if_errors(refusals_to_end(edition=edition, by=by, review_by=review_by, reason=reason))
+        raise_if_errors(validate_end_review(edition=edition, by=by, review_by=review_by, reason=reason))
         edition.under_review_since, edition.review_by = None, review_by
         chain.keep(edition, action="edition.reviewed", by=by, why=reason)
         record_changed.send(sender=Edition, pk=edition.pk)
         return edition
 
 
-def refusals_to_end(
+def validate_end_review(
     *, edition: Edition, by: Person, review_by: date | None = None, reason: str | None = None
 ) -> list[str]:
-    """Why its review goes on. One that finds something to change ends with the next edition."""
-    found = refusals(edition=edition, by=by, review_by=review_by)
+    """Check that the review can end with no changes. A review that finds changes ends with the next edition."""
+    errors = validate_set_review(edition=edition, by=by, review_by=review_by)
     if edition.under_review_since is None:
-        found.append(ErrorDetail("This edition is not under review.", code="not_under_review"))
+        errors.append(ErrorDetail("This edition is not under review.", code="not_under_review"))
     if reason is not None and not reason.strip():
-        found.append(
+        errors.append(
             ErrorDetail("Enter the findings of the review and why no change is needed.", code="reason_required")
         )
-    return found
+    return errors
 
 
 def begin_due_reviews(*, by: Actor) -> list[Edition]:
-    """Every edition in force whose review should have begun by today."""
+    """Start every review that is due, and return the editions."""
     with chain.writing():
-        waiting = [
-            each.edition for each in review_dates.register() if each.is_due and not each.edition.under_review_since
+        due = [
+            review.edition
+            for review in review_dates.register()
+            if review.is_due and not review.edition.under_review_since
         ]
-        return [_begin(edition, by=by) for edition in waiting]
+        return [_begin(edition, by=by) for edition in due]
 
 
-def refusals(*, edition: Edition, by: Person, review_by: date | None = None) -> list[str]:
-    """Why `by` may not say when the edition is reviewed."""
-    found = permissions.lacks(by, post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=timezone.localdate())
+def validate_set_review(*, edition: Edition, by: Person, review_by: date | None = None) -> list[str]:
+    """Check that `by` is the lead officer, the edition is adopted or in force, and the date is not in the past."""
+    errors = permissions.lacks(by, post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=timezone.localdate())
     if edition.state not in (EditionState.ADOPTED, EditionState.IN_FORCE):
-        found.append(
+        errors.append(
             ErrorDetail(
                 f"Only an edition in force can be reviewed. The status of {edition} is "
                 f"“{edition.get_state_display()}”.",
@@ -80,21 +82,20 @@ def refusals(*, edition: Edition, by: Person, review_by: date | None = None) -> 
             )
         )
     if review_by is not None and review_by < timezone.localdate():
-        found.append(ErrorDetail("The review date must be today or in the future.", code="date_in_past"))
-    return found
+        errors.append(ErrorDetail("The review date must be today or in the future.", code="date_in_past"))
+    return errors
 
 
-def refusals_to_begin(*, edition: Edition, by: Person) -> list[str]:
-    """Why `by` may not begin the review."""
-    found = refusals(edition=edition, by=by)
+def validate_begin_review(*, edition: Edition, by: Person) -> list[str]:
+    errors = validate_set_review(edition=edition, by=by)
     if edition.under_review_since:
-        found.append(
+        errors.append(
             ErrorDetail(
                 f"This edition has been under review since {edition.under_review_since:%-d %B %Y}.",
                 code="already_under_review",
             )
         )
-    return found
+    return errors
 
 
 def _begin(edition: Edition, *, by: Actor) -> Edition:

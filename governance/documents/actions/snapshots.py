@@ -1,5 +1,7 @@
-"""Pins exact text: our own rows and our own copy of each file, so that what a body saw can be shown
-after any edit, migration or deletion."""
+"""Take and verify snapshots (`Pin`) of an edition's text.
+
+A snapshot has its own rows and its own copy of each file, so it survives any later edit, migration or deletion.
+"""
 
 import hashlib
 import json
@@ -30,21 +32,21 @@ def pin_edition(
     amends: Pin | None = None,
     amended_under: Decision | None = None,
 ) -> Pin:
-    """Pins the latest draft of an edition, or the given revision of its page; as an amendment of an earlier
-    text if told so, which by itself gives it no leave to stand for that text (`amendments`).
+    """Take a snapshot of the edition's latest draft, or of `revision`.
 
-    The revision kept beside the pin is a fresh one that belongs to nobody: Wagtail's autosave writes
-    into its author's latest revision."""
+    `amends` links it to an earlier snapshot, but only a decision can authorise the amendment (see `amendments`). The
+    snapshot refers to a new revision with no user, because Wagtail's autosave overwrites a user's latest revision.
+    """
     with chain.writing():
-        raise_if_errors(refusals(edition=edition, revision=revision))
-        source = _source(edition, revision)
+        raise_if_errors(validate_snapshot(edition=edition, revision=revision))
+        source = _get_source_revision(edition, revision)
         page = source.as_object()
         content, html = canonical(page.pinned_content()).decode(), str(page.readable_html())
         files = page.attachments()
-        manifest = [_described(file) for file in files]
+        manifest = [_store_file(file) for file in files]
         pin = Pin(
             edition=edition,
-            revision=_fresh_revision(page, source),
+            revision=_copy_revision(page, source),
             schema=page.pinned_schema,
             title=page.title,
             content=content,
@@ -57,35 +59,33 @@ def pin_edition(
         )
         pin.fingerprint = fingerprint(pin)
         chain.keep(pin, action="pin.made", by=by)
-        for author in _authors(edition):
+        for author in _get_authors(edition):
             chain.keep(PinAuthor(pin=pin, person=author), action="pin.author", by=by)
-        for described in manifest:
-            chain.keep(PinnedFile(pin=pin, **described), action="pin.file", by=by)
+        for entry in manifest:
+            chain.keep(PinnedFile(pin=pin, **entry), action="pin.file", by=by)
         return pin
 
 
-def refusals(*, edition: Edition, revision: Revision | None = None) -> list[str]:
-    """Why the text of an edition cannot be pinned."""
+def validate_snapshot(*, edition: Edition, revision: Revision | None = None) -> list[str]:
     if edition.page_id is None:
         return [ErrorDetail(f"{edition} has no draft page to submit. Create the draft first.", code="no_page")]
-    source = revision or _latest(edition)
+    source = revision or _get_latest_revision(edition)
     if source is None:
         return [ErrorDetail(f"Save a draft of {edition} first.", code="no_draft")]
     if str(source.object_id) != str(edition.page_id):
         return [ErrorDetail(f"That draft does not belong to {edition}.", code="wrong_draft")]
-    strangers = get_user_model().objects.filter(pk__in=_writers(edition), person__isnull=True)
+    unknown_users = get_user_model().objects.filter(pk__in=_get_editor_ids(edition), person__isnull=True)
     reasons = [
         ErrorDetail(
             f"{user} edited this draft but is not listed in People. Add them, so that they are recorded as an author.",
             code="author_unknown",
         )
-        for user in strangers
+        for user in unknown_users
     ]
-    return reasons + _unfinished(source.as_object())
+    return reasons + _validate_page(source.as_object())
 
 
-def _unfinished(page: Page) -> list[str]:
-    """Why the text of a draft cannot be put before a body."""
+def _validate_page(page: Page) -> list[str]:
     if not isinstance(page, GovernedPage):
         return [ErrorDetail(f"“{page.title}” is not a type of page that boards approve.", code="not_governed")]
     try:
@@ -99,8 +99,8 @@ def _unfinished(page: Page) -> list[str]:
     return page.faults()
 
 
-def all_of(pin: Pin) -> dict[str, Any]:
-    """All that was pinned, as `governance/verify.py` works the fingerprint out from it."""
+def get_snapshot_data(pin: Pin) -> dict[str, Any]:
+    """Return the data from which `governance/verify.py` computes the fingerprint."""
     return {
         "schema": pin.schema,
         "content": json.loads(pin.content),
@@ -110,65 +110,67 @@ def all_of(pin: Pin) -> dict[str, Any]:
 
 
 def fingerprint(pin: Pin) -> str:
-    """The one hash over all that was pinned."""
-    pinned = all_of(pin)
+    """Return the hash of the snapshot's schema, content, HTML and manifest."""
+    pinned = get_snapshot_data(pin)
     return digest(pinned | {"html": hashlib.sha256(pinned["html"].encode()).hexdigest()})
 
 
-def is_read_whole(pin: Pin) -> bool:
-    """Whether whoever reads now reads every word of it, and the name of every file."""
+def is_fully_readable(pin: Pin) -> bool:
+    """Return whether the snapshot is intact and none of its text or files are redacted for the current reader."""
     rows = [(pin, ("title", "html")), *((file, ("name",)) for file in pin.files.all())]
-    whole = all(getattr(row, column) == reader.held(row, column) for row, columns in rows for column in columns)
-    return whole and is_whole(pin) and not any(reader.hides(file) for file in pin.files.all())
+    is_unredacted = all(getattr(row, column) == reader.held(row, column) for row, columns in rows for column in columns)
+    return is_unredacted and is_intact(pin) and not any(reader.hides(file) for file in pin.files.all())
 
 
-def is_whole(pin: Pin) -> bool:
-    """Whether the pinned text still has the fingerprint that it got."""
+def is_intact(pin: Pin) -> bool:
+    """Return whether the snapshot still matches its fingerprint."""
     try:
         return fingerprint(pin) == pin.fingerprint
-    except ValueError:  # what is no JSON any more
+    except ValueError:  # no longer valid JSON
         return False
 
 
-def faults(pin: Pin) -> list[str]:
-    """What no longer holds of a pin: its hash, or the bytes of its files. What was erased by the rules is no fault: the
-    body had its text, and what it said of that must still be recorded and confirmed."""
-    found: list[str] = (
+def validate_integrity(pin: Pin) -> list[str]:
+    """Check the snapshot's hash and the contents of its files.
+
+    A recorded erasure is not an error: the body saw the text, and its decision must still be recorded and confirmed.
+    """
+    errors: list[str] = (
         []
-        if is_whole(pin) or is_as_erased(pin)
+        if is_intact(pin) or matches_erasure_entry(pin)
         else [ErrorDetail(f"The submitted version of {pin.title} no longer matches its hash.", code="snapshot_changed")]
     )
-    found.extend(
+    errors.extend(
         ErrorDetail(
             f"The file {file.name} in {pin.title} is missing or has been changed.", code="snapshot_file_changed"
         )
         for file in pin.files.exclude(sha256__in=Erasure.objects.values("sha256"))
         if not storage.is_intact(file.sha256)
     )
-    return found
+    return errors
 
 
-def is_as_erased(pin: Pin) -> bool:
-    """Whether words were erased from the text, and nothing else of it changed: it is what was entered then."""
+def matches_erasure_entry(pin: Pin) -> bool:
+    """Return whether the snapshot had an erasure and still matches the ledger entry for it."""
     erased = LedgerEntry.objects.filter(subject=subject_of(pin), action="pin.erased").order_by("-seq").first()
     if erased is None:
         return False
     return not differences(values(pin), json.loads(erased.payload.canonical)["row"])
 
 
-def _source(edition: Edition, revision: Revision | None) -> Revision:
-    source = revision or _latest(edition)
+def _get_source_revision(edition: Edition, revision: Revision | None) -> Revision:
+    source = revision or _get_latest_revision(edition)
     if source is None:
         raise LookupError(f"{edition} has no draft")
     return source
 
 
-def _latest(edition: Edition) -> Revision | None:
+def _get_latest_revision(edition: Edition) -> Revision | None:
     page = Page.objects.get(pk=edition.page_id)
     return page.latest_revision
 
 
-def _described(file: Attachment) -> dict[str, Any]:
+def _store_file(file: Attachment) -> dict[str, Any]:
     return {
         "name": file.name,
         "media_type": file.media_type,
@@ -177,8 +179,8 @@ def _described(file: Attachment) -> dict[str, Any]:
     }
 
 
-def _fresh_revision(page: Any, source: Revision) -> Revision:
-    """A copy of `source` without an owner, now the page's latest."""
+def _copy_revision(page: Any, source: Revision) -> Revision:
+    """Copy `source` without a user and make the copy the page's latest revision."""
     fresh = Revision.objects.create(
         content_object=page,
         base_content_type=page.get_base_content_type(),
@@ -189,15 +191,14 @@ def _fresh_revision(page: Any, source: Revision) -> Revision:
     return fresh
 
 
-def _writers(edition: Edition) -> set[int]:
-    """The accounts that wrote any revision of the edition's page."""
+def _get_editor_ids(edition: Edition) -> set[int]:
+    """Return the IDs of the users who saved any revision of the edition's page."""
     page = Page.objects.get(pk=edition.page_id)
     return set(page.revisions.filter(user__isnull=False).values_list("user", flat=True))
 
 
-def _authors(edition: Edition) -> set[Person]:
-    """Everyone who wrote some of the text: of the revisions still there, and of the pins before
-    (a revision may have been purged since)."""
-    return set(Person.objects.filter(user__in=_writers(edition))) | set(
+def _get_authors(edition: Edition) -> set[Person]:
+    """Return the authors of the page's revisions and of earlier snapshots, whose revisions may have been purged."""
+    return set(Person.objects.filter(user__in=_get_editor_ids(edition))) | set(
         Person.objects.filter(pk__in=PinAuthor.objects.filter(pin__edition=edition).values("person"))
     )

@@ -1,5 +1,6 @@
-"""Past decisions from a table: one row a decision, as its source says it. A row that cannot be read is
-named and left out; what is in the record already stays as it is."""
+"""Import past decisions from a CSV file, one per row. Invalid rows are reported and skipped. Existing decisions
+never change.
+"""
 
 import csv
 import io
@@ -28,10 +29,9 @@ from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.limits import LimitError
 from signpost.transactions import batch_transaction
 
-# The headings, as the first line names them. Those of `NEEDED` must be there.
-NEEDED = ("body", "outcome", "source")
+REQUIRED_HEADINGS = ("body", "outcome", "source")
 HEADINGS = (
-    *NEEDED,
+    *REQUIRED_HEADINGS,
     "document",
     "edition",
     "title",
@@ -42,28 +42,26 @@ HEADINGS = (
     "minute_number",
 )
 
-# What is known of a row beside its cells: the line of the spreadsheet in which it stands, the headings in its first; and
-# what is in cells that no heading stands above.
-LINE, BEYOND = "line of the table", "beyond the headings"
+# Extra keys in each row: its line number (the headings are line 1), and any cells that have no heading.
+LINE, EXTRA_CELLS = "line of the table", "beyond the headings"
 
-# So many rows are taken in together, or none of them.
-AT_ONCE = 25
+# Rows per transaction.
+BATCH_SIZE = 25
 
-# What stands between the cells, as spreadsheets save them, and how people write a day.
 SEPARATORS = ",;\t"
-DAYS = ("%Y-%m-%d", "%d/%m/%Y", "%d.%m.%Y", "%d-%m-%Y", "%d %B %Y", "%d %b %Y", "%d-%b-%Y")
+DATE_FORMATS = ("%Y-%m-%d", "%d/%m/%Y", "%d.%m.%Y", "%d-%m-%Y", "%d %B %Y", "%d %b %Y", "%d-%b-%Y")
 
-# In letters. A resolution of fifty pages fits; what is longer is a quotation mark that was never closed.
-LONGEST_CELL = 100_000
+# In characters. A 50-page resolution fits, so a longer cell means an unclosed quotation mark.
+MAX_CELL_LENGTH = 100_000
 
-_BROKEN = (
+_INVALID_CHARACTER_MESSAGE = (
     "holds a character that no text has, such as a zero byte. Take it out and save the table as “CSV UTF-8” again."
 )
 
 
 @dataclass(frozen=True, slots=True)
 class Row:
-    """A line of the table, understood."""
+    """A parsed row."""
 
     body: Body
     edition: Edition | None
@@ -78,7 +76,7 @@ class Row:
 
     @property
     def key(self) -> tuple[Any, ...]:
-        """What tells one decision from another."""
+        """The fields that identify a decision."""
         return self.body.pk, self.title, self.source, self.decided_on, self.minute_number
 
     def __str__(self) -> str:
@@ -87,8 +85,8 @@ class Row:
 
 
 @dataclass(slots=True)
-class Imported:
-    """What an import did, and the rows that were new, as they were understood."""
+class ImportResult:
+    """The counts for an import, and the rows that it added."""
 
     added: int = 0
     unchanged: int = 0
@@ -99,8 +97,8 @@ class Imported:
         return f"{self.added} added, 0 changed, {self.unchanged} unchanged, 0 gone, {self.refused} refused"
 
 
-def rows(file: Path) -> Iterator[dict[str, str]]:
-    """The lines of a CSV file by heading. Raises UnreadableInputError."""
+def read_file(file: Path) -> Iterator[dict[str, str]]:
+    """Yield each row of a CSV file as a dict. Raises UnreadableInputError."""
     try:
         text = bounded_readers.read_file(file, limits.MAX_GOVERNANCE_IMPORT_BYTES).decode("utf-8-sig")
         yield from read(io.StringIO(text, newline=""))
@@ -111,7 +109,7 @@ def rows(file: Path) -> Iterator[dict[str, str]]:
 
 
 def read(lines: Iterable[str]) -> Iterator[dict[str, str]]:
-    """The same from its text, line by line. Raises UnreadableInputError."""
+    """Yield each row of CSV text as a dict. Raises UnreadableInputError."""
     number = 0
     try:
         lines = iter(lines)
@@ -121,26 +119,26 @@ def read(lines: Iterable[str]) -> Iterator[dict[str, str]]:
         )
         headings = ["_".join(name.lower().replace("_", " ").split()) for name in next(reader, [])]
         number = 1
-        if missing := [name for name in NEEDED if name not in headings]:
+        if missing := [name for name in REQUIRED_HEADINGS if name not in headings]:
             raise UnreadableInputError(
                 f"The first line must name the columns; missing: {', '.join(missing)}. "
                 f"The columns are: {', '.join(HEADINGS)}."
             )
         if not _is_text("".join(headings)):
-            raise UnreadableInputError(f"The first line {_BROKEN}")
+            raise UnreadableInputError(f"The first line {_INVALID_CHARACTER_MESSAGE}")
         for number, cells in enumerate(reader, start=2):
             if not _is_text("".join(cells)):
-                raise UnreadableInputError(f"Line {number} {_BROKEN}")
-            if any(len(cell) > LONGEST_CELL for cell in cells):
+                raise UnreadableInputError(f"Line {number} {_INVALID_CHARACTER_MESSAGE}")
+            if any(len(cell) > MAX_CELL_LENGTH for cell in cells):
                 raise UnreadableInputError(
-                    f"In line {number} a cell holds far too much: more than {LONGEST_CELL:,} letters."
+                    f"In line {number} a cell holds far too much: more than {MAX_CELL_LENGTH:,} letters."
                 )
             if any(map(str.strip, cells)):
-                named = dict(zip(headings, map(str.strip, cells), strict=False))
-                told = {name: named.get(name, "") for name in headings if name in HEADINGS}
-                yield told | {
+                by_heading = dict(zip(headings, map(str.strip, cells), strict=False))
+                values = {name: by_heading.get(name, "") for name in headings if name in HEADINGS}
+                yield values | {
                     LINE: str(number),
-                    BEYOND: ", ".join(filter(None, map(str.strip, cells[len(headings) :]))),
+                    EXTRA_CELLS: ", ".join(filter(None, map(str.strip, cells[len(headings) :]))),
                 }
     except LimitError as error:
         raise UnreadableInputError(f"The file {error}.") from error
@@ -152,8 +150,8 @@ def read(lines: Iterable[str]) -> Iterator[dict[str, str]]:
 
 
 def _is_text(value: str) -> bool:
-    """Whether a database and a file in UTF-8 can hold it: no zero byte, no half of a character."""
-    return "\x00" not in value and not any("\ud800" <= each <= "\udfff" for each in value)
+    """Return whether the value can be stored as UTF-8 in the database: no null bytes or surrogates."""
+    return "\x00" not in value and not any("\ud800" <= char <= "\udfff" for char in value)
 
 
 def import_decisions(
@@ -163,47 +161,48 @@ def import_decisions(
     dry_run: bool = False,
     say: Callable[[str], None] = lambda line: None,
     progress: Callable[[list[dict[str, str]]], Iterable[dict[str, str]]] = iter,
-) -> Imported:
-    """Takes in the rows of a table, a few at a time, so that others can write in between; each refusal is given to
-    `say` as one line. What is in stays in when an import is broken off: run again, it takes in the rest. The table is
-    read to its end before anything is taken in. A `dry_run` finds out the same and leaves nothing behind. `progress` may
-    watch the rows go by. Raises UnreadableInputError as `read` does."""
-    done, earlier = Imported(), dict[tuple[Any, ...], tuple[int, Row]]()
+) -> ImportResult:
+    """Import the rows in batches, so that other writers are not blocked.
+
+    The whole table is read before anything is saved. An interrupted import keeps its finished batches, and running
+    it again imports the rest. `say` is called with one line for each rejected row, and `progress` wraps the row
+    iterator. A `dry_run` saves nothing. Raises UnreadableInputError as `read` does.
+    """
+    result, seen = ImportResult(), dict[tuple[Any, ...], tuple[int, Row]]()
     numbered = (
         (int(values.get(LINE) or number), values) for number, values in enumerate(progress(list(table)), start=2)
     )
-    while batch := list(islice(numbered, AT_ONCE)):
+    while batch := list(islice(numbered, BATCH_SIZE)):
         with batch_transaction(), ledger_chain.writing():
-            of_batch = [(number, *_tried(values, number, earlier, by=by)) for number, values in batch]
+            outcomes = [(number, *_import_row(values, number, seen, by=by)) for number, values in batch]
             transaction.set_rollback(dry_run)
-        for number, row, became, refusal in of_batch:
-            setattr(done, became, getattr(done, became) + 1)
-            if row and became == "added":
-                done.new.append(row)
-            if refusal:
-                say(f"refused line {number}: {refusal}")
-    return done
+        for number, row, status, error in outcomes:
+            setattr(result, status, getattr(result, status) + 1)
+            if row and status == "added":
+                result.new.append(row)
+            if error:
+                say(f"refused line {number}: {error}")
+    return result
 
 
-def _tried(
-    values: dict[str, str], number: int, earlier: dict[tuple[Any, ...], tuple[int, Row]], *, by: Actor
+def _import_row(
+    values: dict[str, str], number: int, seen: dict[tuple[Any, ...], tuple[int, Row]], *, by: Actor
 ) -> tuple[Row | None, str, str]:
-    """A row as it was understood, what became of it, and why it was refused; `earlier` are those before it in the
-    table."""
+    """Return (parsed row, status, error message). `seen` holds the earlier rows of the table by key."""
     row = None
     try:
-        row = understood(values)
-        if row.key in earlier and _is_repeated(row, *earlier[row.key]):
+        row = parse_row(values)
+        if row.key in seen and _is_duplicate(row, *seen[row.key]):
             return row, "unchanged", ""
-        became = "added" if _take_in(row, by=by) else "unchanged"
-    except ActionError as refused:
-        return row, "refused", str(refused)
-    earlier[row.key] = number, row
-    return row, became, ""
+        status = "added" if _save_row(row, by=by) else "unchanged"
+    except ActionError as error:
+        return row, "refused", str(error)
+    seen[row.key] = number, row
+    return row, status, ""
 
 
-def _is_repeated(row: Row, number: int, before: Row) -> bool:
-    """Whether a row says the same as one before it. Raises ActionError when it says otherwise of the same decision."""
+def _is_duplicate(row: Row, number: int, before: Row) -> bool:
+    """Return True if the row repeats an earlier one with the same key. Raises ActionError if they conflict."""
     raise_if_errors(
         [f"Line {number} says otherwise of the same decision. Keep the one that is right."]
         if (row.outcome, row.wording) != (before.outcome, before.wording)
@@ -212,12 +211,12 @@ def _is_repeated(row: Row, number: int, before: Row) -> bool:
     return True
 
 
-def understood(values: dict[str, str]) -> Row:
-    """A line of the table as a decision of the record. Raises ActionError with what to put right."""
+def parse_row(values: dict[str, str]) -> Row:
+    """Parse and validate a row. Raises ActionError."""
     reasons: list[str] = []
-    if beyond := values.get(BEYOND, ""):
+    if extra_cells := values.get(EXTRA_CELLS, ""):
         reasons.append(
-            f"It has more cells than the first line has headings: “{beyond}” stands under none. Give the column a heading, "
+            f"It has more cells than the first line has headings: “{extra_cells}” stands under none. Give the column a heading, "
             "or put a cell that holds a comma in quotation marks."
         )
     if values.get("decided_on") and values.get("date_stated"):
@@ -227,22 +226,22 @@ def understood(values: dict[str, str]) -> Row:
     body = registers.find_body(values["body"])
     if body is None:
         reasons.append(f"body: there is no “{values['body']}”. Enter the body first, or use its name as it stands.")
-    outcome = _outcome(values["outcome"])
+    outcome = _parse_outcome(values["outcome"])
     if outcome is None:
         reasons.append(
-            f"outcome: “{values['outcome']}” is none. Use one of: {', '.join(each.label for each in RESOLVABLE)}."
+            f"outcome: “{values['outcome']}” is none. Use one of: {', '.join(choice.label for choice in RESOLVABLE)}."
         )
     edition = None
-    days: dict[str, date | None] = {"decided_on": None, "meeting_on": None}
-    for name in days:
+    dates: dict[str, date | None] = {"decided_on": None, "meeting_on": None}
+    for name in dates:
         try:
-            days[name] = day_of(values.get(name, ""))
+            dates[name] = parse_date(values.get(name, ""))
         except ValueError:
             reasons.append(
                 f"{name}: “{values[name]}” is no day. Write it like 2024-06-18 or 18/06/2024, the year with four figures."
             )
     if values.get("edition") or values.get("document"):
-        edition = _edition(values.get("document", ""), values.get("edition", ""))
+        edition = _find_edition(values.get("document", ""), values.get("edition", ""))
         if edition is None:
             reasons.append(
                 f"edition: there is no “{values.get('edition', '')}” of “{values.get('document', '')}”. "
@@ -256,18 +255,20 @@ def understood(values: dict[str, str]) -> Row:
         title=values.get("title", "") or (edition.title if edition else ""),
         outcome=outcome,
         wording=values.get("wording", ""),
-        decided_on=days["decided_on"],
+        decided_on=dates["decided_on"],
         date_stated=values.get("date_stated", ""),
-        meeting_on=days["meeting_on"] or _held_on(values["source"]),
+        meeting_on=dates["meeting_on"] or _get_meeting_date(values["source"]),
         minute_number=values.get("minute_number", ""),
         source=values["source"],
     )
 
 
-def _take_in(row: Row, *, by: Actor) -> bool:
-    """Whether it was new. The record is never rewritten: one that says otherwise is refused."""
-    held = Decision.objects.standing().filter(basis=Basis.IMPORTED, body=row.body, title=row.title, source=row.source)
-    for decision in held.filter(decided_on=row.decided_on, minute_number=row.minute_number):
+def _save_row(row: Row, *, by: Actor) -> bool:
+    """Save the row and return whether it was new. Raises ActionError if it conflicts with an existing decision."""
+    existing = Decision.objects.standing().filter(
+        basis=Basis.IMPORTED, body=row.body, title=row.title, source=row.source
+    )
+    for decision in existing.filter(decided_on=row.decided_on, minute_number=row.minute_number):
         if (decision.outcome, decision.wording) == (row.outcome, row.wording):
             return False
         raise_if_errors(
@@ -292,28 +293,30 @@ def _take_in(row: Row, *, by: Actor) -> bool:
     return True
 
 
-def _held_on(source: str) -> date | None:
-    """The day of the meeting that an address in Modern.gov names (its MId), where that meeting is in the record."""
+def _get_meeting_date(source: str) -> date | None:
+    """Return the date of the imported meeting that a Modern.gov URL refers to by its MId, or None."""
     number = dict(parse_qsl(urlsplit(source).query)).get("MId", "") if source.startswith("https://") else ""
-    held = Meeting.objects.filter(modern_gov_id=number).first() if number.isdecimal() else None
-    return timezone.localdate(held.starts_at) if held else None
+    meeting = Meeting.objects.filter(modern_gov_id=number).first() if number.isdecimal() else None
+    return timezone.localdate(meeting.starts_at) if meeting else None
 
 
-def _outcome(said: str) -> Outcome | None:
-    spoken = said.casefold()
-    return next((each for each in RESOLVABLE if spoken in (each.value, each.label.casefold())), None)
+def _parse_outcome(text: str) -> Outcome | None:
+    folded = text.casefold()
+    return next((outcome for outcome in RESOLVABLE if folded in (outcome.value, outcome.label.casefold())), None)
 
 
-def _edition(document: str, edition: str) -> Edition | None:
-    found = Edition.objects.filter(document__title__iexact=document) | Edition.objects.filter(document__slug=document)
-    return (found.filter(title__iexact=edition) | found.filter(slug=edition)).first()
+def _find_edition(document: str, edition: str) -> Edition | None:
+    editions = Edition.objects.filter(document__title__iexact=document) | Edition.objects.filter(
+        document__slug=document
+    )
+    return (editions.filter(title__iexact=edition) | editions.filter(slug=edition)).first()
 
 
-def day_of(said: str) -> date | None:
-    """The day, as people write it in a table. Raises ValueError."""
+def parse_date(said: str) -> date | None:
+    """Parse a date in any of `DATE_FORMATS`, or return None for an empty cell. Raises ValueError."""
     if not said:
         return None
-    for way in DAYS:
+    for pattern in DATE_FORMATS:
         with suppress(ValueError):
-            return datetime.strptime(said, way).date()  # noqa: DTZ007 a day, in no zone
+            return datetime.strptime(said, pattern).date()  # noqa: DTZ007 a day, in no zone
     raise ValueError(said)

@@ -1,5 +1,7 @@
-"""What was decided before or elsewhere, as its source says it: no text is held, dates may be missing,
-and nothing is made up to fill the gap."""
+"""Record editions and decisions from before Signpost or from another system.
+
+They have no snapshot, and missing dates are never guessed.
+"""
 
 from datetime import date
 
@@ -18,11 +20,11 @@ from signpost.dates import format_date
 from signpost.errors import ErrorDetail
 
 NOT_STATED = "not stated"
-# No council of today decided anything before.
+# An earlier date is assumed to be a typing error.
 EARLIEST = date(1900, 1, 1)
-# What looks like an address and runs a program.
-_SCRIPTS = frozenset({"javascript", "vbscript"})
-KNOWN_FROM_ELSEWHERE = frozenset({EditionState.IN_FORCE, EditionState.SUPERSEDED, EditionState.DRAFTING})
+# URL schemes that run code.
+_SCRIPT_SCHEMES = frozenset({"javascript", "vbscript"})
+IMPORTABLE_STATES = frozenset({EditionState.IN_FORCE, EditionState.SUPERSEDED, EditionState.DRAFTING})
 
 
 def import_edition(
@@ -41,9 +43,9 @@ def import_edition(
     predecessor: Edition | None = None,
     excerpt: str = "",
 ) -> Edition:
-    """An edition known from a source, without its text; `excerpt` is what the source says of it."""
+    """Create a historic edition without its text. `excerpt` quotes the source."""
     with chain.writing():
-        raise_if_errors(refusals(document=document, slug=slug, state=state, source=source))
+        raise_if_errors(validate_import_edition(document=document, slug=slug, state=state, source=source))
         edition = Edition(
             document=document,
             slug=slug,
@@ -63,12 +65,11 @@ def import_edition(
         return edition
 
 
-def refusals(*, document: Document, slug: str, state: EditionState, source: str) -> list[str]:
-    """Why the edition cannot be imported."""
+def validate_import_edition(*, document: Document, slug: str, state: EditionState, source: str) -> list[str]:
     reasons: list[str] = [] if source.strip() else [ErrorDetail("Enter the source document.", code="source_required")]
     if document.editions.filter(slug=slug).exists():
         reasons.append(ErrorDetail(f"{document} already has an edition with the slug “{slug}”.", code="slug_taken"))
-    if state not in KNOWN_FROM_ELSEWHERE:
+    if state not in IMPORTABLE_STATES:
         reasons.append(
             ErrorDetail(
                 "An edition cannot be imported as adopted. Record the decisions that adopt it.",
@@ -96,15 +97,18 @@ def record_imported_decision(
     minute_number: str = "",
     replaces: Decision | None = None,
 ) -> Decision:
-    """A decision that a source reports, on an edition or on anything else that `title` names. Give the day,
-    or `date_stated` in the source's words (“June 2024”); without either the record says “not stated”. The day of its
-    meeting (`meeting_on`) is only compared; that of its `agenda_item` is known. `replaces`: the entry that it puts right."""
+    """Record a decision reported by a source, about an edition or about the subject in `title`.
+
+    Pass `decided_on`, or the source's own wording as `date_stated` (“June 2024”). With neither, the date is “not
+    stated”. `meeting_on` is only used for validation, and is taken from `agenda_item` if that is given. `replaces`
+    is the imported decision that this one corrects.
+    """
     with chain.writing():
         if edition:
             edition = Edition.objects.select_for_update().get(pk=edition.pk)
         title = title or (edition.title if edition else "")
         raise_if_errors(
-            refusals_of_decision(
+            validate_imported_decision(
                 body=body,
                 edition=edition,
                 title=title,
@@ -120,7 +124,7 @@ def record_imported_decision(
         decision = Decision(
             body=body,
             agenda_item=agenda_item,
-            submission=_submission_of(replaces, edition, body, outcome, by=by),
+            submission=_get_or_create_submission(replaces, edition, body, outcome, by=by),
             title=title,
             outcome=outcome,
             wording=wording,
@@ -141,7 +145,7 @@ def record_imported_decision(
         return decision
 
 
-def put_right(
+def correct_imported_decision(
     *,
     decision: Decision,
     title: str,
@@ -153,12 +157,14 @@ def put_right(
     date_stated: str = "",
     minute_number: str = "",
 ) -> Decision:
-    """Another entry in the place of one that was read or typed otherwise than its source says it. Both stay in the
-    ledger, and the last is shown. What the source itself has wrong is no matter of this record."""
+    """Replace an imported decision that was transcribed wrongly. Not for errors in the source itself.
+
+    Both entries stay in the ledger, and the latest is shown.
+    """
     with chain.writing():
         decision = Decision.objects.select_for_update().get(pk=decision.pk)
-        raise_if_errors(refusals_to_put_right(decision=decision, by=by))
-        right = record_imported_decision(
+        raise_if_errors(validate_correct_imported_decision(decision=decision, by=by))
+        replacement = record_imported_decision(
             body=decision.body,
             agenda_item=decision.agenda_item,
             title=title,
@@ -172,11 +178,11 @@ def put_right(
             by=by,
         )
         record_changed.send(sender=Decision, pk=decision.pk)
-        return right
+        return replacement
 
 
-def refusals_to_put_right(*, decision: Decision, by: Person) -> list[str]:
-    """Why the entry stays as it is: its body's clerk puts right what was imported, the last entry of it."""
+def validate_correct_imported_decision(*, decision: Decision, by: Person) -> list[str]:
+    """Check that `by` is the body's clerk and that this is the latest, unredacted version of an imported decision."""
     reasons = permissions.lacks(by, post=Post.CLERK, body=decision.body, on=timezone.localdate())
     if decision.basis != Basis.IMPORTED:
         reasons.append(ErrorDetail("This decision was recorded here, not imported.", code="not_imported"))
@@ -204,7 +210,7 @@ def refusals_to_put_right(*, decision: Decision, by: Person) -> list[str]:
 QUORUM_UNKNOWN = "The source does not say who was present."
 
 
-def refusals_of_decision(
+def validate_imported_decision(
     *,
     body: Body,
     title: str,
@@ -217,11 +223,11 @@ def refusals_of_decision(
     meeting_on: date | None = None,
     minute_number: str = "",
 ) -> list[str]:
-    """Why the decision cannot be imported: its body's clerk does it, or a command."""
+    """Check the decision's values. A person must be the body's clerk; commands need no post."""
     reasons: list[str] = [] if source.strip() else [ErrorDetail("Enter the source document.", code="source_required")]
-    reasons += refusals_of_source(source)
-    said = {"title": title, "source": source, "date_stated": date_stated, "minute_number": minute_number}
-    reasons += [sentence for name, text in said.items() if (sentence := _too_long(name, text))]
+    reasons += validate_source(source)
+    values = {"title": title, "source": source, "date_stated": date_stated, "minute_number": minute_number}
+    reasons += [error for name, text in values.items() if (error := _get_length_error(name, text))]
     if isinstance(by, Person):
         reasons += permissions.lacks(by, post=Post.CLERK, body=body, on=timezone.localdate())
     if not title.strip():
@@ -256,9 +262,9 @@ def refusals_of_decision(
     return reasons
 
 
-def refusals_of_source(source: str) -> list[str]:
-    """Why a source is not taken: an address in it is one that a reader can open."""
-    if source.partition(":")[0].strip().casefold() not in _SCRIPTS:
+def validate_source(source: str) -> list[str]:
+    """Reject a source that is a script URL."""
+    if source.partition(":")[0].strip().casefold() not in _SCRIPT_SCHEMES:
         return []
     return [
         ErrorDetail(
@@ -267,42 +273,44 @@ def refusals_of_source(source: str) -> list[str]:
     ]
 
 
-def _too_long(name: str, text: str) -> str:
-    longest: int | None = getattr(Decision._meta.get_field(name), "max_length", None)
-    if longest is None or len(text) <= longest:
+def _get_length_error(name: str, text: str) -> str:
+    max_length: int | None = getattr(Decision._meta.get_field(name), "max_length", None)
+    if max_length is None or len(text) <= max_length:
         return ""
-    word = name.replace("_", " ")
+    label = name.replace("_", " ")
     return ErrorDetail(
-        f"The {word} has {len(text)} characters and the limit is {longest}. Shorten it and put "
+        f"The {label} has {len(text)} characters and the limit is {max_length}. Shorten it and put "
         "the rest in the wording.",
         code="too_long",
     )
 
 
-def _submission_of(
+def _get_or_create_submission(
     replaces: Decision | None, edition: Edition | None, body: Body, outcome: Outcome, *, by: Actor
 ) -> Submission | None:
-    """The stage of an edition's passage at which it was decided, if it was about one."""
+    """Return the submission for the decision, or None if it is not about an edition."""
     if replaces is None:
-        return _imported_submission(edition, body, outcome, by=by) if edition else None
+        return _create_submission(edition, body, outcome, by=by) if edition else None
     if submission := replaces.submission:
         passage = submission.passage
         passage.stages = [
-            stage | {"accepts": _accepted(outcome)} if stage["number"] == submission.stage else stage
+            stage | {"accepts": _get_accepted_outcomes(outcome)} if stage["number"] == submission.stage else stage
             for stage in passage.stages
         ]
         chain.keep(passage, action="passage.imported", by=by)
     return submission
 
 
-def _accepted(outcome: Outcome) -> list[str]:
-    """What let the edition go on there. Where the body granted it, it still did if its minutes are corrected to grant it
-    in another word."""
-    return [each.value for each in Outcome if each in GRANTING] if outcome in GRANTING else [outcome]
+def _get_accepted_outcomes(outcome: Outcome) -> list[str]:
+    """Return the outcomes that pass this stage.
+
+    A granting outcome allows them all, so that the stage still passes if the minutes are corrected to another one.
+    """
+    return [choice.value for choice in Outcome if choice in GRANTING] if outcome in GRANTING else [outcome]
 
 
-def _imported_submission(edition: Edition, body: Body, outcome: Outcome, *, by: Actor) -> Submission:
-    """A stage of the passage that the source tells of, in the order in which it is imported."""
+def _create_submission(edition: Edition, body: Body, outcome: Outcome, *, by: Actor) -> Submission:
+    """Append a stage to the edition's imported approval round, and create its submission."""
     now = timezone.now()
     passage = edition.latest_passage or Passage(edition=edition, number=1, stages=[], started_at=now, ended_at=now)
     passage.stages = [
@@ -312,7 +320,7 @@ def _imported_submission(edition: Edition, body: Body, outcome: Outcome, *, by: 
             "body": body.pk,
             "body_name": body.name,
             "purpose": "decide",
-            "accepts": _accepted(outcome),
+            "accepts": _get_accepted_outcomes(outcome),
             "notice_days": 0,
             "effective_after_days": 0,
         },

@@ -1,5 +1,7 @@
-"""A meeting whose official record is elsewhere comes in as it was published there: agenda, who came, what was
-resolved. What cannot be told for sure is left to the clerk, named, and entered by hand."""
+"""Import a meeting's agenda, attendance and resolutions from Modern.gov.
+
+Anything ambiguous is reported for the clerk to enter by hand.
+"""
 
 import re
 from collections.abc import Callable
@@ -23,8 +25,8 @@ from signpost.transactions import batch_transaction, batched, discard_writes
 
 _TITLES = re.compile(r"\b(councillor|cllr|dr|mr|mrs|ms|miss|prof|professor|rev)\b\.?", re.IGNORECASE)
 
-# Items of an agenda, and people who came: a meeting with more is none.
-MOST = 500
+# The limit for agenda items, and for attendees, in one meeting.
+MAX_ROWS = 500
 # Agenda items or attendees written in one transaction.
 ROWS_PER_TRANSACTION = 40
 STARTED, IMPORTED = "meeting.import_started", "meeting.imported"
@@ -32,7 +34,7 @@ STARTED, IMPORTED = "meeting.import_started", "meeting.imported"
 
 @dataclass(frozen=True, slots=True)
 class ImportedMeeting:
-    """The meeting, and what of it came in; `agenda` says it of each item."""
+    """The imported meeting and its counts. `agenda` has a summary line for each item."""
 
     meeting: Meeting
     items: int
@@ -54,18 +56,20 @@ def import_meeting(
     dry_run: bool = False,
     say: Callable[[str], None] = lambda line: None,
 ) -> ImportedMeeting:
-    """Takes in a meeting that the record does not hold. `source` is the address that it was fetched from, if it
-    was; what a person must still enter is given to `say`, a line each. A `dry_run` leaves nothing behind."""
+    """Import a new meeting. `source` is the URL that it was fetched from, if any.
+
+    `say` is called with one line for each thing to enter by hand. A `dry_run` saves nothing.
+    """
     if len(published.items) + len(published.attendees) <= ROWS_PER_TRANSACTION:
         with chain.writing():
             meeting = _start(published, body, source, action=IMPORTED, by=by)
-            done = _import_rows(meeting, published, by=by, say=say)
+            result = _import_rows(meeting, published, by=by, say=say)
             transaction.set_rollback(dry_run)
-            return done
+            return result
     # A long meeting takes several transactions. Try it first, so that a rejected item leaves nothing behind.
     with discard_writes():
-        done = _import_in_batches(published, body, source, by=by, say=say if dry_run else lambda line: None)
-    return done if dry_run else _import_in_batches(published, body, source, by=by, say=say)
+        result = _import_in_batches(published, body, source, by=by, say=say if dry_run else lambda line: None)
+    return result if dry_run else _import_in_batches(published, body, source, by=by, say=say)
 
 
 def _import_in_batches(
@@ -73,16 +77,16 @@ def _import_in_batches(
 ) -> ImportedMeeting:
     """Import a long meeting, or continue an import that was interrupted."""
     meeting = _start(published, body, source, action=STARTED, by=by)
-    done = _import_rows(meeting, published, by=by, say=say)
+    result = _import_rows(meeting, published, by=by, say=say)
     with batch_transaction(), chain.writing():
         meeting.refresh_from_db()
         chain.keep(meeting, action=IMPORTED, by=by)
-    return done
+    return result
 
 
 def _start(published: moderngov.PublishedMeeting, body: Body, source: str, *, action: str, by: Actor) -> Meeting:
     with chain.writing():
-        raise_if_errors(refusals(published=published, body=body, by=by))
+        raise_if_errors(validate_import_meeting(published=published, body=body, by=by))
         if unfinished := Meeting.objects.filter(body=body, modern_gov_id=published.id).first():
             return unfinished
         meeting = Meeting(
@@ -92,7 +96,7 @@ def _start(published: moderngov.PublishedMeeting, body: Body, source: str, *, ac
             state=MeetingState.REPORTED if published.starts_at <= timezone.now() else MeetingState.SCHEDULED,
             source=source[:300] or f"Modern.gov, meeting {published.id}",
             modern_gov_id=published.id,
-            official_record_url=_address(body, published.id),
+            official_record_url=_build_meeting_url(body, published.id),
         )
         return chain.keep(meeting, action=action, by=by)
 
@@ -101,21 +105,25 @@ def _import_rows(
     meeting: Meeting, published: moderngov.PublishedMeeting, *, by: Actor, say: Callable[[str], None]
 ) -> ImportedMeeting:
     """Add the agenda items, decisions and attendance that the meeting does not have yet."""
-    past = meeting.state == MeetingState.REPORTED
+    is_past = meeting.state == MeetingState.REPORTED
     items = AgendaItem.objects.filter(meeting=meeting).order_by("number")
     for numbered in batched(enumerate(published.items, start=1), ROWS_PER_TRANSACTION):
         with batch_transaction(), chain.writing():
             stored = set(items.values_list("number", flat=True))
-            new = [(_item(meeting, number, each, by=by), each) for number, each in numbered if number not in stored]
-            for item, each in new:
-                if past and each.resolution:
-                    _decision(item, each, by=by, say=say)
-    for attendees in batched(published.attendees if past else (), ROWS_PER_TRANSACTION):
+            new = [
+                (_create_item(meeting, number, entry, by=by), entry)
+                for number, entry in numbered
+                if number not in stored
+            ]
+            for item, entry in new:
+                if is_past and entry.resolution:
+                    _import_decision(item, entry, by=by, say=say)
+    for attendees in batched(published.attendees if is_past else (), ROWS_PER_TRANSACTION):
         with batch_transaction(), chain.writing():
             for attendee in attendees:
-                _attendance(meeting, attendee, by=by, say=say)
+                _import_attendance(meeting, attendee, by=by, say=say)
     decisions = Decision.objects.filter(agenda_item__meeting=meeting)
-    outcomes = {each.agenda_item_id: f": {each.get_outcome_display().lower()}" for each in decisions}
+    outcomes = {entry.agenda_item_id: f": {entry.get_outcome_display().lower()}" for entry in decisions}
     agenda = tuple(f"{item.number}. {item.title}{outcomes.get(item.pk, '')}" for item in items)
     return ImportedMeeting(meeting, len(agenda), len(outcomes), meeting.attendance.count(), agenda)
 
@@ -126,11 +134,11 @@ def _can_resume(meeting: Meeting, published: moderngov.PublishedMeeting) -> bool
     if set(entries.values_list("action", flat=True)) != {STARTED}:
         return False
     stored = list(AgendaItem.objects.filter(meeting=meeting).order_by("number").values_list("modern_gov_id", flat=True))
-    return stored == [each.id for each in published.items[: len(stored)]]
+    return stored == [item.id for item in published.items[: len(stored)]]
 
 
-def refusals(*, published: moderngov.PublishedMeeting, body: Body, by: Actor) -> list[str]:
-    """Why the meeting cannot be taken in: the body's clerk does it, or a command."""
+def validate_import_meeting(*, published: moderngov.PublishedMeeting, body: Body, by: Actor) -> list[str]:
+    """Check that the meeting can be imported. A person must be the body's clerk; commands need no post."""
     reasons = []
     if isinstance(by, Person):
         reasons += permissions.lacks(by, post=Post.CLERK, body=body, on=timezone.localdate())
@@ -149,11 +157,11 @@ def refusals(*, published: moderngov.PublishedMeeting, body: Body, by: Actor) ->
                 code="wrong_committee",
             )
         )
-    for held, of in ((published.items, "items"), (published.attendees, "attendees")):
-        if len(held) > MOST:
+    for rows, label in ((published.items, "items"), (published.attendees, "attendees")):
+        if len(rows) > MAX_ROWS:
             reasons.append(
                 ErrorDetail(
-                    f"The file has {len(held):,} {of} and the limit is {MOST}. Save the response for a single meeting.",
+                    f"The file has {len(rows):,} {label} and the limit is {MAX_ROWS}. Save the response for a single meeting.",
                     code="too_large",
                 )
             )
@@ -168,15 +176,15 @@ def refusals(*, published: moderngov.PublishedMeeting, body: Body, by: Actor) ->
     return reasons
 
 
-def _address(body: Body, number: int) -> str:
-    """Where Modern.gov shows the meeting, if the body says where its record is."""
+def _build_meeting_url(body: Body, number: int) -> str:
+    """Return the meeting's Modern.gov URL, or the body's official record URL if it cannot be built."""
     base = body.official_record_url.rpartition("/")[0]
     if not base or body.modern_gov_id is None:
         return body.official_record_url
     return f"{base}/ieListDocuments.aspx?CId={body.modern_gov_id}&MId={number}"
 
 
-def _item(meeting: Meeting, number: int, published: moderngov.PublishedItem, *, by: Actor) -> AgendaItem:
+def _create_item(meeting: Meeting, number: int, published: moderngov.PublishedItem, *, by: Actor) -> AgendaItem:
     item = AgendaItem(
         meeting=meeting,
         number=number,
@@ -186,17 +194,19 @@ def _item(meeting: Meeting, number: int, published: moderngov.PublishedItem, *, 
     return chain.keep(item, action="item.imported", by=by)
 
 
-def _decision(
+def _import_decision(
     item: AgendaItem, published: moderngov.PublishedItem, *, by: Actor, say: Callable[[str], None]
 ) -> Decision | None:
     outcome: Outcome | None = moderngov.outcome_of(published.resolution)
     if outcome is None:
         say(f"Item {item.number}, {item.title}: the outcome is not clear. Record it on the agenda item.")
         return None
-    return _record(item, outcome=outcome, wording=published.resolution, minute_number=published.minute_number, by=by)
+    return _record_decision(
+        item, outcome=outcome, wording=published.resolution, minute_number=published.minute_number, by=by
+    )
 
 
-def _record(item: AgendaItem, *, outcome: Outcome, wording: str, minute_number: str, by: Actor) -> Decision:
+def _record_decision(item: AgendaItem, *, outcome: Outcome, wording: str, minute_number: str, by: Actor) -> Decision:
     return record_imported_decision(
         body=item.meeting.body,
         agenda_item=item,
@@ -213,49 +223,52 @@ def _record(item: AgendaItem, *, outcome: Outcome, wording: str, minute_number: 
 def enter_outcome(
     *, agenda_item: AgendaItem, outcome: Outcome, wording: str, by: Person, minute_number: str = ""
 ) -> Decision:
-    """What was resolved on an item of such a meeting, as the clerk reads it in the signed minutes."""
+    """Record the outcome of an imported agenda item from the signed minutes."""
     with chain.writing():
         item = AgendaItem.objects.select_for_update().get(pk=agenda_item.pk)
-        raise_if_errors(refusals_to_enter(agenda_item=item, wording=wording, by=by))
-        return _record(item, outcome=outcome, wording=wording, minute_number=minute_number, by=by)
+        raise_if_errors(validate_enter_outcome(agenda_item=item, wording=wording, by=by))
+        return _record_decision(item, outcome=outcome, wording=wording, minute_number=minute_number, by=by)
 
 
-def refusals_to_enter(*, agenda_item: AgendaItem, by: Person, wording: str | None = None) -> list[str]:
-    """Why no outcome is entered from the minutes of a meeting that is known from elsewhere."""
+def validate_enter_outcome(*, agenda_item: AgendaItem, by: Person, wording: str | None = None) -> list[str]:
     meeting = agenda_item.meeting
     if meeting.state != MeetingState.REPORTED:
         return [
             ErrorDetail("This meeting was not imported. Record the decision on its agenda item.", code="not_imported")
         ]
-    found = permissions.lacks(by, post=Post.CLERK, body=meeting.body, on=timezone.localdate())
-    if entered := Decision.objects.standing().filter(agenda_item=agenda_item).first():
-        found.append(
+    errors = permissions.lacks(by, post=Post.CLERK, body=meeting.body, on=timezone.localdate())
+    if existing := Decision.objects.standing().filter(agenda_item=agenda_item).first():
+        errors.append(
             ErrorDetail(
-                f"A decision on this item was already recorded {when(entered.recorded_at)}: {entered.resolved}.",
+                f"A decision on this item was already recorded {when(existing.recorded_at)}: {existing.resolved}.",
                 code="already_recorded",
             )
         )
     if wording is not None and not wording.strip():
-        found.append(ErrorDetail("Enter the exact wording of the resolution.", code="wording_required"))
-    return found
+        errors.append(ErrorDetail("Enter the exact wording of the resolution.", code="wording_required"))
+    return errors
 
 
-def _attendance(
+def _import_attendance(
     meeting: Meeting, published: moderngov.PublishedAttendee, *, by: Actor, say: Callable[[str], None]
 ) -> None:
     """Record the attendance, if the attendee holds a seat that day."""
     seats = Membership.objects.on(timezone.localdate(meeting.starts_at)).filter(body=meeting.body)
-    named = [seat for seat in seats.select_related("person") if _bare(seat.person.name) == _bare(published.name)]
-    if len(named) != 1 or published.state is None:
+    matches = [
+        seat
+        for seat in seats.select_related("person")
+        if _normalize_name(seat.person.name) == _normalize_name(published.name)
+    ]
+    if len(matches) != 1 or published.state is None:
         say(f"{published.name}: not a member on that date under this name, or the attendance status is not clear.")
         return
-    if meeting.attendance.filter(membership=named[0]).exists():
+    if meeting.attendance.filter(membership=matches[0]).exists():
         say(f"{published.name}: listed twice. The first entry was used.")
         return
-    attendance = Attendance(meeting=meeting, membership=named[0], state=published.state)
+    attendance = Attendance(meeting=meeting, membership=matches[0], state=published.state)
     chain.keep(attendance, action="attendance.imported", by=by)
 
 
-def _bare(name: str) -> str:
-    """A name without titles, so that “Cllr Ann Lee” is “Ann Lee”."""
+def _normalize_name(name: str) -> str:
+    """Strip titles and fold case, so that “Cllr Ann Lee” matches “Ann Lee”."""
     return " ".join(_TITLES.sub(" ", name).split()).casefold()

@@ -7,7 +7,7 @@ from typing import Any
 from django.core.management.base import BaseCommand, CommandParser
 from tqdm import tqdm
 
-from governance.imports.actions.decisions_csv import HEADINGS, Imported, import_decisions, rows
+from governance.imports.actions.decisions_csv import HEADINGS, ImportResult, import_decisions, read_file
 from governance.ledger.actors import Command as ByCommand
 from signpost.inputs.exceptions import UnreadableInputError
 
@@ -22,7 +22,7 @@ class Command(BaseCommand):
     def handle(self, *args: Any, file: Path, dry_run: bool, **options: Any) -> None:
         try:
             done = import_decisions(
-                table=rows(file),
+                table=read_file(file),
                 by=ByCommand("import_decisions"),
                 dry_run=dry_run,
                 say=self.stdout.write,
@@ -30,7 +30,7 @@ class Command(BaseCommand):
             )
         except (OSError, UnreadableInputError) as error:
             self.stderr.write(f"{file}: {error}")
-            self.stdout.write(str(Imported()))
+            self.stdout.write(str(ImportResult()))
             raise SystemExit(2) from None
         self.stdout.write(str(done))
         if done.refused:

@@ -91,7 +91,7 @@ def list_item(
             chain.keep(submission, action="submission.scheduled", by=by)
             if submission.pin:
                 papers.attach_paper(agenda_item=item, pin=submission.pin, by=by)
-            workflow.follow(submission.passage.edition)
+            workflow.sync_workflow(submission.passage.edition)
         return item
 
 

@@ -25,4 +25,4 @@ def release_submission(*, submission: Submission, reason: str, by: Person) -> No
     """It waits for another meeting."""
     submission.state = SubmissionState.PROPOSED
     chain.keep(submission, action="submission.relisted", by=by, why=reason)
-    workflow.follow(submission.passage.edition)
+    workflow.sync_workflow(submission.passage.edition)

@@ -210,7 +210,7 @@ def publish_papers(*, meeting: Meeting, by: Person, short_notice_reason: str = "
         for submission in Submission.objects.filter(agenda_items__in=meeting.agenda, state=SubmissionState.SCHEDULED):
             submission.state = SubmissionState.PUBLISHED
             chain.keep(submission, action="submission.published", by=by)
-            workflow.follow(submission.passage.edition)
+            workflow.sync_workflow(submission.passage.edition)
             record_changed.send(sender=Edition, pk=submission.passage.edition_id)
         if not _has_begun(meeting):
             emails.papers_are_out(meeting)
@@ -230,7 +230,7 @@ def refusals_to_publish(*, meeting: Meeting, by: Person, short_notice_reason: st
         reasons += papers.faults(paper)
     for item in meeting.agenda.filter(access__in=CLOSED).order_by("number"):
         reasons += exempt_information.refusals(item)
-    reasons += implications.missing(meeting)
+    reasons += implications.validate_meeting_implications(meeting)
     reasons += _decided_before(meeting)
     late = papers.notice(meeting, at=timezone.now())
     reason = None if _has_begun(meeting) else short_notice_reason

@@ -9,8 +9,8 @@ from governance.decisions.follow_up import FollowUp
 from governance.documents import selectors as document_selectors
 from governance.documents import text_diff
 from governance.documents.actions import snapshots
-from governance.documents.approval_status import Reading
-from governance.documents.selectors import Shelf
+from governance.documents.approval_status import PublicAccess
+from governance.documents.selectors import DocumentOverview
 from governance.documents.text_diff import Difference
 from governance.ledger import checkpoints, visibility
 from governance.ledger.serializers import exported
@@ -55,7 +55,7 @@ class DecisionPage:
     comparison: Comparison | None
     aftermath: FollowUp
     # What anyone may read of the edition.
-    reading: Reading | None
+    reading: PublicAccess | None
     # How many, in what way, and who had an interest: each a sentence for anyone.
     agreed: str
     interests: tuple[str, ...]
@@ -135,7 +135,7 @@ class DecisionPage:
 
 def read(decision: Decision) -> DecisionPage:
     edition = decision.submission.passage.edition if decision.submission else None
-    on_the_shelf = document_selectors.shelf(edition.document) if edition else None
+    on_the_shelf = document_selectors.get_document_overview(edition.document) if edition else None
     return DecisionPage(
         decision=decision,
         edition=edition,
@@ -181,13 +181,13 @@ def proven_record(decision: Decision, *, in_part: bool = False, by_checkpoint: i
     name = carried.get("payload", {}).get("reads", {}).get("body")
     told = public_selectors.public_part(decision) if in_part else public_selectors.public_record(decision)
     record = told | ({"body": name} if name else {}) | {"entry": carried}
-    if name and decision.pin and snapshots.is_read_whole(decision.pin):
-        record["exact_text"] = snapshots.all_of(decision.pin)
+    if name and decision.pin and snapshots.is_fully_readable(decision.pin):
+        record["exact_text"] = snapshots.get_snapshot_data(decision.pin)
     proof = checkpoints.proof(entry, size=by_checkpoint)
     return record | ({"proof": proof} if proof else {})
 
 
-def _compared(decided: Pin, on_the_shelf: Shelf) -> Comparison:
+def _compared(decided: Pin, on_the_shelf: DocumentOverview) -> Comparison:
     if on_the_shelf.in_force is None:
         return Comparison.NOTHING_PUBLISHED
     if on_the_shelf.text is None:

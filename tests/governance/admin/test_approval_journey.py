@@ -63,7 +63,7 @@ def decision_data(item, present):
 
 
 def test_the_submit_form_saves_the_recommendation_and_a_later_boards_implication(cast, lead, edition):
-    kind = implications.ask_for(body=cast.wellbeing, name="Finance", by=cast.clerk)
+    kind = implications.add_implication_type(body=cast.wellbeing, name="Finance", by=cast.clerk)
     assert f"implication-{kind.pk}-text" in lead.get(url("edition", edition.pk)).text
 
     lead.post(url("edition-submit", edition.pk), submit_data(cast, kind))
@@ -74,7 +74,7 @@ def test_the_submit_form_saves_the_recommendation_and_a_later_boards_implication
 
 @pytest.mark.parametrize("fault", [{"signed_off_by_post": ""}, {"signed_off_on": "2999-01-01"}])
 def test_a_faulty_implication_submits_nothing_and_keeps_the_input(cast, lead, edition, fault):
-    kind = implications.ask_for(body=cast.board, name="Finance", by=cast.clerk)
+    kind = implications.add_implication_type(body=cast.board, name="Finance", by=cast.clerk)
 
     response = lead.post(url("edition-submit", edition.pk), submit_data(cast, kind, **fault))
 

@@ -200,7 +200,7 @@ class TestSubmitting:
     def test_an_edition_without_a_page_has_no_text(self, send, route, edition):
         bare = Edition(document=edition.document, slug="bare", title="Bare")
 
-        assert error_codes(snapshots.refusals(edition=bare)) == ["no_page"]
+        assert error_codes(snapshots.validate_snapshot(edition=bare)) == ["no_page"]
 
     def test_it_can_be_withdrawn_until_it_is_on_an_agenda(self, send, edition, submission):
         with raises_code(ActionError, "reason_required"):

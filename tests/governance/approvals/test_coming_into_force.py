@@ -95,7 +95,7 @@ def test_an_older_edition_that_is_entered_afterwards_keeps_its_day_and_takes_nob
     assert older.effective_on == timezone.localdate() - timedelta(days=300)
     assert older.standing == "No longer in force: a later edition took its place."
     assert "Every child was heard." in client.get(older.get_absolute_url()).content.decode()
-    with_older = document_selectors.shelf(older.document, timezone.localdate() - timedelta(days=100))
+    with_older = document_selectors.get_document_overview(older.document, timezone.localdate() - timedelta(days=100))
     assert with_older.in_force == older
 
 

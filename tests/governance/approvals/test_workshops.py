@@ -11,7 +11,7 @@ from governance.approvals.actions import default_route, submit, workshops
 from governance.audit import timeline
 from governance.bodies.actions import registers
 from governance.documents import implications
-from governance.documents.actions.implications import set_out
+from governance.documents.actions.implications import record_implication
 from governance.exceptions import ActionError
 from governance.exports.outline import Paragraph
 from governance.ledger import visibility
@@ -146,7 +146,7 @@ def test_one_health_inequalities_statement_answers_both_boards(cast, draft):
 
     (line,) = implications.of_edition(draft)
     sign_off = {"signed_off_by_post": "Director of Public Health", "signed_off_on": HELD_ON}
-    set_out(edition=draft, kind=line.kind, text="Positive.", by=cast.lead, **sign_off)
+    record_implication(edition=draft, kind=line.kind, text="Positive.", by=cast.lead, **sign_off)
 
     assert missing() == [[], []]
     assert [line.text for line in implications.of_edition(draft)] == ["Positive."]

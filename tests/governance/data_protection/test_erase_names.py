@@ -166,14 +166,14 @@ def test_a_text_that_was_changed_past_an_erasure_is_decided_on_by_nobody(monitor
     pin = approval_rounds.submit(cast, edition).pin
     erased(person, monitoring, protection)
     pin.refresh_from_db()
-    assert snapshots.faults(pin) == []
+    assert snapshots.validate_integrity(pin) == []
 
     making.drop_guards("governance_pin")
     with connection.cursor() as cursor:
         cursor.execute("UPDATE governance_pin SET html = replace(html, 'Every', 'No')")
     pin.refresh_from_db()
 
-    assert snapshots.faults(pin) == [f"The submitted version of {pin.title} no longer matches its hash."]
+    assert snapshots.validate_integrity(pin) == [f"The submitted version of {pin.title} no longer matches its hash."]
 
 
 def test_who_erases_a_name_is_told_which_seats_the_public_reads_it_with(protection, send):

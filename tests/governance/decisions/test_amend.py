@@ -429,13 +429,13 @@ class TestASlip:
 
 def test_the_page_can_be_written_only_when_its_body_has_met(send, edition, submission):
     page = edition.page
-    assert approval_status.is_before_its_boards(page)
+    assert approval_status.is_locked_for_approval(page)
 
     agenda_item = item(send, submission)
-    assert not approval_status.is_before_its_boards(page)
+    assert not approval_status.is_locked_for_approval(page)
 
     record(send, agenda_item)
-    assert approval_status.is_before_its_boards(page)
+    assert approval_status.is_locked_for_approval(page)
 
 
 def test_a_board_that_is_no_body_of_the_route_lets_nothing_be_changed(send, edition, submission):

@@ -227,7 +227,7 @@ class TestRescission:
         assert edition.state == EditionState.LAPSED
         assert (public.pin, public.is_in_force) == (pin, False)
         assert public.standing == "No longer in force: it ended, and no edition took its place."
-        assert document_selectors.shelf(edition.document).in_force is None
+        assert document_selectors.get_document_overview(edition.document).in_force is None
         assert integrity.verify().is_whole
 
     @pytest.mark.slow

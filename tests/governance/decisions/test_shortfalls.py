@@ -54,7 +54,7 @@ def publish_agenda(board, submission, *, days_before: int, reason: str = ""):
 
 def set_out(board, edition, kind):
     signed_off = {"signed_off_by_post": "Head of Finance", "signed_off_on": timezone.localdate()}
-    implications.set_out(edition=edition, kind=kind, text="Within budget.", by=board.lead, **signed_off)
+    implications.record_implication(edition=edition, kind=kind, text="Within budget.", by=board.lead, **signed_off)
 
 
 def decision_form(item, data=None):
@@ -62,7 +62,7 @@ def decision_form(item, data=None):
 
 
 def test_papers_published_in_time_need_no_reason(send, edition, submission, client):
-    kind = implications.ask_for(body=send.body, name="Finance", by=send.clerk)
+    kind = implications.add_implication_type(body=send.body, name="Finance", by=send.clerk)
     with making.clock(days_before_meeting(9)):
         set_out(send, edition, kind)
     item = publish_agenda(send, submission, days_before=8)
@@ -98,9 +98,9 @@ def test_a_late_item_or_missing_paper_affects_only_its_own_item(send, submission
 
 
 def test_a_required_implication_added_after_the_meeting_is_still_a_shortfall(send, edition, item):
-    implications.ask_for(body=send.body, name="Equality", by=send.clerk)
-    implications.ask_for(body=send.body, name="Climate", required=False, by=send.clerk)
-    set_out(send, edition, implications.ask_for(body=send.body, name="Finance", by=send.clerk))
+    implications.add_implication_type(body=send.body, name="Equality", by=send.clerk)
+    implications.add_implication_type(body=send.body, name="Climate", required=False, by=send.clerk)
+    set_out(send, edition, implications.add_implication_type(body=send.body, name="Finance", by=send.clerk))
 
     assert shortfalls.find_for_item(item) == [
         NO_PAPERS,
@@ -169,7 +169,7 @@ def test_a_program_that_gives_no_reason_still_records_the_decision(send, item, c
 
 def test_a_decision_between_meetings_needs_a_reason_for_a_missing_implication(send, submission):
     assert "shortfall_reason" not in BetweenMeetingsForm(about=send.body).fields
-    implications.ask_for(body=send.body, name="Equality", by=send.clerk)
+    implications.add_implication_type(body=send.body, name="Equality", by=send.clerk)
 
     assert BetweenMeetingsForm({"submission": submission.pk}, about=send.body).has_error(*REQUIRED)
     assert not BetweenMeetingsForm({"title": "Another matter"}, about=send.body).has_error(*REQUIRED)

@@ -26,7 +26,7 @@ def standing(once_a_module):
     """A draft of a document whose papers must say what it means for equality."""
     cast = approval_rounds.boards()
     edition = approval_rounds.draft(cast)
-    implications.ask_for(body=cast.board, name="Equality", by=cast.clerk)
+    implications.add_implication_type(body=cast.board, name="Equality", by=cast.clerk)
     return {"cast": cast, "edition": edition}
 
 
@@ -51,7 +51,7 @@ def meeting(cast, edition):
 
 def set_out(cast, edition, kind, **said):
     usual = {"text": "Girls wait longer.", "signed_off_by_post": "Head of Equality", "signed_off_on": TODAY()}
-    return implications.set_out(edition=edition, kind=kind, by=cast.lead, **usual | said)
+    return implications.record_implication(edition=edition, kind=kind, by=cast.lead, **usual | said)
 
 
 def test_papers_are_not_published_before_they_say_what_they_mean(cast, edition, equality, meeting):
@@ -66,9 +66,9 @@ def test_papers_are_not_published_before_they_say_what_they_mean(cast, edition, 
 
 def test_what_may_be_left_out_holds_nothing_up(cast, edition, equality, meeting):
     set_out(cast, edition, equality)
-    implications.ask_for(body=cast.board, name="Risk", required=False, by=cast.clerk)
+    implications.add_implication_type(body=cast.board, name="Risk", required=False, by=cast.clerk)
 
-    assert document_implications.missing(meeting) == []
+    assert document_implications.validate_meeting_implications(meeting) == []
 
 
 def test_why_nothing_needs_to_be_said_is_said(cast, edition, equality):
@@ -96,17 +96,17 @@ def test_it_is_signed_off_by_a_post_on_a_day(cast, edition, equality, said, beca
 
 
 def test_it_is_asked_for_by_body_and_kind_of_document(cast, edition):
-    implications.ask_for(body=cast.board, name="Data protection", document_kind=Document.Kind.JSNA, by=cast.clerk)
-    implications.ask_for(body=cast.wellbeing, name="Health inequalities", by=cast.clerk)
+    implications.add_implication_type(body=cast.board, name="Data protection", document_kind=Document.Kind.JSNA, by=cast.clerk)
+    implications.add_implication_type(body=cast.wellbeing, name="Health inequalities", by=cast.clerk)
 
     assert [each.name for each in document_implications.of_edition(edition)] == ["Equality"]
 
 
 def test_only_the_clerk_of_a_body_says_what_its_papers_set_out(cast, edition):
     with raises_code(ActionError, "not_clerk"):
-        implications.ask_for(body=cast.board, name="Finance", by=cast.lead)
+        implications.add_implication_type(body=cast.board, name="Finance", by=cast.lead)
     with raises_code(ActionError, "implication_type_exists"):
-        implications.ask_for(body=cast.board, name="equality", by=cast.clerk)
+        implications.add_implication_type(body=cast.board, name="equality", by=cast.clerk)
 
 
 def test_implications_are_set_out_on_the_screens_printed_and_read_by_everyone(cast, clerk, lead, edition, meeting):
@@ -137,7 +137,7 @@ def test_the_papers_of_a_meeting_keep_what_they_said_when_it_began(client, cast,
 
     with making.clock(meeting.starts_at + timedelta(hours=1)):
         set_out(cast, edition, equality, text="Nobody waits longer.")
-        implications.ask_for(body=cast.board, name="Climate", by=cast.clerk)
+        implications.add_implication_type(body=cast.board, name="Climate", by=cast.clerk)
 
         for address in ("governance:paper", [meeting.pk, 1]), ("governance:printed", [meeting.pk, "agenda"]):
             text = officers.text(client.get(reverse(address[0], args=address[1])))

@@ -97,7 +97,7 @@ def test_files_are_copied_and_stay_whatever_becomes_of_the_originals(edition, se
     assert json.loads(pin.manifest)["files"] == [
         {"name": file.name, "media_type": "text/plain", "size": 18, "sha256": file.sha256}
     ]
-    assert snapshots.faults(pin) == []
+    assert snapshots.validate_integrity(pin) == []
 
 
 def test_a_text_whose_file_is_missing_is_not_pinned(edition, send, plan):
@@ -148,7 +148,7 @@ def test_the_draft_of_another_page_is_refused(edition, send):
     other = Page(title="Other", slug="other")
     Page.get_first_root_node().add_child(instance=other)
 
-    assert snapshots.refusals(edition=edition, revision=other.save_revision()) == [
+    assert snapshots.validate_snapshot(edition=edition, revision=other.save_revision()) == [
         f"That draft does not belong to {edition}."
     ]
 
@@ -206,7 +206,7 @@ def test_an_unfinished_text_is_refused_in_words(edition, send, title, blocks, re
     page.title, page.summary, page.body = title, "", blocks
     page.save_revision(user=send.lead.user, clean=False)
 
-    refusals = snapshots.refusals(edition=edition)
+    refusals = snapshots.validate_snapshot(edition=edition)
 
     assert len(refusals) == 1
     assert refusals[0].startswith(reason)
@@ -221,7 +221,7 @@ def test_a_page_that_no_board_decides_on_is_refused_in_words(edition, send):
     page.save_revision(user=send.lead.user)
     edition.page_id = page.pk
 
-    assert snapshots.refusals(edition=edition) == ["“News” is not a type of page that boards approve."]
+    assert snapshots.validate_snapshot(edition=edition) == ["“News” is not a type of page that boards approve."]
 
 
 def test_a_text_is_named_by_the_hour_of_the_people():

@@ -95,7 +95,7 @@ def test_following_twice_is_following_once(cast, edition):
     passage = Passage.objects.get()
     before = list(TaskState.objects.values_list("pk", "status"))
 
-    workflow.follow(passage.edition)
+    workflow.sync_workflow(passage.edition)
 
     assert list(TaskState.objects.values_list("pk", "status")) == before
 
@@ -118,7 +118,7 @@ def test_the_wheels_are_put_right_whatever_was_done_to_them(cast, edition, harm)
         case "switched_off":
             BoardStageTask.objects.update(active=False)
 
-    workflow.follow(Passage.objects.get().edition)
+    workflow.sync_workflow(Passage.objects.get().edition)
     assert _waits_at(edition) == "SEND Board"
 
     decide(cast, edition)
@@ -155,6 +155,6 @@ def test_an_edition_without_a_page_has_no_wheels(edition):
     passage = Passage.objects.get()
     passage.edition.page_id = None
 
-    workflow.follow(passage.edition)
+    workflow.sync_workflow(passage.edition)
 
     assert _waits_at(edition) == "SEND Board"

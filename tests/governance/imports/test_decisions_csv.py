@@ -11,7 +11,7 @@ from governance.audit import integrity
 from governance.bodies.actions import registers
 from governance.exceptions import ActionError
 from governance.imports.actions import decisions_csv
-from governance.imports.actions.decisions_csv import Imported, import_decisions, read, rows, understood
+from governance.imports.actions.decisions_csv import ImportResult, import_decisions, read, read_file, parse_row
 from governance.ledger import chain
 from governance.models import Decision, LedgerEntry
 from governance.states import Outcome
@@ -41,7 +41,7 @@ def table(tmp_path):
 
 
 def test_past_decisions_come_in_with_their_source_and_an_honest_recording_date(send, table):
-    done = import_decisions(table=rows(table(TABLE)), by=BY)
+    done = import_decisions(table=read_file(table(TABLE)), by=BY)
 
     budget = Decision.objects.get(title="Dedicated Schools Grant 2019/20")
     assert str(done) == "2 added, 0 changed, 0 unchanged, 0 gone, 0 refused"
@@ -55,14 +55,14 @@ def test_a_table_is_read_as_people_and_spreadsheets_write_it(table):
     written = "Body;Outcome;Source;Decided on\n; ;;\nSEND Board;Approved;a paper;{}\n"
 
     for day in ("18 June 2019", "18.06.2019", "18-Jun-2019", "2019-06-18"):
-        (row,) = rows(table(written.format(day)))
-        assert (row["body"], decisions_csv.day_of(row["decided_on"])) == ("SEND Board", date(2019, 6, 18))
+        (row,) = read_file(table(written.format(day)))
+        assert (row["body"], decisions_csv.parse_date(row["decided_on"])) == ("SEND Board", date(2019, 6, 18))
 
 
 def test_twice_is_once(send, table):
-    import_decisions(table=rows(table(TABLE)), by=BY)
+    import_decisions(table=read_file(table(TABLE)), by=BY)
 
-    again = import_decisions(table=rows(table(TABLE)), by=BY)
+    again = import_decisions(table=read_file(table(TABLE)), by=BY)
 
     assert (again.added, again.unchanged) == (0, 2)
     assert Decision.objects.count() == 2
@@ -76,9 +76,9 @@ def test_three_bad_rows_are_named_and_the_others_kept(send, table):
     )
     said: list[str] = []
 
-    done = import_decisions(table=rows(table(TABLE + bad)), by=BY, say=said.append)
+    done = import_decisions(table=read_file(table(TABLE + bad)), by=BY, say=said.append)
 
-    assert done == Imported(added=2, refused=3)
+    assert done == ImportResult(added=2, refused=3)
     assert [line.split(":")[:2] for line in said] == [
         ["refused line 4", " body"],
         ["refused line 5", " outcome"],
@@ -88,7 +88,7 @@ def test_three_bad_rows_are_named_and_the_others_kept(send, table):
 
 def test_a_decision_on_a_day_to_come_is_refused(send, table):
     said: list[str] = []
-    import_decisions(table=rows(table(TABLE.replace("2019-09-17", "2999-09-17"))), by=BY, say=said.append)
+    import_decisions(table=read_file(table(TABLE.replace("2019-09-17", "2999-09-17"))), by=BY, say=said.append)
 
     assert said == ["refused line 3: The date cannot be in the future."]
 
@@ -106,7 +106,7 @@ def test_a_decision_dated_before_its_meeting_is_refused_by_its_row(send, table):
     )
     said: list[str] = []
 
-    done = import_decisions(table=rows(table(text)), by=BY, say=said.append)
+    done = import_decisions(table=read_file(table(text)), by=BY, say=said.append)
 
     assert (done.added, done.refused) == (1, 2)
     assert said[0].startswith("refused line 2: The decision is dated 17 June 2019, before its meeting on 18 June 2019.")
@@ -114,12 +114,12 @@ def test_a_decision_dated_before_its_meeting_is_refused_by_its_row(send, table):
 
 
 def test_what_the_record_holds_is_never_rewritten(send, table):
-    import_decisions(table=rows(table(TABLE)), by=BY)
+    import_decisions(table=read_file(table(TABLE)), by=BY)
     said: list[str] = []
 
-    done = import_decisions(table=rows(table(TABLE.replace("noted", "rejected"))), by=BY, say=said.append)
+    done = import_decisions(table=read_file(table(TABLE.replace("noted", "rejected"))), by=BY, say=said.append)
 
-    assert done == Imported(unchanged=1, refused=1)
+    assert done == ImportResult(unchanged=1, refused=1)
     assert "in the record otherwise already (noted" in said[0]
 
 
@@ -127,12 +127,12 @@ def test_a_paper_of_then_names_the_body_as_it_was_called(send, table):
     send.body.name = "Inclusion Board"
     registers.enter(row=send.body, by=BY)
 
-    assert import_decisions(table=rows(table(TABLE)), by=BY).added == 2
+    assert import_decisions(table=read_file(table(TABLE)), by=BY).added == 2
     assert set(Decision.objects.values_list("body", flat=True)) == {send.body.pk}
 
 
 def test_a_dry_run_leaves_nothing_behind(send, table):
-    done = import_decisions(table=rows(table(TABLE)), by=BY, dry_run=True)
+    done = import_decisions(table=read_file(table(TABLE)), by=BY, dry_run=True)
 
     assert done.added == 2
     assert not Decision.objects.exists()
@@ -141,9 +141,9 @@ def test_a_dry_run_leaves_nothing_behind(send, table):
 def test_an_edition_is_found_by_its_title_or_address(send, edition):
     row = {"body": "send board", "outcome": "Approved", "source": "paper", "document": edition.document.title}
 
-    assert understood(row | {"edition": edition.slug}).edition == edition
+    assert parse_row(row | {"edition": edition.slug}).edition == edition
     with pytest.raises(ActionError, match="edition: there is no “1999”"):
-        understood(row | {"edition": "1999"})
+        parse_row(row | {"edition": "1999"})
 
 
 @pytest.mark.parametrize(
@@ -161,7 +161,7 @@ def test_a_file_that_is_no_table_is_refused_in_words(tmp_path, text, because):
     file.write_bytes(text)
 
     with pytest.raises(UnreadableInputError, match=because):
-        list(rows(file))
+        list(read_file(file))
 
 
 def test_the_command_ends_with_the_contracts_line_and_status(send, table, capsys):
@@ -200,7 +200,7 @@ def test_the_command_says_when_there_is_no_file(db, tmp_path, capsys):
 def test_a_row_that_cannot_be_right_is_refused_with_what_to_do_and_the_rest_is_kept(send, table, row, because):
     said: list[str] = []
 
-    done = import_decisions(table=rows(table(f"{TABLE}{row}\n")), by=BY, say=said.append)
+    done = import_decisions(table=read_file(table(f"{TABLE}{row}\n")), by=BY, say=said.append)
 
     assert (done.added, done.refused) == (2, 1)
     assert said[0].startswith("refused line 4: ")
@@ -217,7 +217,7 @@ def test_a_row_with_more_cells_than_headings_and_one_with_a_day_and_none_are_ref
         "SEND Board,noted,paper,Report,,June 2019,,\n"
     )
 
-    done = import_decisions(table=rows(table(lines)), by=BY, say=said.append)
+    done = import_decisions(table=read_file(table(lines)), by=BY, say=said.append)
 
     assert (done.added, done.refused) == (1, 2)
     assert said[0].startswith("refused line 2: It has more cells than the first line has headings: “to save, and more”")
@@ -244,7 +244,7 @@ def many(count):
 
 
 def test_an_import_that_is_broken_off_leaves_whole_batches_and_is_run_again_without_doubling(send, monkeypatch):
-    monkeypatch.setattr(decisions_csv, "AT_ONCE", 4)
+    monkeypatch.setattr(decisions_csv, "BATCH_SIZE", 4)
     said: list[str] = []
 
     def broken_off(table):
@@ -264,7 +264,7 @@ def test_an_import_that_is_broken_off_leaves_whole_batches_and_is_run_again_with
 
 def test_others_write_between_two_batches(send, monkeypatch):
     """The one who writes now is not kept waiting until the last row of a long table."""
-    monkeypatch.setattr(decisions_csv, "AT_ONCE", 4)
+    monkeypatch.setattr(decisions_csv, "BATCH_SIZE", 4)
     written = []
 
     def watched(table):
@@ -283,7 +283,7 @@ def test_others_write_between_two_batches(send, monkeypatch):
 
 @pytest.mark.parametrize("dry_run", [True, False])
 def test_a_table_that_says_the_same_twice_is_tried_as_it_is_taken_in(send, monkeypatch, dry_run):
-    monkeypatch.setattr(decisions_csv, "AT_ONCE", 1)
+    monkeypatch.setattr(decisions_csv, "BATCH_SIZE", 1)
     table = many(2)
     said: list[str] = []
 

@@ -90,14 +90,14 @@ def test_what_was_typed_otherwise_than_the_source_says_is_put_right_and_both_sta
         edition=old, body=send.body, outcome=Outcome.APPROVED, by=send.clerk, **told
     )
 
-    right = historic.put_right(decision=wrong, title=wrong.title, outcome=Outcome.NOTED, by=send.clerk, **told)
+    right = historic.correct_imported_decision(decision=wrong, title=wrong.title, outcome=Outcome.NOTED, by=send.clerk, **told)
 
     assert Decision.objects.count() == 2
     assert [step.detail for step in public_selectors.route_of(old)] == ["Noted"]
     assert client.get(f"/decisions/{wrong.pk}/").url == f"/decisions/{right.pk}/"
     assert [each["id"] for each in client.get("/decisions.json").json()["decisions"]] == [right.pk]
-    assert error_codes(historic.refusals_to_put_right(decision=wrong, by=send.clerk)) == ["already_corrected"]
-    assert historic.refusals_to_put_right(decision=right, by=send.lead)
+    assert error_codes(historic.validate_correct_imported_decision(decision=wrong, by=send.clerk)) == ["already_corrected"]
+    assert historic.validate_correct_imported_decision(decision=right, by=send.lead)
     assert integrity.verify().is_whole
 
 
@@ -108,7 +108,7 @@ def test_what_is_withheld_does_not_come_back_by_being_put_right(send, monitoring
 
     redaction_actions.withhold(subject=decision, ground="personal", by=monitoring)
 
-    assert "withheld or erased" in historic.refusals_to_put_right(decision=decision, by=send.clerk)[0]
+    assert "withheld or erased" in historic.validate_correct_imported_decision(decision=decision, by=send.clerk)[0]
 
 
 def test_the_record_it_comes_from_is_one_click_away(client, send):

@@ -478,4 +478,4 @@ def test_a_pin_holds_its_fingerprint(submission):
     pin = Pin.objects.get()
 
     assert snapshots.fingerprint(pin) == pin.fingerprint
-    assert snapshots.faults(pin) == []
+    assert snapshots.validate_integrity(pin) == []

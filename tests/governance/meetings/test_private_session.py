@@ -330,11 +330,11 @@ def test_what_was_decided_in_public_is_not_closed_by_the_clerk(client, committee
 def test_what_was_put_off_in_public_stays_so_when_its_text_comes_back_in_private(client, committee):
     edition = making.draft(committee)
     making.submit(edition, making.route(committee), committee)
-    costs = implications.ask_for(body=committee.body, name="Finance", by=committee.clerk)
+    costs = implications.add_implication_type(body=committee.body, name="Finance", by=committee.clerk)
     put_off = making.decide(committee, edition, Outcome.DEFERRED)
     close(committee, making.item(committee, making.waiting(edition), held=False))
     signed = {"signed_off_by_post": "Head of Finance", "signed_off_on": timezone.localdate()}
-    means = implications.set_out(edition=edition, kind=costs, text=SECRET, by=committee.lead, **signed)
+    means = implications.record_implication(edition=edition, kind=costs, text=SECRET, by=committee.lead, **signed)
 
     page = put_off.get_absolute_url()
     for address in (page, f"{page}text/", edition.document.get_absolute_url()):
@@ -620,9 +620,9 @@ def test_a_text_submitted_in_private_is_read_by_nobody_outside_from_its_draft_to
         return " ".join(client.get(each).content.decode() for each in addresses)
 
     assert SECRET not in read()  # a draft
-    costs = implications.ask_for(body=committee.body, name="Finance", by=committee.clerk)
+    costs = implications.add_implication_type(body=committee.body, name="Finance", by=committee.clerk)
     signed = {"signed_off_by_post": "Head of Finance", "signed_off_on": timezone.localdate()}
-    implications.set_out(edition=edition, kind=costs, text=f"{SECRET} costs two million.", by=committee.lead, **signed)
+    implications.record_implication(edition=edition, kind=costs, text=f"{SECRET} costs two million.", by=committee.lead, **signed)
     submission = submit_in_private(committee, edition)
     assert SECRET not in read()  # waits for a meeting
     meeting = schedule.schedule_meeting(

@@ -607,7 +607,7 @@ def test_an_edition_taken_off_waits_for_another_agenda_or_goes_back_to_its_draft
         submit.return_to_draft(edition=edition, reason="", by=send.lead)
     back = submit.return_to_draft(edition=edition, reason="The wrong text.", by=send.lead)
     assert back.state == EditionState.DRAFTING
-    assert not approval_status.is_before_its_boards(back.page)
+    assert not approval_status.is_locked_for_approval(back.page)
     anew = making.submit(back, Route.objects.get(), send)
     assert (anew.state, anew.passage.number) == (SubmissionState.PROPOSED, 2)
 

@@ -63,7 +63,7 @@ def test_removing_a_priority_removes_its_actions_and_frees_its_number(cast, plan
     content.remove_item(item=plan.priority, by=cast.lead)
 
     assert not selectors.actions().exists()
-    assert "no priorities" in snapshots.refusals(edition=plan.year.edition)[0]
+    assert "no priorities" in snapshots.validate_snapshot(edition=plan.year.edition)[0]
     assert content.add_priority(year=plan.year, title="Transport", by=cast.lead).number == 1
 
 

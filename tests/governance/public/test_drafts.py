@@ -55,7 +55,7 @@ def test_an_edition_adopted_for_a_later_day_waits_for_it_and_is_public_then_with
 
     later = timezone.localdate() + timedelta(days=10)
     assert approval_status.public_pin(edition, later) == Pin.objects.get()
-    assert document_selectors.shelf(edition.document, later).in_force == edition
+    assert document_selectors.get_document_overview(edition.document, later).in_force == edition
 
 
 def test_an_edition_without_text_says_so(client, cast):

@@ -658,7 +658,7 @@ class TestEnteredOnceItsTextIsInForce:
         with clock(may(11, 10)):
             call_in_actions.accept_call_in(call_in=call_in, by=executive.clerk)
             assert adopt.bring_due_into_force(by=BY) == []
-            in_force = document_selectors.shelf(before.document).in_force
+            in_force = document_selectors.get_document_overview(before.document).in_force
 
         assert self.stand(published, before) == (EditionState.ADOPTED, EditionState.IN_FORCE)
         assert in_force == before

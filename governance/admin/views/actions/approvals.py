@@ -61,18 +61,18 @@ EDITION = {
         "Review date set: {about}.",
         reviews.set_review,
         "edition",
-        reviews.refusals,
+        reviews.validate_set_review,
         form=act_forms.ReviewForm,
     ),
     "begin-review": GovernanceAction(
-        "Start review", "Review started: {about}.", reviews.begin_review, "edition", reviews.refusals_to_begin
+        "Start review", "Review started: {about}.", reviews.begin_review, "edition", reviews.validate_begin_review
     ),
     "end-review": GovernanceAction(
         "Close review with no changes",
         "Review closed with no changes: {about}.",
         reviews.end_review,
         "edition",
-        reviews.refusals_to_end,
+        reviews.validate_end_review,
         form=act_forms.EndReviewForm,
     ),
 }

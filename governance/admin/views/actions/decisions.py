@@ -60,9 +60,9 @@ DECISION = {
     "put-right": GovernanceAction(
         "Correct imported decision",
         "Updated: {about}.",
-        historic.put_right,
+        historic.correct_imported_decision,
         "decision",
-        historic.refusals_to_put_right,
+        historic.validate_correct_imported_decision,
         form=act_forms.CorrectImportedDecisionForm,
     ),
     "publish": GovernanceAction(

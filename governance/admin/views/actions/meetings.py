@@ -193,7 +193,7 @@ ITEM = {
         "Outcome recorded: {about}.",
         meetings.enter_outcome,
         "agenda_item",
-        meetings.refusals_to_enter,
+        meetings.validate_enter_outcome,
         form=forms.EnterOutcomeForm,
     ),
     "recommend": GovernanceAction(

@@ -50,9 +50,9 @@ BODY = {
     "implication": GovernanceAction(
         "Set required implications",
         "Required implications saved for the {about}.",
-        implications.ask_for,
+        implications.add_implication_type,
         "body",
-        implications.refusals_to_ask,
+        implications.validate_add_implication_type,
         form=RequireImplicationForm,
     ),
 }
@@ -63,7 +63,7 @@ DOCUMENT = {
         "Updated: {about}.",
         editions.amend_document,
         "document",
-        editions.refusals_to_amend_document,
+        editions.validate_amend_document,
         form=AmendDocumentForm,
     ),
 }
@@ -74,7 +74,7 @@ EDITION = {
         "Updated: {about}.",
         editions.amend_edition,
         "edition",
-        editions.refusals_to_amend_edition,
+        editions.validate_amend_edition,
         form=AmendEditionForm,
     ),
     "submit-privately": GovernanceAction(
@@ -113,9 +113,9 @@ EDITION = {
     "implication": GovernanceAction(
         "Add implications",
         "Implications saved: {about}.",
-        implications.set_out,
+        implications.record_implication,
         "edition",
-        implications.refusals,
+        implications.validate_record_implication,
         form=ImplicationForm,
     ),
 }
