@@ -1,4 +1,4 @@
-"""By what two listings of one thing are known, however each writes it: a postcode, a phone number, a web address."""
+"""Normalised postcodes, phone numbers and URLs for detecting duplicate listings."""
 
 import re
 from collections.abc import Iterable
@@ -8,32 +8,33 @@ from localoffer.lib.phone_numbers import normalize_numbers
 from localoffer.models import Service, ServiceAtLocation
 
 
-def signs(service: Service) -> frozenset[str]:
-    """Those of `service` (fetched `with_parts`, and masked) that the public may read."""
+def get_match_keys(service: Service) -> frozenset[str]:
+    """Return the public match keys of `service` (fetched `with_parts`, and masked)."""
     parts: tuple[Service | ServiceAtLocation, ...] = (service, *service.places.all())
     return frozenset(
         {
-            plain_address(service.url),
-            *(plain_postcode(line) for place in service.places.all() for line in place.location.public_address),
-            *plain_phones(phone.number for part in parts for phone in part.phones.all()),
-            *plain_phones(contact.phone for part in parts for contact in part.contacts.all()),
+            url_key(service.url),
+            *(postcode_key(line) for place in service.places.all() for line in place.location.public_address),
+            *phone_keys(phone.number for part in parts for phone in part.phones.all()),
+            *phone_keys(contact.phone for part in parts for contact in part.contacts.all()),
         }
         - {""}
     )
 
 
-def plain_postcode(postcode: str) -> str:
-    """A whole postcode without its space; nothing for a district, which half a town shares."""
+def postcode_key(postcode: str) -> str:
+    """Return a full postcode without spaces, or "" for anything less specific."""
     text = re.sub(r"\s", "", postcode).upper()
     return text if re.fullmatch(r"[A-Z]{1,2}\d[A-Z\d]?\d[A-Z]{2}", text) else ""
 
 
-def plain_phones(written: Iterable[str]) -> frozenset[str]:
-    """The figures of each number in what is `written` as one, without short numbers: many share them, and one might be a
-    price or a year."""
+def phone_keys(written: Iterable[str]) -> frozenset[str]:
+    """Return the digits of each phone number. Short numbers are skipped: they may be shared, or be a price or a
+    year.
+    """
     return frozenset(number for text in written for number in normalize_numbers(text) if len(number) >= 9)
 
 
-def plain_address(url: str) -> str:
+def url_key(url: str) -> str:
     parts = urlsplit(url.lower())
     return f"{(parts.hostname or '').removeprefix('www.')}{parts.path.rstrip('/')}"

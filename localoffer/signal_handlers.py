@@ -31,7 +31,7 @@ from localoffer.models import (
     ServiceTerm,
     Term,
 )
-from localoffer.models.base import leaving
+from localoffer.models.base import pre_batch_delete
 from localoffer.privacy.actions import (
     keep_comments_masked,
     keep_former_address_secret,
@@ -65,10 +65,10 @@ def connect() -> None:
     for model, receiver in receivers:
         post_save.connect(receiver, sender=model, dispatch_uid=f"search hears of {model.__name__} saved")
         post_delete.connect(receiver, sender=model, dispatch_uid=f"search hears of {model.__name__} deleted")
-    leaving.connect(_services_left, sender=Service, dispatch_uid="masking hears of listings about to be deleted")
-    leaving.connect(_locations_left, sender=Location, dispatch_uid="masking hears of places about to be deleted")
+    pre_batch_delete.connect(_services_left, sender=Service, dispatch_uid="masking hears of listings about to be deleted")
+    pre_batch_delete.connect(_locations_left, sender=Location, dispatch_uid="masking hears of places about to be deleted")
     pre_save.connect(_location_changed, sender=Location, dispatch_uid="masking hears of an address about to change")
-    leaving.connect(_contacts_left, sender=Contact, dispatch_uid="masking hears of contacts about to be deleted")
+    pre_batch_delete.connect(_contacts_left, sender=Contact, dispatch_uid="masking hears of contacts about to be deleted")
     pre_save.connect(_contact_changed, sender=Contact, dispatch_uid="masking hears of a contact about to change")
     pre_delete.connect(_place_left, sender=ServiceAtLocation, dispatch_uid="masking hears of a place about to be left")
     pre_delete.connect(

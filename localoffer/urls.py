@@ -73,5 +73,5 @@ urlpatterns = [
     # The page itself prints whole, with what is folded away on a screen.
     path("services/<slug:slug>/print/", RedirectView.as_view(pattern_name="localoffer:service"), name="print-service"),
     path("services/<slug:slug>/calendar.ics", listing_views.service_calendar, name="service-calendar"),
-    path("services/<slug:slug>/like.json", listing_views.like_json, name="like-json"),
+    path("services/<slug:slug>/like.json", listing_views.similar_listings_json, name="like-json"),
 ]

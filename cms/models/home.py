@@ -11,7 +11,7 @@ from wagtail.admin.panels import FieldPanel
 from wagtail.models import Page
 
 from localoffer.feedback.selectors import get_latest_change
-from localoffer.listings.sessions import by_day, each_once, week, weekend
+from localoffer.listings.sessions import group_by_day, first_per_listing, get_week, get_weekend_sessions
 from localoffer.schedules.school_calendar import school_calendar
 from localoffer.search.browse import ages, areas_of_need, first_needs
 from search.crisis import detection as crisis_detection
@@ -103,16 +103,16 @@ class HomePage(Page):
         """
         context: dict[str, Any] = super().get_context(request, *args, **kwargs)
         now, calendar = dates.now(), school_calendar()
-        days = week(now, calendar)
+        days = get_week(now, calendar)
         this_week = (session for day in days for session in day.sessions)
-        this_weekend = weekend(days, now.date())[:MAX_WEEKEND_SESSIONS]
+        this_weekend = get_weekend_sessions(days, now.date())[:MAX_WEEKEND_SESSIONS]
         return context | {
-            "ways_on": get_navigation_links(things_this_week=len(tuple(each_once(this_week)))),
+            "ways_on": get_navigation_links(things_this_week=len(tuple(first_per_listing(this_week)))),
             "ages": ages(),
             "needs": first_needs(),
             "areas": areas_of_need(),
             "weekend": this_weekend,
-            "public_holidays": [day.on for day in by_day(this_weekend) if day.is_public_holiday],
+            "public_holidays": [day.on for day in group_by_day(this_weekend) if day.is_public_holiday],
             "last_change": get_latest_change(),
             "crisis_contacts": crisis_detection.contacts(),
         }

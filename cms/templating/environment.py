@@ -18,7 +18,7 @@ from cms.models import SiteSettings
 from cms.templating import filters, navigation
 from cms.templating.linkify import with_ways_to_reach
 from governance.files import snapshot_html
-from localoffer.listings.related import services_that_help
+from localoffer.listings.related import get_listings_for_guide
 from localoffer.search import browse
 from localoffer.shortlist.cookie import MyList, my_list
 from signpost.blocks import contents
@@ -75,7 +75,7 @@ def environment(**options: Any) -> Environment:
         "my_list": _my_list_of_page,
         "browse_links": browse.front,
         "guides_by_topic": browse.shelves,
-        "services_that_help": services_that_help,
+        "services_that_help": get_listings_for_guide,
         "snapshot_html": snapshot_html.with_linked_images,
         "snapshot_attachments": snapshot_html.list_attachments,
         "with_contents": snapshot_html.with_contents,

@@ -32,10 +32,10 @@ def get_privacy_warnings(record: Service | Location) -> list[str]:
         listings = Service.objects.filter(places__location=record).distinct()
         return [
             f"{listing}: {warning}"
-            for listing in listings.with_a_secret().with_parts()
+            for listing in listings.needing_masking().with_parts()
             for warning in repeated(listing)
         ]
-    service = Service.objects.with_a_secret().with_parts().filter(pk=record.pk).first()
+    service = Service.objects.needing_masking().with_parts().filter(pk=record.pk).first()
     return repeated(service) if service else []
 
 

@@ -165,7 +165,7 @@ def count_comment_tasks(*, today: date) -> Iterator[tuple[str, str, int]]:
     ):
         if count := queryset.count():
             yield code, description, count
-    to_call = Comment.objects.to_ring_about().aggregate(count=Count("pk"), first=Min("answered_on"))
+    to_call = Comment.objects.needing_call().aggregate(count=Count("pk"), first=Min("answered_on"))
     if to_call["count"]:
         deleted_on = to_call["first"] + timedelta(days=CONTACT_RETENTION_DAYS)
         description = (
@@ -192,7 +192,7 @@ def count_provider_tasks() -> Iterator[tuple[str, str, str, int]]:
             "change request",
             "published automatically, to check",
             "changes:index?to_do=seen",
-            Patch.objects.to_look_at(),
+            Patch.objects.needing_check(),
         ),
         ("listing claim", "to review", "claims:index?state=waiting", Claim.objects.waiting()),
     ):

@@ -126,7 +126,7 @@ def checklist() -> Checklist:
 def _listings() -> dict[str, list[Counted]]:
     found: dict[str, list[Counted]] = defaultdict(list)
     public = Service.objects.published().not_over(dates.today()).exclude(statutory=[]).order_by("name", "pk")
-    masked = {each.pk: said_of(each)(each.name) for each in public.with_a_secret().with_secrets()}
+    masked = {each.pk: said_of(each)(each.name) for each in public.needing_masking().with_secrets()}
     for key, name, slug, codes in public.values_list("pk", "name", "slug", "statutory"):
         for code in dict.fromkeys(codes):
             found[code].append(Counted(masked.get(key, name), reverse("localoffer:service", args=[slug])))

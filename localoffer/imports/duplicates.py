@@ -6,7 +6,7 @@ from typing import Any
 from uuid import UUID
 
 from localoffer.imports.types import Listing
-from localoffer.match_keys import plain_address, plain_phones, plain_postcode
+from localoffer.match_keys import url_key, phone_keys, postcode_key
 from localoffer.models import Contact, Phone, Service, ServiceAtLocation, SourceRecord
 from search.backends.duplicates import short_name
 
@@ -43,15 +43,15 @@ class DuplicateFinder:
         for pk, name in names.items():
             self.by_name[short_name(name)].add(pk)
         for pk, url in services.exclude(url="").values_list("pk", "url").iterator():
-            self._add(pk, "web address", plain_address(url))
+            self._add(pk, "web address", url_key(url))
         places = ServiceAtLocation.objects.values_list("service_id", "location__postal_code")
         for pk, postcode in places.iterator():
-            if self._add(pk, "postcode", plain_postcode(postcode)):
+            if self._add(pk, "postcode", postcode_key(postcode)):
                 self.postcodes.add(pk)
         contacts = Contact.objects.exclude(service=None).exclude(phone="").values_list("service_id", "phone")
         phones = Phone.objects.exclude(service=None).values_list("service_id", "number")
         for pk, phone in (*contacts, *phones):
-            for number in plain_phones([phone]):
+            for number in phone_keys([phone]):
                 self._add(pk, "phone", number)
         return names
 
@@ -94,10 +94,10 @@ def get_match_keys(listing: Listing) -> MatchKeys:
     phones += [row.get("number", "") for owner_parts in parts for row in owner_parts.get("phones", ())]
     return {
         "postcode": _non_empty(
-            map(plain_postcode, [(place.location or {}).get("postal_code", "") for place in places])
+            map(postcode_key, [(place.location or {}).get("postal_code", "") for place in places])
         ),
-        "phone": plain_phones(phones),
-        "web address": _non_empty([plain_address(listing.values.get("url") or "")]),
+        "phone": phone_keys(phones),
+        "web address": _non_empty([url_key(listing.values.get("url") or "")]),
     }
 
 

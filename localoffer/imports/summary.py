@@ -9,7 +9,7 @@ from localoffer.imports.types import Listing, PlaceRow, Values
 from localoffer.lib.formatting import ages
 from localoffer.listings.cards import format_times
 from localoffer.models import CostOption, Schedule, Service
-from localoffer.models.locations import wrong_with
+from localoffer.models.locations import get_postcode_error
 
 FIELDS = (
     "description", "eligibility_description", "fees", "application_process", "wait_time", "url", "email",
@@ -45,7 +45,7 @@ def _format_place(place: PlaceRow) -> str:
     postcode = where.get("postal_code") or ""
     address = ", ".join(filter(None, (where.get("name"), where.get("address_1"), where.get("city"), postcode)))
     secret = "Confidential" if where.get("mask_exact_address") else ""
-    return ". ".join(filter(None, (address, secret, wrong_with(postcode))))
+    return ". ".join(filter(None, (address, secret, get_postcode_error(postcode))))
 
 
 def _format_times(timetable: list[Schedule], today: date) -> str:

@@ -12,14 +12,14 @@ from uuid import NAMESPACE_URL, uuid5
 from icalendar import Calendar, Event, vText
 
 from localoffer.lib.text import legible
-from localoffer.listings.sessions import OnAt
+from localoffer.listings.sessions import ListingSession
 
 MAX_EVENTS = 1000
 REFRESH_INTERVAL = timedelta(hours=12)
 CONTENT_TYPE = "text/calendar; charset=utf-8"
 
 
-def build_calendar(name: str, sessions: Iterable[OnAt], *, site: str, now: datetime) -> bytes:
+def build_calendar(name: str, sessions: Iterable[ListingSession], *, site: str, now: datetime) -> bytes:
     """Return a calendar of the first MAX_EVENTS sessions. `site` is the site's base URL."""
     calendar = Calendar()
     calendar.add("prodid", "-//Signpost//Local Offer//EN")
@@ -39,13 +39,13 @@ def _single_line(text: str) -> vText:
     return vText(legible(" ".join(text.split())))
 
 
-def _make_uid(session: OnAt, site: str) -> str:
+def _make_uid(session: ListingSession, site: str) -> str:
     """Return a stable UID, so that clients update the event instead of duplicating it."""
     starts = session.starts.astimezone(UTC)
     return str(uuid5(NAMESPACE_URL, f"{site}{session.href}#{starts:%Y%m%dT%H%MZ} {session.place}"))
 
 
-def _build_event(uid: str, session: OnAt, *, site: str, now: datetime) -> Event:
+def _build_event(uid: str, session: ListingSession, *, site: str, now: datetime) -> Event:
     event = Event()
     event.add("uid", uid)
     event.add("dtstamp", now.astimezone(UTC))
@@ -64,7 +64,7 @@ def _build_event(uid: str, session: OnAt, *, site: str, now: datetime) -> Event:
     return event
 
 
-def _build_description(session: OnAt) -> str:
+def _build_description(session: ListingSession) -> str:
     holiday = (
         "This is a public holiday. Many places are closed: call before you go." if session.is_public_holiday else ""
     )

@@ -17,7 +17,7 @@ from django.conf import settings
 from django.db.models import F, Q, QuerySet
 
 from localoffer.lib import safe_http
-from localoffer.listings.questionnaire import REPORT
+from localoffer.listings.questionnaire import SEN_REPORT_QUESTION
 from localoffer.models import GuidePage, Service, WebLink
 
 RECHECK_DAYS = 7
@@ -36,7 +36,7 @@ _URL_FIELDS: Mapping[str, Q] = {
     "places__schedules__schedule_link": Q(),
     "places__location__accessibility__url": Q(),
     # An answer is rendered as a link only if it is just a URL.
-    "answers__answer": Q(answers__question=REPORT, answers__answer__regex=r"^https?://\S+$"),
+    "answers__answer": Q(answers__question=SEN_REPORT_QUESTION, answers__answer__regex=r"^https?://\S+$"),
 }
 _URL_PATTERN = re.compile(r"https?://[^\s<>()\"'\]]+")
 

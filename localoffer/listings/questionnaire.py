@@ -1,10 +1,13 @@
-"""The questions that Local Offers put to providers. The seven are those of Outpost, the open Local Offer of
-Buckinghamshire; the fourteen are the older ones that schools and settings across England still answer. A school also has to publish a SEN
-information report (Children and Families Act 2014, section 69)."""
+"""Standard Local Offer questions for providers.
 
-REPORT = "Where can families read your SEN information report?"
+OUTPOST_QUESTIONS come from Outpost, Buckinghamshire's open Local Offer. SCHOOL_QUESTIONS are the older set that
+schools and settings across England still answer. Schools must also publish a SEN information report (Children and
+Families Act 2014, section 69).
+"""
 
-SEVEN = (
+SEN_REPORT_QUESTION = "Where can families read your SEN information report?"
+
+OUTPOST_QUESTIONS = (
     "What outcomes does your setting, service or activity aim to achieve for children and young people with SEND and their families?",
     "What recent SEND-specific training has been completed by your staff and/or volunteers?",
     "How do you involve parents and how can I get involved?",
@@ -13,7 +16,7 @@ SEVEN = (
     "How can children and young people with SEND and their families start to use your service or activity?",
     "What future plans do you have for developing your SEND provision?",
 )
-FOURTEEN = (
+SCHOOL_QUESTIONS = (
     "How do you know if a child needs extra help, and what should I do if I think my child may have special educational needs?",
     "How will you support my child?",
     "How will the curriculum be matched to my child’s needs?",

@@ -1,49 +1,52 @@
-"""Listings that help with what a guide is about, or that are like another one, found by the search engine
-at the moment of asking."""
+"""Related listings for a guide, a listing or a topic, from a live search."""
 
 from localoffer.models import GuidePage, Service, Term
 from search import registry
 from search.pipeline.more_like_this import like
 from search.query import Hit, Near
 
-# Kinds that are pages to read, not something to go to or to ring.
-KINDS_THAT_EXPLAIN = frozenset({"guide", "apply", "contact", "decision"})
-# Those of them that tell a family what to do.
-EXPLAINING = ("guide", "apply", "contact")
+# Result types that are pages to read, as opposed to services.
+INFORMATION_KINDS = frozenset({"guide", "apply", "contact", "decision"})
+# The subset that is guidance for families.
+GUIDE_KINDS = ("guide", "apply", "contact")
 
 
-def services_that_help(guide: GuidePage) -> tuple[Hit, ...]:
-    """The best few open listings of the guide's topics: those for its needs first, then those that share words with its
-    title. None for a guide of no topic."""
+def get_listings_for_guide(guide: GuidePage) -> tuple[Hit, ...]:
+    """Return the top open listings in the guide's topics, ranked by shared needs and then title words."""
     topics = [term.code for term in guide.topics()]
     needs = [term.code for term in guide.needs()]
-    if not topics or not _kinds():
+    if not topics or not _get_service_kinds():
         return ()
-    return like(guide.title, codes={"need": needs}, filters={"kind": _kinds(), "topic": tuple(topics)})
+    return like(guide.title, codes={"need": needs}, filters={"kind": _get_service_kinds(), "topic": tuple(topics)})
 
 
-def listings_like(service: Service) -> tuple[Hit, ...]:
-    """The best few open listings about the same things as `service`, which need not be public itself."""
+def get_similar_listings(service: Service) -> tuple[Hit, ...]:
+    """Return the top open listings that share topics or needs with `service`, which need not be public."""
     codes: dict[str, list[str]] = {"topic": [], "need": []}
     for link in service.terms.all():
         codes.setdefault(link.term.vocabulary.code, []).append(link.term.code)
     shared = {facet: codes[facet] for facet in ("topic", "need")}
-    if not any(shared.values()) or not _kinds():
+    if not any(shared.values()) or not _get_service_kinds():
         return ()
-    return like(service.name, codes=shared, filters={"kind": _kinds()}, near=_place(service), without=str(service.pk))
+    return like(
+        service.name,
+        codes=shared,
+        filters={"kind": _get_service_kinds()},
+        near=_get_search_origin(service),
+        without=str(service.pk),
+    )
 
 
 def listings_about(topic: Term) -> tuple[Hit, ...]:
     """Return the best few open listings in a topic or its subtopics."""
-    kinds = _kinds()
+    kinds = _get_service_kinds()
     return like(topic.public_name, codes={}, filters={"kind": kinds, "topic": (topic.code,)}) if kinds else ()
 
 
-def _kinds() -> tuple[str, ...]:
-    """The kinds of what one can go to or ring."""
-    return tuple(term.code for term in registry.vocabulary("kind") if term.code not in KINDS_THAT_EXPLAIN)
+def _get_service_kinds() -> tuple[str, ...]:
+    return tuple(term.code for term in registry.vocabulary("kind") if term.code not in INFORMATION_KINDS)
 
 
-def _place(service: Service) -> Near | None:
+def _get_search_origin(service: Service) -> Near | None:
     points = (place.location.measured_to() for place in service.places.all())
     return next((Near(point, "here") for point in points if point), None)

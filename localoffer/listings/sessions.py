@@ -1,5 +1,4 @@
-"""What is on between two days: the sessions of open activities and events of the area, from their schedules
-as they stand at this moment, soonest first."""
+"""Upcoming sessions of open local activities and events, calculated from their current schedules."""
 
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
@@ -18,14 +17,17 @@ from localoffer.schedules.occurrences import HORIZON, SchoolCalendar, planned
 from search.query import Near
 from signpost.geo import miles_between
 
-THINGS_TO_DO = (Kind.ACTIVITY, Kind.EVENT)
-DAYS_OF_A_WEEK = 7
+ACTIVITY_KINDS = (Kind.ACTIVITY, Kind.EVENT)
+DAYS_IN_WEEK = 7
 
 
 @dataclass(frozen=True, slots=True)
-class OnAt:
-    """One session of a listing. `place` is empty where it is not at one place; `miles` is to its nearest place,
-    where the family said where it is and the distance matters."""
+class ListingSession:
+    """One session of a listing.
+
+    `place` is empty unless there is exactly one venue. `miles` is the distance to the nearest venue, if the user
+    gave a location and the listing is venue-based.
+    """
 
     starts: datetime
     ends: datetime | None
@@ -36,17 +38,17 @@ class OnAt:
     cost: str = ""
     is_full: bool = False
     miles: float | None = None
-    is_public_holiday: bool = False  # many places are closed then that never said so
+    is_public_holiday: bool = False  # many venues close without saying so
     doubt: str = ""
     is_cancelled: bool = False
 
 
 @dataclass(frozen=True, slots=True)
 class Day:
-    """One day with what is on."""
+    """The sessions on one day."""
 
     on: date
-    sessions: tuple[OnAt, ...]
+    sessions: tuple[ListingSession, ...]
 
     @property
     def is_public_holiday(self) -> bool:
@@ -54,8 +56,8 @@ class Day:
 
 
 @dataclass(frozen=True, slots=True)
-class Narrowed:
-    """For whom: `filters` maps need, cost and access to chosen codes, as a search does (interchange 3)."""
+class SessionFilters:
+    """Filters for sessions. `filters` maps "need", "cost" and "access" to facet codes, as in a search request."""
 
     near: Near | None = None
     miles: float | None = None
@@ -63,76 +65,78 @@ class Narrowed:
     filters: Mapping[str, tuple[str, ...]] = field(default_factory=lambda: MappingProxyType({}))
 
 
-EVERYBODY = Narrowed()
+NO_FILTERS = SessionFilters()
 
 
-def week(now: datetime, calendar: SchoolCalendar) -> tuple[Day, ...]:
-    """Today and the six days after it, those with something on."""
+def get_week(now: datetime, calendar: SchoolCalendar) -> tuple[Day, ...]:
+    """Return the days with sessions, from today to six days ahead."""
     first = now.date()
-    found = whats_on(first, first + timedelta(days=DAYS_OF_A_WEEK - 1), now=now, calendar=calendar)
-    return by_day(found)
+    sessions = get_sessions(first, first + timedelta(days=DAYS_IN_WEEK - 1), now=now, calendar=calendar)
+    return group_by_day(sessions)
 
 
-def weekend(days: Iterable[Day], today: date) -> tuple[OnAt, ...]:
-    """Return each listing's next session this weekend, from the `days` that `week()` returned."""
-    first, last = days_of_weekend(today)
-    return tuple(each_once(session for day in days if first <= day.on <= last for session in day.sessions))
+def get_weekend_sessions(days: Iterable[Day], today: date) -> tuple[ListingSession, ...]:
+    """Return each listing's next session this weekend, from the `days` that `get_week()` returned."""
+    first, last = get_weekend_dates(today)
+    return tuple(first_per_listing(session for day in days if first <= day.on <= last for session in day.sessions))
 
 
-def days_of_weekend(today: date) -> tuple[date, date]:
-    """The Saturday and Sunday to come, or what is left of them."""
+def get_weekend_dates(today: date) -> tuple[date, date]:
+    """Return the first and last day of the coming weekend, or of what is left of it."""
     first = today + timedelta(days=max(0, 5 - today.weekday()))
     return first, first + timedelta(days=6 - first.weekday())
 
 
-def whats_on(
-    first: date, last: date, *, now: datetime, calendar: SchoolCalendar, narrowed: Narrowed = EVERYBODY
-) -> list[OnAt]:
-    """The sessions from `first` to `last`, both included, that are not over at the moment `now`."""
-    sessions = whats_planned(first, last, now=now, calendar=calendar, narrowed=narrowed)
+def get_sessions(
+    first: date, last: date, *, now: datetime, calendar: SchoolCalendar, narrowed: SessionFilters = NO_FILTERS
+) -> list[ListingSession]:
+    """Return the sessions from `first` to `last` inclusive that are not cancelled and have not ended."""
+    sessions = get_sessions_with_cancelled(first, last, now=now, calendar=calendar, narrowed=narrowed)
     return [session for session in sessions if not session.is_cancelled]
 
 
-def whats_planned(
-    first: date, last: date, *, now: datetime, calendar: SchoolCalendar, narrowed: Narrowed = EVERYBODY
-) -> list[OnAt]:
-    """The same with those that were cancelled: a phone that has their dates has to hear of it."""
-    services = _narrowed(_running().filter(kind__in=THINGS_TO_DO), narrowed)
-    wanted = narrowed.filters.get("cost", ())
-    found = {
+def get_sessions_with_cancelled(
+    first: date, last: date, *, now: datetime, calendar: SchoolCalendar, narrowed: SessionFilters = NO_FILTERS
+) -> list[ListingSession]:
+    """Like `get_sessions()`, but include cancelled sessions, which calendar clients need."""
+    services = _apply_filters(_get_open_listings().filter(kind__in=ACTIVITY_KINDS), narrowed)
+    cost_codes = narrowed.filters.get("cost", ())
+    sessions = {
         session
         for service in _with_schedules(services, first, last)
-        if not wanted or get_cost_codes(service, first) & set(wanted)
-        for session in _sessions(service, first, last, now, calendar, narrowed)
+        if not cost_codes or get_cost_codes(service, first) & set(cost_codes)
+        for session in _iter_nearby_sessions(service, first, last, now, calendar, narrowed)
     }
-    return sorted(found, key=lambda each: (each.starts, each.title, each.place, not each.is_cancelled))
+    return sorted(sessions, key=lambda item: (item.starts, item.title, item.place, not item.is_cancelled))
 
 
-def sessions_of(service: Service, *, now: datetime, calendar: SchoolCalendar) -> list[OnAt]:
-    """The sessions to come of one listing, wherever it is and whatever it is, those that were cancelled among them;
-    none while it is closed, or said to be."""
+def get_listing_sessions(service: Service, *, now: datetime, calendar: SchoolCalendar) -> list[ListingSession]:
+    """Return one listing's upcoming sessions, including cancelled ones, whatever its type or area.
+
+    The list is empty if the listing is closed or reported as closed.
+    """
     first = now.date()
     last = first + timedelta(days=HORIZON)
-    services = _with_schedules(_running().filter(pk=service.pk), first, last)
-    found = {
+    services = _with_schedules(_get_open_listings().filter(pk=service.pk), first, last)
+    sessions = {
         session
-        for each in services
-        for schedule, locations in _timetable(each)
-        for session in _dated(each, schedule, locations, first, last, now, calendar, None)
+        for item in services
+        for schedule, locations in _iter_schedules(item)
+        for session in _expand_schedule(item, schedule, locations, first, last, now, calendar, None)
     }
-    return sorted(found, key=lambda each: (each.starts, each.place, not each.is_cancelled))
+    return sorted(sessions, key=lambda item: (item.starts, item.place, not item.is_cancelled))
 
 
-def by_day(sessions: Iterable[OnAt]) -> tuple[Day, ...]:
-    """`sessions`, which are in order, under their days."""
-    days: dict[date, list[OnAt]] = {}
+def group_by_day(sessions: Iterable[ListingSession]) -> tuple[Day, ...]:
+    """Group sorted sessions by date."""
+    days: dict[date, list[ListingSession]] = {}
     for session in sessions:
         days.setdefault(session.starts.date(), []).append(session)
-    return tuple(Day(day, tuple(held)) for day, held in days.items())
+    return tuple(Day(day, tuple(day_sessions)) for day, day_sessions in days.items())
 
 
-def each_once(sessions: Iterable[OnAt]) -> Iterator[OnAt]:
-    """The first of `sessions` of each listing."""
+def first_per_listing(sessions: Iterable[ListingSession]) -> Iterator[ListingSession]:
+    """Yield the first session of each listing."""
     seen: set[str] = set()
     for session in sessions:
         if session.href not in seen:
@@ -140,13 +144,13 @@ def each_once(sessions: Iterable[OnAt]) -> Iterator[OnAt]:
             yield session
 
 
-def _running() -> ServiceQuerySet:
-    """The public listings that are open, less those of which their provider says that they no longer run."""
-    ended = Flag.objects.of_ended().values("service")
+def _get_open_listings() -> ServiceQuerySet:
+    """Return open public listings, except those whose provider has reported them closed."""
+    ended = Flag.objects.reported_closed().values("service")
     return Service.objects.published().filter(status=Status.ACTIVE).exclude(pk__in=ended)
 
 
-def _narrowed(services: ServiceQuerySet, narrowed: Narrowed) -> ServiceQuerySet:
+def _apply_filters(services: ServiceQuerySet, narrowed: SessionFilters) -> ServiceQuerySet:
     if narrowed.age is not None:
         services = services.for_age(narrowed.age)
     if needs := narrowed.filters.get("need"):
@@ -155,7 +159,7 @@ def _narrowed(services: ServiceQuerySet, narrowed: Narrowed) -> ServiceQuerySet:
 
 
 def _with_schedules(services: ServiceQuerySet, first: date, last: date) -> ServiceQuerySet:
-    """Those of `services` with a schedule between the days, and with all that a session says."""
+    """Filter to listings with a schedule in the date range, and prefetch the data for their sessions."""
     schedules = Schedule.objects.between(first, last)
     return (
         services.with_secrets()
@@ -169,8 +173,8 @@ def _with_schedules(services: ServiceQuerySet, first: date, last: date) -> Servi
     )
 
 
-def _timetable(service: Service) -> Iterator[tuple[Schedule, list[Location]]]:
-    """Its schedules, each with the places where it holds."""
+def _iter_schedules(service: Service) -> Iterator[tuple[Schedule, list[Location]]]:
+    """Yield each schedule with the locations it applies to."""
     places = list(service.places.all())
     for schedule in service.schedules.all():
         yield schedule, [place.location for place in places]
@@ -179,24 +183,25 @@ def _timetable(service: Service) -> Iterator[tuple[Schedule, list[Location]]]:
             yield schedule, [place.location]
 
 
-def _sessions(
-    service: Service, first: date, last: date, now: datetime, calendar: SchoolCalendar, narrowed: Narrowed
-) -> Iterator[OnAt]:
-    """The sessions of `service` in the area or next to it, and near enough. What reaches a family anywhere is never hidden
-    by a place, as in a search."""
+def _iter_nearby_sessions(
+    service: Service, first: date, last: date, now: datetime, calendar: SchoolCalendar, narrowed: SessionFilters
+) -> Iterator[ListingSession]:
+    """Yield sessions in or next to the area and within the radius. As in search, the radius applies only to
+    venue-based listings.
+    """
     is_anywhere = service.reach != Reach.PLACE
-    for schedule, locations in _timetable(service):
+    for schedule, locations in _iter_schedules(service):
         known = [location for location in locations if location.outcode]
         if known and not any(is_in_or_near_area(location) for location in known):
             continue
-        miles = None if is_anywhere else _nearest(locations, narrowed.near)
+        miles = None if is_anywhere else _get_nearest_distance(locations, narrowed.near)
         limited = narrowed.near is not None and narrowed.miles is not None and not is_anywhere
         if limited and (miles is None or miles > (narrowed.miles or 0)):
             continue
-        yield from _dated(service, schedule, locations, first, last, now, calendar, miles)
+        yield from _expand_schedule(service, schedule, locations, first, last, now, calendar, miles)
 
 
-def _dated(
+def _expand_schedule(
     service: Service,
     schedule: Schedule,
     locations: list[Location],
@@ -205,32 +210,32 @@ def _dated(
     now: datetime,
     calendar: SchoolCalendar,
     miles: float | None,
-) -> Iterator[OnAt]:
-    said = said_of(service)
-    doubt = FLAGGED_WARNING if service.flagged_on else ""
-    title, href = said(service.name), service.get_absolute_url()
+) -> Iterator[ListingSession]:
+    mask = said_of(service)
+    warning = FLAGGED_WARNING if service.flagged_on else ""
+    title, href = mask(service.name), service.get_absolute_url()
     for session in planned(schedule, on=first, calendar=calendar, days=(last - first).days):
         if (session.ends or session.starts) > now:
-            yield OnAt(
+            yield ListingSession(
                 session.starts,
                 session.ends,
                 title,
                 href,
-                place=said(_name(locations[0])) if len(locations) == 1 else "",
+                place=mask(_format_venue(locations[0])) if len(locations) == 1 else "",
                 ages=ages(service.minimum_age, service.maximum_age, service.maximum_age_with_plan),
-                cost=said(format_cost(service, session.starts.date())),
+                cost=mask(format_cost(service, session.starts.date())),
                 is_full=service.waiting_open is False,
                 miles=miles,
                 is_public_holiday=calendar.is_public_holiday(session.starts.date()),
-                doubt=doubt or ("" if calendar.is_certain(schedule.season, session.starts.date()) else SCHOOL_DATES),
+                doubt=warning or ("" if calendar.is_certain(schedule.season, session.starts.date()) else SCHOOL_DATES),
                 is_cancelled=session.is_cancelled,
             )
 
 
-def _nearest(locations: list[Location], near: Near | None) -> float | None:
+def _get_nearest_distance(locations: list[Location], near: Near | None) -> float | None:
     points = [location.measured_to() for location in locations]
     return min((miles_between(near.point, point) for point in points if near and point), default=None) if near else None
 
 
-def _name(location: Location) -> str:
+def _format_venue(location: Location) -> str:
     return ", ".join(filter(None, (location.public_name, location.label)))

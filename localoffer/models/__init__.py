@@ -1,4 +1,4 @@
-"""The directory's records, in the shape of Open Referral UK 3.0, and the pages around them."""
+"""Models for the directory, based on Open Referral UK 3.0, and for its pages."""
 
 from localoffer.models.feedback import Comment, CommentState, Ground, PaperRequest, SafeguardingAlert, Theme
 from localoffer.models.imports import (

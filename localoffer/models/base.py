@@ -14,9 +14,8 @@ from simple_history.models import HistoricalRecords
 from localoffer.lib.text import legible
 
 
-class OneManager(HistoryManager):
-    """simple_history makes a manager's class anew each time a history is looked at: at every save, and thirty times for a
-    page of the feed. This is made once."""
+class CachedHistoryManager(HistoryManager):
+    """Cache the manager class, which django-simple-history otherwise rebuilds on every access to a history."""
 
     @classmethod
     @cache
@@ -25,15 +24,15 @@ class OneManager(HistoryManager):
 
 
 class History(HistoricalRecords):
-    """The history of a listing's record.
+    """History for directory models.
 
-    The editor is kept as a number, so that deleting an account never rewrites history; and a
-    ParentalKey becomes a plain key, since a copy in the history is no part of its parent's form.
+    The user is stored as a plain ID, so deleting an account never rewrites history. A ParentalKey becomes a
+    ForeignKey, because historical rows are not part of the parent's cluster.
     """
 
     def __init__(self, **options: Any) -> None:
         options.setdefault("history_user_id_field", models.IntegerField(null=True))
-        options.setdefault("history_manager", OneManager)
+        options.setdefault("history_manager", CachedHistoryManager)
         super().__init__(**options)
 
     def copy_fields(self, model: type[models.Model]) -> dict[str, models.Field]:
@@ -52,12 +51,12 @@ class History(HistoricalRecords):
 
 
 class Tracked(models.Model):
-    """A row, its history and search's note of it are written together or not at all."""
+    """Base model that writes the row, its history and its outbox entry in one transaction."""
 
-    # What the next row of the history says of who and why (django-simple-history).
+    # The user and reason for the next history row (django-simple-history).
     _history_user: Any
     _change_reason: str
-    # Whether its words are those the public may read (`privacy.masking`), which must never replace what it says.
+    # Set on copies masked for the public (`privacy.masking`), which must never be saved.
     is_masked = False
 
     class Meta:
@@ -74,38 +73,37 @@ class Tracked(models.Model):
             return super().delete(*args, **kwargs)
 
     def clean_fields(self, exclude: Collection[str] | None = None) -> None:
-        """Also takes out what nobody sees, and what no feed or spreadsheet can hold (`legible`)."""
+        """Also strip control characters, which are invisible and invalid in feeds and spreadsheets."""
         for field in self._meta.concrete_fields:
             if isinstance(text := getattr(self, field.attname, None), str):
                 setattr(self, field.attname, legible(text))
         super().clean_fields(exclude)
 
 
-# Sent by the model, with the `keys` of those that leave. Of what is deleted only because it hangs from something else
-# Django's own `pre_delete` tells.
-leaving = Signal()
+# Sent once per delete, by the model, with the primary `keys`. Cascaded deletes send only Django's `pre_delete`.
+pre_batch_delete = Signal()
 
 Record = TypeVar("Record", bound=models.Model)
 
 
-class LeavingQuerySet(models.QuerySet[Record]):
+class PreDeleteQuerySet(models.QuerySet[Record]):
     def delete(self) -> tuple[int, dict[str, int]]:
         with transaction.atomic():
-            leaving.send(self.model, keys=set(self.order_by().values_list("pk", flat=True)))
+            pre_batch_delete.send(self.model, keys=set(self.order_by().values_list("pk", flat=True)))
             return super().delete()
 
-    # As Django's own: neither for templates nor for managers.
+    # As on Django's QuerySet.delete: not callable from templates or managers.
     delete.alters_data = True  # type: ignore[attr-defined]
     delete.queryset_only = True  # type: ignore[attr-defined]
 
 
-class Leaving(models.Model):
-    """Tells also where it is deleted alone."""
+class PreDeleteMixin(models.Model):
+    """Send `pre_batch_delete` when a single instance is deleted."""
 
     class Meta:
         abstract = True
 
     def delete(self, *args: Any, **kwargs: Any) -> tuple[int, dict[str, int]]:
         with transaction.atomic():
-            leaving.send(type(self), keys={self.pk})
+            pre_batch_delete.send(type(self), keys={self.pk})
             return super().delete(*args, **kwargs)

@@ -15,7 +15,7 @@ from localoffer.models.taxonomy import Term
 
 
 class Theme(models.TextChoices):
-    """What a Local Offer has to ask families about."""
+    """The subjects on which a Local Offer must seek comments."""
 
     CONTENT = "content", "Something is wrong or out of date"
     MISSING = "missing", "Something is missing"
@@ -25,7 +25,7 @@ class Theme(models.TextChoices):
 
 
 class Ground(models.TextChoices):
-    """The only reasons for which a comment is not published."""
+    """The only permitted grounds for not publishing a comment."""
 
     VEXATIOUS = "vexatious", "It is only meant to annoy or hurt somebody"
     OWN_SERVICE = "own_service", "It is about the help that one person gets"
@@ -39,7 +39,7 @@ class CommentState(models.TextChoices):
     WITHDRAWN = "withdrawn", "Withdrawn"
 
 
-HAS_AN_ANSWER = (CommentState.ANSWERED, CommentState.NOT_PUBLISHED)
+RESPONDED_STATES = (CommentState.ANSWERED, CommentState.NOT_PUBLISHED)
 UNREAD_FLAGGED = models.Q(state=CommentState.WAITING, flagged_at__isnull=False, acknowledged_on__isnull=True)
 URGENT_FIRST = models.Case(
     models.When(state=CommentState.REFERRED, acknowledged_on__isnull=True, then=0),
@@ -50,19 +50,19 @@ URGENT_FIRST = models.Case(
 
 class CommentQuerySet(models.QuerySet["Comment"]):
     def published(self) -> "CommentQuerySet":
-        """Those the public may read, the newest answer first."""
+        """Return public comments, newest response first."""
         return self.filter(state=CommentState.ANSWERED).order_by("-answered_on", "-pk")
 
     def with_secrets(self) -> "CommentQuerySet":
-        """With what must be masked in their words (`privacy.masking.masked_comment`)."""
+        """Prefetch the data that `privacy.masking` needs to mask a comment."""
         return self.select_related("guide").prefetch_related(models.Prefetch("service", Service.objects.with_secrets()))
 
     def waiting(self) -> "CommentQuerySet":
-        """Those that somebody has to answer, the most urgent first."""
+        """Return comments awaiting a response, most urgent first."""
         return self.filter(state=CommentState.WAITING).order_by(URGENT_FIRST, "due_on", "pk")
 
     def work_first(self) -> "CommentQuerySet":
-        """What waits, the most urgent first; then what is done, the newest answer first."""
+        """Order open comments first, by urgency, then the rest by newest response."""
         is_done = models.Case(
             models.When(state__in=(CommentState.WAITING, CommentState.REFERRED), then=0),
             default=1,
@@ -74,20 +74,20 @@ class CommentQuerySet(models.QuerySet["Comment"]):
         return self.waiting().filter(due_on__lt=today)
 
     def promised(self, today: date) -> "CommentQuerySet":
-        """Those of which the public reads that something will be done by a day that is past, and not that it was."""
+        """Return published comments whose promised action is overdue."""
         return self.filter(state=CommentState.ANSWERED, act_by__lt=today, changed="").order_by("act_by", "pk")
 
-    def to_ring_about(self) -> "CommentQuerySet":
-        """Those whose answer a mail cannot tell: whoever sent them left a phone number, and nobody has rung it yet."""
-        found = self.filter(state__in=HAS_AN_ANSWER, rung_on__isnull=True).exclude(contact="")
-        return found.exclude(contact__contains="@").order_by("answered_on", "pk")
+    def needing_call(self) -> "CommentQuerySet":
+        """Return answered comments whose sender left a phone number and has not been called."""
+        responded = self.filter(state__in=RESPONDED_STATES, rung_on__isnull=True).exclude(contact="")
+        return responded.exclude(contact__contains="@").order_by("answered_on", "pk")
 
     def disclosures(self) -> "CommentQuerySet":
-        """Those that the safeguarding team alone may read."""
+        """Return comments referred to the safeguarding team."""
         return self.filter(state=CommentState.REFERRED)
 
     def unread_disclosures(self) -> "CommentQuerySet":
-        """Those of which the team has not said that it has read them."""
+        """Return referred comments that have not been marked as read."""
         return self.disclosures().filter(acknowledged_on__isnull=True).order_by("referred_on", "pk")
 
     def unread_flagged(self) -> "CommentQuerySet":
@@ -100,16 +100,19 @@ class CommentQuerySet(models.QuerySet["Comment"]):
     def received_between(self, first: date, last: date) -> "CommentQuerySet":
         return self.filter(received_on__range=(first, last))
 
-    def whose_contact_is_due_to_go(self, day: date) -> "CommentQuerySet":
-        """Those answered on or before `day` that still hold how to reach somebody. Whoever has to answer anew, or looks
-        after a child in danger, still needs it."""
-        return self.filter(state__in=HAS_AN_ANSWER, answered_on__lte=day).exclude(contact="")
+    def with_expired_contact(self, day: date) -> "CommentQuerySet":
+        """Return comments answered on or before `day` that still have contact details.
+
+        Reopened and referred comments are excluded, because staff still need to reach the sender.
+        """
+        return self.filter(state__in=RESPONDED_STATES, answered_on__lte=day).exclude(contact="")
 
 
 class Comment(models.Model):
-    """One comment. `words` are as they came and are never public; `public_words` name nobody.
+    """A comment from the public. `words` is the private original, and `public_words` the anonymised version.
 
-    It has no history: a copy would keep what somebody has taken back."""
+    There is no history, because it would retain withdrawn text.
+    """
 
     token = models.CharField(max_length=64, unique=True, editable=False)
     service = models.ForeignKey(
@@ -141,9 +144,9 @@ class Comment(models.Model):
     action = models.TextField("action we will take", blank=True)
     act_by = models.DateField("action due", null=True, blank=True)
     answered_on = models.DateField(null=True, editable=False)
-    # When whoever left a phone number was told of the answer.
+    # When the sender was given the response by phone.
     rung_on = models.DateField(null=True, editable=False)
-    # Who decided to publish it, or not to: kept as a number, so that deleting an account rewrites nothing.
+    # A plain user ID, so that it survives deletion of the account.
     decided_by = models.IntegerField(null=True, editable=False)
     ground = models.CharField("reason for not publishing", max_length=20, choices=Ground, blank=True)
 
@@ -155,7 +158,7 @@ class Comment(models.Model):
     flagged_at = models.DateTimeField(null=True, editable=False)
     referred_on = models.DateTimeField(null=True, editable=False)
     acknowledged_on = models.DateTimeField(null=True, editable=False)
-    # While the safeguarding team has it; it is erased once they give it back.
+    # Withdrawn while with the safeguarding team. It is erased when they release it.
     is_taken_back = models.BooleanField(default=False, editable=False)
 
     objects = CommentQuerySet.as_manager()
@@ -180,7 +183,7 @@ class Comment(models.Model):
         return f"Comment {self.pk} about {self.about_name}"
 
     def get_absolute_url(self) -> str:
-        """Where everybody may read it once it is published."""
+        """Return the public URL, which works once the comment is published."""
         return reverse("localoffer:comment", args=[self.pk])
 
     @property
@@ -200,19 +203,19 @@ class Comment(models.Model):
 
     @property
     def is_to_ring_about(self) -> bool:
-        """As `CommentQuerySet.to_ring_about`."""
+        """See `CommentQuerySet.needing_call()`."""
         has_a_number = bool(self.contact) and "@" not in self.contact
-        return has_a_number and self.state in HAS_AN_ANSWER and self.rung_on is None
+        return has_a_number and self.state in RESPONDED_STATES and self.rung_on is None
 
     @property
     def about_address(self) -> str:
-        """The public page it is about; nothing when that is gone, or it is about the whole Offer."""
+        """The URL of the listing or guide commented on, or "" if there is no public one."""
         if self.service_id and self.service is not None:
             return self.service.get_absolute_url() if self.service.is_public else ""
         return self.guide.address if self.guide_id and self.guide is not None and self.guide.live else ""
 
     def get_own_url(self) -> str:
-        """The address only the person who wrote it has."""
+        """Return the sender's private URL for the comment."""
         return reverse("localoffer:own-comment", args=[self.token])
 
 
@@ -222,7 +225,7 @@ class PaperRequestQuerySet(models.QuerySet["PaperRequest"]):
 
 
 class PaperRequest(models.Model):
-    """One request, by phone, by post or in a library. It has no history: a copy would keep where somebody lives."""
+    """A request for a printed copy. There is no history, because it would retain the postal address."""
 
     class Way(models.TextChoices):
         PHONE = "phone", "By phone"

@@ -15,7 +15,9 @@ from signpost.blocks import ContentField
 
 
 class Ticks(models.JSONField):
-    """A list of codes from fixed choices, edited as checkboxes. The choices are words of the form, not of the table."""
+    """A list of codes, edited as checkboxes. The choices are not part of the schema, so changing them needs no
+    migration.
+    """
 
     def __init__(self, *args: Any, among: Any = (), **kwargs: Any) -> None:
         self.among = among
@@ -33,12 +35,12 @@ class Ticks(models.JSONField):
         )
 
     def names(self, codes: list[str]) -> list[str]:
-        """The words for `codes`, in the order of the choices."""
+        """Return the labels for `codes`, in choice order."""
         return [str(label) for code, label in self.among if code in codes]
 
 
 class LinesFormField(forms.CharField):
-    """Text whose lines are the values of a list."""
+    """A textarea with one list item per line."""
 
     widget = forms.Textarea(attrs={"rows": 3})
 
@@ -61,7 +63,7 @@ class LinesFormField(forms.CharField):
 
 
 class Lines(models.JSONField):
-    """A list of texts, edited as one a line."""
+    """A list of strings, edited one per line."""
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         kwargs.setdefault("default", list)
@@ -78,12 +80,12 @@ class Lines(models.JSONField):
 
     @staticmethod
     def checked(line: str) -> str:
-        """One line, as it is kept."""
+        """Validate and normalise one line."""
         return line
 
 
 class Dates(Lines):
-    """A list of days, kept as ISO dates."""
+    """A list of dates, stored as ISO strings."""
 
     @staticmethod
     def checked(line: str) -> str:

@@ -1,5 +1,4 @@
-"""Import sources and what each last said about a listing, and import plans that an editor can review, apply and
-undo."""
+"""Import sources, their records, and import plans that an editor can review, apply and undo."""
 
 from uuid import uuid4
 
@@ -18,7 +17,7 @@ class Rhythm(models.TextChoices):
 
 
 class Source(models.Model):
-    """A feed or file listings come from, how it is read, and what the public is told of it."""
+    """A feed or file that listings are imported from, with its schedule and attribution."""
 
     name = models.CharField(max_length=255, unique=True)
     title = models.CharField(
@@ -49,7 +48,7 @@ class Source(models.Model):
         default=Rhythm.BY_HAND,
         help_text="An editor reviews each import. Changes are never applied automatically.",
     )
-    # {"Heading of a table": "field"}: what an editor said its columns hold.
+    # Column mapping set by an editor: {"Heading": "field"}.
     columns = models.JSONField(default=dict, blank=True, editable=False)
     last_read_on = models.DateField(null=True, blank=True, editable=False)
 
@@ -65,19 +64,19 @@ class SourceRecordQuerySet(models.QuerySet["SourceRecord"]):
         return self.filter(source=source)
 
     def listed(self) -> "SourceRecordQuerySet":
-        """Those whose source still lists them."""
+        """Return records that are still in their source."""
         return self.filter(gone_on__isnull=True)
 
     def gone(self) -> "SourceRecordQuerySet":
-        """Those whose source stopped listing them: for an editor to look at."""
+        """Return records that have been removed from their source."""
         return self.filter(gone_on__isnull=False)
 
 
 class SourceRecord(models.Model):
-    """One source lists one service.
+    """The link between a listing and one of its sources.
 
-    `said` holds a short digest of each thing the source said last, by field, so that the next
-    import changes only what the source changed and leaves an editor's corrections alone.
+    `said` holds a digest of each field as last imported, so that the next import applies only the source's changes
+    and preserves editors' corrections.
     """
 
     service = models.ForeignKey(Service, on_delete=models.CASCADE, related_name="sources")
@@ -102,7 +101,7 @@ class SourceRecord(models.Model):
 
 
 def kept_files() -> FileSystemStorage:
-    """Uploads that wait to be read: beside the database, never under an address."""
+    """Return the storage for uploaded import files. It is in the data directory and is never served."""
     return FileSystemStorage(settings.DATA_DIR / "imports")
 
 
@@ -144,7 +143,7 @@ class Outcome(models.TextChoices):
 
 
 class ImportPlan(models.Model):
-    """What one reading of a source would add, change and find gone. The counts are those of the reading."""
+    """The changes that one import would make. The counts are from when the source was read."""
 
     source = models.ForeignKey(Source, on_delete=models.CASCADE, related_name="plans")
     place = models.CharField("file or URL", max_length=500, blank=True)
@@ -160,7 +159,7 @@ class ImportPlan(models.Model):
     made_by = models.ForeignKey(
         settings.AUTH_USER_MODEL, on_delete=models.SET_NULL, null=True, blank=True, related_name="+"
     )
-    # Whether an editor began to choose: no reading by itself takes that away.
+    # An editor has started the review, so a scheduled import must not replace this plan.
     is_in_hand = models.BooleanField(default=False)
     applied_at = models.DateTimeField(null=True, blank=True)
     applied_by = models.ForeignKey(
@@ -170,7 +169,7 @@ class ImportPlan(models.Model):
     undone_by = models.ForeignKey(
         settings.AUTH_USER_MODEL, on_delete=models.SET_NULL, null=True, blank=True, related_name="+"
     )
-    # When what was read, and with it the way back, was erased.
+    # When the imported data and the undo log were erased.
     forgotten_at = models.DateTimeField(null=True, blank=True)
 
     class Meta:
@@ -186,7 +185,7 @@ class PlanRowQuerySet(models.QuerySet["PlanRow"]):
         return self.filter(kind=RowKind.ADD).exclude(duplicates=[])
 
     def guarded(self) -> "PlanRowQuerySet":
-        """Those that differ from what a person checked or wrote here."""
+        """Return rows that conflict with something a person confirmed or edited."""
         return self.filter(is_guarded=True)
 
     def to_apply(self) -> "PlanRowQuerySet":
@@ -194,8 +193,9 @@ class PlanRowQuerySet(models.QuerySet["PlanRow"]):
 
 
 class PlanRow(models.Model):
-    """One listing of the plan: what its source says (`row`, as it was read), how that differs from what stands here,
-    what an editor chose, what came of it, and the way back."""
+    """One listing in an import plan: the source data (`row`), the differences, the editor's choice, the outcome and
+    the undo log (`journal`).
+    """
 
     plan = models.ForeignKey(ImportPlan, on_delete=models.CASCADE, related_name="rows")
     kind = models.CharField(max_length=10, choices=RowKind)
@@ -203,11 +203,11 @@ class PlanRow(models.Model):
     service_id = models.UUIDField(null=True, blank=True)
     name = models.CharField(max_length=255, blank=True)
     row = models.JSONField(null=True, blank=True)
-    # Of what the source says, to know it again.
+    # Digest of the source data, used to recognise it in a later import.
     digest = models.CharField(max_length=32, blank=True)
-    # [{"key", "label", "old", "new", "guard", "taken"}], field by field.
+    # One entry per field, with the keys key, label, old, new, guard and taken.
     differences = models.JSONField(default=list, blank=True)
-    # [{"id", "name", "signs"}]: listings here that are probably the same.
+    # Probable duplicates among existing listings, with the keys id, name and signs (match keys).
     duplicates = models.JSONField(default=list, blank=True)
     is_guarded = models.BooleanField(default=False)
     choice = models.CharField(max_length=10, choices=Choice, default=Choice.TAKE)
@@ -233,15 +233,15 @@ class PlanRow(models.Model):
 
     @property
     def taken_keys(self) -> set[str]:
-        return {each["key"] for each in self.differences if each["taken"]}
+        return {difference["key"] for difference in self.differences if difference["taken"]}
 
     @property
     def left_keys(self) -> set[str]:
-        return {each["key"] for each in self.differences if not each["taken"]}
+        return {difference["key"] for difference in self.differences if not difference["taken"]}
 
 
 class TermMapping(models.Model):
-    """Another directory's word, and which of our needs, topics or access points it means; none is "none of ours"."""
+    """Map a source's category to a local need, topic or access term. With no term, the category is ignored."""
 
     source = models.ForeignKey(
         Source,

@@ -1,4 +1,4 @@
-"""Where services are given, and how one gets in. A masked place never gives away where it is."""
+"""Venues and their accessibility."""
 
 import re
 import uuid
@@ -10,14 +10,14 @@ from modelcluster.fields import ParentalKey
 from modelcluster.models import ClusterableModel
 
 from localoffer.lib.tokens import unguessable
-from localoffer.models.base import History, Leaving, LeavingQuerySet, Tracked
+from localoffer.models.base import History, PreDeleteMixin, PreDeleteQuerySet, Tracked
 from localoffer.models.organisations import Organization
 from localoffer.models.taxonomy import Term
 from search import geography
 from search.documents import Point
 
 OUTCODE = re.compile(r"^\s*([A-Za-z]{1,2}[0-9][A-Za-z0-9]?)(?:\s*[0-9][A-Za-z]{2})?\s*$")
-WHOLE = re.compile(r"[A-Z]{1,2}[0-9][A-Z0-9]?[0-9][A-Z]{2}")
+FULL_POSTCODE = re.compile(r"[A-Z]{1,2}[0-9][A-Z0-9]?[0-9][A-Z]{2}")
 
 
 def outcode_of(postcode: str) -> str:
@@ -25,14 +25,14 @@ def outcode_of(postcode: str) -> str:
     return match[1].upper() if match else ""
 
 
-def written_postcode(text: str) -> str:
-    """“cv61aa” as it is written on a letter, “CV6 1AA”; what is no whole postcode stays as it is."""
+def format_postcode(text: str) -> str:
+    """Format "cv61aa" as "CV6 1AA". Anything but a full postcode is only stripped."""
     compact = "".join(text.upper().split())
-    return f"{compact[:-3]} {compact[-3:]}" if WHOLE.fullmatch(compact) else text.strip()
+    return f"{compact[:-3]} {compact[-3:]}" if FULL_POSTCODE.fullmatch(compact) else text.strip()
 
 
-def wrong_with(postcode: str) -> str:
-    """What to tell whoever wrote a postcode that cannot be; nothing of one that may."""
+def get_postcode_error(postcode: str) -> str:
+    """Return an error message if the postcode's district does not exist, otherwise ""."""
     outcode = outcode_of(postcode)
     if not outcode or geography.has_district(outcode):
         return ""
@@ -45,17 +45,17 @@ class LocationType(models.TextChoices):
     VIRTUAL = "virtual", "Online or by phone"
 
 
-class LocationQuerySet(LeavingQuerySet["Location"]):
+class LocationQuerySet(PreDeleteQuerySet["Location"]):
     def physical(self) -> "LocationQuerySet":
         return self.filter(location_type=LocationType.PHYSICAL)
 
     def secret(self) -> "LocationQuerySet":
-        """Those whose address the public never reads."""
+        """Return venues with a confidential address."""
         return self.filter(mask_exact_address=True)
 
 
-class Location(Leaving, Tracked, ClusterableModel):
-    """A place. What the public may know of it are the `public_...` properties, and only these."""
+class Location(PreDeleteMixin, Tracked, ClusterableModel):
+    """A venue. Public output must use only the `public_*` properties, which hide a confidential address."""
 
     id = models.UUIDField(primary_key=True, default=uuid.uuid4, editable=False)
     location_type = models.CharField("venue type", max_length=10, choices=LocationType, default=LocationType.PHYSICAL)
@@ -101,22 +101,25 @@ class Location(Leaving, Tracked, ClusterableModel):
 
     def clean(self) -> None:
         super().clean()
-        if wrong := wrong_with(self.postal_code):
-            raise ValidationError({"postal_code": wrong})
-        stands = Location.objects.filter(pk=self.pk, latitude=self.latitude, longitude=self.longitude)
-        if stands.exclude(postal_code__in=["", self.postal_code]).exists():
-            # The point of where it was would lead families there; the postcode says where it is.
+        if error := get_postcode_error(self.postal_code):
+            raise ValidationError({"postal_code": error})
+        same_coordinates = Location.objects.filter(pk=self.pk, latitude=self.latitude, longitude=self.longitude)
+        if same_coordinates.exclude(postal_code__in=["", self.postal_code]).exists():
+            # The postcode changed, so the old coordinates would send families to the wrong place.
             self.latitude = self.longitude = None
 
     @property
     def outcode(self) -> str:
-        """The postcode district, such as “CV6”, or an empty text."""
+        """The postcode district, such as "CV6", or ""."""
         return outcode_of(self.postal_code)
 
     @property
     def public_id(self) -> uuid.UUID:
-        """By which others know it. A place of a table has an id that is made of its address, and one of another feed can
-        be looked up there: whoever tried all addresses of a district would find a secret one by it."""
+        """The ID to publish, which is opaque for a confidential venue.
+
+        The real ID may be derived from the address (CSV imports) or be listed in another feed, so it could reveal
+        the address.
+        """
         return unguessable(self.id, of="secret-place") if self.mask_exact_address else self.id
 
     @property
@@ -129,7 +132,7 @@ class Location(Leaving, Tracked, ClusterableModel):
 
     @property
     def public_address(self) -> tuple[str, ...]:
-        """The lines of the address that anyone may read."""
+        """The public lines of the address."""
         if self.mask_exact_address:
             lines: tuple[str, ...] = (self.city, self.outcode)
         else:
@@ -138,16 +141,17 @@ class Location(Leaving, Tracked, ClusterableModel):
 
     @property
     def public_point(self) -> Point | None:
-        """Where it is on the map; None when masked."""
+        """The map coordinates, or None if the address is confidential."""
         if self.location_type == LocationType.VIRTUAL or self.latitude is None or self.longitude is None:
             return None
         return None if self.mask_exact_address else Point(self.latitude, self.longitude)
 
     def measured_to(self) -> Point | None:
-        """The point that distances to it are measured to: its own, else its postcode's, else the middle of the postcode
-        district, which is all we know of other areas; None online or when unknown.
-        Where the address is kept secret it is the middle of the postcode district: a few distances to the place
-        itself, asked for from different postcodes, would lead to its door."""
+        """Return the point to measure distances to, or None if the venue is virtual or its location unknown.
+
+        Falls back from the coordinates to the postcode, then to the district's centre. A confidential venue always
+        uses the district's centre, because distances from a few postcodes would locate it.
+        """
         if self.public_point or self.location_type == LocationType.VIRTUAL:
             return self.public_point
         near = geography.find_place(self.outcode if self.mask_exact_address else self.postal_code)
@@ -155,12 +159,12 @@ class Location(Leaving, Tracked, ClusterableModel):
 
     @property
     def label(self) -> str:
-        """What a card shows for it: the postcode district, else the town."""
+        """The postcode district or, failing that, the town."""
         return self.outcode or self.city
 
 
 class Answer(models.TextChoices):
-    """“Not asked” is not “no”."""
+    """An accessibility answer. "Not asked" is distinct from "No"."""
 
     YES = "yes", "Yes"
     PARTLY = "partly", "Partly"
@@ -169,11 +173,11 @@ class Answer(models.TextChoices):
 
 
 class AccessFact(Tracked):
-    """What is known of one point of access at one place, with the provider's own words."""
+    """One accessibility feature of a venue, with the provider's description."""
 
     location = ParentalKey(Location, verbose_name="venue", on_delete=models.CASCADE, related_name="accessibility")
     oruk_id = models.UUIDField(default=uuid.uuid4, editable=False)
-    # A term of the vocabulary “Access”; none when a source's words could not be told to be one of ours.
+    # Null if imported text could not be matched to an access term.
     point = models.ForeignKey(
         Term,
         verbose_name="feature",

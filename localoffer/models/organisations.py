@@ -1,4 +1,4 @@
-"""Who runs services."""
+"""Organisations that run services."""
 
 import uuid
 
@@ -10,7 +10,7 @@ from localoffer.models.base import History, Tracked
 
 
 class Sector(models.TextChoices):
-    """Who an organisation belongs to. What belongs to the first three is never hidden by time."""
+    """An organisation's sector. Council, NHS and school listings are never hidden for being overdue."""
 
     COUNCIL = "council", "Council"
     NHS = "nhs", "NHS"
@@ -20,7 +20,7 @@ class Sector(models.TextChoices):
 
 
 class Organization(Tracked, ClusterableModel):
-    """An organisation, in the shape of Open Referral UK, hence the spelling."""
+    """An organisation. The name follows Open Referral UK's spelling."""
 
     id = models.UUIDField(primary_key=True, default=uuid.uuid4, editable=False)
     name = models.CharField(max_length=255)
@@ -36,7 +36,7 @@ class Organization(Tracked, ClusterableModel):
     website = models.URLField(max_length=500, blank=True)
     uri = models.URLField("URI", max_length=500, blank=True)
     logo = models.URLField(max_length=500, blank=True)
-    # Kept also when we hold no such organisation.
+    # Not a foreign key, because the parent may not be in the directory.
     parent_organization_id = models.UUIDField(null=True, blank=True, editable=False)
     source = models.CharField(max_length=255, blank=True, editable=False)
     extra = models.JSONField("additional imported data", default=dict, blank=True, editable=False)
@@ -52,7 +52,7 @@ class Organization(Tracked, ClusterableModel):
 
 
 class OrganizationIdentifier(Tracked):
-    """A number an organisation is known by elsewhere: Ofsted, CQC, Companies House."""
+    """An external identifier, such as an Ofsted, CQC or Companies House number."""
 
     organization = ParentalKey(Organization, on_delete=models.CASCADE, related_name="identifiers")
     oruk_id = models.UUIDField(default=uuid.uuid4, editable=False)

@@ -1,4 +1,4 @@
-"""The pages of the Local Offer: its front, the guides' shelf, and guides that explain."""
+"""Wagtail pages: the Local Offer landing page, the guide index and guides."""
 
 import re
 from html import unescape
@@ -24,7 +24,7 @@ _GLOSSARY = '<h2 id="words-used-here">'
 
 
 class LocalOfferPage(OrdinaryPageMixin, Page):
-    """The Local Offer's front page."""
+    """The Local Offer landing page."""
 
     template = "localoffer/search/landing_page.html"
     max_count_per_parent = 1
@@ -43,7 +43,7 @@ class LocalOfferPage(OrdinaryPageMixin, Page):
 
 
 class GuideIndexPage(Page):
-    """The shelf that guides stand on."""
+    """The parent page of all guides."""
 
     template = "localoffer/guides/index.html"
     max_count_per_parent = 1
@@ -58,7 +58,7 @@ class GuideIndexPage(Page):
         verbose_name = "guides"
 
     def guides(self) -> models.QuerySet["GuidePage"]:
-        """The guides the public may read, by title."""
+        """Return the public guides, by title."""
         return GuidePage.objects.child_of(self).live().public().order_by("title")
 
     def get_context(self, request: Any, *args: Any, **kwargs: Any) -> dict[str, Any]:
@@ -73,7 +73,7 @@ class GuideKind(models.TextChoices):
 
 
 class GuidePage(Page):
-    """A page that explains, such as “How to ask for an EHC needs assessment”."""
+    """A guide, such as "How to ask for an EHC needs assessment"."""
 
     template = "localoffer/guides/guide.html"
     # `base_form_class` is set in LocalOfferConfig.ready(), because the form imports the models.
@@ -131,7 +131,7 @@ class GuidePage(Page):
             raise ValidationError({"max_age": "The maximum age cannot be lower than the minimum age."})
 
     def with_content_json(self, content: dict[str, Any]) -> "GuidePage":
-        """A version of the guide, about what its terms mean now: some were merged since it was written."""
+        """Load a revision, replacing terms that have since been merged."""
         guide: GuidePage = super().with_content_json(content)
         links: dict[Term, GuideTerm] = {}
         for link in sorted(guide.terms.all(), key=lambda link: link.term != link.term.current):
@@ -148,7 +148,7 @@ class GuidePage(Page):
 
     @property
     def address(self) -> str:
-        """Its path, such as /local-offer/guides/short-breaks/."""
+        """The page's path, such as /local-offer/guides/short-breaks/."""
         parts = self.get_url_parts()
         return parts[2] if parts and parts[2] else ""
 
@@ -176,15 +176,15 @@ class GuidePage(Page):
             models.prefetch_related_objects([self], "terms__term__vocabulary")
         text, heading, glossary = self.html.partition(_GLOSSARY)
         context = {"guide": self, "text": text, "words": heading + glossary}
-        said = self.is_about_danger
+        override = self.is_about_danger
         context["is_about_danger"] = (
-            crisis_detection.is_about((self.title, *self.also_called)) if said is None else said
+            crisis_detection.is_about((self.title, *self.also_called)) if override is None else override
         )
         return super().get_context(request, *args, **kwargs) | context
 
 
 class GuideTerm(models.Model):
-    """A guide is about a term: a need or a topic."""
+    """Tag a guide with a need or topic."""
 
     page = ParentalKey(GuidePage, on_delete=models.CASCADE, related_name="terms")
     term = models.ForeignKey(Term, on_delete=models.PROTECT, related_name="guides")

@@ -1,4 +1,4 @@
-"""Who runs listings and looks after them here; what they claim, and what they would change."""
+"""Provider accounts, listing claims and change requests."""
 
 import uuid
 from datetime import datetime
@@ -12,7 +12,7 @@ from localoffer.models.services import Kind, Service, Status
 
 
 class Trust(models.TextChoices):
-    """Whether what is of little harm takes effect at once for this provider (users, L7)."""
+    """Whether a provider's low-risk changes are published without review."""
 
     BY_RULE = "by_rule", "Automatically, after enough accepted changes in a row"
     ALWAYS = "always", "Yes"
@@ -20,8 +20,7 @@ class Trust(models.TextChoices):
 
 
 class Provider(models.Model):
-    """Somebody who looks after listings of their own. This is no account: it opens nothing of the admin. Who reads its
-    mail signs in."""
+    """A person who manages their own listings. They sign in by email link, and are not a Django user."""
 
     email = models.EmailField("email address", unique=True)
     joined_on = models.DateField()
@@ -38,22 +37,22 @@ class Provider(models.Model):
         return self.email
 
     def listings(self) -> models.QuerySet[Service]:
-        """Those this person looks after: of their organisations, and each that was given by itself."""
-        held = self.accesses.open()
+        """Return the listings this provider can manage, directly or through an organisation."""
+        accesses = self.accesses.open()
         return Service.objects.exclude(status=Status.DEFUNCT).filter(
-            models.Q(organization__in=held.exclude(organization=None).values("organization"))
-            | models.Q(pk__in=held.exclude(service=None).values("service"))
+            models.Q(organization__in=accesses.exclude(organization=None).values("organization"))
+            | models.Q(pk__in=accesses.exclude(service=None).values("service"))
         )
 
     def organisations(self) -> models.QuerySet[Organization]:
         return Organization.objects.filter(pk__in=self.accesses.open().values("organization"))
 
     def role_for(self, service: Service) -> str:
-        """What they do there, as the council took it when it let them in."""
-        held = self.accesses.open().filter(
+        """Return the role recorded when access to `service` was granted."""
+        accesses = self.accesses.open().filter(
             models.Q(service=service) | models.Q(organization_id=service.organization_id, organization__isnull=False)
         )
-        return held.values_list("role", flat=True).first() or ""
+        return accesses.values_list("role", flat=True).first() or ""
 
 
 class ProviderAccessQuerySet(models.QuerySet["ProviderAccess"]):
@@ -62,7 +61,7 @@ class ProviderAccessQuerySet(models.QuerySet["ProviderAccess"]):
 
 
 class ProviderAccess(models.Model):
-    """That somebody may look after all listings of an organisation, or one listing. It ends and is never deleted."""
+    """A provider's access to one listing, or to all of an organisation's. Access is ended, never deleted."""
 
     provider = models.ForeignKey(Provider, on_delete=models.CASCADE, related_name="accesses")
     organization = models.ForeignKey(
@@ -110,7 +109,7 @@ class ProviderAccess(models.Model):
 
 
 class SignInLink(models.Model):
-    """A link that signs its provider in once, until it expires. Its number is in the mail only, with our signature."""
+    """A single-use, expiring sign-in link. Its signed ID appears only in the email."""
 
     id = models.UUIDField(primary_key=True, default=uuid.uuid4, editable=False)
     provider = models.ForeignKey(Provider, on_delete=models.CASCADE, related_name="links")
@@ -140,7 +139,7 @@ class ClaimQuerySet(models.QuerySet["Claim"]):
         return self.filter(state=ClaimState.WAITING)
 
     def work_first(self) -> "ClaimQuerySet":
-        """What waits, the oldest first; then what is done, the newest answer first."""
+        """Order pending claims first, oldest first, then the rest by newest decision."""
         is_done = models.Case(
             models.When(state=ClaimState.WAITING, then=0), default=1, output_field=models.IntegerField()
         )
@@ -148,10 +147,9 @@ class ClaimQuerySet(models.QuerySet["Claim"]):
 
 
 class Claim(models.Model):
-    """Somebody says that they run a listing, or proposes a new one. A member of staff answers, always with a mail.
-    Nothing of it is public."""
+    """A private request to manage an existing listing or add a new one. The decision is always emailed."""
 
-    # The listing that is claimed; of a new one, the listing that was made once it was accepted.
+    # For a new listing, this is set when the claim is accepted.
     service = models.ForeignKey(
         Service, on_delete=models.CASCADE, null=True, related_name="claims", verbose_name="listing"
     )
@@ -190,7 +188,7 @@ class Claim(models.Model):
 
 
 class ChangeRule(Tracked):
-    """Whether one kind of field takes effect at once when a provider changes it, or waits for a member of staff."""
+    """Whether a provider's change to one kind of field is published immediately or reviewed first."""
 
     code = models.CharField(max_length=40, unique=True, editable=False)
     name = models.CharField("field", max_length=200, editable=False)
@@ -218,7 +216,7 @@ class ChangeRule(Tracked):
 
 
 class RowState(models.TextChoices):
-    """Where one field of a patch stands."""
+    """The status of one field in a change request."""
 
     DRAFT = "draft", "Not sent yet"
     WAITING = "waiting", "Waiting for the council"
@@ -234,23 +232,23 @@ class PatchQuerySet(models.QuerySet["Patch"]):
         return self.filter(sent_at__isnull=False)
 
     def waiting(self) -> "PatchQuerySet":
-        """Those of which something waits; the most harmful first, then the longest waiting."""
+        """Return requests awaiting review, highest risk first, then oldest."""
         return self.filter(sent_at__isnull=False, closed_at__isnull=True).order_by("harm", "sent_at", "pk")
 
     def work_first(self) -> "PatchQuerySet":
-        """Those of which something waits, the most harmful first; then the newest."""
+        """Order open requests first, by risk, then by newest."""
         harm = models.Case(
             models.When(closed_at=None, then="harm"), default=99, output_field=models.PositiveSmallIntegerField()
         )
         return self.order_by(harm, "-sent_at", "-pk")
 
-    def to_look_at(self) -> "PatchQuerySet":
-        """Those that took effect at once and that nobody here has looked at."""
+    def needing_check(self) -> "PatchQuerySet":
+        """Return requests with changes that were published without review and that staff have not checked."""
         return self.filter(rows__state=RowState.AT_ONCE, seen_at__isnull=True).distinct()
 
 
 class Patch(models.Model):
-    """What one provider would change about a listing, a row a field. Not sent, it is their draft alone."""
+    """A provider's change request for a listing, with one row per field. Until it is sent, it is a private draft."""
 
     service = models.ForeignKey(Service, on_delete=models.CASCADE, related_name="patches", verbose_name="listing")
     provider = models.ForeignKey(Provider, on_delete=models.SET_NULL, null=True, related_name="patches")
@@ -258,7 +256,7 @@ class Patch(models.Model):
     begun_at = models.DateTimeField(default=timezone.now)
     sent_at = models.DateTimeField("sent", null=True)
     closed_at = models.DateTimeField(null=True)
-    # How much harm a wrong answer does (fields.HARM): 1 is the worst.
+    # The risk if the change is wrong, where 1 is the highest.
     harm = models.PositiveSmallIntegerField(default=9)
     seen_at = models.DateTimeField(null=True)
     seen_by = models.IntegerField(null=True)
@@ -284,10 +282,10 @@ class Patch(models.Model):
 
 
 class PatchRow(models.Model):
-    """One field: what it was when the provider changed it, what they would have, and what became of that."""
+    """One field of a change request: the original value, the proposed value and the decision."""
 
     patch = models.ForeignKey(Patch, on_delete=models.CASCADE, related_name="rows")
-    # The field, as `editable_fields.registry.field_of` knows it: `name`, `schedule-12`, `access-<place>-hoist`.
+    # A key from `editable_fields.registry`, such as `name`, `schedule-12` or `access-<place>-hoist`.
     key = models.CharField(max_length=150)
     label = models.CharField(max_length=300)
     based_on = models.JSONField(null=True)

@@ -28,8 +28,10 @@ class Duty(models.TextChoices):
 
 
 class CoverageRow(Tracked):
-    """One row. Listings and guides count towards it by its code. A reference that nobody has read is left empty,
-    and the page says so: a wrong paragraph number is worse than none."""
+    """A requirement on the coverage checklist. Listings and guides are tagged with its code.
+
+    An unverified legal reference is left blank, and the page says so: a wrong paragraph number is worse than none.
+    """
 
     code = models.SlugField(
         max_length=20, unique=True, help_text="Listings and guides are tagged with this code, for example LO32."
@@ -67,13 +69,13 @@ class CoverageRow(Tracked):
         return f"{self.code}: {self.plain_words}"
 
 
-# Between the year and the number, in the address of a corrected report.
+# Separates the year and version number in a corrected report's slug.
 VERSION = "-version-"
-A_YEAR = [MinValueValidator(2014), MaxValueValidator(2098)]
+YEAR_VALIDATORS = [MinValueValidator(2014), MaxValueValidator(2098)]
 
 
 class ConsultedGroup(Tracked):
-    """Somebody the council has to ask when it reviews the Local Offer."""
+    """A group that the council must consult when it reviews the Local Offer."""
 
     code = models.SlugField(max_length=30, unique=True)
     name = models.CharField("name in the regulations", max_length=255)
@@ -96,7 +98,10 @@ class OfferReview(Tracked, ClusterableModel):
     """The review of the Local Offer in one academic year."""
 
     begins = models.PositiveIntegerField(
-        "school year (start year)", unique=True, validators=A_YEAR, help_text="For example, enter 2025 for 2025/26."
+        "school year (start year)",
+        unique=True,
+        validators=YEAR_VALIDATORS,
+        help_text="For example, enter 2025 for 2025/26.",
     )
     reviewed_on = models.DateField("review date", null=True, blank=True)
     how_families_took_part = models.TextField(
@@ -128,7 +133,7 @@ class OfferReview(Tracked, ClusterableModel):
 
 
 class Consultation(Tracked):
-    """One group that was asked, how, and what it said. Nobody is named."""
+    """How one group was consulted and what it said. No individual is named."""
 
     review = ParentalKey(OfferReview, on_delete=models.CASCADE, related_name="consultations")
     group = models.ForeignKey(ConsultedGroup, on_delete=models.PROTECT, related_name="+", verbose_name="who")
@@ -148,23 +153,22 @@ class Consultation(Tracked):
 
 class AnnualReportQuerySet(models.QuerySet["AnnualReport"]):
     def latest_versions(self) -> "AnnualReportQuerySet":
-        """Of each year the one that no other corrects."""
+        """Return the latest version of each year's report."""
         newer = AnnualReport.objects.filter(begins=models.OuterRef("begins"), version__gt=models.OuterRef("version"))
         return self.filter(~models.Exists(newer))
 
 
 class AnnualReport(models.Model):
-    """The report of one academic year as it stood when it was frozen. A row is added and never changed, but for the
-    page on which boards decide about it; what was wrong is put right by a further version."""
+    """A snapshot of one academic year's report. Only `page` can change; a correction is a new version."""
 
-    begins = models.PositiveIntegerField(validators=A_YEAR)
+    begins = models.PositiveIntegerField(validators=YEAR_VALIDATORS)
     version = models.PositiveIntegerField(default=1)
     corrects = models.TextField("reason for correction", blank=True)
-    # Where what was wrong is that it named somebody.
+    # For a correction that removes personal data.
     withholds = models.BooleanField("withhold earlier versions", default=False)
     values = models.JSONField("content")
     frozen_on = models.DateField()
-    # Who froze it: kept as a number, so that deleting an account rewrites nothing.
+    # A plain user ID, so that it survives deletion of the account.
     frozen_by = models.IntegerField(null=True)
     page = models.OneToOneField(Page, on_delete=models.SET_NULL, null=True, related_name="+")
 
@@ -180,7 +184,7 @@ class AnnualReport(models.Model):
         return f"Annual report {self.year}"
 
     def save(self, *args: Any, **kwargs: Any) -> None:
-        """Raises ValidationError for a change of what it says."""
+        """Raise ValidationError for any update other than to `page`."""
         if self.pk is not None and set(kwargs.get("update_fields") or ()) != {"page"}:
             raise ValidationError("A published report cannot be changed.")
         super().save(*args, **kwargs)
@@ -190,7 +194,7 @@ class AnnualReport(models.Model):
 
     @property
     def slug(self) -> str:
-        """“2025-26”, and “2025-26-version-2” of its first correction: each version keeps its address."""
+        """The version's permanent slug, such as "2025-26" or "2025-26-version-2"."""
         return self.year.slug if self.version == 1 else f"{self.year.slug}{VERSION}{self.version}"
 
     @property
@@ -205,7 +209,7 @@ class AnnualReport(models.Model):
 
     @property
     def is_withheld(self) -> bool:
-        """Whether a later version says that nobody may read this one any more."""
+        """Whether a later version has withdrawn this one from the public."""
         return AnnualReport.objects.filter(begins=self.begins, version__gt=self.version, withholds=True).exists()
 
     @property
@@ -219,7 +223,7 @@ class AnnualReport(models.Model):
 
 @register_setting(icon="home")
 class ShortBreaksStatement(Tracked, BaseGenericSetting):
-    """The one statement of this council. What there is comes from the listings."""
+    """The council's short breaks statement. The range of services comes from the listings."""
 
     about = models.TextField("introduction", blank=True)
     universal = models.TextField("eligibility for universal services", blank=True)
@@ -235,7 +239,7 @@ class ShortBreaksStatement(Tracked, BaseGenericSetting):
     review_by = models.DateField(
         "next review due", null=True, blank=True, help_text="Review the statement once a year."
     )
-    # Where boards decide about the text as it stood once.
+    # The page that takes a snapshot of the text through board approval.
     page = models.OneToOneField(Page, on_delete=models.SET_NULL, null=True, editable=False, related_name="+")
 
     history = History()
@@ -257,10 +261,9 @@ class ShortBreaksStatement(Tracked, BaseGenericSetting):
         return "Short breaks statement"
 
     def is_written(self) -> bool:
-        """Whether it says what a statement has to: who can have a break, how to ask, how it suits carers; and when it was
-        last looked at."""
-        words = self.universal or self.targeted or self.specialist, self.how_to_ask, self.how_it_suits_carers
-        return all(words) and self.reviewed_on is not None
+        """Return whether eligibility, how to apply, carers' needs and the review date are all filled in."""
+        required = self.universal or self.targeted or self.specialist, self.how_to_ask, self.how_it_suits_carers
+        return all(required) and self.reviewed_on is not None
 
     def is_overdue(self, today: date) -> bool:
         return self.review_by is not None and self.review_by < today

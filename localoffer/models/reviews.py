@@ -18,24 +18,24 @@ from localoffer.models.organisations import Organization
 from localoffer.models.services import CheckedBy, Kind, Service, ServiceAtLocation, ServiceQuerySet
 from search.lib import dates
 
-# One bad night is nobody's work.
-NIGHTS_TO_BE_BROKEN = 2
+# A single failure may be temporary.
+FAILURES_TO_BE_BROKEN = 2
 
 
 class WebLinkQuerySet(models.QuerySet["WebLink"]):
     def broken(self) -> "WebLinkQuerySet":
-        """Those that led nowhere for some nights."""
-        return self.filter(failures__gte=NIGHTS_TO_BE_BROKEN)
+        """Return links that have failed consecutive checks."""
+        return self.filter(failures__gte=FAILURES_TO_BE_BROKEN)
 
 
 class WebLink(models.Model):
-    """One address, however many listings lead to it, and what it answered last."""
+    """An external URL and the result of its last check."""
 
     address = models.URLField(max_length=500, unique=True)
     failures = models.PositiveIntegerField("consecutive failed checks", default=0)
     answered = models.CharField("last response", max_length=255, blank=True)
     checked_on = models.DateField(null=True)
-    # What the server gave to ask again by (RFC 9110, 13.1).
+    # Validators for conditional requests (RFC 9110, 13.1).
     etag = models.CharField(max_length=255, blank=True)
     last_modified = models.CharField(max_length=100, blank=True)
 
@@ -49,11 +49,11 @@ class WebLink(models.Model):
         return self.address
 
 
-A_FEW_YEARS = MaxValueValidator(3 * 365)
+MAX_THREE_YEARS = MaxValueValidator(3 * 365)
 
 
 class Way(models.TextChoices):
-    """How somebody said so."""
+    """How a confirmation was obtained."""
 
     LINK = "link", "using the email link"
     PHONE = "phone", "by phone"
@@ -64,10 +64,10 @@ class Way(models.TextChoices):
 
 
 class Confirmation(models.Model):
-    """Somebody said that one thing is right: a listing, what holds at one of its places, or one point of access.
+    """A statement that a listing, a listing at a venue, or an accessibility feature is correct.
 
-    It is its own fact and never follows from an edit. Rows are added and never changed; what was a mistake is taken back
-    (`reviews.actions.confirm`)."""
+    Editing never implies confirmation. Rows are never updated; a mistake is withdrawn (`reviews.actions.confirm`).
+    """
 
     service = models.ForeignKey(
         Service, on_delete=models.CASCADE, null=True, related_name="confirmations", verbose_name="listing"
@@ -79,7 +79,7 @@ class Confirmation(models.Model):
     way = models.CharField("how", max_length=10, choices=Way)
     on = models.DateField()
     source = models.CharField(max_length=255, blank=True)
-    # Who wrote it down: kept as a number, so that deleting an account rewrites nothing.
+    # A plain user ID, so that it survives deletion of the account.
     recorded_by = models.IntegerField(null=True)
     recorded_at = models.DateTimeField(default=timezone.now)
 
@@ -101,19 +101,19 @@ class Confirmation(models.Model):
 
 
 class ReviewRule(Tracked):
-    """How long a word holds for one kind of listing. Nothing is hidden unless somebody switches that on."""
+    """How long a confirmation lasts for one listing type. Hiding overdue listings is off by default."""
 
     kind = models.CharField("listing type", max_length=20, choices=Kind, unique=True)
     days_to_due = models.PositiveIntegerField(
         "days until a check is due",
         default=183,
-        validators=[MinValueValidator(1), A_FEW_YEARS],
+        validators=[MinValueValidator(1), MAX_THREE_YEARS],
         help_text="After this many days we ask the provider to confirm the listing. Families see “check before you go”.",
     )
     days_to_overdue = models.PositiveIntegerField(
         "days until a check is overdue",
         default=365,
-        validators=[MinValueValidator(2), A_FEW_YEARS],
+        validators=[MinValueValidator(2), MAX_THREE_YEARS],
         help_text="Families are warned that the details may be wrong.",
     )
     hides = models.BooleanField(
@@ -125,7 +125,7 @@ class ReviewRule(Tracked):
         ),
     )
     days_to_hidden = models.PositiveIntegerField(
-        "days overdue before hiding", default=90, validators=[MinValueValidator(28), A_FEW_YEARS]
+        "days overdue before hiding", default=90, validators=[MinValueValidator(28), MAX_THREE_YEARS]
     )
 
     history = History()
@@ -153,13 +153,13 @@ class FlagQuerySet(models.QuerySet["Flag"]):
     def open(self) -> "FlagQuerySet":
         return self.filter(settled_on__isnull=True)
 
-    def of_ended(self) -> "FlagQuerySet":
-        """The open ones by which a provider says that a listing no longer runs."""
+    def reported_closed(self) -> "FlagQuerySet":
+        """Return open flags in which a provider reports that a listing has closed."""
         return self.open().filter(reason=Flag.Reason.CLOSED)
 
 
 class Flag(models.Model):
-    """Somebody says that a listing may be wrong, until a person settles it. Its words are for editors only."""
+    """A report that a listing may be wrong, open until a person resolves it. Its text is for editors only."""
 
     class Reason(models.TextChoices):
         CHANGED = "changed", "The provider reported a change"
@@ -189,13 +189,13 @@ class ReviewRequestQuerySet(models.QuerySet["ReviewRequest"]):
         return self.filter(closed_on__isnull=True)
 
     def to_call(self) -> "ReviewRequestQuerySet":
-        """Those that mail did not settle; who was not rung yet, or longest ago, comes first."""
+        """Return requests that need a phone call: never called first, then least recently called."""
         return self.open().exclude(call_reason="").order_by(models.F("called_on").asc(nulls_first=True), "opened_on")
 
     def bounced(self) -> "ReviewRequestQuerySet":
         return self.open().filter(call_reason=CallReason.BOUNCED)
 
-    def waiting_for_an_answer(self) -> "ReviewRequestQuerySet":
+    def awaiting_reply(self) -> "ReviewRequestQuerySet":
         return self.open().filter(call_reason="")
 
 
@@ -206,7 +206,7 @@ class CallReason(models.TextChoices):
 
 
 class ReviewRequest(models.Model):
-    """One organisation is asked once about its listings: an e-mail, two reminders, then a call."""
+    """A request to an organisation to confirm its listings: an email, two reminders, then a call."""
 
     organization = models.ForeignKey(
         Organization,
@@ -215,7 +215,7 @@ class ReviewRequest(models.Model):
         related_name="review_requests",
         verbose_name="organisation",
     )
-    # A listing that no organisation is known of is asked about by itself.
+    # Set instead of `organization` for a listing that has none.
     service = models.ForeignKey(Service, on_delete=models.CASCADE, null=True, related_name="own_review_requests")
     listings = models.ManyToManyField(Service, related_name="review_requests")
     address = models.EmailField("email address", blank=True)
@@ -254,34 +254,37 @@ class ReviewRequest(models.Model):
 
     @property
     def addresses(self) -> list[str]:
-        """Where it may be asked now: its organisation's own address, then those of its listings."""
+        """Current email addresses: the organisation's, then those of its listings."""
         own = self.organization.email if self.organization else ""
         listings = self.listings.filter(organization=self.organization_id)
         return [address for address in (own, *listings.values_list("email", flat=True)) if address]
 
-    def ask_at(self, address: str) -> None:
-        """It is asked there from now on. A link that went to another address is no longer good."""
+    def set_address(self, address: str) -> None:
+        """Change the email address, revoking unused links sent to the old one."""
         if address != self.address:
             self.links.filter(used_at=None).delete()
             self.address = address
             self.save(update_fields=["address"])
 
     def running(self) -> ServiceQuerySet:
-        """The public listings it asks about. One that has another organisation by now is not for this one to answer for."""
+        """Return the request's active listings, except any that have moved to another organisation."""
         own = Service.objects.filter(review_requests=self, organization=self.organization_id)
         return own.shown_or_hidden().not_over(dates.today())
 
     def unanswered(self) -> ServiceQuerySet:
-        """Those that nobody has answered for since it was opened. One of which a change waits is asked about once we have
-        decided."""
+        """Return listings not confirmed or flagged since the request opened, except those with a change awaiting
+        review.
+        """
         is_confirmed = models.Q(checked_on__gte=self.opened_on)
         is_flagged = models.Q(flagged_on__gte=self.opened_on)
         answered = self.running().filter(is_confirmed | is_flagged).order_by().values("pk")
-        return self.running().exclude(pk__in=answered).exclude(pk__in=Service.objects.about_to_change().values("pk"))
+        return (
+            self.running().exclude(pk__in=answered).exclude(pk__in=Service.objects.with_pending_change().values("pk"))
+        )
 
 
 class ReviewLink(models.Model):
-    """A link in one e-mail. It works once; its signature is not kept here."""
+    """A single-use link in a review email. The signature is not stored."""
 
     id = models.UUIDField(primary_key=True, default=uuid.uuid4, editable=False)
     request = models.ForeignKey(ReviewRequest, on_delete=models.CASCADE, related_name="links")
@@ -297,7 +300,7 @@ class ReviewLink(models.Model):
         return f"Link of {self.sent_on} for {self.request}"
 
     def is_usable(self, today: date) -> bool:
-        """Whether it may be answered by: it was not yet, it is not too old, and whoever has it is still the one to ask."""
+        """Return whether the link is unused, unexpired and was sent to an address that is still current."""
         return self.used_at is None and self.expires_on >= today and self.request.address in self.request.addresses
 
 
@@ -311,7 +314,7 @@ SCRIPT = (
 
 @register_setting(icon="mail")
 class ReviewSettings(BaseGenericSetting):
-    """How this council asks providers whether their listings are still right."""
+    """Settings for emails that ask providers to confirm their listings."""
 
     is_on = models.BooleanField(
         "email providers to confirm their listings",
@@ -355,19 +358,20 @@ class ReviewSettings(BaseGenericSetting):
 
 class SuspensionQuerySet(models.QuerySet["Suspension"]):
     def open(self) -> "SuspensionQuerySet":
-        """Those that nobody has lifted."""
+        """Return suspensions that have not been lifted."""
         return self.filter(lifted_at__isnull=True)
 
 
 class Suspension(models.Model):
-    """One time that a listing was taken down, and how that ended. Its words are private and never public.
+    """One suspension of a listing. The reasons are never public.
 
-    A listing that was ever suspended cannot be deleted: with it would go what is known of a danger."""
+    A listing that has ever been suspended cannot be deleted, so that the safety record is preserved.
+    """
 
     service = models.ForeignKey(Service, on_delete=models.PROTECT, related_name="suspensions", verbose_name="listing")
     reason = models.TextField("why")
     suspended_at = models.DateTimeField(default=timezone.now)
-    # Who did it: kept as a number, so that deleting an account rewrites nothing.
+    # A plain user ID, so that it survives deletion of the account.
     suspended_by = models.IntegerField()
     lifted_at = models.DateTimeField(null=True)
     lifted_by = models.IntegerField(null=True)
@@ -377,7 +381,7 @@ class Suspension(models.Model):
 
     class Meta:
         ordering = ["-suspended_at", "-pk"]
-        # Whoever may suspend may read why (`localoffer.suspend_service`), and nobody else, whatever their role sees.
+        # Only `localoffer.suspend_service` grants access to the reasons.
         default_permissions = ()
         constraints = [
             models.UniqueConstraint(

@@ -1,5 +1,4 @@
-"""Parts that belong to a listing or to it at one place: times, prices, contacts, phones; and the
-calendar that says which days are school days."""
+"""Schedules, prices, contacts and phone numbers of a listing, and the school calendar."""
 
 import re
 import uuid
@@ -12,16 +11,16 @@ from modelcluster.fields import ParentalKey
 
 from localoffer.lib.contacts import is_a_person
 from localoffer.lib.parsers import days
-from localoffer.models.base import History, Leaving, LeavingQuerySet, Tracked
+from localoffer.models.base import History, PreDeleteMixin, PreDeleteQuerySet, Tracked
 from localoffer.models.fields import Dates
 from localoffer.models.services import Service, ServiceAtLocation
 
-# A day as Open Referral UK writes it: “MO”, “2SA”.
+# An Open Referral UK day code, such as "MO" or "2SA".
 DAY = re.compile(r"([+-]?\d{1,2})?(MO|TU|WE|TH|FR|SA|SU)", re.IGNORECASE)
 
 
 class Part(Tracked):
-    """Something of a listing (everywhere) or of a listing at one place: exactly one of the two."""
+    """Base model for a row that belongs to exactly one of a listing or a listing at a venue."""
 
     service = ParentalKey(
         Service, on_delete=models.CASCADE, null=True, blank=True, related_name="%(class)ss", editable=False
@@ -57,19 +56,19 @@ def exactly_one_parent(model: str) -> models.CheckConstraint:
 
 class ScheduleQuerySet(models.QuerySet["Schedule"]):
     def between(self, first: date, last: date) -> "ScheduleQuerySet":
-        """Those with a time of day that may have a session from `first` to `last`, both included."""
+        """Return schedules with a start time that may have a session from `first` to `last` inclusive."""
         begun = models.Q(valid_from__isnull=True) | models.Q(valid_from__lte=last)
         not_over = models.Q(valid_to__isnull=True) | models.Q(valid_to__gte=first)
         return self.filter(begun, not_over, opens_at__isnull=False)
 
     def of_services(self, services: models.QuerySet[Service]) -> "ScheduleQuerySet":
-        """Those of these listings, everywhere and at one of their places."""
+        """Return the schedules of these listings, including venue-specific ones."""
         ids = services.order_by().values("pk")
         return self.filter(models.Q(service__in=ids) | models.Q(service_at_location__service__in=ids))
 
 
 class Schedule(Part):
-    """When it is on, in local time. A one-off has `valid_from` and `valid_to` the same day."""
+    """Opening times, in local time. A one-off has the same `valid_from` and `valid_to`."""
 
     valid_from = models.DateField("from", null=True, blank=True)
     valid_to = models.DateField("to", null=True, blank=True)
@@ -106,31 +105,35 @@ class Schedule(Part):
     def clean(self) -> None:
         if self.valid_from and self.valid_to and self.valid_to < self.valid_from:
             raise ValidationError({"valid_to": "The end date must be the same as or after the start date."})
-        self._read_the_days()
+        self._clean_byday()
         if not self.freq:
-            self._say_what_went_without_saying()
+            self._infer_frequency()
         if self.freq and self.interval > 1 and not self._first_day:
-            self._ask_for_the_first_day()
+            self._require_first_day()
 
-    def _read_the_days(self) -> None:
-        """An editor may write “Saturdays” for SA. What nobody can read would be on no day, without a word."""
+    def _clean_byday(self) -> None:
+        """Convert text such as "Saturdays" to day codes. Reject anything else, which would silently produce no
+        sessions.
+        """
         if all(DAY.fullmatch(part.strip()) for part in re.split("[,;]", self.byday) if part.strip()):
             return
-        read = days(self.byday)
-        if read is None or (self.freq and self.freq != read[0]):
+        parsed = days(self.byday)
+        if parsed is None or (self.freq and self.freq != parsed[0]):
             raise ValidationError({"byday": "Enter days like “SA” or “MO, TH”, or “2SA” for the second Saturday."})
-        self.freq, self.byday = read
+        self.freq, self.byday = parsed
 
-    def _say_what_went_without_saying(self) -> None:
-        """Whoever writes “SU” and leaves out how often means every Sunday; one day with its hours is the only day."""
+    def _infer_frequency(self) -> None:
+        """Infer a missing frequency from the days, or treat a single date with a start time as a one-off."""
         if self.byday or self.bymonthday:
             is_monthly = self.bymonthday or any(map(str.isdigit, self.byday))
             self.freq = Frequency.MONTHLY if is_monthly else Frequency.WEEKLY
         elif self.valid_from and self.opens_at and not (self.valid_to or self.description):
             self.valid_to = self.valid_from
 
-    def _ask_for_the_first_day(self) -> None:
-        """Without it there are no dates. A source may leave it out, and who corrects something else need not know it."""
+    def _require_first_day(self) -> None:
+        """Require a first date, without which no sessions can be calculated, unless the stored row already lacked
+        one.
+        """
         before = type(self).objects.filter(pk=self.pk).first()
         if before is None or before._first_day or before.interval != self.interval:
             raise ValidationError(
@@ -154,7 +157,7 @@ class Payer(models.TextChoices):
 
 
 class CostOption(Part):
-    """A price, and whose it is."""
+    """A price and who it applies to."""
 
     service = ParentalKey(
         Service, on_delete=models.CASCADE, null=True, blank=True, related_name="cost_options", editable=False
@@ -181,8 +184,8 @@ class CostOption(Part):
         )
 
 
-class Contact(Leaving, Part):
-    """Whom to ask for."""
+class Contact(PreDeleteMixin, Part):
+    """A contact person or team."""
 
     name = models.CharField(max_length=255, blank=True)
     title = models.CharField("role", max_length=255, blank=True)
@@ -198,7 +201,7 @@ class Contact(Leaving, Part):
         "consent given by and to", max_length=255, blank=True, help_text="For example, “Sam Lee, on the phone to Jo”."
     )
 
-    objects = LeavingQuerySet["Contact"].as_manager()
+    objects = PreDeleteQuerySet["Contact"].as_manager()
     history = History()
 
     class Meta(Part.Meta):
@@ -220,34 +223,34 @@ class Contact(Leaving, Part):
         if self.agreed_with and not self.agreed_on:
             raise ValidationError({"agreed_on": "Enter the date of consent."})
         if self.is_personal and self.agreed_on:
-            self._ask_whose_agreement_it_is()
+            self._check_consent_matches_name()
         if not self.is_personal and is_a_person(self.name):
-            self._ask_whether_it_is_a_person()
+            self._check_personal_name()
 
-    def _ask_whether_it_is_a_person(self) -> None:
-        """Nobody is public because somebody did not think of a box. What is public already stays so."""
+    def _check_personal_name(self) -> None:
+        """Reject a new name that looks personal but is not marked so, to avoid publishing it by accident."""
         if not type(self).objects.filter(pk=self.pk, name=self.name, is_personal=False).exists():
-            told = "Tick this box if these are personal details. If not, enter a team name, such as “Carousel team”."
-            raise ValidationError({"is_personal": told})
+            message = "Tick this box if these are personal details. If not, enter a team name, such as “Carousel team”."
+            raise ValidationError({"is_personal": message})
 
-    def _ask_whose_agreement_it_is(self) -> None:
-        """Who is written over a person did not agree with that."""
+    def _check_consent_matches_name(self) -> None:
+        """Stop one person's consent from carrying over to a different name."""
         before = type(self).objects.filter(pk=self.pk, agreed_on=self.agreed_on, agreed_with=self.agreed_with).first()
         if before and before.name != self.name:
-            told = (
+            message = (
                 f"The consent was given by {before}, not {self}. Record the new consent, or clear this field "
                 "and the date."
             )
-            raise ValidationError({"agreed_with": told})
+            raise ValidationError({"agreed_with": message})
 
     @property
     def is_public(self) -> bool:
-        """A person's own is public only once that person agreed."""
+        """Personal details are public only with consent."""
         return not self.is_personal or self.agreed_on is not None
 
 
 class Phone(Part):
-    """A number to ring or text."""
+    """A phone or text number."""
 
     number = models.CharField(max_length=100)
     extension = models.CharField(max_length=20, blank=True)
@@ -264,11 +267,11 @@ class Phone(Part):
 
     @property
     def is_text(self) -> bool:
-        """Whether one sends it a text rather than rings it."""
+        """Whether the number is for text messages."""
         return self.type in ("text", "sms")
 
 
-# The note of a term that nobody of the council has looked at yet.
+# The note on a term whose dates the council has not confirmed.
 TO_CONFIRM = "Check with your school"
 
 
@@ -277,12 +280,12 @@ class SchoolTermQuerySet(models.QuerySet["SchoolTerm"]):
         return self.filter(note=TO_CONFIRM)
 
     def confirm(self) -> None:
-        """Somebody compared them with the council's own: they are right. Any other note stays."""
+        """Mark the terms as confirmed, leaving any other notes unchanged."""
         self.to_confirm().update(note="")
 
 
 class SchoolTerm(models.Model):
-    """A stretch of school days; half-term holidays lie between two of them."""
+    """A run of school days. A half-term holiday falls between two rows."""
 
     name = models.CharField(max_length=100)
     starts_on = models.DateField("start date")

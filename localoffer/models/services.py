@@ -1,5 +1,4 @@
-"""What families look for: a service, in the shape of Open Referral UK 3.0, with what a Local Offer
-says besides (interchange: the object `send`)."""
+"""Listings: the Open Referral UK 3.0 service, plus Local Offer fields (the `send` object in the API)."""
 
 import uuid
 from collections.abc import Collection
@@ -16,15 +15,15 @@ from modelcluster.fields import ParentalKey
 from modelcluster.models import ClusterableModel
 from wagtail.images import get_image_model_string
 
-from localoffer.models.base import History, Leaving, LeavingQuerySet, Tracked
+from localoffer.models.base import History, PreDeleteMixin, PreDeleteQuerySet, Tracked
 from localoffer.models.fields import Lines, Ticks
 from localoffer.models.locations import Location, LocationType
 from localoffer.models.organisations import Organization
 from localoffer.models.taxonomy import Term
 
 AGE = [MinValueValidator(0), MaxValueValidator(150)]
-# What help for somebody who is hurt at home says of itself; a refugee needs no refuge.
-OF_ABUSE = r"abus|violen|refuge([^e]|$)|forced marriage|hurts you|frightens you"
+# Terms used by domestic abuse services. Matches "refuge" but not "refugee".
+ABUSE_PATTERN = r"abus|violen|refuge([^e]|$)|forced marriage|hurts you|frightens you"
 
 
 class Status(models.TextChoices):
@@ -34,7 +33,7 @@ class Status(models.TextChoices):
     DEFUNCT = "defunct", "Closed for good"
 
 
-# A listing that is closed for a while is shown, and says so.
+# A temporarily closed listing is shown with a notice.
 PUBLIC_STATUSES = (Status.ACTIVE, Status.TEMPORARILY_CLOSED)
 
 
@@ -55,7 +54,7 @@ class Tier(models.TextChoices):
 
 
 class ShortBreakKind(models.TextChoices):
-    """What the range has to hold (Breaks for Carers of Disabled Children Regulations 2011)."""
+    """The required range of short breaks (Breaks for Carers of Disabled Children Regulations 2011)."""
 
     DAY = "day", "In the day"
     EVENING = "evening", "In the evening"
@@ -72,7 +71,7 @@ class Diagnosis(models.TextChoices):
     NOT_ASKED = "not_asked", "Not asked"
 
 
-# Families without a diagnosis look among the needs: this one has all that asks for none.
+# A need code that matches every listing with no diagnosis requirement, because families look for it among the needs.
 NO_DIAGNOSIS = "no-diagnosis-needed"
 WITHOUT_DIAGNOSIS = (Diagnosis.NOT_NEEDED, Diagnosis.WAITING_IS_ENOUGH)
 
@@ -118,9 +117,9 @@ class CheckedBy(models.TextChoices):
     COUNCIL = "council", "the council"
 
 
-def secrets_of_organization(path: str = "") -> list[models.Prefetch]:
-    """What to fetch with an organisation, which `path` leads to, so that what its words must not say is known."""
-    listings = Service.objects.with_its_own_secret().only("organization", "email", "status", "suspended_on")
+def get_organization_masking_prefetches(path: str = "") -> list[models.Prefetch]:
+    """Return the prefetches needed to mask the text of the organisation at the lookup prefix `path`."""
+    listings = Service.objects.with_own_confidential_data().only("organization", "email", "status", "suspended_on")
     listings = listings.prefetch_related("places__location", "left_places", "contacts", "places__contacts", "phones")
     return [
         models.Prefetch(f"{path}locations", Location.objects.secret(), to_attr="secret_locations"),
@@ -129,53 +128,53 @@ def secrets_of_organization(path: str = "") -> list[models.Prefetch]:
 
 
 def _last_day(schedules: str) -> Coalesce:
-    """The last day of each of an event's `schedules`, as `schedules.occurrences.last_day` has it; null as long as one goes on."""
+    """Return an expression for each schedule's last day, null if open-ended. Mirrors `schedules.occurrences`."""
     once = {f"{schedules}__freq": "", f"{schedules}__description": ""}
     first_day = Coalesce(f"{schedules}__valid_from", f"{schedules}__dtstart")
     return Coalesce(f"{schedules}__valid_to", models.Case(models.When(**once, then=first_day)))
 
 
-class ServiceQuerySet(LeavingQuerySet["Service"]):
+class ServiceQuerySet(PreDeleteQuerySet["Service"]):
     def published(self) -> "ServiceQuerySet":
-        """Those the public may see."""
+        """Return listings that are visible to the public."""
         return self.shown_or_hidden().filter(hidden_on__isnull=True)
 
     def shown_or_hidden(self) -> "ServiceQuerySet":
-        """Those that run: shown to the public, or hidden only until somebody confirms them."""
+        """Return active listings, including those hidden until they are confirmed."""
         return self.filter(status__in=PUBLIC_STATUSES, suspended_on__isnull=True)
 
     def suspended(self) -> "ServiceQuerySet":
-        """Those taken down by who looks after safety."""
         return self.filter(suspended_on__isnull=False)
 
     def taken_down(self) -> "ServiceQuerySet":
-        """Those of them that the public once saw, so that somebody may hold a copy."""
+        """Return suspended listings that were once public, so that API clients may have a copy."""
         once = Service.history.filter(status__in=PUBLIC_STATUSES, suspended_on=None, hidden_on=None)
         return self.suspended().filter(pk__in=once.order_by().values("id"))
 
     def hidden(self) -> "ServiceQuerySet":
-        """Those hidden only because nobody confirmed them for too long."""
+        """Return listings that are hidden only because they are overdue for a check."""
         return self.shown_or_hidden().filter(hidden_on__isnull=False)
 
     def flagged(self) -> "ServiceQuerySet":
-        """Those of which somebody says that they may be wrong."""
+        """Return listings reported as possibly wrong."""
         return self.filter(flagged_on__isnull=False)
 
-    def about_to_change(self) -> "ServiceQuerySet":
-        """Those of which a change that their provider sent waits for us: nobody can say that they are right until we have
-        decided."""
+    def with_pending_change(self) -> "ServiceQuerySet":
+        """Return listings with a change request awaiting review. They cannot be confirmed until it is decided."""
         waiting = Service.objects.filter(patches__sent_at__isnull=False, patches__closed_at=None).order_by()
         return self.filter(pk__in=waiting.values("pk"))
 
     def over(self, today: date) -> "ServiceQuerySet":
-        """The events of which every day is past. Nobody looks for them, or needs to hear whether they are still right."""
+        """Return events whose dates have all passed."""
         events = Service.objects.of_kind(Kind.EVENT).order_by()
         events = events.alias(ends=_last_day("schedules"), ends_there=_last_day("places__schedules"))
         dated = models.Q(schedules__isnull=False) | models.Q(places__schedules__isnull=False)
-        to_come = models.Q(ends__gte=today) | models.Q(ends_there__gte=today)
-        to_come |= models.Q(schedules__isnull=False, ends=None)
-        to_come |= models.Q(places__schedules__isnull=False, ends_there=None)
-        return self.filter(pk__in=events.filter(dated).values("pk")).exclude(pk__in=events.filter(to_come).values("pk"))
+        upcoming = models.Q(ends__gte=today) | models.Q(ends_there__gte=today)
+        upcoming |= models.Q(schedules__isnull=False, ends=None)
+        upcoming |= models.Q(places__schedules__isnull=False, ends_there=None)
+        return self.filter(pk__in=events.filter(dated).values("pk")).exclude(
+            pk__in=events.filter(upcoming).values("pk")
+        )
 
     def not_over(self, today: date) -> "ServiceQuerySet":
         return self.exclude(pk__in=Service.objects.over(today).values("pk"))
@@ -184,63 +183,65 @@ class ServiceQuerySet(LeavingQuerySet["Service"]):
         return self.filter(kind=kind)
 
     def for_age(self, age: float) -> "ServiceQuerySet":
-        """Those for somebody of this age, with an EHC plan if need be; an unknown bound is open."""
+        """Return listings open to this age, including with an EHC plan. A missing limit is unbounded."""
         young_enough = models.Q(maximum_age__isnull=True) | models.Q(maximum_age__gte=age)
         young_enough |= models.Q(maximum_age_with_plan__gte=age)
         return self.filter(young_enough, models.Q(minimum_age__isnull=True) | models.Q(minimum_age__lte=age))
 
     def about(self, vocabulary: str, codes: Collection[str]) -> "ServiceQuerySet":
-        """Those with one of these terms, or with a term below one of them."""
+        """Return listings tagged with any of these terms or their descendants."""
         links = ServiceTerm.objects.filter(term__in=Term.objects.of(vocabulary).under(codes))
-        found = models.Q(pk__in=links.values("service"))
+        condition = models.Q(pk__in=links.values("service"))
         if vocabulary == "need" and NO_DIAGNOSIS in codes:
-            found |= models.Q(diagnosis__in=WITHOUT_DIAGNOSIS)
-        return self.filter(found)
+            condition |= models.Q(diagnosis__in=WITHOUT_DIAGNOSIS)
+        return self.filter(condition)
 
     def with_access(self, points: Collection[str], answers: Collection[str]) -> "ServiceQuerySet":
-        """Those where each of `points` of access was answered with one of `answers`, at any of their places."""
-        found = self
+        """Return listings where every feature in `points` has one of `answers` at some venue."""
+        queryset = self
         for point in points:
             granted = ServiceAtLocation.objects.filter(
                 location__accessibility__point__in=Term.objects.of("access").under([point]),
                 location__accessibility__answer__in=answers,
             )
-            found = found.filter(pk__in=granted.values("service"))
-        return found
+            queryset = queryset.filter(pk__in=granted.values("service"))
+        return queryset
 
     def from_source(self, source: str) -> "ServiceQuerySet":
-        """Those that `source` has ever listed."""
+        """Return listings that have ever been in `source`."""
         return self.filter(sources__source=source).distinct()
 
     def gone_from(self, source: str) -> "ServiceQuerySet":
-        """Those that `source` no longer lists."""
+        """Return listings that have been removed from `source`."""
         return self.filter(sources__source=source, sources__gone_on__isnull=False).distinct()
 
     def gone(self) -> "ServiceQuerySet":
-        """Those that a source once listed and none lists now. (What has no source has no day on which it went.)"""
+        """Return imported listings that are no longer in any source. The outer join excludes those with no source."""
         return self.exclude(sources__gone_on__isnull=True)
 
     def never_confirmed(self) -> "ServiceQuerySet":
         return self.filter(checked_on__isnull=True)
 
     def with_unmapped_terms(self) -> "ServiceQuerySet":
-        """Those of which a source says words that are none of our terms."""
+        """Return listings with imported categories that have no mapping."""
         return self.exclude(unmapped_terms=[])
 
-    def with_a_secret(self) -> "ServiceQuerySet":
-        """Those whose words could give away a secret address of theirs or of their organisation, or a person."""
-        own = Service.objects.with_its_own_secret().order_by()
+    def needing_masking(self) -> "ServiceQuerySet":
+        """Return listings whose text could reveal a confidential address or contact, their own or their
+        organisation's.
+        """
+        own = Service.objects.with_own_confidential_data().order_by()
         of_organization = models.Q(organization__in=own.exclude(organization=None).values("organization"))
         of_organization |= models.Q(organization__in=Location.objects.secret().order_by().values("organization"))
         return self.filter(models.Q(pk__in=own.values("pk")) | of_organization)
 
     def perhaps_about_danger(self) -> "ServiceQuerySet":
-        """Those that speak of abuse or have a secret address, and of which nobody has said whether they are about danger."""
-        speaks_or_hides = models.Q(description__iregex=OF_ABUSE) | models.Q(places__location__mask_exact_address=True)
-        return self.filter(speaks_or_hides, is_about_danger=None).distinct()
+        """Return listings that mention abuse or have a confidential address, where `is_about_danger` is not set."""
+        is_suspected = models.Q(description__iregex=ABUSE_PATTERN) | models.Q(places__location__mask_exact_address=True)
+        return self.filter(is_suspected, is_about_danger=None).distinct()
 
-    def with_a_secret_place(self) -> "ServiceQuerySet":
-        """Those of which a place, or one of their organisation, has an address that is kept secret."""
+    def with_confidential_venue(self) -> "ServiceQuerySet":
+        """Return listings where they or their organisation have a confidential address."""
         at_secret = ServiceAtLocation.objects.filter(location__mask_exact_address=True)
         organizations = models.Q(organization__in=at_secret.values("service__organization"))
         organizations |= models.Q(organization__in=Location.objects.secret().values("organization"))
@@ -248,21 +249,21 @@ class ServiceQuerySet(LeavingQuerySet["Service"]):
         own = models.Q(pk__in=at_secret.values("service")) | models.Q(pk__in=left.values("left_by"))
         return self.filter(own | organizations)
 
-    def with_its_own_secret(self) -> "ServiceQuerySet":
-        """Those with a secret place, or with a person to ask for who did not agree to be public."""
+    def with_own_confidential_data(self) -> "ServiceQuerySet":
+        """Return listings with a current or former confidential venue, or a personal contact without consent."""
         person = models.Q(contacts__is_personal=True, contacts__agreed_on=None)
         everywhere = Service.objects.filter(person, pk=models.OuterRef("pk"))
         at_place = ServiceAtLocation.objects.filter(
             person | models.Q(location__mask_exact_address=True), service=models.OuterRef("pk")
         )
         left = Location.objects.secret().filter(left_by=models.OuterRef("pk"))
-        # Asked of each of these alone, so that a few take no longer in a large directory.
+        # Correlated subqueries keep this fast for a few listings in a large directory.
         return self.filter(models.Exists(everywhere) | models.Exists(at_place) | models.Exists(left))
 
     def with_secrets(self) -> "ServiceQuerySet":
-        """With what must be masked in its words (`privacy.masking`)."""
+        """Prefetch the data that `privacy.masking` needs."""
         return self.select_related("organization").prefetch_related(
-            *secrets_of_organization("organization__"),
+            *get_organization_masking_prefetches("organization__"),
             "places__location",
             "left_places",
             "contacts",
@@ -271,7 +272,7 @@ class ServiceQuerySet(LeavingQuerySet["Service"]):
         )
 
     def with_parts(self) -> "ServiceQuerySet":
-        """With everything a listing page or a search document reads, in a bounded number of queries."""
+        """Prefetch everything that a listing page or search document reads."""
         return self.with_secrets().prefetch_related(
             "organization__identifiers",
             "terms__term__vocabulary",
@@ -294,8 +295,8 @@ class ServiceQuerySet(LeavingQuerySet["Service"]):
         )
 
 
-class Service(Leaving, Tracked, ClusterableModel):
-    """A listing. `checked_...` repeats its last confirmation, and no edit ever sets these."""
+class Service(PreDeleteMixin, Tracked, ClusterableModel):
+    """A listing. The `checked_*` fields mirror its latest confirmation and are never set by editing."""
 
     id = models.UUIDField(primary_key=True, default=uuid.uuid4, editable=False)
     slug = models.SlugField("address", max_length=120, unique=True, editable=False)
@@ -387,22 +388,22 @@ class Service(Leaving, Tracked, ClusterableModel):
     checked_on = models.DateField(null=True, blank=True, editable=False)
     checked_by = models.CharField(max_length=10, choices=CheckedBy, blank=True, editable=False)
     checked_role = models.CharField(max_length=200, blank=True, editable=False)
-    # Since when somebody says that it may be wrong, and since when it is hidden because nobody confirmed it.
+    # When it was flagged as possibly wrong, and when it was hidden for being overdue.
     flagged_on = models.DateField(null=True, blank=True, editable=False)
     hidden_on = models.DateField(null=True, blank=True, editable=False)
-    # Since when it is taken down; why is in its `suspensions`, for those alone who may suspend.
+    # The private reason is in `suspensions`.
     suspended_on = models.DateField(null=True, blank=True, editable=False)
     assured_date = models.DateField("assured on", null=True, blank=True, editable=False)
     assurer_email = models.EmailField(blank=True, editable=False)
 
-    # Where it was and what is kept secret: older words may still tell (`privacy.masking`).
+    # Former venues. Old text may still mention a confidential address (`privacy.masking`).
     left_places = models.ManyToManyField(Location, related_name="left_by", blank=True, editable=False)
 
-    # The source whose word stands; `sources` holds every one that lists it.
+    # The primary source. `sources` has all of them.
     source = models.CharField(max_length=255, blank=True, editable=False)
     source_id = models.CharField(max_length=255, blank=True, editable=False)
     source_modified_at = models.DateTimeField(null=True, blank=True, editable=False)
-    # [{"vocabulary": "Outpost needs", "name": "Older people"}]: a source's terms that are none of ours.
+    # Imported categories with no mapping, each with the keys vocabulary and name.
     unmapped_terms = models.JSONField(default=list, blank=True, editable=False)
     extra = models.JSONField("what a source says besides", default=dict, blank=True, editable=False)
 
@@ -434,7 +435,7 @@ class Service(Leaving, Tracked, ClusterableModel):
 
     @property
     def runs(self) -> bool:
-        """As `ServiceQuerySet.shown_or_hidden`."""
+        """See `ServiceQuerySet.shown_or_hidden()`."""
         return self.status in PUBLIC_STATUSES and self.suspended_on is None
 
     @property
@@ -443,7 +444,7 @@ class Service(Leaving, Tracked, ClusterableModel):
 
     @property
     def public_status(self) -> str:
-        """Its status in words, as it is for families: they see neither what is suspended nor what is hidden."""
+        """The status label, taking suspension and hiding into account."""
         if self.suspended_on:
             return "Suspended"
         if self.hidden_on and self.status in PUBLIC_STATUSES:
@@ -456,8 +457,10 @@ class Service(Leaving, Tracked, ClusterableModel):
 
     @property
     def reaches_anywhere(self) -> bool:
-        """Whether a family need not go to a place for it: it is for the whole area, comes to them, or is by phone or online. What
-        names no place to go to is taken for such, unless it says that it is given in person."""
+        """Whether it can be used without visiting a venue: area-wide, at home, by phone or online.
+
+        Assumed true for a listing with no physical venue, unless it is marked as in person.
+        """
         if self.reach != Reach.PLACE or set(self.delivery) - {Delivery.IN_PERSON}:
             return True
         kinds = {place.location.location_type for place in self.places.all()}
@@ -465,19 +468,19 @@ class Service(Leaving, Tracked, ClusterableModel):
 
     @property
     def has_ended(self) -> bool:
-        """Whether its provider says that it no longer runs, and nobody has settled that yet."""
-        return self.flagged_on is not None and self.flags.of_ended().exists()
+        """Whether there is an unresolved report from the provider that it has closed."""
+        return self.flagged_on is not None and self.flags.reported_closed().exists()
 
     @property
     def widest_age(self) -> float | None:
-        """The oldest anyone can be, with an EHC plan if need be; None is no limit."""
+        """The maximum age, including with an EHC plan, or None for no limit."""
         if self.maximum_age is None:
             return None
         return max(self.maximum_age, self.maximum_age_with_plan or 0)
 
 
 class ServiceSlug(models.Model):
-    """Every address a listing ever had. A row outlives its listing, so no address is used twice."""
+    """Every slug a listing has had. Rows outlive the listing, so that slugs are never reused."""
 
     slug = models.SlugField(max_length=120, primary_key=True)
     service_id = models.UUIDField(db_index=True)
@@ -491,30 +494,30 @@ class ServiceSlug(models.Model):
 
     @staticmethod
     def of(name: str) -> str:
-        """The address that a name would have."""
+        """Return the preferred slug for a name."""
         return slugify(name)[:80].strip("-") or "listing"
 
     @staticmethod
     def take(services: list[tuple[uuid.UUID, str]]) -> dict[uuid.UUID, str]:
-        """Take an address for each (id, name): the name, and part of the id where it is taken."""
-        wanted = {key: [ServiceSlug.of(name)] for key, name in services}
-        for key, slugs in wanted.items():
+        """Reserve a slug for each (ID, name), adding part of the ID if the name is in use."""
+        options = {key: [ServiceSlug.of(name)] for key, name in services}
+        for key, slugs in options.items():
             slugs += [f"{slugs[0]}-{key.hex[:8]}", f"{slugs[0]}-{key.hex}"]
-        candidates = [slug for slugs in wanted.values() for slug in slugs]
-        held = dict(ServiceSlug.objects.filter(slug__in=candidates).values_list("slug", "service_id"))
-        taken: dict[uuid.UUID, str] = {}
-        for key, slugs in wanted.items():
-            slug = next(slug for slug in slugs if held.get(slug, key) == key)
-            held[slug] = key
-            taken[key] = slug
+        candidates = [slug for slugs in options.values() for slug in slugs]
+        owners = dict(ServiceSlug.objects.filter(slug__in=candidates).values_list("slug", "service_id"))
+        reserved: dict[uuid.UUID, str] = {}
+        for key, slugs in options.items():
+            slug = next(slug for slug in slugs if owners.get(slug, key) == key)
+            owners[slug] = key
+            reserved[key] = slug
         ServiceSlug.objects.bulk_create(
-            [ServiceSlug(slug=slug, service_id=key) for key, slug in taken.items()], ignore_conflicts=True
+            [ServiceSlug(slug=slug, service_id=key) for key, slug in reserved.items()], ignore_conflicts=True
         )
-        return taken
+        return reserved
 
 
 class ServiceTerm(Tracked):
-    """A listing is about a term: a need or a topic."""
+    """Tag a listing with a need or topic."""
 
     service = ParentalKey(Service, on_delete=models.CASCADE, related_name="terms")
     term = models.ForeignKey(Term, on_delete=models.PROTECT, related_name="services")
@@ -531,7 +534,7 @@ class ServiceTerm(Tracked):
 
 
 class ServiceAtLocation(Tracked, ClusterableModel):
-    """A listing at one of its places, with what holds there only: times, prices, contacts."""
+    """A listing at one venue. It can have its own times, prices and contacts."""
 
     service = ParentalKey(Service, on_delete=models.CASCADE, related_name="places")
     location = models.ForeignKey(Location, on_delete=models.PROTECT, related_name="services", verbose_name="place")
@@ -567,7 +570,7 @@ class ServiceAnswer(Tracked):
 
 
 class Language(Tracked):
-    """A language the listing is given in; its code is ISO 639-1, or bsl or makaton."""
+    """A language that the service is offered in. The code is ISO 639-1, "bsl" or "makaton"."""
 
     service = ParentalKey(Service, on_delete=models.CASCADE, related_name="languages")
     oruk_id = models.UUIDField(default=uuid.uuid4, editable=False)
@@ -584,7 +587,7 @@ class Language(Tracked):
 
 
 class ServiceArea(Tracked):
-    """Where people must live to come."""
+    """An area where users must live to be eligible."""
 
     service = ParentalKey(Service, on_delete=models.CASCADE, related_name="service_areas")
     oruk_id = models.UUIDField(default=uuid.uuid4, editable=False)

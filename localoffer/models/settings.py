@@ -8,12 +8,14 @@ from django.db import models, transaction
 from wagtail.admin.panels import FieldPanel, MultiFieldPanel
 from wagtail.contrib.settings.models import BaseGenericSetting, register_setting
 
-NOBODY = "If nobody is chosen, or their account is inactive, everyone with permission for this task gets the emails."
+NO_OWNER_HELP = (
+    "If nobody is chosen, or their account is inactive, everyone with permission for this task gets the emails."
+)
 
 
 @register_setting(icon="list-ul")
 class OfferSettings(BaseGenericSetting):
-    """The clocks and mailboxes of the Local Offer."""
+    """Deadlines and responsible staff for comments, providers and safeguarding."""
 
     days_to_answer = models.PositiveIntegerField(
         "days to respond to a comment", default=28, validators=[MinValueValidator(1), MaxValueValidator(365)]
@@ -57,9 +59,11 @@ class OfferSettings(BaseGenericSetting):
     )
 
     panels = [
-        MultiFieldPanel([FieldPanel("comments_owner"), FieldPanel("days_to_answer")], "Comments", help_text=NOBODY),
         MultiFieldPanel(
-            [FieldPanel("providers_owner"), FieldPanel("accepted_to_be_trusted")], "Providers", help_text=NOBODY
+            [FieldPanel("comments_owner"), FieldPanel("days_to_answer")], "Comments", help_text=NO_OWNER_HELP
+        ),
+        MultiFieldPanel(
+            [FieldPanel("providers_owner"), FieldPanel("accepted_to_be_trusted")], "Providers", help_text=NO_OWNER_HELP
         ),
         MultiFieldPanel([FieldPanel("safeguarding_email"), FieldPanel("hours_to_acknowledge")], "Safeguarding"),
     ]
@@ -73,14 +77,14 @@ class OfferSettings(BaseGenericSetting):
 
 class SavedViewQuerySet(models.QuerySet["SavedView"]):
     def above(self, url_name: str, *, user: AbstractBaseUser | AnonymousUser) -> "SavedViewQuerySet":
-        """What `user` finds above that list: what is everybody's, and their own."""
+        """Return the shared views of a list, and the user's own."""
         return self.filter(models.Q(owner=None) | models.Q(owner=user.pk), url_name=url_name)
 
     @transaction.atomic
     def keep(
         self, query: str, *, url_name: str, name: str, user: AbstractBaseUser | AnonymousUser, is_shared: bool
     ) -> None:
-        """A name that is there already is given to the new one. Sharing a view of one's own leaves one, not two."""
+        """Save a view, replacing any with the same name. Sharing also removes the user's private view of that name."""
         if is_shared:
             self.filter(url_name=url_name, name=name, owner=user.pk).delete()
         owner = None if is_shared else user.pk
@@ -88,7 +92,7 @@ class SavedViewQuerySet(models.QuerySet["SavedView"]):
 
 
 class SavedView(models.Model):
-    """What the address of one list asked for. Without an owner it is everybody's who may see the list."""
+    """A named query string for an admin list. With no owner, it is shared."""
 
     url_name = models.CharField("list", max_length=100)
     name = models.CharField(max_length=60)
@@ -99,7 +103,7 @@ class SavedView(models.Model):
 
     class Meta:
         ordering = ["name", "pk"]
-        # Whoever may see the list may save a view of it.
+        # Anyone who can see a list can save a view of it.
         default_permissions = ()
         constraints = [
             models.UniqueConstraint(fields=["url_name", "owner", "name"], name="one_own_view_of_a_name"),

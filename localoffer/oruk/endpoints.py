@@ -10,7 +10,7 @@ from uuid import UUID
 from django.db.models import Q, QuerySet
 
 from localoffer.models import Organization, Service, ServiceAtLocation
-from localoffer.models.services import secrets_of_organization
+from localoffer.models.services import get_organization_masking_prefetches
 from localoffer.oruk.last_modified import changed_since, in_utc, last_changes
 from localoffer.oruk.pagination import Listed, of
 from localoffer.oruk.parameters import Parameters
@@ -205,7 +205,7 @@ def _at_locations(keys: Sequence[int], *, full: bool) -> list[Values]:
 def _organizations(keys: Sequence[UUID], *, services: bool, full: bool) -> list[Values]:
     held: dict[UUID, Organization] = {
         each.pk: each
-        for each in organizations().filter(pk__in=keys).prefetch_related("identifiers", *secrets_of_organization())
+        for each in organizations().filter(pk__in=keys).prefetch_related("identifiers", *get_organization_masking_prefetches())
     }
     standing_in = {each.pk: each for each in without_organization().with_secrets().filter(pk__in=keys)}
     parents = public_parents({each.parent_organization_id for each in held.values()})

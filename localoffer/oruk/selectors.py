@@ -12,7 +12,7 @@ from django.db.models import F, Q, QuerySet
 from django.db.models.functions import Coalesce
 
 from localoffer.models import LocationType, Organization, Reach, Schedule, Service, ServiceAtLocation, ServiceTerm
-from localoffer.models.services import ServiceQuerySet, secrets_of_organization
+from localoffer.models.services import ServiceQuerySet, get_organization_masking_prefetches
 from localoffer.privacy.masking import masked_organization, said_of
 from localoffer.schedules.occurrences import DAYS
 from search.areas.current import area
@@ -62,7 +62,7 @@ def holding_words(text: str) -> Q:
 def only_in_secret(text: str) -> list[UUID]:
     """Listings that hold a word of `text` only in what the public does not read of them: finding one by its secret
     street would tell the street."""
-    held = Service.objects.published().with_a_secret().with_secrets().filter(holding_words(text))
+    held = Service.objects.published().needing_masking().with_secrets().filter(holding_words(text))
     return [each.pk for each in held if not _still_says(text, _words_searched(each), said_of(each))]
 
 
@@ -71,8 +71,8 @@ def organizations_only_in_secret(text: str) -> list[UUID]:
     found = Q()
     for word in text.split():
         found &= Q(name__icontains=word) | Q(description__icontains=word)
-    secret = Service.objects.with_a_secret().exclude(organization=None).values("organization")
-    held = organizations().filter(found, pk__in=secret).prefetch_related(*secrets_of_organization())
+    secret = Service.objects.needing_masking().exclude(organization=None).values("organization")
+    held = organizations().filter(found, pk__in=secret).prefetch_related(*get_organization_masking_prefetches())
     said = ((each.pk, masked_organization(each)) for each in held)
     return [key for key, each in said if not _still_says(text, f"{each.name} {each.description}", str)]
 

@@ -15,7 +15,7 @@ from typing import Any
 from django.db import models
 
 from localoffer.lib import clusters
-from localoffer.match_keys import plain_phones
+from localoffer.match_keys import phone_keys
 from localoffer.models import Comment, Contact, Location, Organization, Service, ServiceAtLocation, ServiceSlug
 from localoffer.models.fields import Lines
 
@@ -147,7 +147,7 @@ def keep_addresses_secret(keys: Iterable[Any]) -> None:
     """Gives those of the listings a new address whose own one was made from words that are masked now. Who has the old
     one is led on from it; nobody is told it."""
     services = Service.objects.filter(pk__in=list(keys))
-    suspects = services.with_a_secret_place() | services.filter(
+    suspects = services.with_confidential_venue() | services.filter(
         models.Q(name__regex=_OF_A_PERSON) | models.Q(slug__regex=_OF_A_PERSON)
     )
     for service in suspects.only("name", "slug", "email", "organization__name").with_secrets():
@@ -178,7 +178,7 @@ def repeated(service: Service) -> list[str]:
 
 def who_repeat() -> list[Any]:
     """The keys of the listings that run whose words say what is kept secret."""
-    held = Service.objects.shown_or_hidden().with_a_secret().with_parts()
+    held = Service.objects.shown_or_hidden().needing_masking().with_parts()
     return [service.pk for service in held if repeated(service)]
 
 
@@ -304,7 +304,7 @@ def of_place(place: Location, names: Iterable[str]) -> Iterator[Secret]:
 
 
 def of_person(contact: Contact) -> Iterator[Secret]:
-    for figures in plain_phones([contact.phone]):
+    for figures in phone_keys([contact.phone]):
         number = r"[\s()\-]*".join(figures)
         pattern = rf"(?:\+44[\s()\-]*0?[\s()\-]*|0[\s()\-]*)?{number}"
         yield _secret(pattern, NUMBER_KEPT, "a personal phone number without consent to publish")

@@ -3,7 +3,7 @@
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 
-from localoffer.listings.presenters.listing import public_listing
+from localoffer.listings.presenters.listing import present_listing
 from localoffer.models import Service
 from localoffer.schedules.school_calendar import school_calendar
 from search.lib import dates
@@ -11,6 +11,6 @@ from search.lib import dates
 
 def preview_page(request: HttpRequest, service: Service, *, base: str) -> HttpResponse:
     """The page of `service` as it stands in memory. `base` says who looks: provider, admin, or version."""
-    listing = public_listing(service, now=dates.now(), calendar=school_calendar())
+    listing = present_listing(service, now=dates.now(), calendar=school_calendar())
     context = {"listing": listing, "slug": service.slug, "hits": (), "today": dates.today(), "base": base}
     return render(request, "localoffer/providers/preview.html", context)

@@ -18,7 +18,7 @@ from localoffer.feedback.safeguarding import HELP_NOW, screen_submission
 from localoffer.lib import antispam
 from localoffer.lib.csrf import require_same_origin
 from localoffer.listings.link_checker import get_broken_links
-from localoffer.listings.presenters.listing import public_listing
+from localoffer.listings.presenters.listing import present_listing
 from localoffer.models import Flag, Patch, PatchRow, Provider, RowState, Service
 from localoffer.privacy.masking import said_of
 from localoffer.providers import auth, editable_fields, quick_updates
@@ -93,7 +93,7 @@ def front(request: HttpRequest) -> HttpResponse:
         return render(request, "localoffer/providers/front.html", {"form": EmailForm()})
     if provider.terms_accepted_on is None:
         return redirect("localoffer:provider-terms")
-    waiting = set(Service.objects.about_to_change().values_list("pk", flat=True))
+    waiting = set(Service.objects.with_pending_change().values_list("pk", flat=True))
     drafts = set(provider.patches.filter(sent_at=None).values_list("service", flat=True))
     listings = provider.listings().select_related("organization").order_by("organization__name", "name", "pk")
     context = {"provider": provider, "listings": listings, "waiting": waiting, "drafts": drafts, "today": dates.today()}
@@ -452,4 +452,4 @@ def _editable(provider: Provider, slug: str) -> Service:
 
 
 def _public(pk: Any) -> Any:
-    return public_listing(editable_fields.with_parts(pk), now=dates.now(), calendar=school_calendar())
+    return present_listing(editable_fields.with_parts(pk), now=dates.now(), calendar=school_calendar())

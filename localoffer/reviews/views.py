@@ -14,7 +14,7 @@ from django.views.decorators.http import require_POST, require_safe
 
 from localoffer.feedback.safeguarding import HELP_NOW, screen_submission
 from localoffer.lib.csrf import require_same_origin
-from localoffer.listings.presenters.listing import public_listing
+from localoffer.listings.presenters.listing import present_listing
 from localoffer.models import ReviewLink, Service
 from localoffer.reviews.actions.answer import REASONS, SpentError, answer
 from localoffer.reviews.actions.confirm import has_own_access, provider_role, to_read_again
@@ -67,7 +67,7 @@ def _form(request: HttpRequest, token: str, link: ReviewLink, form: AnswerForm) 
     """What families read now of each listing, with the questions under it."""
     calendar = school_calendar()
     said = [
-        (field, public_listing(field.service, now=dates.now(), calendar=calendar), field.service.get_absolute_url())
+        (field, present_listing(field.service, now=dates.now(), calendar=calendar), field.service.get_absolute_url())
         for field in form.fields
     ]
     context = {"form": form, "said": said, "token": token, "asked": link.request, "today": dates.today()}

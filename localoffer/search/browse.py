@@ -5,7 +5,7 @@ from collections.abc import Hashable, Iterable
 from dataclasses import dataclass
 from functools import lru_cache
 
-from localoffer.listings.related import EXPLAINING
+from localoffer.listings.related import GUIDE_KINDS
 from localoffer.models import GuidePage
 from localoffer.search.query_string import Question
 from search import registry
@@ -97,7 +97,7 @@ def first_guides() -> tuple[Hit, ...]:
 @lru_cache(maxsize=1)
 def _first_guides(version: Hashable) -> tuple[Hit, ...]:
     """The same for everybody, so these searches are made once for each version of the index."""
-    found = [explaining(SearchRequest(question), kinds=EXPLAINING)[:1] for question in FIRST_QUESTIONS]
+    found = [explaining(SearchRequest(question), kinds=GUIDE_KINDS)[:1] for question in FIRST_QUESTIONS]
     return tuple({hit.id: hit for hits in found for hit in hits}.values())
 
 

@@ -11,7 +11,7 @@ from wagtail.models import PageQuerySet
 from localoffer.lib.formatting import ages
 from localoffer.listings.cards import DISTANCE_UNKNOWN, build_card, build_venue_card, summarise
 from localoffer.listings.facets import get_facet_codes, get_schedules
-from localoffer.match_keys import signs
+from localoffer.match_keys import get_match_keys
 from localoffer.models import (
     Delivery,
     Diagnosis,
@@ -177,7 +177,7 @@ def document_of(service: Service, calendar: SchoolCalendar, terms: NamedTerms) -
         confirmed_on=service.checked_on,
         closed=service.is_closed,
         card={**build_card(service, on=today), **({} if places or service.reaches_anywhere else {"far": DISTANCE_UNKNOWN})},
-        signs=signs(service),
+        signs=get_match_keys(service),
     )
 
 

@@ -11,7 +11,7 @@ from django.utils import timezone
 from django.utils.text import Truncator
 
 from localoffer.listings.freshness import Freshness, Rules, freshness, load_rules
-from localoffer.listings.related import EXPLAINING, KINDS_THAT_EXPLAIN
+from localoffer.listings.related import GUIDE_KINDS, INFORMATION_KINDS
 from localoffer.schedules.occurrences import SchoolCalendar
 from localoffer.search.browse import Entry, first_guides, first_needs
 from localoffer.search.query_string import Question, without_postcodes
@@ -98,7 +98,7 @@ class Card:
 
     @property
     def can_be_confirmed(self) -> bool:
-        return self.hit.kind not in KINDS_THAT_EXPLAIN
+        return self.hit.kind not in INFORMATION_KINDS
 
 
 @dataclass(frozen=True, slots=True)
@@ -197,7 +197,7 @@ def results(asked: Asked, answer: Answer, *, today: date, calendar: SchoolCalend
         needs=() if result.total else first_needs(),
         start_again=Question().href,
         could_not_find="" if answer.urgent else sealed(come_down(asked)),
-        guides=() if result.total else explaining(request, kinds=EXPLAINING) or first_guides(),
+        guides=() if result.total else explaining(request, kinds=GUIDE_KINDS) or first_guides(),
         question=question,
     )
 
@@ -270,7 +270,7 @@ def _heading(asked: Asked, answer: Answer) -> str:
 def _stands_apart(card: Card, answer: Answer) -> bool:
     """Whether it has no distance to be in order by: only where a place was given. Pages that explain keep their place in the
     ranking wherever the family is."""
-    return bool(answer.request.near) and card.hit.distance_miles is None and card.hit.kind not in KINDS_THAT_EXPLAIN
+    return bool(answer.request.near) and card.hit.distance_miles is None and card.hit.kind not in INFORMATION_KINDS
 
 
 def _sorts(question: Question, asked: Asked) -> tuple[Step, ...]:

@@ -9,7 +9,7 @@ from urllib.parse import urlencode
 from django.http import QueryDict
 from django.urls import reverse
 
-from localoffer.listings.sessions import DAYS_OF_A_WEEK, Narrowed, days_of_weekend
+from localoffer.listings.sessions import DAYS_IN_WEEK, SessionFilters, get_weekend_dates
 from localoffer.search.query_string import Question, without_postcodes
 from search.parser.dates.school_holidays import named_break
 from search.pipeline.parameters import Asked, Problem, read_parameters
@@ -73,9 +73,9 @@ class SelectionAsked:
     problems: tuple[Problem, ...] = ()
 
     @property
-    def narrowed(self) -> Narrowed:
+    def narrowed(self) -> SessionFilters:
         request = self.asked.request
-        return Narrowed(near=request.near, miles=request.miles, age=request.age, filters=request.filters)
+        return SessionFilters(near=request.near, miles=request.miles, age=request.age, filters=request.filters)
 
 
 def read_selection(parameters: QueryDict, *, today: date, breaks: Sequence[SchoolBreak]) -> SelectionAsked:
@@ -106,9 +106,9 @@ def read_selection(parameters: QueryDict, *, today: date, breaks: Sequence[Schoo
 
 def spans(today: date, breaks: Sequence[SchoolBreak]) -> Iterator[Span]:
     """The spans that have a name: the next days, then the school holidays that we know of, soonest first."""
-    yield Span(today, today + timedelta(days=DAYS_OF_A_WEEK - 1), "Next 7 days", "week")
+    yield Span(today, today + timedelta(days=DAYS_IN_WEEK - 1), "Next 7 days", "week")
     yield Span(today, today, "Today", "today")
-    yield Span(*days_of_weekend(today), "This weekend", "weekend")
+    yield Span(*get_weekend_dates(today), "This weekend", "weekend")
     holidays = [
         Span(max(found.first, today), found.last, name, code)
         for code, name in HOLIDAYS.items()

@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
 from itertools import islice
 
-from localoffer.listings.sessions import Day, Narrowed, by_day, whats_on
+from localoffer.listings.sessions import Day, SessionFilters, group_by_day, get_sessions
 from localoffer.schedules.occurrences import SchoolCalendar
 from localoffer.search.presenters import DISTANCES, Step
 from localoffer.whats_on.filters import FILTERS, Selection, SelectionAsked, Span, spans
@@ -58,7 +58,7 @@ def whats_on_page(
     read: SelectionAsked, *, now: datetime, calendar: SchoolCalendar, breaks: tuple[SchoolBreak, ...]
 ) -> WhatsOnPage:
     """The page for the selection `read` at the moment `now`."""
-    sessions = whats_on(read.span.first, read.span.last, now=now, calendar=calendar, narrowed=read.narrowed)
+    sessions = get_sessions(read.span.first, read.span.last, now=now, calendar=calendar, narrowed=read.narrowed)
     pages = max(1, -(-len(sessions) // PAGE_SIZE))
     page = min(read.page, pages)
     asked = read.asked
@@ -68,7 +68,7 @@ def whats_on_page(
         total=len(sessions),
         page=page,
         pages=pages,
-        days=by_day(sessions[(page - 1) * PAGE_SIZE : page * PAGE_SIZE]),
+        days=group_by_day(sessions[(page - 1) * PAGE_SIZE : page * PAGE_SIZE]),
         spans=tuple(_spans(read, now.date(), breaks)),
         chosen=tuple(Step(text, less.href) for text, less, _ in _narrower(read, terms)),
         problems=tuple(problem.text for problem in read.problems),
@@ -103,7 +103,7 @@ def _spans(read: SelectionAsked, today: date, breaks: tuple[SchoolBreak, ...]) -
         yield Step(span.name, there.href, is_here=span.code == read.span.code)
 
 
-def _narrower(read: SelectionAsked, terms: Terms) -> Iterator[tuple[str, Selection, Narrowed]]:
+def _narrower(read: SelectionAsked, terms: Terms) -> Iterator[tuple[str, Selection, SessionFilters]]:
     """What narrows the selection: its words, and the selection and what it asks for without that."""
     narrowed, selection = read.narrowed, read.selection
     if narrowed.near and narrowed.miles is not None:
@@ -134,12 +134,12 @@ def _wider(read: SelectionAsked, terms: Terms, now: datetime, calendar: SchoolCa
     """Selections one step away that find something, with how much: each step tried reads the dates anew."""
     span = read.span
     for text, selection, narrowed in islice(_narrower(read, terms), MOST_TRIED):
-        count = len(whats_on(span.first, span.last, now=now, calendar=calendar, narrowed=narrowed))
+        count = len(get_sessions(span.first, span.last, now=now, calendar=calendar, narrowed=narrowed))
         if count:
             yield Step(f"Without “{text}”: {count}", selection.href)
     later = span.first + timedelta(days=LATER - 1)
     if later > span.last:
-        count = len(whats_on(span.first, later, now=now, calendar=calendar, narrowed=read.narrowed))
+        count = len(get_sessions(span.first, later, now=now, calendar=calendar, narrowed=read.narrowed))
         if count:
             days = read.selection.without("when").changed("from", span.first.isoformat())
             yield Step(f"In the 4 weeks from then: {count}", days.changed("to", later.isoformat()).href)

@@ -6,7 +6,7 @@ from django.shortcuts import render
 from django.views.decorators.http import require_safe
 
 from localoffer.listings.ical import CONTENT_TYPE, build_calendar
-from localoffer.listings.sessions import whats_planned
+from localoffer.listings.sessions import get_sessions_with_cancelled
 from localoffer.schedules.school_calendar import school_breaks, school_calendar
 from localoffer.whats_on.filters import read_selection
 from localoffer.whats_on.presenters import whats_on_page
@@ -28,7 +28,7 @@ def whats_on(request: HttpRequest) -> HttpResponse:
 def whats_on_calendar(request: HttpRequest) -> HttpResponse:
     read = read_selection(request.GET, today=dates.today(), breaks=tuple(school_breaks()))
     first, last = read.span.first, read.span.last
-    sessions = whats_planned(first, last, now=dates.now(), calendar=school_calendar(), narrowed=read.narrowed)
+    sessions = get_sessions_with_cancelled(first, last, now=dates.now(), calendar=school_calendar(), narrowed=read.narrowed)
     name = f"What's on: {read.span.name}" if read.span.name else "What's on"
     file = build_calendar(name, sessions, site=settings.SITE_URL, now=dates.now())
     return HttpResponse(file, content_type=CONTENT_TYPE)

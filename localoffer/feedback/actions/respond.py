@@ -177,7 +177,7 @@ def release(*, comment: Comment, by: AbstractBaseUser) -> None:
 
 def erase_expired_contacts(*, today: date) -> int:
     """Erase contact details after the retention period, and return the number of comments changed."""
-    due = Comment.objects.whose_contact_is_due_to_go(today - timedelta(days=CONTACT_RETENTION_DAYS))
+    due = Comment.objects.with_expired_contact(today - timedelta(days=CONTACT_RETENTION_DAYS))
     return due.update(contact="")
 
 

@@ -107,7 +107,7 @@ class DueFilter(ToDoFilter):
         "waiting": lambda found: found.waiting(),
         "overdue": lambda found: found.overdue(dates.today()),
         "promised": lambda found: found.promised(dates.today()),
-        "ring": lambda found: found.to_ring_about(),
+        "ring": lambda found: found.needing_call(),
         "disclosures": lambda found: found.disclosures(),
         "unread": lambda found: found.unread_disclosures(),
         "flagged": lambda found: found.unread_flagged(),

@@ -20,7 +20,7 @@ from localoffer.imports.writer.privacy import HIDDEN, hide_confidential_addresse
 from localoffer.imports.writer.results import UNCHANGED, ReviewChoices
 from localoffer.imports.writer.undo_log import Changed, Created
 from localoffer.listings.change_log import record_changes
-from localoffer.listings.provenance import IMPORTED, reason
+from localoffer.listings.provenance import IMPORTED, import_change_reason
 from localoffer.models import Choice, ImportPlan, Outcome, PlanRow, PlanState, RowKind, Service, SourceRecord, Status
 from search.lib import dates
 from signpost.transactions import batch_transaction, update_in_batches
@@ -54,7 +54,7 @@ class _PlanApplier:
         self.by = by
         self.source = plan.source.name
         self.terms = Terms(source=self.source)
-        self.reason = reason(IMPORTED, self.source, plan.pk)
+        self.reason = import_change_reason(IMPORTED, self.source, plan.pk)
         self.today = dates.today()
 
     def next_batch(self) -> bool:

@@ -21,7 +21,7 @@ from localoffer.imports.writer.batch import LISTINGS_PER_TRANSACTION, Batch
 from localoffer.imports.writer.results import ADDED, CHANGED, UNCHANGED
 from localoffer.imports.writer.undo_log import Changed
 from localoffer.listings.change_log import record_changes
-from localoffer.listings.provenance import IMPORTED, reason
+from localoffer.listings.provenance import IMPORTED, import_change_reason
 from localoffer.models import ImportPlan, Outcome, PlanRow, PlanState, RowKind, Source, SourceRecord
 from search.lib import dates
 from signpost.transactions import batch_transaction, batched, discard_writes, update_in_batches
@@ -141,7 +141,7 @@ class _ImportRun:
             batch = Batch(listings, source=self.source, terms=self.terms, on=self.today)
             batch.compare()
             if any(result.is_reportable for result in batch.found):
-                batch.write(reason(IMPORTED, self.source, self.plan().pk))
+                batch.write(import_change_reason(IMPORTED, self.source, self.plan().pk))
                 self.note(batch)
             else:
                 batch.write("")

@@ -16,7 +16,7 @@ from localoffer.imports.actions.apply import PlanStateError
 from localoffer.imports.writer.bulk_history import create_with_history, update_with_history
 from localoffer.imports.writer.tables import ORDER, PARTS, PLACE_PARTS
 from localoffer.listings.change_log import record_changes
-from localoffer.listings.provenance import IMPORTED, UNDONE, reason
+from localoffer.listings.provenance import IMPORTED, UNDONE, import_change_reason
 from localoffer.models import (
     AccessFact,
     Claim,
@@ -101,10 +101,10 @@ class _PlanUndoer:
     def __init__(self, plan: ImportPlan, by: AbstractBaseUser) -> None:
         self.plan = plan
         self.by = by
-        self.reason = reason(UNDONE, plan.source.name, plan.pk)
+        self.reason = import_change_reason(UNDONE, plan.source.name, plan.pk)
         # Changes made by this import, or by imports since undone, do not count as later edits.
         undone = plan.source.plans.filter(state=PlanState.UNDONE).values_list("pk", flat=True)
-        self.ours = [reason(act, plan.source.name, pk) for pk in (plan.pk, *undone) for act in (IMPORTED, UNDONE)]
+        self.ours = [import_change_reason(act, plan.source.name, pk) for pk in (plan.pk, *undone) for act in (IMPORTED, UNDONE)]
 
     def next_chunk(self) -> bool:
         """Undo the next rows. Return False if none were left."""

@@ -16,8 +16,8 @@ from localoffer.imports.term_mapping import key
 from localoffer.lib import parsers
 from localoffer.lib.formatting import pounds
 from localoffer.lib.parsers import time_of_day
-from localoffer.listings.questionnaire import SEVEN
-from localoffer.models.locations import written_postcode
+from localoffer.listings.questionnaire import OUTPOST_QUESTIONS
+from localoffer.models.locations import format_postcode
 from signpost.inputs import bounded_readers, limits
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.limits import LimitError
@@ -342,7 +342,7 @@ def _location(fields: Mapping[str, str], source: str) -> dict[str, Any]:
     address = {
         "address_1": fields.get("address"),
         "city": fields.get("city"),
-        "postal_code": written_postcode(fields.get("postcode", "")),
+        "postal_code": format_postcode(fields.get("postcode", "")),
         "address_type": "physical",
     }
     point = {}
@@ -459,7 +459,7 @@ def _offer(row: dict[str, str]) -> dict[str, Any]:
     )
     answers = [
         {"question": question, "answer": row[name]}
-        for name, question in zip(columns, SEVEN, strict=True)
+        for name, question in zip(columns, OUTPOST_QUESTIONS, strict=True)
         if name in row
     ]
     return {"description": row.get("support_description"), "survey_answers": answers}

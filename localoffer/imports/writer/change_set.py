@@ -13,7 +13,7 @@ from localoffer.imports.types import Values
 from localoffer.imports.writer.results import ComparisonResult, ReviewChoices
 from localoffer.imports.writer.stored_rows import StoredRows, group_by
 from localoffer.imports.writer.undo_log import Changed, Created, Removed
-from localoffer.listings.provenance import WHOLE, cancelled_by_a_person
+from localoffer.listings.provenance import WHOLE, get_manually_cancelled_dates
 from localoffer.models import Confirmation, Contact, Schedule
 
 EDITED_LOCALLY = "Checked or edited locally"
@@ -182,7 +182,7 @@ def _preserve_cancellations(row: models.Model, values: Values) -> Values:
     """Keep dates that a person cancelled, whatever the source says, so that families do not turn up for nothing."""
     if not isinstance(row, Schedule) or set(row.except_dates or ()) <= set(values.get("except_dates", ())):
         return {}
-    return {"except_dates": sorted({*values.get("except_dates", ()), *cancelled_by_a_person(row)})}
+    return {"except_dates": sorted({*values.get("except_dates", ()), *get_manually_cancelled_dates(row)})}
 
 
 def _pair_rows(stored: list[Any], wanted: list[Values], key: str) -> Iterable[tuple[Any, Values | None]]:

@@ -7,7 +7,7 @@ from uuid import UUID
 from localoffer.imports.types import PlaceRow
 from localoffer.lib import clusters
 from localoffer.models import Location, LocationType, Service, ServiceAtLocation
-from localoffer.models.locations import outcode_of, written_postcode
+from localoffer.models.locations import outcode_of, format_postcode
 from localoffer.providers import editable_fields
 
 HIDDEN = "The address is now confidential, as it is in the source."
@@ -64,10 +64,10 @@ def _moved_from_secret(at: ServiceAtLocation, source_places: Collection[PlaceRow
 
 def _find_matches(location: Location, source_places: Collection[PlaceRow]) -> list[PlaceRow]:
     """Return the source's venues that match `location` by ID, or else by postcode."""
-    postcode = written_postcode(location.postal_code)
+    postcode = format_postcode(location.postal_code)
     by_id = [row for row in source_places if row.location_id == location.pk]
     return by_id or [row for row in source_places if postcode and _postcode(row) == postcode]
 
 
 def _postcode(place: PlaceRow) -> str:
-    return written_postcode((place.location or {}).get("postal_code") or "")
+    return format_postcode((place.location or {}).get("postal_code") or "")

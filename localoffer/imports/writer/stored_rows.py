@@ -9,7 +9,7 @@ from django.db import models
 
 from localoffer.imports.types import Listing
 from localoffer.imports.writer.tables import LOCATION_FIELDS, PARTS, PLACE_PARTS
-from localoffer.listings.provenance import WHOLE, by_a_person
+from localoffer.listings.provenance import WHOLE, get_manually_edited_fields
 from localoffer.models import (
     AccessFact,
     Confirmation,
@@ -64,7 +64,7 @@ class StoredRows:
             (ServiceAtLocation, place_ids),
         )
         self.hands: dict[type[models.Model], dict[Any, set[str]]] = {
-            model: by_a_person(model, "id", keys) if keys else {} for model, keys in rows
+            model: get_manually_edited_fields(model, "id", keys) if keys else {} for model, keys in rows
         }
         owned: list[tuple[type[models.Model], str, list[Any]]] = [
             (OrganizationIdentifier, "organization_id", list(self.organisations)),
@@ -74,7 +74,7 @@ class StoredRows:
         owned += [(model, "service_id", service_ids) for model in of_listings]
         owned += [(PARTS[name], "service_at_location_id", place_ids) for name in PLACE_PARTS]
         self.edited_children = {
-            (model, owner): by_a_person(model, owner, keys, whole=True) if keys else {} for model, owner, keys in owned
+            (model, owner): get_manually_edited_fields(model, owner, keys, whole=True) if keys else {} for model, owner, keys in owned
         }
         self._load_confirmed(place_ids)
 

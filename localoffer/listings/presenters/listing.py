@@ -13,32 +13,32 @@ from localoffer.listings.cards import format_outside_area
 from localoffer.listings.freshness import Freshness, load_rules
 from localoffer.listings.presenters.confirmations import Confirmed, present_listing_confirmation
 from localoffer.listings.presenters.contacts import ContactMethod, present_contacts
-from localoffer.listings.presenters.places import Place, access_points, present_place
+from localoffer.listings.presenters.places import Place, get_access_features, present_place
 from localoffer.listings.presenters.prices import Price, present_prices
 from localoffer.listings.presenters.registrations import Registration, find_charity_numbers, present_registrations
 from localoffer.listings.presenters.schedules import Session, Time, present_sessions, present_times
 from localoffer.listings.presenters.sources import Provenance, present_provenance
 from localoffer.listings.presenters.text import normalise, paragraphs
-from localoffer.listings.questionnaire import REPORT
+from localoffer.listings.questionnaire import SEN_REPORT_QUESTION
 from localoffer.models import Carer, Diagnosis, Kind, LocationType, Plan, Service, ServiceAtLocation, Tier
 from localoffer.privacy.masking import masked
 from localoffer.schedules.occurrences import SchoolCalendar, last_day
 from localoffer.schedules.timetable import NotOn, cancelled, timetable
 from search.crisis import detection as crisis_detection
 
-# Who may come, and whether somebody has to say so first.
+# Public wording for each level of support.
 TIERS = {
     Tier.UNIVERSAL: "You do not need an assessment first",
     Tier.TARGETED: "Only for some children and young people",
     Tier.SPECIALIST: "You need an assessment first",
 }
-DATES_FIRST = 3
-DATES_IN_ALL = 30
+DATES_SHOWN_FIRST = 3
+MAX_DATES = 30
 
 
 @dataclass(frozen=True, slots=True)
 class Waiting:
-    """Whether there are places. `is_open` is None where nobody said."""
+    """Waiting list details. `is_open` is None if unknown."""
 
     is_open: bool | None
     weeks: int | None
@@ -53,15 +53,13 @@ class Waiting:
 
 @dataclass(frozen=True, slots=True)
 class Link:
-    """Words that lead somewhere."""
-
     text: str
     href: str
 
 
 @dataclass(frozen=True, slots=True)
 class PublicListing:
-    """A listing as its page shows it, in the order of the page."""
+    """The values on a listing's page, in page order."""
 
     id: str
     name: str
@@ -92,7 +90,7 @@ class PublicListing:
     prices: tuple[Price, ...]
     fees: tuple[str, ...]
     times: tuple[Time, ...]
-    last_day: date | None  # where it had days, and all of them are past
+    last_day: date | None  # set if all of its dates are in the past
     delivery: str
     reach: str
     ways_in: str
@@ -122,27 +120,32 @@ class PublicListing:
 
     @property
     def not_on_next(self) -> tuple[NotOn, ...]:
-        """The cancelled dates before the next one that is on: who comes as always would stand before a closed door."""
+        """Cancelled dates before the next session, so that regular visitors are warned."""
         if self.is_closed or not self.next_dates:
             return () if self.is_closed else self.cancelled
         following = self.next_dates[0].starts
         return tuple(
-            each for each in self.cancelled if (each.day, each.opens or time.min) < (following.date(), following.time())
+            cancellation
+            for cancellation in self.cancelled
+            if (cancellation.day, cancellation.opens or time.min) < (following.date(), following.time())
         )
 
 
-def public_listing(service: Service, *, now: datetime, calendar: SchoolCalendar) -> PublicListing:
-    """`service` (with all its parts fetched) as its page shows it at the moment `now`."""
+def present_listing(service: Service, *, now: datetime, calendar: SchoolCalendar) -> PublicListing:
+    """Build the page data for `service` (fetched `with_parts`) as of `now`."""
     service, today = masked(service), now.date()
-    places = [at for at in service.places.all() if at.location.location_type == LocationType.PHYSICAL]
+    places = [venue for venue in service.places.all() if venue.location.location_type == LocationType.PHYSICAL]
     times = timetable(service)
     sessions = () if service.is_closed or service.has_ended else present_sessions(times, now, calendar)
-    # What holds at a place stands under the place; what has none to go to stands with the listing.
-    parts: list[Service | ServiceAtLocation] = [service, *(at for at in service.places.all() if at not in places)]
-    prices = present_prices((each for part in parts for each in part.cost_options.all()), today)
-    points = access_points() if places else []
+    # Details of physical venues are shown under each venue, and all others with the listing.
+    parts: list[Service | ServiceAtLocation] = [
+        service,
+        *(venue for venue in service.places.all() if venue not in places),
+    ]
+    prices = present_prices((row for part in parts for row in part.cost_options.all()), today)
+    points = get_access_features() if places else []
     report = next(
-        (each.answer for each in service.answers.all() if each.question == REPORT and _leads(each.answer)), ""
+        (row.answer for row in service.answers.all() if row.question == SEN_REPORT_QUESTION and _is_url(row.answer)), ""
     )
     return PublicListing(
         id=str(service.id),
@@ -172,12 +175,12 @@ def public_listing(service: Service, *, now: datetime, calendar: SchoolCalendar)
         carer="" if service.carer == Carer.NOT_ASKED else Carer(service.carer).label,
         who_decides=paragraphs(service.who_decides),
         prices=prices,
-        fees=tuple(said for said in paragraphs(service.fees) if not (prices and said.lower().rstrip(".") == "free")),
+        fees=tuple(text for text in paragraphs(service.fees) if not (prices and text.lower().rstrip(".") == "free")),
         times=present_times(times, today),
-        last_day=last_day((each for each, _ in times), today, is_event=service.kind == Kind.EVENT),
-        delivery=_ticked("delivery", service.delivery),
+        last_day=last_day((row for row, _ in times), today, is_event=service.kind == Kind.EVENT),
+        delivery=_format_choices("delivery", service.delivery),
         reach=service.reach,
-        ways_in=_ticked("referral", service.referral),
+        ways_in=_format_choices("referral", service.referral),
         how_to_get_it=paragraphs(service.application_process),
         languages=tuple(str(language) for language in service.languages.all() if str(language)),
         interpreters=service.interpretation_services,
@@ -191,31 +194,31 @@ def public_listing(service: Service, *, now: datetime, calendar: SchoolCalendar)
             words=paragraphs(service.wait_time),
             meanwhile=paragraphs(service.waiting_meanwhile),
         ),
-        next_dates=sessions[:DATES_FIRST],
-        more_dates=sessions[DATES_FIRST:DATES_IN_ALL],
+        next_dates=sessions[:DATES_SHOWN_FIRST],
+        more_dates=sessions[DATES_SHOWN_FIRST:MAX_DATES],
         cancelled=cancelled(service, today),
-        places=tuple(present_place(at, service.checked_on, today, points) for at in places),
+        places=tuple(present_place(venue, service.checked_on, today, points) for venue in places),
         ways=present_contacts(
-            (each for part in parts for each in part.contacts.all()),
-            (each for part in parts for each in part.phones.all()),
+            (row for part in parts for row in part.contacts.all()),
+            (row for part in parts for row in part.phones.all()),
             service.email,
         ),
         write_to=tuple(
-            ", ".join(at.location.public_address)
-            for at in service.places.all()
-            if at.location.location_type == LocationType.POSTAL and at.location.public_address
+            ", ".join(venue.location.public_address)
+            for venue in service.places.all()
+            if venue.location.location_type == LocationType.POSTAL and venue.location.public_address
         ),
         website=service.url,
         organisation_website=service.organization.website if service.organization else "",
         sen_report=report,
         accreditations=paragraphs(service.accreditations),
         answers=tuple(
-            (each.question, paragraphs(each.answer))
-            for each in service.answers.all()
-            if each.answer and not (report and each.question == REPORT)
+            (row.question, paragraphs(row.answer))
+            for row in service.answers.all()
+            if row.answer and not (report and row.question == SEN_REPORT_QUESTION)
         ),
         areas=tuple(area.name for area in service.service_areas.all() if area.name),
-        like_this=similar(service),
+        like_this=get_related_search_links(service),
         registrations=present_registrations(service),
         charity_numbers=find_charity_numbers(service),
         provenance=present_provenance(service),
@@ -223,48 +226,49 @@ def public_listing(service: Service, *, now: datetime, calendar: SchoolCalendar)
 
 
 def is_about_danger(service: Service) -> bool:
-    """Whether it is help for somebody in danger, which nobody else should see that they looked for: as an editor says, else by
-    what it is called."""
+    """Return whether this is a crisis service that users may need to browse discreetly.
+
+    An editor's choice takes priority. Otherwise it is inferred from the listing's names.
+    """
     if service.is_about_danger is not None:
         return service.is_about_danger
     return crisis_detection.is_about((service.name, service.alternate_name, *service.also_called))
 
 
-def similar(service: Service) -> tuple[Link, ...]:
-    """Searches for what a listing's topics and needs are about."""
-    everything = reverse("localoffer:search")
+def get_related_search_links(service: Service) -> tuple[Link, ...]:
+    """Return a search link for each of the listing's topics and needs."""
+    search_url = reverse("localoffer:search")
     links = [
-        Link(term.public_name, f"{everything}?{urlencode({term.vocabulary.code: term.code})}")
-        for term in (each.term for each in service.terms.all())
+        Link(term.public_name, f"{search_url}?{urlencode({term.vocabulary.code: term.code})}")
+        for term in (tag.term for tag in service.terms.all())
         if term.vocabulary.code in ("topic", "need")
     ]
     return tuple(sorted(links, key=lambda link: "topic=" not in link.href)) or (
-        Link("Everything in the Local Offer", everything),
+        Link("Everything in the Local Offer", search_url),
     )
 
 
-def _leads(text: str) -> bool:
-    """Whether an answer is nothing but a web address."""
+def _is_url(text: str) -> bool:
     return re.fullmatch(r"https?://[^\s<>\"]+", text) is not None
 
 
 def _other_names(service: Service) -> tuple[str, ...]:
-    """What families call it besides the names in the heading, each once."""
+    """Return the listing's other names, without duplicates or those already in the heading."""
     names = {normalise(name): name for name in reversed(service.also_called) if normalise(name)}
     headings = {normalise(service.name), normalise(service.alternate_name)}
     return tuple(name for folded, name in reversed(names.items()) if folded not in headings)
 
 
 def _about_organisation(service: Service) -> tuple[str, ...]:
-    """What its organisation says of itself; nothing where that is only a name or the listing's own words."""
+    """Return the organisation's description, unless it only repeats a name or the listing's description."""
     if service.organization is None:
         return ()
     known = {normalise(text) for text in (service.organization.name, service.name, service.description)}
-    said = service.organization.description
-    return () if normalise(said) in known else paragraphs(said)
+    description = service.organization.description
+    return () if normalise(description) in known else paragraphs(description)
 
 
-def _ticked(field: str, codes: list[str]) -> str:
-    """The words of `codes` as one line: `Ask yourself, through school, through a GP`."""
+def _format_choices(field: str, codes: list[str]) -> str:
+    """Join the labels of `codes` into one line, such as "Through school, through a GP"."""
     names: list[str] = Service._meta.get_field(field).names(codes)  # type: ignore[union-attr]  # ours: models.lists.Ticks
     return ", ".join(name if position == 0 else name[0].lower() + name[1:] for position, name in enumerate(names))

@@ -15,7 +15,7 @@ from search.lib.request_cache import once_an_answer
 
 @dataclass(frozen=True, slots=True)
 class Access:
-    """What is known of one point of access, with the provider's own words."""
+    """One accessibility feature, with the provider's description."""
 
     point: str
     answer: str
@@ -26,7 +26,7 @@ class Access:
 
 @dataclass(frozen=True, slots=True)
 class Place:
-    """Where it is given, with what holds there only. `not_asked` are the points nobody was asked about."""
+    """A venue and the details specific to it. `not_asked` lists the accessibility features with no answer."""
 
     name: str
     address: tuple[str, ...]
@@ -39,19 +39,19 @@ class Place:
     prices: tuple[Price, ...]
     ways: tuple[ContactMethod, ...]
     access: tuple[Access, ...]
-    asked: Confirmed | None  # the one day all of it was asked, and whose word it all is, if there is one
+    asked: Confirmed | None  # set if all accessibility answers share one confirmation
     not_asked: tuple[str, ...]
-    confirmed: Confirmed | None  # only where somebody confirmed this place after the listing as a whole
+    confirmed: Confirmed | None  # set only if the venue was confirmed more recently than the listing
 
 
 @once_an_answer
-def access_points() -> list[Term]:
+def get_access_features() -> list[Term]:
     return list(Term.objects.of("access"))
 
 
-def _confirmed_here(at: ServiceAtLocation, whole: date | None) -> Confirmed | None:
-    last: Confirmation | None = next(iter(at.confirmations.all()), None) if at.pk else None
-    if last is None or (whole and last.on <= whole):
+def _get_venue_confirmation(venue: ServiceAtLocation, listing_checked_on: date | None) -> Confirmed | None:
+    last: Confirmation | None = next(iter(venue.confirmations.all()), None) if venue.pk else None
+    if last is None or (listing_checked_on and last.on <= listing_checked_on):
         return None
     return present_confirmation(last.on, last.by, last.role)
 
@@ -61,8 +61,8 @@ def present_place(at: ServiceAtLocation, whole: date | None, today: date, points
     facts = [fact for fact in location.accessibility.all() if fact.point or fact.description]
     known = [fact for fact in facts if fact.is_known or not fact.point]
     answered = {fact.point for fact in known}
-    access = tuple(_access(fact) for fact in known)
-    words = {each.confirmed for each in access}
+    access = tuple(_present_access(fact) for fact in known)
+    confirmations = {row.confirmed for row in access}
     return Place(
         name=location.public_name,
         address=location.public_address,
@@ -71,31 +71,33 @@ def present_place(at: ServiceAtLocation, whole: date | None, today: date, points
         finding_it=location.public_description,
         about=at.description,
         point=location.public_point,
-        times=present_times(((each, "") for each in at.schedules.all()), today),
+        times=present_times(((row, "") for row in at.schedules.all()), today),
         prices=present_prices(at.cost_options.all(), today),
         ways=present_contacts(at.contacts.all(), at.phones.all()),
         access=access,
-        asked=words.pop() if len(words) == 1 else None,
+        asked=confirmations.pop() if len(confirmations) == 1 else None,
         not_asked=tuple(point.public_name for point in points if point not in answered),
-        confirmed=_confirmed_here(at, whole),
+        confirmed=_get_venue_confirmation(at, whole),
     )
 
 
-def _access(fact: AccessFact) -> Access:
-    """A fact that is none of our points has words only."""
+def _present_access(fact: AccessFact) -> Access:
+    """A fact with no matching access term has a description only."""
     return Access(
         point=fact.point.public_name if fact.point else "Also said",
         answer=fact.get_answer_display() if fact.point else "",
         words=" ".join(filter(None, (fact.description, fact.details))),
         url=fact.url,
-        confirmed=_asked(fact),
+        confirmed=_get_access_confirmation(fact),
     )
 
 
-def _asked(fact: AccessFact) -> Confirmed | None:
-    """When it was last asked; with whose word it is, where a person confirmed it that day."""
+def _get_access_confirmation(fact: AccessFact) -> Confirmed | None:
+    """Return the date of the last check, with who made it if there is a confirmation for that day."""
     if fact.checked_on is None:
         return None
-    known = fact.confirmations.all() if fact.pk else ()
-    said = next((each for each in known if each.on == fact.checked_on), None)
-    return present_confirmation(fact.checked_on, said.by if said else "", said.role if said else "")
+    confirmations = fact.confirmations.all() if fact.pk else ()
+    confirmation = next((row for row in confirmations if row.on == fact.checked_on), None)
+    return present_confirmation(
+        fact.checked_on, confirmation.by if confirmation else "", confirmation.role if confirmation else ""
+    )

@@ -11,7 +11,7 @@ from localoffer.models import CostOption
 
 @dataclass(frozen=True, slots=True)
 class Price:
-    """What one person pays. `amount` is None where only words are known."""
+    """One price. `amount` is None if there is only a description."""
 
     whose: str
     amount: Decimal | None
@@ -19,14 +19,14 @@ class Price:
 
 
 def present_prices(options: Iterable[CostOption], today: date) -> tuple[Price, ...]:
-    """Those of today; where all begin later, these."""
-    to_come = [option for option in options if option.valid_to is None or option.valid_to >= today]
-    begun = [option for option in to_come if option.valid_from is None or option.valid_from <= today]
+    """Return the current prices, or future ones if none has started yet."""
+    unexpired = [option for option in options if option.valid_to is None or option.valid_to >= today]
+    current = [option for option in unexpired if option.valid_from is None or option.valid_from <= today]
     return tuple(
         Price(
             whose=format_price_label(str(option.get_payer_display()) if option.payer else "", option.option),
             amount=option.amount,
             per=option.amount_description,
         )
-        for option in begun or to_come
+        for option in current or unexpired
     )

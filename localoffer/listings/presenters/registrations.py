@@ -11,13 +11,13 @@ _REGISTERS = {
     "cqc": ("the Care Quality Commission", "https://www.cqc.org.uk/search/all?"),
     "care quality commission": ("the Care Quality Commission", "https://www.cqc.org.uk/search/all?"),
 }
-# The words of people, and the org-id.guide codes of England and Wales, Scotland and Northern Ireland.
+# Matches plain descriptions, and the org-id.guide codes for England and Wales, Scotland and Northern Ireland.
 _CHARITIES = re.compile(r"charity|charities|\bgb-(?:chc|sc|nic)\b")
 
 
 @dataclass(frozen=True, slots=True)
 class Registration:
-    """A number at an inspectorate, and where that one says what it found."""
+    """A registration number, with a link to the inspectorate's reports."""
 
     register: str
     number: str
@@ -25,21 +25,25 @@ class Registration:
 
 
 def present_registrations(service: Service) -> tuple[Registration, ...]:
-    found = []
-    for each in service.organization.identifiers.all() if service.organization else ():
-        said = f"{each.identifier_scheme} {each.identifier_type}".lower()
-        for word, (register, address) in _REGISTERS.items():
-            if word in said:
-                parameter = "q" if word == "ofsted" else "query"
-                found.append(Registration(register, each.identifier, address + urlencode({parameter: each.identifier})))
-    return tuple(dict.fromkeys(found))
+    registrations = []
+    for identifier in service.organization.identifiers.all() if service.organization else ():
+        scheme = f"{identifier.identifier_scheme} {identifier.identifier_type}".lower()
+        for keyword, (register, search_url) in _REGISTERS.items():
+            if keyword in scheme:
+                parameter = "q" if keyword == "ofsted" else "query"
+                registrations.append(
+                    Registration(
+                        register, identifier.identifier, search_url + urlencode({parameter: identifier.identifier})
+                    )
+                )
+    return tuple(dict.fromkeys(registrations))
 
 
 def find_charity_numbers(service: Service) -> tuple[str, ...]:
     identifiers = service.organization.identifiers.all() if service.organization else ()
     numbers = (
-        each.identifier
-        for each in identifiers
-        if _CHARITIES.search(f"{each.identifier_scheme} {each.identifier_type}".lower())
+        identifier.identifier
+        for identifier in identifiers
+        if _CHARITIES.search(f"{identifier.identifier_scheme} {identifier.identifier_type}".lower())
     )
     return tuple(dict.fromkeys(numbers))

@@ -13,7 +13,7 @@ from localoffer.schedules.occurrences import Occurrence, SchoolCalendar, occurre
 
 @dataclass(frozen=True, slots=True)
 class Time:
-    """When it is on: a pattern of days, or one `day`; with what else was said of it."""
+    """A recurring pattern or a single `day`, with any notes."""
 
     pattern: str
     day: date | None
@@ -23,12 +23,12 @@ class Time:
     season: str
     words: tuple[str, ...]
     timetable: str = ""
-    places: tuple[str, ...] = ()  # where, if the listing has more than one place
+    places: tuple[str, ...] = ()  # set if the listing has several venues
 
 
 @dataclass(frozen=True, slots=True)
 class Session:
-    """One dated session, and where, if it has more than one place."""
+    """One dated session. `place` is set if the listing has several venues."""
 
     starts: datetime
     ends: datetime | None
@@ -38,15 +38,15 @@ class Session:
 
 
 def present_times(timetable: Iterable[tuple[Schedule, str]], today: date) -> tuple[Time, ...]:
-    """Those that are neither over nor called off, each said once, with all the places where it holds."""
+    """Return the times that have not ended or been cancelled, merging identical times across venues."""
     places: dict[Time, dict[str, None]] = {}
-    for each, place in timetable:
-        if is_to_come(each, today):
-            places.setdefault(_time(each), {})[place] = None
-    return tuple(replace(each, places=tuple(filter(None, named))) for each, named in places.items())
+    for item, place in timetable:
+        if is_to_come(item, today):
+            places.setdefault(_present_time(item), {})[place] = None
+    return tuple(replace(item, places=tuple(filter(None, names))) for item, names in places.items())
 
 
-def _time(schedule: Schedule) -> Time:
+def _present_time(schedule: Schedule) -> Time:
     return Time(
         pattern=pattern(schedule),
         day=one_off_day(schedule),
@@ -62,21 +62,21 @@ def _time(schedule: Schedule) -> Time:
 def present_sessions(
     timetable: Iterable[tuple[Schedule, str]], now: datetime, calendar: SchoolCalendar
 ) -> tuple[Session, ...]:
-    """The dates to come in order, everywhere."""
+    """Return upcoming sessions at all venues, in date order."""
     sessions = {
         Session(
-            found.starts,
-            found.ends,
+            occurrence.starts,
+            occurrence.ends,
             place,
-            is_public_holiday=calendar.is_public_holiday(found.starts.date()),
-            doubt="" if calendar.is_certain(each.season, found.starts.date()) else SCHOOL_DATES,
+            is_public_holiday=calendar.is_public_holiday(occurrence.starts.date()),
+            doubt="" if calendar.is_certain(schedule.season, occurrence.starts.date()) else SCHOOL_DATES,
         )
-        for each, place in timetable
-        for found in occurrences_of(each, on=now.date(), calendar=calendar)
-        if _is_not_over(found, now)
+        for schedule, place in timetable
+        for occurrence in occurrences_of(schedule, on=now.date(), calendar=calendar)
+        if _is_not_over(occurrence, now)
     }
     return tuple(sorted(sessions, key=lambda session: (session.starts, session.place)))
 
 
-def _is_not_over(found: Occurrence, now: datetime) -> bool:
-    return (found.ends or found.starts) >= now
+def _is_not_over(occurrence: Occurrence, now: datetime) -> bool:
+    return (occurrence.ends or occurrence.starts) >= now

@@ -46,7 +46,7 @@ class ChangeFilter(ToDoFilter):
     def filter(self, qs: QuerySet, value: str) -> QuerySet:
         if not value:
             return qs
-        found = Patch.objects.waiting() if value == "waiting" else Patch.objects.to_look_at()
+        found = Patch.objects.waiting() if value == "waiting" else Patch.objects.needing_check()
         return qs.filter(pk__in=found.order_by().values("pk")).order_by("harm", "sent_at", "pk")
 
 
@@ -187,7 +187,7 @@ class ChangeView(OnChanges, TemplateView):
             waits=not harmless,
             preview_url=reverse(self.preview_url_name, args=(self.object.pk,)),
             seen_url=reverse(self.seen_url_name, args=(self.object.pk,)),
-            to_look_at=Patch.objects.to_look_at().filter(pk=self.object.pk).exists(),
+            to_look_at=Patch.objects.needing_check().filter(pk=self.object.pk).exists(),
             **kwargs,
         )
 

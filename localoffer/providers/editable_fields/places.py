@@ -8,7 +8,7 @@ from django.core.exceptions import ValidationError
 
 from localoffer.lib import clusters
 from localoffer.models import AccessFact, Answer, Location, LocationType, Service, ServiceAtLocation, Term
-from localoffer.models.locations import WHOLE, written_postcode, wrong_with
+from localoffer.models.locations import FULL_POSTCODE, format_postcode, get_postcode_error
 from localoffer.providers.editable_fields.base import Change, Field, GoneError, Input, Value, clean_text, place_label
 from localoffer.providers.editable_fields.contacts import PHONES
 from localoffer.providers.editable_fields.parts import Part
@@ -30,11 +30,11 @@ class Places(Part):
     def of(self, part: ServiceAtLocation) -> dict[str, Any]:
         where = part.location
         said = {"name": where.name, "street": where.address_1, "town": where.city}
-        return said | {"postcode": written_postcode(where.postal_code), "secret": where.mask_exact_address}
+        return said | {"postcode": format_postcode(where.postal_code), "secret": where.mask_exact_address}
 
     def set(self, part: ServiceAtLocation, value: dict[str, Any]) -> None:
         where = part.location
-        stays = written_postcode(where.postal_code) == value["postcode"]
+        stays = format_postcode(where.postal_code) == value["postcode"]
         only_hides = self.hidden(self.of(part), value) == value
         if not where._state.adding and not (stays and _is_its_alone(part, of_its_organization=only_hides)):
             part.moved_from = where.pk.hex
@@ -83,14 +83,14 @@ class Places(Part):
     def given(self, cleaned: Mapping[str, Any], old: Value) -> dict[str, Any]:
         words = {name: clean_text(cleaned.get(name) or "") for name in ("name", "street", "town")}
         return words | {
-            "postcode": written_postcode(cleaned.get("postcode") or ""),
+            "postcode": format_postcode(cleaned.get("postcode") or ""),
             "secret": bool(cleaned.get("secret")),
         }
 
     def check(self, given: dict[str, Any]) -> None:
-        if not WHOLE.fullmatch(given["postcode"].replace(" ", "")):
+        if not FULL_POSTCODE.fullmatch(given["postcode"].replace(" ", "")):
             raise ValidationError({"postcode": "Write the whole postcode, for example SW1A 1AA."})
-        if wrong := wrong_with(given["postcode"]):
+        if wrong := get_postcode_error(given["postcode"]):
             raise ValidationError({"postcode": wrong})
 
     def shown(self, value: Value) -> str:

@@ -7,7 +7,7 @@ from typing import Any
 from django import forms
 
 from localoffer.lib import clusters
-from localoffer.listings.questionnaire import FOURTEEN, REPORT, SEVEN
+from localoffer.listings.questionnaire import SCHOOL_QUESTIONS, SEN_REPORT_QUESTION, OUTPOST_QUESTIONS
 from localoffer.models import Kind, Service, ServiceAnswer
 from localoffer.providers.editable_fields.base import LONGEST, Change, Field, GoneError, Input, Value, clean_text
 
@@ -19,9 +19,9 @@ class Questions(Field):
     is_many = False
 
     def _questions(self, service: Service) -> list[str]:
-        more = {Kind.SETTING: (REPORT, *FOURTEEN), Kind.CHILDCARE: FOURTEEN}.get(Kind(service.kind), ())
+        more = {Kind.SETTING: (SEN_REPORT_QUESTION, *SCHOOL_QUESTIONS), Kind.CHILDCARE: SCHOOL_QUESTIONS}.get(Kind(service.kind), ())
         answered = [each.question for each in clusters.parts(service, "answers")]
-        return list(dict.fromkeys((*SEVEN, *more, *answered)))
+        return list(dict.fromkeys((*OUTPOST_QUESTIONS, *more, *answered)))
 
     def _key(self, question: str) -> str:
         return f"{self.code}-{sha256(question.encode()).hexdigest()[:16]}"
@@ -31,7 +31,7 @@ class Questions(Field):
             yield Change(self, self._key(question), question)
 
     def label_on(self, service: Service, key: str, value: Value) -> str:
-        asked = (each for each in (*self._questions(service), REPORT, *FOURTEEN) if self._key(each) == key)
+        asked = (each for each in (*self._questions(service), SEN_REPORT_QUESTION, *SCHOOL_QUESTIONS) if self._key(each) == key)
         return next(asked, self.label)[:300]
 
     def _found(self, service: Service, key: str) -> ServiceAnswer | None:
@@ -39,7 +39,7 @@ class Questions(Field):
         return next((each for each in held if self._key(each.question) == key), None)
 
     def _to_set(self, service: Service, key: str) -> ServiceAnswer:
-        question = next((each for each in (*SEVEN, REPORT, *FOURTEEN) if self._key(each) == key), "")
+        question = next((each for each in (*OUTPOST_QUESTIONS, SEN_REPORT_QUESTION, *SCHOOL_QUESTIONS) if self._key(each) == key), "")
         found = self._found(service, key)
         if found is None and not question:
             raise GoneError("This question is no longer used.")

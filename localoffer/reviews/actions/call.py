@@ -57,7 +57,7 @@ def mend_address(*, request: ReviewRequest, address: str, by: AbstractBaseUser) 
         of.email = address
         of._history_user = by
         of.save()
-        held.ask_at(address)
+        held.set_address(address)
         held.call_reason, held.mails_sent, held.last_sent_on = "", 0, None
         held.save(update_fields=["call_reason", "mails_sent", "last_sent_on"])
         log(instance=held, action="localoffer.review.mend_address", user=by)

@@ -158,7 +158,7 @@ def to_read_again(services: Collection[Service], *, opened: str) -> str:
     """What to tell who says that `services` are right, if one of them was changed since `opened`: the moment, in ISO 8601,
     that the page they read came with, or if a provider's change of one waits to be decided: what stands there is wrong, its
     provider says. Nothing otherwise. That somebody else confirmed it changes nothing."""
-    if waits := Service.objects.about_to_change().filter(pk__in=[each.pk for each in services]).first():
+    if waits := Service.objects.with_pending_change().filter(pk__in=[each.pk for each in services]).first():
         return (
             f"A change request is awaiting review: {waits.name}. The listing can be confirmed after we "
             "have reviewed it."

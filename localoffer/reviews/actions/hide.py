@@ -90,7 +90,7 @@ def _divided(rule: ReviewRule, today: date) -> tuple[tuple[Service, ...], tuple[
     left[""] = listings.count()
     overdue = listings.filter(checked_on__lt=today - timedelta(days=rule.days_to_overdue + rule.days_to_hidden))
     # Nobody can confirm these until we have decided.
-    waits = set(Service.objects.about_to_change().values_list("pk", flat=True))
+    waits = set(Service.objects.with_pending_change().values_list("pk", flat=True))
     hides, keeps = [], []
     for service in overdue.select_related("organization").order_by("checked_on", "pk"):
         own = {*topics.get(service.pk, ()), ""}

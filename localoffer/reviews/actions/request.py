@@ -145,7 +145,7 @@ def _answerable(today: date) -> ServiceQuerySet:
     """Those of which a provider can say whether they are still right. One that is flagged, or of which a change waits, is for
     an editor first."""
     running = Service.objects.shown_or_hidden().not_over(today)
-    return running.filter(flagged_on__isnull=True).exclude(pk__in=Service.objects.about_to_change().values("pk"))
+    return running.filter(flagged_on__isnull=True).exclude(pk__in=Service.objects.with_pending_change().values("pk"))
 
 
 def _due(held: Rules, on: date) -> Q:
@@ -186,7 +186,7 @@ def send(request: ReviewRequest, *, today: date) -> bool:
             return False
         addresses = held.addresses
         if held.address not in addresses:
-            held.ask_at(next(iter(addresses), ""))
+            held.set_address(next(iter(addresses), ""))
         if not held.address:
             held.call_reason = CallReason.NO_ADDRESS
             held.save(update_fields=["call_reason"])
@@ -252,7 +252,7 @@ def _ask_about_more(held: Rules, today: date) -> None:
 def _remind(run: Run, campaign: ReviewSettings, today: date) -> None:
     """A reminder, or the call list, for who did not answer in time."""
     waited = today - timedelta(days=campaign.days_between)
-    for request in ReviewRequest.objects.waiting_for_an_answer():
+    for request in ReviewRequest.objects.awaiting_reply():
         if request.last_sent_on is None:
             run.opened += send(request, today=today)  # it could not leave before
         elif request.last_sent_on > waited:

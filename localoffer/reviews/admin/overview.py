@@ -22,7 +22,7 @@ from localoffer.admin_base.tables import DayColumn
 from localoffer.admin_base.views import AdminScreen, WorkListViewSet
 from localoffer.listings.freshness import load_rules
 from localoffer.listings.presenters.contacts import get_contact_methods
-from localoffer.listings.presenters.listing import public_listing
+from localoffer.listings.presenters.listing import present_listing
 from localoffer.models import ReviewRequest, ReviewSettings, Service
 from localoffer.reviews.actions import call
 from localoffer.reviews.actions.confirm import provider_role
@@ -112,7 +112,7 @@ class ReviewsView(OnReviews, TemplateView):
             forecast=forecast(held, today=today),
             campaign=campaign,
             is_paused=not sending_days(campaign).holds(today),
-            asked=ReviewRequest.objects.waiting_for_an_answer().count(),
+            asked=ReviewRequest.objects.awaiting_reply().count(),
             to_call=ReviewRequest.objects.to_call().count(),
             bounced=ReviewRequest.objects.bounced().count(),
             calls_url=reverse(self.calls_url_name),
@@ -177,7 +177,7 @@ class CallView(OneCall, DetailView):
 
 def _read_out(service: Service, calendar: SchoolCalendar) -> SafeString:
     """What providers are shown of `service` (with its parts) where they are asked by e-mail."""
-    listing = public_listing(service, now=dates.now(), calendar=calendar)
+    listing = present_listing(service, now=dates.now(), calendar=calendar)
     words = render_to_string("localoffer/reviews/read_by_phone.html", {"listing": listing, "today": dates.today()})
     return mark_safe(words)  # noqa: S308 (rendered by a template, which has escaped what it shows)
 

@@ -23,7 +23,7 @@ def link_in_the_last_mail() -> str:
 def test_a_provider_opens_the_mail_presses_once_and_families_read_it(
     live_demonstration: str, open_page: Callable[..., Page]
 ) -> None:
-    asked = ReviewRequest.objects.waiting_for_an_answer().first()
+    asked = ReviewRequest.objects.awaiting_reply().first()
     assert asked is not None
     listing = asked.unanswered().first()
     assert listing is not None
@@ -43,7 +43,7 @@ def test_a_provider_opens_the_mail_presses_once_and_families_read_it(
 
 
 def test_the_page_behind_the_link_can_be_used_by_anyone(live_demonstration: str, phone: Page) -> None:
-    asked = ReviewRequest.objects.waiting_for_an_answer().first()
+    asked = ReviewRequest.objects.awaiting_reply().first()
     assert asked is not None
     assert send(asked, today=timezone.localdate())
 

@@ -9,7 +9,7 @@ from governance.audit import integrity
 from governance.models import Access, Appointment, Basis, Body, Decision, Meeting, Post
 from governance.rules import effective_dates
 from governance.states import CallInState
-from localoffer.listings.questionnaire import FOURTEEN
+from localoffer.listings.questionnaire import SCHOOL_QUESTIONS
 from localoffer.models import Service
 from tests.governance.support import officers
 
@@ -66,7 +66,7 @@ def test_a_school_answers_all_of_the_older_questions(demonstration, client):
 
     shown = officers.text(client.get(school.get_absolute_url()))
 
-    assert [question for question in FOURTEEN if question not in shown] == []
+    assert [question for question in SCHOOL_QUESTIONS if question not in shown] == []
     assert "Every child goes on every trip." in shown
 
 

@@ -449,7 +449,7 @@ def test_nobody_is_rung_who_left_no_number(editor: User, contact: str) -> None:
     held = answered(a_comment(contact=contact), editor)
 
     assert not held.is_to_ring_about
-    assert not Comment.objects.to_ring_about()
+    assert not Comment.objects.needing_call()
 
 
 def test_what_is_published_after_all_is_told_again_and_not_with_the_words_for_one_person(

@@ -9,7 +9,7 @@ from django.urls import reverse
 
 from localoffer.lib import safe_http
 from localoffer.listings.link_checker import check_links, guides_with_broken_links, links_in, listings_with_broken_links
-from localoffer.listings.questionnaire import REPORT
+from localoffer.listings.questionnaire import SEN_REPORT_QUESTION
 from localoffer.models import (
     AccessFact,
     GuidePage,
@@ -84,7 +84,7 @@ def test_every_link_of_a_listing_is_looked_at_and_its_provider_reads_which_lead_
     Schedule.objects.create(service=service, schedule_link=f"{server.address}/times")
     Schedule.objects.create(service_at_location=at, schedule_link=f"{server.address}/times-there")
     AccessFact.objects.create(location=hall, url=f"{server.address}/ramp")
-    ServiceAnswer.objects.create(service=service, question=REPORT, answer=f"{server.address}/report")
+    ServiceAnswer.objects.create(service=service, question=SEN_REPORT_QUESTION, answer=f"{server.address}/report")
     paths = {"/us", "/times", "/times-there", "/ramp", "/report"}
     server.answers |= dict.fromkeys(paths, (404, {}))
 

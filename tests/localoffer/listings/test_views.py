@@ -7,7 +7,7 @@ import pytest
 
 import search.indexing.actions
 from localoffer.imports.actions.run import import_services
-from localoffer.listings.questionnaire import REPORT
+from localoffer.listings.questionnaire import SEN_REPORT_QUESTION
 from localoffer.models import (
     Location,
     Organization,
@@ -524,12 +524,12 @@ def test_free_is_said_once(client):
 
 def test_a_school_leads_to_its_sen_information_report(client):
     where = "https://example.org/school/sen-report"
-    answers = [{"question": REPORT, "answer": where}, {"question": "Can we visit?", "answer": "Yes."}]
+    answers = [{"question": SEN_REPORT_QUESTION, "answer": where}, {"question": "Can we visit?", "answer": "Yes."}]
 
     main = page(client, published(send={"kind": "setting", "answers": answers})).main
 
     assert "SEN information report" in text(main.select_one(f'a[href="{where}"]'))
-    assert REPORT not in text(main)
+    assert SEN_REPORT_QUESTION not in text(main)
     assert "Can we visit?" in text(main)
 
 

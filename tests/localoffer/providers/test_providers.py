@@ -24,8 +24,8 @@ from localoffer.exceptions import ActionError
 from localoffer.imports.actions.run import import_services
 from localoffer.listings.actions.restore import list_revisions, preview, restore, version_at
 from localoffer.listings.actions.suspend import suspend
-from localoffer.listings.presenters.listing import public_listing
-from localoffer.listings.questionnaire import SEVEN
+from localoffer.listings.presenters.listing import present_listing
+from localoffer.listings.questionnaire import OUTPOST_QUESTIONS
 from localoffer.models import (
     AccessFact,
     ChangeRule,
@@ -333,7 +333,7 @@ def test_a_date_is_cancelled_in_two_taps_and_families_see_it_at_once(
     send(signed_in, str(where["href"]), on=button["value"])
     assert Schedule.objects.get().except_dates == []
     # The editors read of each, and no press says that the rest is right.
-    assert Patch.objects.to_look_at().count() == 2
+    assert Patch.objects.needing_check().count() == 2
     swimming.refresh_from_db()
     assert str(swimming.checked_on) == "2026-11-03"
     assert swimming.history.first().history_change_reason != ""
@@ -753,7 +753,7 @@ def test_every_page_of_the_form_gives_and_takes_away(signed_in: Client, swimming
         "By the deep end",
         "01632 960333",
         "Ages 6.5 to 11",
-        SEVEN[0],
+        OUTPOST_QUESTIONS[0],
         "More confidence in water.",
     ):
         assert words in preview
@@ -766,7 +766,7 @@ def test_every_page_of_the_form_gives_and_takes_away(signed_in: Client, swimming
     assert [(each.byday, each.freq) for each in held.schedules.all()] == [(time.byday, "WEEKLY"), ("MO,WE", "WEEKLY")]
     assert held.phones.get().number == "01632 960333"
     assert [(each.code, each.name) for each in held.languages.all()] == [("bsl", "british sign language")]
-    assert [(each.question, each.answer) for each in held.answers.all()] == [(SEVEN[0], "More confidence in water.")]
+    assert [(each.question, each.answer) for each in held.answers.all()] == [(OUTPOST_QUESTIONS[0], "More confidence in water.")]
     assert (held.url, held.minimum_age, held.diagnosis) == ("https://quill.example", 6.5, "needed")
     fact = held.places.get().location.accessibility.get(point__code="hoist")
     assert (fact.answer, fact.description, fact.checked_on) == ("yes", "By the deep end", None)
@@ -1133,7 +1133,7 @@ def test_what_is_of_little_harm_takes_effect_at_once_for_who_was_right_often_eno
 
     patch = proposed(swimming, provider, alert="Three.", fees="£9")
     assert {row.key: row.state for row in patch.rows.all()} == {"alert": "at_once", "fees": "waiting"}
-    assert patch in Patch.objects.to_look_at()
+    assert patch in Patch.objects.needing_check()
 
     take(patch, moderator, fees=Choice(RowState.REFUSED, editable_fields.read(swimming, "fees"), reason="Is it?"))
     assert not is_trusted(provider)  # a refusal begins the count anew
@@ -1698,9 +1698,9 @@ def test_staff_answer_claims_end_access_and_see_what_took_effect(
     assert Provider.objects.get(email="kim@knots.example").listings().get().name == "Knots"
 
     send(signed_in, address("provider-places", swimming.slug), act="full")
-    patch = Patch.objects.to_look_at().get()
+    patch = Patch.objects.needing_check().get()
     desk.post(reverse("changes:seen", args=[patch.pk]))
-    assert not Patch.objects.to_look_at().exists()
+    assert not Patch.objects.needing_check().exists()
 
 
 # Versions
@@ -1764,7 +1764,7 @@ def test_a_version_names_nobody_who_did_not_agree_to_be_named(swimming: Service)
     Contact.objects.create(service=swimming, name="The desk", phone="01632 960556")
     version = version_at(swimming, timezone.now())
 
-    shown = public_listing(
+    shown = present_listing(
         preview(editable_fields.with_parts(swimming.pk), version), now=date_utils.now(), calendar=SchoolCalendar()
     )
 

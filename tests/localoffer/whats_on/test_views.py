@@ -12,7 +12,7 @@ from hypothesis import strategies as st
 
 import search.indexing.actions
 from localoffer.imports.actions.run import import_services
-from localoffer.listings.sessions import week, weekend
+from localoffer.listings.sessions import get_week, get_weekend_sessions
 from localoffer.models import AccessFact, Answer, Flag, Location, Schedule, Service
 from localoffer.reviews.actions.flag import flag
 from localoffer.schedules.school_calendar import school_breaks, school_calendar
@@ -47,7 +47,7 @@ def club(
 
 
 def this_weekend(now: datetime):
-    return weekend(week(now, school_calendar()), now.date())
+    return get_weekend_sessions(get_week(now, school_calendar()), now.date())
 
 
 def titles(sessions) -> list[str]:
@@ -370,7 +370,7 @@ def test_what_is_going_on_now_is_not_over() -> None:
 def test_a_week_is_today_and_the_six_days_after_it() -> None:
     import_services([club("Daily", "MO,TU,WE,TH,FR,SA,SU", "20:00", "21:00")], source="clubs")
 
-    days = week(on(24, hour=12), school_calendar())
+    days = get_week(on(24, hour=12), school_calendar())
 
     assert [day.on for day in days] == [date(2026, 11, day) for day in range(24, 31)]
 
