@@ -34,12 +34,12 @@ def generate(decisions: int) -> None:
     # The rows go straight to the ledger, because the actions' validation would take far longer than the pack.
     for first in tqdm(range(0, decisions, ITEMS_PER_MEETING), desc="Generating meetings", disable=None, leave=False):
         starts_at = now - timedelta(weeks=1 + first // ITEMS_PER_MEETING)
-        with chain.writing():
+        with chain.write_transaction():
             meeting = Meeting(body=officers.body, starts_at=starts_at, state=MeetingState.HELD)
-            chain.keep(meeting, action="meeting.held", by=BY)
+            chain.save_with_entry(meeting, action="meeting.held", by=BY)
             for number in range(first, min(first + ITEMS_PER_MEETING, decisions)):
                 item = AgendaItem(meeting=meeting, number=number - first + 1, title=f"Proposal {number}")
-                chain.keep(item, action="item.listed", by=BY)
+                chain.save_with_entry(item, action="item.listed", by=BY)
                 decision = Decision(
                     body=officers.body,
                     agenda_item=item,
@@ -50,12 +50,12 @@ def generate(decisions: int) -> None:
                     decided_on=starts_at.date(),
                     recorded_at=now,
                 )
-                chain.keep(decision, action="decision.recorded", by=BY)
+                chain.save_with_entry(decision, action="decision.recorded", by=BY)
                 confirmation = Confirmation(
                     decision=decision, confirmed_by=officers.chair, confirmed_at=now, manner=Terms.Confirming.values[0]
                 )
-                chain.keep(confirmation, action="decision.confirmed", by=BY)
-            chain.keep(Minutes(meeting=meeting, text=begun(meeting), written_at=now), action="minutes.written", by=BY)
+                chain.save_with_entry(confirmation, action="decision.confirmed", by=BY)
+            chain.save_with_entry(Minutes(meeting=meeting, text=begun(meeting), written_at=now), action="minutes.written", by=BY)
 
 
 def main(decisions: int) -> None:

@@ -15,14 +15,14 @@ class GovernanceConfig(AppConfig):
         from governance.checks import guards_stand
         from governance.evidence.signal_handlers import copy_citations
         from governance.ledger import erasure_triggers
-        from governance.ledger.actors import tell_sqlite
+        from governance.ledger.actors import register_sqlite_functions
         from governance.signals import priority_copied
         from signpost import reserved_urls
 
         checks.register(guards_stand, checks.Tags.database)
         reserved_urls.register()
-        connection_created.connect(tell_sqlite)
-        connection_created.connect(erasure_triggers.tell_sqlite)
+        connection_created.connect(register_sqlite_functions)
+        connection_created.connect(erasure_triggers.register_sqlite_functions)
         priority_copied.connect(copy_citations)
         post_migrate.connect(_install_triggers, sender=self)
         pre_delete.connect(_unlink_deleted_user, sender=settings.AUTH_USER_MODEL)

@@ -18,5 +18,5 @@ def guards_stand(databases: Iterable[str] | None = None, **kwargs: Any) -> list[
             id="governance.W001",
         )
         for using in databases or []
-        for table in triggers.missing(using)
+        for table in triggers.unprotected_tables(using)
     ]

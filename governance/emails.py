@@ -24,13 +24,13 @@ def waits_for_its_confirmation(decision: Decision) -> None:
     """To the chair, and to whoever decided it between meetings, unless they had to see to the condition that it finds met.
     Where a link or the signed sheet is the rule, the clerk sends that."""
     if (
-        terms_of_reference.manner_of_confirming(decision.body, effective_dates.day_of(decision))
+        terms_of_reference.confirmation_method(decision.body, effective_dates.day_of(decision))
         != Terms.Confirming.CHAIR
     ):
         return
     chairs = permissions.holders(post=Post.CHAIR, body=decision.body, on=timezone.localdate())
     could = {*chairs, *([decision.decided_by] if decision.decided_by else [])}
-    asked = {person for person in could if not separation_of_duties.refusals_to_confirm_own(person, decision)}
+    asked = {person for person in could if not separation_of_duties.validate_discharge_confirmer(person, decision)}
     asks = "The clerk has recorded a decision. Please check that the record is accurate and confirm it:"
     tell(asked, f"Please confirm a decision of the {decision.body_name}", f"{asks}\n\n{address(_where(decision))}")
 

@@ -105,4 +105,4 @@ def _can_be_quorate(board: Body) -> bool:
     if not Membership.objects.on(today).filter(body=board, voting=True, substitute=False).exists():
         return False
     terms = terms_of_reference.in_force(board, today)
-    return not (terms and terms.quorum_rule and quorum.out_of_reach(terms.quorum_rule, body=board, on=today))
+    return not (terms and terms.quorum_rule and quorum.validate_rule_achievable(terms.quorum_rule, body=board, on=today))

@@ -147,7 +147,7 @@ def _with_string_pk(view: Any) -> Any:
 def _describe_terms(terms: Terms) -> Iterator[str]:
     """Yield a sentence for each rule in the terms of reference."""
     is_rule = terms.quorum == Terms.Quorum.RULE
-    yield quorum.rule_in_words(terms.quorum_rule) if is_rule else f"Quorum: {terms.get_quorum_display().lower()}."
+    yield quorum.describe_rule(terms.quorum_rule) if is_rule else f"Quorum: {terms.get_quorum_display().lower()}."
     yield f"Decisions are taken: {terms.get_deciding_display().lower()}."
     if terms.casting_vote:
         yield "The chair has a casting vote."

@@ -16,7 +16,7 @@ def current_workshops() -> QuerySet[Workshop]:
 
 def public_workshops() -> QuerySet[Workshop]:
     """Return the workshops that may appear on a public page or in a report, with any redactions applied."""
-    return current_workshops().exclude(edition__in=visibility.editions()).for_the_public()  # type: ignore[attr-defined]
+    return current_workshops().exclude(edition__in=visibility.private_editions()).for_the_public()  # type: ignore[attr-defined]
 
 
 def workshop_for(edition: Edition) -> Workshop | None:

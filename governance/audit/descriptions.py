@@ -40,7 +40,7 @@ def _changes(listed: list[LedgerEntry]) -> dict[int, tuple[Changed, ...]]:
     with_payload = LedgerEntry.objects.filter(subject__in=subjects, payload__isnull=False)
     wanted, models = (
         {entry.seq for entry in listed},
-        {str(each._meta.model_name): each for each in ledger_registry.entered()},
+        {str(each._meta.model_name): each for each in ledger_registry.recorded_models()},
     )
     last: dict[str, dict[str, Any]] = {}
     pairs = {}
@@ -85,7 +85,7 @@ def _rows(listed: list[LedgerEntry]) -> dict[str, Model]:
         name, _, pk = entry.subject.partition(":")
         if pk.isdecimal():
             wanted[name].add(int(pk))
-    models = {str(model._meta.model_name): model for model in ledger_registry.entered()}
+    models = {str(model._meta.model_name): model for model in ledger_registry.recorded_models()}
     return {
         f"{name}:{row.pk}": row
         for name, pks in wanted.items()

@@ -265,7 +265,7 @@ _INFORMATION_GOVERNANCE = {
     "hold.placed": "placed a legal hold",
     "hold.kept": "reviewed and renewed a legal hold",
     "hold.lifted": "lifted a legal hold",
-    **{f"{model.lower()}.erased": "erased text from {what}" for model in ledger_registry.KEEPING},
+    **{f"{model.lower()}.erased": "erased text from {what}" for model in ledger_registry.POLICIES},
 }
 
 EVENT_TEXT = _MEMBERS | _DOCUMENTS | _MEETINGS | _DECISIONS | _PLAN_AND_EVIDENCE | _ENGAGEMENT | _INFORMATION_GOVERNANCE

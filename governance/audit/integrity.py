@@ -19,7 +19,7 @@ from governance.ledger import checkpoints, triggers, visibility
 from governance.ledger import registry as ledger_registry
 from governance.ledger.canonical_json import canonical, digest
 from governance.ledger.merkle import Tree
-from governance.ledger.serializers import BEFORE_THE_FIRST, VERSION, differences, hashed, rows
+from governance.ledger.serializers import GENESIS_HASH, VERSION, changed_columns, hashed_fields, serialize_rows
 from governance.models import Edition, Erasure, KeptFile, LedgerEntry, LedgerPayload, Pin, PinnedFile
 from governance.models.redaction.reader import as_held
 from governance.verify import is_sha256
@@ -44,12 +44,12 @@ class Report:
 @dataclass(slots=True)
 class _Chain:
     entries: int = 0
-    head: str = BEFORE_THE_FIRST
+    head: str = GENESIS_HASH
     problems: list[str] = field(default_factory=list)
     # By subject: the last entry that recorded the row, and the row.
     recorded: dict[str, tuple[int, dict[str, Any]]] = field(default_factory=dict)
     # Whose words were erased: their entries have no payload any more, and their rows cannot be compared.
-    erased: dict[str, int] = field(default_factory=visibility.erased)
+    erased: dict[str, int] = field(default_factory=visibility.erased_subjects)
     tree: Tree = field(default_factory=Tree)
 
 
@@ -64,7 +64,7 @@ def _verify(progress: Callable[[Iterator[LedgerEntry]], Iterable[LedgerEntry]]) 
     problems = [
         *_guards_that_lack(),
         *chain.problems,
-        *checkpoints.faults(chain.tree),
+        *checkpoints.find_inconsistencies(chain.tree),
         *_rows_that_differ(chain),
         *_histories_that_differ(chain),
         *_pins_that_differ(chain),
@@ -82,7 +82,7 @@ def _erased() -> Iterator[str]:
 
 def _guards_that_lack() -> Iterator[str]:
     """A table without its guards may have been changed, and put back, without a trace."""
-    for each in triggers.lacking():
+    for each in triggers.failing_statuses():
         yield (
             f"{each.table} is not protected against changes that bypass the audit trail: {', '.join(each.missing)} "
             f"{'is' if len(each.missing) == 1 else 'are'} missing or changed. Run `manage.py migrate` to restore "
@@ -144,7 +144,7 @@ def _read_entry(entry: LedgerEntry, chain: _Chain) -> tuple[dict[str, Any] | Non
 
 def _hash_holds(entry: LedgerEntry) -> bool:
     try:
-        return digest(hashed(entry)) == entry.hash
+        return digest(hashed_fields(entry)) == entry.hash
     except (TypeError, ValueError):  # SQLite takes bytes for a text
         return False
 
@@ -163,9 +163,9 @@ def _read_payload(payload: LedgerPayload, payload_digest: str) -> dict[str, Any]
 def _rows_that_differ(chain: _Chain) -> Iterator[str]:
     """Each row is what its last entry recorded; each entry's row is there."""
     gone = dict(chain.recorded)
-    for model in ledger_registry.entered():
+    for model in ledger_registry.recorded_models():
         try:
-            for subject, row in rows(model._base_manager.all()):
+            for subject, row in serialize_rows(model._base_manager.all()):
                 if subject in chain.recorded:
                     yield from _changes(subject, row, *gone.pop(subject))
                 elif subject not in chain.erased:
@@ -179,7 +179,7 @@ def _rows_that_differ(chain: _Chain) -> Iterator[str]:
 
 def _histories_that_differ(chain: _Chain) -> Iterator[str]:
     """The newest line of each row's history is what the ledger last recorded of it."""
-    for model in ledger_registry.entered():
+    for model in ledger_registry.recorded_models():
         if not hasattr(model, "history"):
             continue
         standing = {subject: row for subject, (_, row) in chain.recorded.items() if _is_about(model, subject)}
@@ -191,7 +191,7 @@ def _histories_that_differ(chain: _Chain) -> Iterator[str]:
         for subject, row in standing.items():
             if subject not in newest:
                 yield f"{subject} is missing its history."
-            elif changed := differences(newest[subject], row):
+            elif changed := changed_columns(newest[subject], row):
                 differing = ", ".join(changed)
                 yield f"{subject}: its latest history entry does not match the ledger: {differing}."
 
@@ -200,7 +200,7 @@ def _newest_lines(model: type[Model]) -> Iterator[tuple[str, dict[str, Any]]]:
     """By subject, its row as the newest line of its history has it."""
     history, key = model.history.model._base_manager, model._meta.pk.attname  # type: ignore[attr-defined]
     newest = history.values(key).annotate(newest=Max("history_id")).values("newest")
-    yield from rows(history.filter(history_id__in=newest), of=model)
+    yield from serialize_rows(history.filter(history_id__in=newest), of=model)
 
 
 def _is_about(model: type[Model], subject: str) -> bool:
@@ -209,7 +209,7 @@ def _is_about(model: type[Model], subject: str) -> bool:
 
 def _changes(subject: str, now: dict[str, Any], seq: int, then: dict[str, Any]) -> Iterator[str]:
     """The columns that differ."""
-    if changed := differences(now, then):
+    if changed := changed_columns(now, then):
         yield f"{subject} does not match entry {seq}: {', '.join(changed)}."
 
 

@@ -13,8 +13,8 @@ from governance.audit.descriptions import actor_names, sentences
 from governance.audit.field_changes import Changed, Line
 from governance.documents import text_diff
 from governance.ledger import registry as ledger_registry
-from governance.ledger.actors import reference
-from governance.ledger.serializers import instant, subject_of
+from governance.ledger.actors import actor_reference
+from governance.ledger.serializers import format_timestamp, subject_of
 from governance.models import (
     Body,
     Confirmation,
@@ -49,7 +49,7 @@ def entries(
     if subject:
         found = found.filter(subject=subject)
     if by:
-        found = found.filter(actor=reference(by))
+        found = found.filter(actor=actor_reference(by))
     if since:
         found = found.filter(at__gte=_instant(since, time.min))
     if until:
@@ -154,7 +154,7 @@ def of_record(row: Model) -> list[Line]:
             return of_person(row)
         case Route():
             return _of(row, *row.stages.all())
-    return _of(row) if type(row) in ledger_registry.entered() else record_history.lines(row)
+    return _of(row) if type(row) in ledger_registry.recorded_models() else record_history.lines(row)
 
 
 def of_rows(*rows: Model) -> list[Line]:
@@ -172,4 +172,4 @@ def _about(*rows: Model) -> QuerySet[LedgerEntry]:
 
 def _instant(day: date, clock: time) -> str:
     """As the ledger writes instants, which therefore compare as texts; nothing in it is older than the program."""
-    return instant(timezone.make_aware(datetime.combine(max(day, date(2000, 1, 1)), clock)))
+    return format_timestamp(timezone.make_aware(datetime.combine(max(day, date(2000, 1, 1)), clock)))

@@ -21,13 +21,14 @@ from governance.models import (
     StakeholderGroup,
     ThemeSource,
 )
+from signpost.errors import ErrorDetail
 
 DEFAULT_GROUPS = ("Children and young people", "Families", "Education", "Health", "Care", "Voluntary sector")
 
 
 def create_default_groups(*, by: Actor) -> None:
     """Create the standard groups, unless the site already has a list of its own."""
-    with chain.writing():
+    with chain.write_transaction():
         if not StakeholderGroup.objects.exists():
             for name in DEFAULT_GROUPS:
                 save_group(name=name, by=by)
@@ -37,19 +38,19 @@ def save_group(
     *, name: str, by: Actor, is_active: bool = True, group: StakeholderGroup | None = None
 ) -> StakeholderGroup:
     """Add a group, or edit `group`."""
-    with chain.writing():
+    with chain.write_transaction():
         raise_if_errors(permissions.validate_partnership_officer(by) + validate_group_name(name=name, group=group))
         row = StakeholderGroup.objects.get(pk=group.pk) if group else StakeholderGroup()
         row.name, row.is_active = name.strip(), is_active
-        return chain.keep(row, action="stakeholdergroup.updated" if group else "stakeholdergroup.created", by=by)
+        return chain.save_with_entry(row, action="stakeholdergroup.updated" if group else "stakeholdergroup.created", by=by)
 
 
 def validate_group_name(*, name: str, group: StakeholderGroup | None = None) -> list[str]:
     if not name.strip():
-        return ["Enter a name."]
+        return [ErrorDetail("Enter a name.", code="name_required")]
     others = StakeholderGroup.objects.exclude(pk__in=[group.pk] if group else [])
     if name.strip().casefold() in {other.name.casefold() for other in others}:
-        return ["There is already a group with this name."]
+        return [ErrorDetail("There is already a group with this name.", code="name_taken")]
     return []
 
 
@@ -58,7 +59,11 @@ def validate_lead_officer(*, edition: Edition, by: Person) -> list[str]:
     body = edition.document.overseen_by
     if permissions.holds(by, post=Post.LEAD_OFFICER, body=body, on=timezone.localdate()):
         return []
-    return [f"Only the lead officer of the {body} can change this co-production record."]
+    return [
+        ErrorDetail(
+            f"Only the lead officer of the {body} can change this co-production record.", code="not_lead_officer"
+        )
+    ]
 
 
 def save_engagement(
@@ -73,29 +78,33 @@ def save_engagement(
     engagement: Engagement | None = None,
 ) -> Engagement:
     """Log an engagement, or edit `engagement`."""
-    with chain.writing():
+    with chain.write_transaction():
         errors = validate_lead_officer(edition=edition, by=by) + validate_engagement_date(held_on=held_on)
         if method not in Engagement.Method.values:
-            errors.append("Select a method.")
+            errors.append(ErrorDetail("Select a method.", code="invalid_method"))
         if number_reached < 1:
-            errors.append("The number reached must be 1 or more.")
+            errors.append(ErrorDetail("The number reached must be 1 or more.", code="invalid_number_reached"))
         raise_if_errors(errors)
         row = edition.engagements.get(pk=engagement.pk) if engagement else Engagement(edition=edition)
         row.group, row.method, row.held_on = group, method, held_on
         row.number_reached, row.summary = number_reached, summary.strip()
-        return chain.keep(row, action="engagement.updated" if engagement else "engagement.logged", by=by)
+        return chain.save_with_entry(row, action="engagement.updated" if engagement else "engagement.logged", by=by)
 
 
 def validate_engagement_date(*, held_on: date) -> list[str]:
-    return ["The date must be today or in the past."] if held_on > timezone.localdate() else []
+    return (
+        [ErrorDetail("The date must be today or in the past.", code="date_in_future")]
+        if held_on > timezone.localdate()
+        else []
+    )
 
 
 def remove_engagement(*, engagement: Engagement, reason: str, by: Person) -> Engagement:
-    with chain.writing():
+    with chain.write_transaction():
         row = Engagement.objects.get(pk=engagement.pk)
         raise_if_errors(validate_lead_officer(edition=row.edition, by=by))
         row.is_removed = True
-        return chain.keep(row, action="engagement.removed", by=by, why=reason)
+        return chain.save_with_entry(row, action="engagement.removed", by=by, why=reason)
 
 
 def save_theme(
@@ -108,16 +117,20 @@ def save_theme(
     theme: FeedbackTheme | None = None,
 ) -> FeedbackTheme:
     """Add a theme, or edit `theme`. `engagements` are all those at which it was raised."""
-    with chain.writing():
+    with chain.write_transaction():
         errors = validate_lead_officer(edition=edition, by=by)
         if not title.strip() or not you_said.strip():
-            errors.append("Enter the theme and what people said.")
+            errors.append(ErrorDetail("Enter the theme and what people said.", code="theme_required"))
         if any(engagement.edition_id != edition.pk for engagement in engagements):
-            errors.append("Select only engagements that were logged for this draft.")
+            errors.append(
+                ErrorDetail(
+                    "Select only engagements that were logged for this draft.", code="engagement_of_other_edition"
+                )
+            )
         raise_if_errors(errors)
         row = edition.feedback_themes.get(pk=theme.pk) if theme else FeedbackTheme(edition=edition)
         row.title, row.you_said = title.strip(), you_said.strip()
-        chain.keep(row, action="feedbacktheme.updated" if theme else "feedbacktheme.created", by=by)
+        chain.save_with_entry(row, action="feedbacktheme.updated" if theme else "feedbacktheme.created", by=by)
         _set_sources(row, {engagement.pk for engagement in engagements}, by)
         return row
 
@@ -128,7 +141,7 @@ def _set_sources(theme: FeedbackTheme, engagement_ids: set[int], by: Person) -> 
     for pk in sorted(linked ^ engagement_ids):
         source = existing.get(pk) or ThemeSource(theme=theme, engagement_id=pk)
         source.is_removed = pk in linked
-        chain.keep(source, action="themesource.unlinked" if source.is_removed else "themesource.linked", by=by)
+        chain.save_with_entry(source, action="themesource.unlinked" if source.is_removed else "themesource.linked", by=by)
 
 
 def respond_to_theme(
@@ -141,35 +154,35 @@ def respond_to_theme(
     action: PlanAction | None = None,
 ) -> FeedbackTheme:
     """Record the "You said, we did" response, replacing any earlier one."""
-    with chain.writing():
+    with chain.write_transaction():
         row = FeedbackTheme.objects.get(pk=theme.pk)
         errors = validate_lead_officer(edition=row.edition, by=by)
         if response_type not in FeedbackTheme.ResponseType.values or not response.strip():
-            errors.append("Select a type of response and enter the response.")
+            errors.append(ErrorDetail("Select a type of response and enter the response.", code="response_required"))
         raise_if_errors(errors + validate_response_link(response_type=response_type, section=section, action=action))
         row.response_type, row.response, row.responded_on = response_type, response.strip(), timezone.localdate()
         row.section, row.action = section.strip(), action
-        return chain.keep(row, action="feedbacktheme.responded", by=by)
+        return chain.save_with_entry(row, action="feedbacktheme.responded", by=by)
 
 
 def validate_response_link(*, response_type: str, section: str, action: PlanAction | None) -> list[str]:
     """Check that a "We did" response says where the change can be seen."""
     if response_type == FeedbackTheme.ResponseType.DID and not section.strip() and action is None:
-        return ["Select the section or the plan action that changed."]
+        return [ErrorDetail("Select the section or the plan action that changed.", code="response_link_required")]
     return []
 
 
 def remove_theme(*, theme: FeedbackTheme, reason: str, by: Person) -> FeedbackTheme:
-    with chain.writing():
+    with chain.write_transaction():
         row = FeedbackTheme.objects.get(pk=theme.pk)
         raise_if_errors(validate_lead_officer(edition=row.edition, by=by))
         row.is_removed = True
-        return chain.keep(row, action="feedbacktheme.removed", by=by, why=reason)
+        return chain.save_with_entry(row, action="feedbacktheme.removed", by=by, why=reason)
 
 
 def explain_gap(*, edition: Edition, reason: str, by: Person) -> EngagementGap | None:
     """Record why a draft is going to a board with groups not yet engaged. Returns None if there are none."""
-    with chain.writing():
+    with chain.write_transaction():
         raise_if_errors(
             validate_lead_officer(edition=edition, by=by) + validate_gap_reason(edition=edition, reason=reason)
         )
@@ -177,10 +190,14 @@ def explain_gap(*, edition: Edition, reason: str, by: Person) -> EngagementGap |
         if not names:
             return None
         gap = EngagementGap(edition=edition, group_names=names, reason=reason.strip(), recorded_on=timezone.localdate())
-        return chain.keep(gap, action="engagementgap.explained", by=by)
+        return chain.save_with_entry(gap, action="engagementgap.explained", by=by)
 
 
 def validate_gap_reason(*, edition: Edition, reason: str) -> list[str]:
     if not reason.strip() and selectors.groups_not_engaged(edition):
-        return ["Enter the reason for submitting before these groups have been engaged."]
+        return [
+            ErrorDetail(
+                "Enter the reason for submitting before these groups have been engaged.", code="gap_reason_required"
+            )
+        ]
     return []

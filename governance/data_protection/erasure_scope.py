@@ -150,7 +150,7 @@ def losing(files: Sequence[Model]) -> list[Model]:
     kept = [each.pk for each in files if isinstance(each, KeptFile)]
     kept_for = [
         row
-        for model in ledger_registry.entered()
+        for model in ledger_registry.recorded_models()
         for field in model._meta.concrete_fields
         if isinstance(field, ForeignKey) and field.related_model is KeptFile
         for row in model._base_manager.filter(**{f"{field.name}__in": kept})
@@ -304,10 +304,10 @@ def _in_rows(said: list[Copy]) -> Iterator[tuple[str, str]]:
 def texts_of_rows() -> Iterator[tuple[str, list[str | None]]]:
     """Each row of the record with its texts, as it is and as its history has it. The database cannot compare words as
     people do, so whoever looks for some reads every text."""
-    for name in ledger_registry.KEEPING:
-        model = ledger_registry.model(name)
+    for name in ledger_registry.POLICIES:
+        model = ledger_registry.get_model(name)
         columns = texts(model)
-        is_outside_ledger = ledger_registry.KEEPING[name].kept is ledger_registry.Kept.FREE
+        is_outside_ledger = ledger_registry.POLICIES[name].kept is ledger_registry.Mutability.FREE
         if not columns or is_outside_ledger or name in ("LedgerEntry", "LedgerPayload", "Erasure"):
             continue
         history = getattr(model, "history", None)

@@ -129,7 +129,7 @@ class DueForDisposal:
     @property
     def what_stays(self) -> str:
         """What is left of it, in a sentence."""
-        if ledger_registry.keeping(type(self.row)).erased_whole:
+        if ledger_registry.get_policy(type(self.row)).erased_whole:
             return "only its reference, type, date and position in the audit trail."
         return (
             "its reference, dates, codes, type and hash. The text is removed here, but stays in minutes and decisions."

@@ -15,7 +15,7 @@ from governance.audit.field_changes import Names, said
 from governance.audit.timeline import entries
 from governance.data_protection import erasure_scope
 from governance.ledger import registry as ledger_registry
-from governance.ledger.serializers import held, subject_of
+from governance.ledger.serializers import serialize_unredacted, subject_of
 from governance.models import Appointment, Body, KeptFile, Membership, Person, PinnedFile, Post
 from governance.models.redaction.columns import COMPUTED, ERASED, texts
 from governance.models.redaction.matching import plainly, searched
@@ -87,7 +87,7 @@ def about(name: str, *, body: Body | None = None, since: date | None = None, unt
     holding = _texts({name}.union(*(called[pk] for pk in persons)) - {plainly(ERASED)})
     numbers = by_kind(holding)
     found = []
-    for model in ledger_registry.entered():
+    for model in ledger_registry.recorded_models():
         for row in _rows(model, numbers.get(str(model._meta.model_name), []), means, body):
             if line := _line(row, holding.get(subject_of(row), {}), means, since, until):
                 found.append(line)
@@ -127,7 +127,7 @@ def _said_beside(subject: str, payload: dict[str, Any]) -> Iterator[tuple[str, s
     anybody, and three letters of a name are in many."""
     kind = subject.partition(":")[0]
     row = payload.get("row", {})
-    for column in texts(ledger_registry.model(kind)):
+    for column in texts(ledger_registry.get_model(kind)):
         if isinstance(text := row.get(column), str):  # or its digest
             yield text, _EARLIER
     for column in COMPUTED.get(kind, ()):
@@ -169,7 +169,7 @@ def _line(row: Model, holds: Mapping[str, str], means: Means, since: date | None
     last = entries(subject=subject_of(row), since=since, until=until).first()
     if last is None and (since or until):
         return None
-    names = Names([(type(row), held(row))])
+    names = Names([(type(row), serialize_unredacted(row))])
     standing = [(field, getattr(row, field.attname)) for field in row._meta.concrete_fields]
     columns = [
         f"{field.verbose_name}: {said(field, value, names)}"

@@ -23,8 +23,8 @@ def build_summary(decision: Decision) -> list[tuple[str, str]]:
         ("Motion" if decision.outcome == Outcome.REJECTED else "Resolution", decision.wording),
         ("Reasons", decision.reasons or NOT_RECORDED),
         ("Attendance", " ".join(decision.quorum.get("sentences", [])) or NOT_RECORDED),
-        ("Vote", voting.in_words(decision) or NOT_RECORDED),
-        ("Interests", " ".join(attendance.interests_in(decision)) or NOT_RECORDED),
+        ("Vote", voting.describe_vote(decision) or NOT_RECORDED),
+        ("Interests", " ".join(attendance.describe_interests(decision)) or NOT_RECORDED),
     ]
     queryset = decision.conditions.select_related("owner", "discharger")
     conditions = [(f"Condition {condition.number}", _describe_condition(condition)) for condition in queryset]
@@ -42,7 +42,7 @@ def _earlier_decision_rows(decision: Decision) -> Iterator[tuple[str, str]]:
 
 def _privacy_reason(decision: Decision) -> str:
     """Return the exemption ground and public interest reason, or "" for a public decision."""
-    ground = exempt_information.reason(decision)
+    ground = exempt_information.describe_decision_ground(decision)
     # For a "not for publication" item, the ground already includes the reason.
     return ground if decision.closed_reason in ground else f"{ground} {decision.closed_reason}"
 

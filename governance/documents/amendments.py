@@ -75,7 +75,7 @@ def _get_meeting_amendment(pin: Pin) -> Decision | None:
     decided = get_effective_decisions(pin.edition).filter(pin=pin, submission__pin=pin.amends_id)
     for decision in decided.select_related("submission__passage").order_by("-pk"):
         stage = approval_routes.stage(decision.submission.passage, decision.submission.stage)
-        advances = approval_routes.lets_go_on(
+        advances = approval_routes.can_advance(
             stage, outcome=decision.outcome, quorum_met=decision.quorum_of_outcome.get("met")
         )
         if advances and stage.amending == RouteStage.Amending.ALONE and matches_ledger(decision, pin):
@@ -114,7 +114,7 @@ def _is_among(effective: DecisionQuerySet, decision: Decision) -> bool:
 
 def _meets_its_condition(decision: Decision) -> bool:
     condition = getattr(decision, "discharged_condition", None)
-    return condition is not None and condition.state == ConditionState.MET and chain.agrees(condition)
+    return condition is not None and condition.state == ConditionState.MET and chain.matches_ledger(condition)
 
 
 def _get_referral(pin: Pin) -> Decision | None:
@@ -131,13 +131,13 @@ def _get_referral(pin: Pin) -> Decision | None:
     )
     referring = get_effective_decisions(pin.edition).filter(outcome=Outcome.REFERRED_BACK, pin=pin.amends_id)
     is_effective = _is_among(referring, decision)
-    is_valid = is_effective and matches_ledger(decision, pin) and any(chain.agrees(passage) for passage in agreed)
+    is_valid = is_effective and matches_ledger(decision, pin) and any(chain.matches_ledger(passage) for passage in agreed)
     return decision if is_valid else None
 
 
 def matches_ledger(*rows: Decision | Pin) -> bool:
     """Return whether these rows, and the rows they depend on, match their ledger entries."""
-    return chain.agrees(*(part for row in rows for part in iter_dependencies(row)))
+    return chain.matches_ledger(*(part for row in rows for part in iter_dependencies(row)))
 
 
 def iter_dependencies(row: Decision | Pin) -> Iterator:

@@ -81,7 +81,7 @@ class AcceptanceIndex:
             assert decision.submission is not None  # the query filters on its passage
             self._resolved.setdefault(decision.submission.passage_id, []).append(decision)
         resolved = [decision for decisions in self._resolved.values() for decision in decisions]
-        with chain.read_together(part for decision in resolved for part in amendments.iter_dependencies(decision)):
+        with chain.prefetch_payloads(part for decision in resolved for part in amendments.iter_dependencies(decision)):
             self._resolved = {pk: _filter_matching_ledger(decisions) for pk, decisions in self._resolved.items()}
 
     def in_passage(self, passage: Passage) -> dict[int, Decision]:
@@ -93,7 +93,7 @@ class AcceptanceIndex:
             number: decision
             for number, decision in (self._inherited(passage) | decided).items()
             if number in stages
-            and approval_routes.lets_go_on(
+            and approval_routes.can_advance(
                 stages[number], outcome=decision.outcome, quorum_met=decision.quorum_of_outcome.get("met")
             )
             and not has_unmet_conditions(decision)
@@ -200,7 +200,7 @@ def has_begun(edition: Edition, on: date | None = None) -> bool:
         return False
     if edition.state == EditionState.ADOPTED and edition.effective_on is None:
         return False
-    return (edition.effective_on is None or edition.effective_on <= on) and chain.agrees(edition)
+    return (edition.effective_on is None or edition.effective_on <= on) and chain.matches_ledger(edition)
 
 
 @dataclass(frozen=True, slots=True)
@@ -231,7 +231,7 @@ def get_public_access_by_edition(editions: Collection[Edition], on: date | None 
     accepted = AcceptanceIndex(adopted)
     private = set(_get_edition_ids(Submission.objects.filter(passage__edition__in=adopted, access__in=CLOSED)))
     pinned = set(Pin.objects.filter(edition__in=adopted).values_list("edition", flat=True))
-    with chain.read_together(adopted):
+    with chain.prefetch_payloads(adopted):
         for edition in adopted:
             text, begun = accepted.text_of(edition), has_begun(edition, on)
             pin = text if begun and edition.pk not in private else None

@@ -74,12 +74,12 @@ def documents(on: date | None = None) -> list[DocumentOverview]:
 
 def get_document_overview(document: Document, on: date | None = None) -> DocumentOverview:
     on = on or timezone.localdate()
-    private = set(visibility.editions().filter(document=document).values_list("pk", flat=True))
+    private = set(visibility.private_editions().filter(document=document).values_list("pk", flat=True))
     visible = [edition for edition in document.editions.all() if edition.pk not in private]
     editions = sorted(visible, key=lambda edition: edition.pk, reverse=True)
     for edition in editions:
         edition.document = document
-    with chain.read_together(editions):
+    with chain.prefetch_payloads(editions):
         begun = [edition for edition in editions if approval_status.has_begun(edition, on)]
         readings = approval_status.get_public_access_by_edition(editions, on)
     current = find_in_force(begun, readings, on)

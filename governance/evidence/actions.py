@@ -23,6 +23,7 @@ from governance.models import (
     Post,
     Priority,
 )
+from signpost.errors import ErrorDetail
 
 Evidence = Finding | Judgement | NationalDocument
 
@@ -45,10 +46,10 @@ DEFAULT_CRITERIA = (
 def validate_edition(*, edition: Edition, kind: Document.Kind, by: Actor) -> list[str]:
     """Check that the edition is of the given kind and that `by` may record evidence for it."""
     if edition.document.kind != kind:
-        return [f"This can only be recorded for a {kind.label}."]
+        return [ErrorDetail(f"This can only be recorded for a {kind.label}.", code="wrong_document_kind")]
     body = edition.document.overseen_by
     if isinstance(by, Person) and not permissions.holds(by, post=Post.LEAD_OFFICER, body=body, on=timezone.localdate()):
-        return [f"Only the lead officer of the {body} can change this evidence."]
+        return [ErrorDetail(f"Only the lead officer of the {body} can change this evidence.", code="not_lead_officer")]
     return []
 
 
@@ -63,13 +64,13 @@ def save_finding(
     finding: Finding | None = None,
 ) -> Finding:
     """Add a key finding to a JSNA edition, or edit `finding`."""
-    with chain.writing():
+    with chain.write_transaction():
         errors = validate_edition(edition=edition, kind=Document.Kind.JSNA, by=by)
         others = edition.findings.filter(is_removed=False).exclude(pk__in=_ids(finding))
         if not title.strip():
-            errors.append("Enter the finding.")
+            errors.append(ErrorDetail("Enter the finding.", code="title_required"))
         elif others.filter(title=title).exists():
-            errors.append("This edition already has that finding.")
+            errors.append(ErrorDetail("This edition already has that finding.", code="duplicate_finding"))
         raise_if_errors(errors)
         row = edition.findings.get(pk=finding.pk) if finding else Finding(edition=edition, is_invented=is_invented)
         row.title, row.detail = title, detail
@@ -93,15 +94,15 @@ def save_judgement(
     is_invented: bool = False,
 ) -> Judgement:
     """Record a self-evaluation's judgement against a criterion, replacing any that it already has."""
-    with chain.writing():
+    with chain.write_transaction():
         errors = validate_edition(edition=edition, kind=Document.Kind.SEF, by=by)
         if rating not in Judgement.Rating.values:
-            errors.append("Select a judgement.")
+            errors.append(ErrorDetail("Select a judgement.", code="invalid_rating"))
         if not reasons.strip():
-            errors.append("Enter the reasons for the judgement.")
+            errors.append(ErrorDetail("Enter the reasons for the judgement.", code="reasons_required"))
         row = edition.judgements.filter(criterion=criterion, is_removed=False).first()
         if row is None and criterion.is_removed:
-            errors.append("This criterion has been removed from the list.")
+            errors.append(ErrorDetail("This criterion has been removed from the list.", code="criterion_removed"))
         raise_if_errors(errors)
         row = row or Judgement(edition=edition, criterion=criterion, is_invented=is_invented)
         row.rating, row.reasons = rating, reasons
@@ -111,7 +112,7 @@ def save_judgement(
 
 def create_default_criteria(*, by: Actor) -> None:
     """Create the standard criteria, unless the site already has a list of its own."""
-    with chain.writing():
+    with chain.write_transaction():
         if not InspectionCriterion.objects.exists():
             for number, title in enumerate(DEFAULT_CRITERIA, start=1):
                 save_criterion(number=number, title=title, by=by)
@@ -121,11 +122,11 @@ def save_criterion(
     *, number: int, title: str, by: Actor, criterion: InspectionCriterion | None = None
 ) -> InspectionCriterion:
     """Add an inspection criterion, or edit `criterion`."""
-    with chain.writing():
+    with chain.write_transaction():
         errors = permissions.validate_partnership_officer(by)
         errors += validate_criterion_number(number=number, criterion=criterion)
         if not title.strip():
-            errors.append("Enter the criterion.")
+            errors.append(ErrorDetail("Enter the criterion.", code="title_required"))
         raise_if_errors(errors)
         row = InspectionCriterion.objects.get(pk=criterion.pk) if criterion else InspectionCriterion()
         row.number, row.title = number, title
@@ -135,7 +136,11 @@ def save_criterion(
 
 def validate_criterion_number(*, number: int, criterion: InspectionCriterion | None = None) -> list[str]:
     others = InspectionCriterion.objects.filter(is_removed=False).exclude(pk__in=_ids(criterion))
-    return [f"There is already a criterion {number}."] if others.filter(number=number).exists() else []
+    return (
+        [ErrorDetail(f"There is already a criterion {number}.", code="number_taken")]
+        if others.filter(number=number).exists()
+        else []
+    )
 
 
 def save_national_document(
@@ -149,15 +154,15 @@ def save_national_document(
     document: NationalDocument | None = None,
 ) -> NationalDocument:
     """Add a national document, or edit `document`."""
-    with chain.writing():
+    with chain.write_transaction():
         errors = permissions.validate_partnership_officer(by)
         others = NationalDocument.objects.filter(is_removed=False).exclude(pk__in=_ids(document))
         if not (title.strip() and publisher.strip()):
-            errors.append("Enter the title and the publisher.")
+            errors.append(ErrorDetail("Enter the title and the publisher.", code="title_and_publisher_required"))
         elif others.filter(title=title, published_year=published_year).exists():
-            errors.append("This document is already in the list.")
+            errors.append(ErrorDetail("This document is already in the list.", code="duplicate_document"))
         if superseded_by and (superseded_by == document or superseded_by.published_year < published_year):
-            errors.append("A document can only be superseded by a later one.")
+            errors.append(ErrorDetail("A document can only be superseded by a later one.", code="invalid_successor"))
         raise_if_errors(errors)
         row = NationalDocument.objects.get(pk=document.pk) if document else NationalDocument()
         row.title, row.publisher, row.published_year = title, publisher, published_year
@@ -168,7 +173,7 @@ def save_national_document(
 
 def validate_removal(*, item: Evidence | InspectionCriterion, by: Actor) -> list[str]:
     if item.is_removed:
-        return ["This has already been removed."]
+        return [ErrorDetail("This has already been removed.", code="already_removed")]
     if isinstance(item, Finding | Judgement):
         return validate_edition(edition=item.edition, kind=Document.Kind(item.edition.document.kind), by=by)
     return permissions.validate_partnership_officer(by)
@@ -176,7 +181,7 @@ def validate_removal(*, item: Evidence | InspectionCriterion, by: Actor) -> list
 
 def remove(*, item: Evidence | InspectionCriterion, by: Actor) -> None:
     """Remove an item from view, and from any priority that cites it. A removed criterion's judgements remain."""
-    with chain.writing():
+    with chain.write_transaction():
         row = type(item).objects.get(pk=item.pk)
         raise_if_errors(validate_removal(item=row, by=by))
         _remove(row, by)
@@ -187,9 +192,13 @@ def remove(*, item: Evidence | InspectionCriterion, by: Actor) -> None:
 
 def set_citations(*, priority: Priority, evidence: Collection[Evidence], by: Actor) -> None:
     """Replace the list of evidence behind a priority."""
-    with chain.writing():
+    with chain.write_transaction():
         errors = permissions.validate_partnership_officer(by)
-        errors += [f"“{item}” has been removed, so it cannot be cited." for item in evidence if item.is_removed]
+        errors += [
+            ErrorDetail(f"“{item}” has been removed, so it cannot be cited.", code="evidence_removed")
+            for item in evidence
+            if item.is_removed
+        ]
         raise_if_errors(errors)
         existing = {citation.cited: citation for citation in priority.citations.filter(is_removed=False)}
         for item in dict.fromkeys(evidence):
@@ -209,9 +218,9 @@ def _ids(row: Model | None) -> list[int]:
 
 
 def _save(row: Model, by: Actor) -> None:
-    chain.keep(row, action=f"{row._meta.model_name}.{'changed' if row.pk else 'created'}", by=by)
+    chain.save_with_entry(row, action=f"{row._meta.model_name}.{'changed' if row.pk else 'created'}", by=by)
 
 
 def _remove(row: Evidence | InspectionCriterion | FindingIndicator | Citation, by: Actor) -> None:
     row.is_removed = True
-    chain.keep(row, action=f"{row._meta.model_name}.removed", by=by)
+    chain.save_with_entry(row, action=f"{row._meta.model_name}.removed", by=by)

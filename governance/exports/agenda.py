@@ -65,10 +65,10 @@ def _by(action: MeetingAction) -> str:
 def _item(item: AgendaItem, its_papers: list[Paper]) -> Iterator[Part]:
     yield Heading(f"{item.number}. {exempt_information.title(item)}")
     yield Paragraph(item.get_purpose_display(), "Purpose")
-    if urgent := exempt_information.why_urgent(item):
+    if urgent := exempt_information.public_urgency_reason(item):
         yield Paragraph(urgent, "Reason for urgency")
     if exempt_information.is_private(item):
-        yield Paragraph(exempt_information.sentence(item))
+        yield Paragraph(exempt_information.describe_ground(item))
         return
     if item.presented_by:
         yield Paragraph(item.presented_by, "Presented by")
@@ -76,7 +76,7 @@ def _item(item: AgendaItem, its_papers: list[Paper]) -> Iterator[Part]:
         yield Paragraph("This item has been withdrawn.")
     else:
         yield from paragraphs(item.recommendation, label="Recommendation")
-    if open_ones := [each for each in its_papers if not exempt_information.hides(each)]:
+    if open_ones := [each for each in its_papers if not exempt_information.is_private_paper(each)]:
         yield Bullets(tuple(map(formatting.paper, open_ones)))
     if item.submission:
         for each in implications.before_meeting(item.meeting, item.submission.passage.edition):
@@ -87,7 +87,7 @@ def _item(item: AgendaItem, its_papers: list[Paper]) -> Iterator[Part]:
 
 def _papers(meeting: Meeting) -> Iterator[Part]:
     for paper in papers.standing(meeting).for_the_public():
-        if exempt_information.hides(paper):
+        if exempt_information.is_private_paper(paper):
             continue
         yield Heading(formatting.paper(paper))
         if paper.pin:

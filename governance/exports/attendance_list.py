@@ -53,7 +53,7 @@ def _is_named(membership: Membership) -> bool:
 def _member(membership: Membership, roles: dict[int, str]) -> str:
     """Return, for example, “Asha Patel (Chair), Director of Education, Anytown Council”."""
     role = roles.get(membership.person_id)
-    name = attendance_rules.named(membership) + (f" ({role})" if role else "")
+    name = attendance_rules.display_name(membership) + (f" ({role})" if role else "")
     details = (membership.post_title, membership.person.organisation) if _is_named(membership) else ()
     return ", ".join([name, *(each for each in details if each and ERASED not in each)])
 
@@ -85,7 +85,7 @@ def _presence(attendance: Attendance, left_for_items: list[int]) -> str:
         ("online" if period.online else "in person")
         + (f", from {formatting.clock(period.arrived)}" if period.arrived else "")
         + (f", until {formatting.clock(period.left)}" if period.left else "")
-        for period in attendance_rules.stretches(attendance)
+        for period in attendance_rules.attendance_periods(attendance)
     ]
     withdrawals = [f"left the room for item {number}" for number in dict.fromkeys(left_for_items)]
     return "; ".join(periods + withdrawals).capitalize()

@@ -37,12 +37,12 @@ def _decision(decision: Decision) -> Iterator[Part]:
 def details(decision: Decision) -> Iterator[Part]:
     """Yield the outcome, wording and reasons of a decision, or only the public part of one taken in private."""
     item = decision.agenda_item
-    is_private = exempt_information.covers(decision)
+    is_private = exempt_information.is_private_decision(decision)
     yield Paragraph(decision.get_outcome_display(), "Outcome")
     if decision.taken_back:
         yield Paragraph(decision.taken_back, "No longer in effect")
     if item and is_private:
-        yield Paragraph(exempt_information.sentence(item))
+        yield Paragraph(exempt_information.describe_ground(item))
     yield from paragraphs(decision.public_wording if is_private else decision.wording, label=_of_words(decision))
     if not is_private:
         for condition in decision.conditions.all():
@@ -50,7 +50,7 @@ def details(decision: Decision) -> Iterator[Part]:
         yield from paragraphs(decision.reasons, label="Reasons for the decision")
         yield from paragraphs(decision.alternatives, label="Alternative options considered")
         yield from paragraphs(decision.conflicts, label="Conflicts of interest")
-        if how := voting.in_words(decision):
+        if how := voting.describe_vote(decision):
             yield Paragraph(how, "Voting")
     yield from paragraphs(" ".join(shortfalls.describe(decision, is_private=is_private)), label="Procedural shortfall")
     if decision.is_key:

@@ -93,14 +93,14 @@ def _agenda(meeting: Meeting) -> QuerySet[AgendaItem]:
 def _item(item: AgendaItem) -> Iterator[Part]:
     yield Heading(f"{item.number}. {exempt_information.title(item)}")
     if exempt_information.is_private(item):
-        yield Paragraph(exempt_information.sentence(item))
+        yield Paragraph(exempt_information.describe_ground(item))
         yield from paragraphs(item.exclusion_resolution, label="Exclusion of press and public")
         yield from paragraphs(item.public_summary, label="Public summary")
     else:
         for each in item.interests.all():
-            yield Paragraph(attendance_rules.declared(each), "Declaration of interest")
+            yield Paragraph(attendance_rules.describe_interest(each), "Declaration of interest")
     for decision in item.decisions.all():
-        yield from _decision(decision, is_private=exempt_information.covers(decision))
+        yield from _decision(decision, is_private=exempt_information.is_private_decision(decision))
     if not exempt_information.is_private(item) and (to_do := [_action(each) for each in item.actions.all()]):
         yield Bullets(tuple(to_do))
 
@@ -118,10 +118,10 @@ def _decision(decision: Decision, *, is_private: bool) -> Iterator[Part]:
     if is_private:
         return
     yield from paragraphs(decision.reasons, label="Reasons")
-    for who, sentences in quorum.told(decision):
+    for who, sentences in quorum.describe_decision_quorum(decision):
         if sentences:
             yield Paragraph(sentences, "Decided by" if who == quorum.WHO_DECIDED else who)
-    if votes := voting.in_words(decision):
+    if votes := voting.describe_vote(decision):
         yield Paragraph(votes, "Voting")
     for condition in decision.conditions.all():
         yield Paragraph(formatting.condition(condition), f"Condition {condition.number}")
@@ -136,5 +136,5 @@ def _action(action: MeetingAction) -> str:
 def _closing() -> Iterator[Part]:
     """With a checkpoint that is written down elsewhere anybody can prove each of these decisions, whatever becomes of the
     ledger."""
-    with suppress(checkpoints.Inconsistent):
-        yield from (Heading(_RECORD), Paragraph(checkpoints.in_a_line(), _CHECKPOINT))
+    with suppress(checkpoints.InconsistentLedgerError):
+        yield from (Heading(_RECORD), Paragraph(checkpoints.one_line_summary(), _CHECKPOINT))

@@ -33,7 +33,7 @@ ACCEPTED = (*_BEGINS, *_HOLDS, *_TEXTS)
 
 def keep_file(*, name: str, data: bytes, by: Actor) -> KeptFile:
     """Keeps a file as it was handed in."""
-    with chain.writing():
+    with chain.write_transaction():
         name = PurePath(name.replace("\\", "/")).name
         raise_if_errors(refusals(name=name, data=data))
         kept = KeptFile(
@@ -44,7 +44,7 @@ def keep_file(*, name: str, data: bytes, by: Actor) -> KeptFile:
             kept_at=timezone.now(),
             kept_by=person_of(by),
         )
-        return chain.keep(kept, action="file.kept", by=by)
+        return chain.save_with_entry(kept, action="file.kept", by=by)
 
 
 def refusals(*, name: str, data: bytes) -> list[str]:

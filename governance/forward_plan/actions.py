@@ -31,7 +31,7 @@ def plan_decision(
     contact: str = "",
 ) -> PlannedDecision:
     """An entry of the forward plan. Its notice is given apart (`give_notice`)."""
-    with chain.writing():
+    with chain.write_transaction():
         planned = PlannedDecision(
             body=body,
             title=title,
@@ -45,8 +45,8 @@ def plan_decision(
             consulted=consulted,
             contact=contact,
         )
-        raise_if_errors(refusals(body=body, by=by, planned=planned) + double_submit.refusals(planned))
-        return chain.keep(planned, action="plan.entered", by=by)
+        raise_if_errors(refusals(body=body, by=by, planned=planned) + double_submit.validate_not_duplicate(planned))
+        return chain.save_with_entry(planned, action="plan.entered", by=by)
 
 
 def refusals(*, body: Body, by: Person, planned: PlannedDecision | None = None) -> list[str]:
@@ -84,7 +84,7 @@ def give_notice(
 ) -> PlannedDecision:
     """Publishes the entry now: from today the clear days run. With too few of them, says under which exception and
     who was told of it or agreed."""
-    with chain.writing():
+    with chain.write_transaction():
         planned = PlannedDecision.objects.select_for_update().get(pk=planned.pk)
         raise_if_errors(
             refusals_of_notice(
@@ -98,7 +98,7 @@ def give_notice(
         planned.noticed_at = timezone.now()
         planned.urgency, planned.urgency_reason = urgency, urgency_reason
         planned.urgency_agreed_by = urgency_agreed_by
-        return chain.keep(planned, action="plan.noticed", by=by)
+        return chain.save_with_entry(planned, action="plan.noticed", by=by)
 
 
 def refusals_of_notice(
@@ -138,7 +138,7 @@ def plan_again(*, taken_by: Iterable[Decision], by: Actor, but: PlannedDecision 
     for planned in PlannedDecision.objects.filter(decision__in=taken_by):
         if planned != but:
             planned.state, planned.decision = PlannedDecision.State.PLANNED, None
-            chain.keep(planned, action="plan.not_taken", by=by)
+            chain.save_with_entry(planned, action="plan.not_taken", by=by)
 
 
 def notice_due(planned: PlannedDecision) -> date:
@@ -189,11 +189,11 @@ def move_decision(
     *, planned: PlannedDecision, decide_from: date, by: Person, decide_to: date | None = None
 ) -> PlannedDecision:
     """The decision is to be taken on other days. The notice given stands: it says from which day at the earliest."""
-    with chain.writing():
+    with chain.write_transaction():
         planned = PlannedDecision.objects.select_for_update().get(pk=planned.pk)
         raise_if_errors(refusals_to_move(planned=planned, by=by, decide_from=decide_from, decide_to=decide_to))
         planned.decide_from, planned.decide_to = decide_from, decide_to
-        return chain.keep(planned, action="plan.moved", by=by)
+        return chain.save_with_entry(planned, action="plan.moved", by=by)
 
 
 def refusals_to_move(
@@ -219,11 +219,11 @@ def refusals_to_move(
 
 def withdraw_plan(*, planned: PlannedDecision, reason: str, by: Person) -> PlannedDecision:
     """The decision is not to be taken. The entry stays in the record."""
-    with chain.writing():
+    with chain.write_transaction():
         planned = PlannedDecision.objects.select_for_update().get(pk=planned.pk)
         raise_if_errors(refusals_to_withdraw(planned=planned, by=by, reason=reason))
         planned.state = PlannedDecision.State.WITHDRAWN
-        return chain.keep(planned, action="plan.withdrawn", by=by, why=reason)
+        return chain.save_with_entry(planned, action="plan.withdrawn", by=by, why=reason)
 
 
 def refusals_to_withdraw(*, planned: PlannedDecision, by: Person, reason: str | None = None) -> list[str]:

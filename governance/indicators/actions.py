@@ -19,6 +19,7 @@ from governance.ledger import chain
 from governance.ledger.actors import Actor
 from governance.models import Indicator, Reading
 from governance.permissions import validate_partnership_officer
+from signpost.errors import ErrorDetail
 
 DFE = "Department for Education"
 BATCH_SIZE = 500
@@ -49,7 +50,11 @@ def validate_indicator(*, indicator: Indicator, by: Actor) -> list[str]:
     try:
         indicator.full_clean()
     except ValidationError as error:
-        errors += [f"{name}: {message}" for name, messages in error.message_dict.items() for message in messages]
+        errors += [
+            ErrorDetail(f"{name}: {message}", code="invalid_field")
+            for name, messages in error.message_dict.items()
+            for message in messages
+        ]
     return errors + validate_unit(indicator) + validate_comparison(indicator)
 
 
@@ -58,25 +63,34 @@ def validate_unit(indicator: Indicator) -> list[str]:
     if indicator.pk is None:
         return []
     if other := Indicator.objects.filter(compare_with=indicator).exclude(unit=indicator.unit).first():
-        return [f"“{other}” is compared with this indicator, so they must have the same unit."]
+        return [
+            ErrorDetail(
+                f"“{other}” is compared with this indicator, so they must have the same unit.",
+                code="comparison_unit_mismatch",
+            )
+        ]
     for value in indicator.readings.values_list("value", flat=True):
         if errors := validate_value(value, indicator.unit):
-            return [f"This unit does not suit the existing readings. {errors[0]}"]
+            return [
+                ErrorDetail(
+                    f"This unit does not suit the existing readings. {errors[0]}", code="unit_conflicts_with_readings"
+                )
+            ]
     return []
 
 
 def validate_comparison(indicator: Indicator) -> list[str]:
     other = indicator.compare_with
     if other and (other.pk == indicator.pk or other.unit != indicator.unit):
-        return ["Choose a different indicator with the same unit."]
+        return [ErrorDetail("Choose a different indicator with the same unit.", code="invalid_comparison")]
     return []
 
 
 def save_indicator(*, indicator: Indicator, by: Actor) -> Indicator:
     """Create or update an indicator."""
-    with chain.writing():
+    with chain.write_transaction():
         raise_if_errors(validate_indicator(indicator=indicator, by=by))
-        return chain.keep(indicator, action="indicator.updated" if indicator.pk else "indicator.created", by=by)
+        return chain.save_with_entry(indicator, action="indicator.updated" if indicator.pk else "indicator.created", by=by)
 
 
 def validate_periods(indicator: Indicator, periods: Iterable[Period]) -> list[str]:
@@ -85,9 +99,18 @@ def validate_periods(indicator: Indicator, periods: Iterable[Period]) -> list[st
     existing = {Period(start, label).kind for start, label in stored}
     kinds = {period.kind for period in periods}
     if len(kinds) > 1:
-        return [f"The table mixes {' and '.join(sorted(kinds))}. Filter on time_identifier."]
+        return [
+            ErrorDetail(
+                f"The table mixes {' and '.join(sorted(kinds))}. Filter on time_identifier.", code="mixed_period_types"
+            )
+        ]
     if existing and kinds - existing:
-        return [f"This indicator uses {existing.pop()}. Use a separate indicator for {kinds.pop()}."]
+        return [
+            ErrorDetail(
+                f"This indicator uses {existing.pop()}. Use a separate indicator for {kinds.pop()}.",
+                code="wrong_period_type",
+            )
+        ]
     return []
 
 
@@ -95,12 +118,17 @@ def validate_new_period(*, indicator: Indicator, area: Area, period: Period) -> 
     if errors := validate_periods(indicator, [period]):
         return errors
     if indicator.readings.filter(area_code=area.code, period=period.label).exists():
-        return [f"{area.name} already has a reading for {period.label}. Edit that reading instead."]
+        return [
+            ErrorDetail(
+                f"{area.name} already has a reading for {period.label}. Edit that reading instead.",
+                code="duplicate_reading",
+            )
+        ]
     return []
 
 
 def add_reading(*, indicator: Indicator, area: Area, period: Period, value: Decimal, by: Actor) -> Reading:
-    with chain.writing():
+    with chain.write_transaction():
         raise_if_errors(
             validate_partnership_officer(by)
             + validate_new_period(indicator=indicator, area=area, period=period)
@@ -117,12 +145,12 @@ def add_reading(*, indicator: Indicator, area: Area, period: Period, value: Deci
             release=LOCAL_RELEASE,
         )
         why = f"{reading}: {_describe(value, '', indicator)}"
-        chain.keep(_reload(indicator), action="indicator.reading_added", by=by, why=why)
+        chain.save_with_entry(_reload(indicator), action="indicator.reading_added", by=by, why=why)
     return reading
 
 
 def correct_reading(*, reading: Reading, value: Decimal, by: Actor) -> Reading:
-    with chain.writing():
+    with chain.write_transaction():
         reading.refresh_from_db()
         indicator = _reload(reading.indicator)
         raise_if_errors(validate_partnership_officer(by) + validate_value(value, indicator.unit))
@@ -132,30 +160,32 @@ def correct_reading(*, reading: Reading, value: Decimal, by: Actor) -> Reading:
             reading.release = LOCAL_RELEASE
             reading.save()
             why = f"{reading}: from {before} to {_describe(value, '', indicator)}"
-            chain.keep(indicator, action="indicator.reading_changed", by=by, why=why)
+            chain.save_with_entry(indicator, action="indicator.reading_changed", by=by, why=why)
     return reading
 
 
 def delete_reading(*, reading: Reading, by: Actor) -> None:
-    with chain.writing():
+    with chain.write_transaction():
         raise_if_errors(validate_partnership_officer(by))
         why = f"{reading}: {_describe(reading.value, reading.symbol, reading.indicator)}"
         reading.delete()
-        chain.keep(_reload(reading.indicator), action="indicator.reading_deleted", by=by, why=why)
+        chain.save_with_entry(_reload(reading.indicator), action="indicator.reading_deleted", by=by, why=why)
 
 
 def validate_import(*, indicator: Indicator, extract: Extract, release: str, by: Actor) -> list[str]:
     errors = validate_partnership_officer(by) if indicator.pk else validate_indicator(indicator=indicator, by=by)
     if max(len(release), len(extract.column)) > 200:
-        errors.append("The release and the column name must each be 200 characters or fewer.")
+        errors.append(
+            ErrorDetail("The release and the column name must each be 200 characters or fewer.", code="too_long")
+        )
     errors += validate_periods(indicator, {each.period for each in extract.observations})
     bad_values = (
-        f"Line {each.line}: {error}"
+        ErrorDetail(f"Line {each.line}: {error}", code="invalid_value")
         for each in extract.observations
         for error in validate_value(each.value, indicator.unit)
     )
     if listed := list(islice(bad_values, MAX_ERRORS)):
-        errors += [*listed, "Check the column, and the unit of the indicator."]
+        errors += [*listed, ErrorDetail("Check the column, and the unit of the indicator.", code="invalid_value")]
     return errors
 
 
@@ -165,11 +195,11 @@ def import_readings(
     """Store all of an extract or none of it, creating `indicator` if it is unsaved. The later release wins."""
     latest = max(each.period for each in extract.observations)
     result = ImportResult(skipped=extract.skipped)
-    with chain.writing():
+    with chain.write_transaction():
         indicator = _reload(indicator) if indicator.pk else indicator
         raise_if_errors(validate_import(indicator=indicator, extract=extract, release=release, by=by))
         if indicator.pk is None and not dry_run:
-            chain.keep(indicator, action="indicator.created", by=by)
+            chain.save_with_entry(indicator, action="indicator.created", by=by)
         readings = _merge(indicator, extract, release, latest, result)
         written = 0
         while batch := list(islice(readings, BATCH_SIZE)):
@@ -184,7 +214,7 @@ def import_readings(
         if written:
             indicator.import_column, indicator.import_filters = extract.column, extract.filters
             why = f"{release or extract.column}: {result}"
-            chain.keep(indicator, action="indicator.imported", by=by, why=why)
+            chain.save_with_entry(indicator, action="indicator.imported", by=by, why=why)
     return result
 
 

@@ -1,6 +1,8 @@
-"""Who changes the record: a person; a command or a migration that someone with the machine's keys ran; or
-the site by itself, such as at night. The ledger knows them by id only, and the database refuses an entry
-whose actor was not declared in the transaction."""
+"""Actors: the person, management command, migration or system task that changes governance data.
+
+The ledger identifies actors by ID only. The database rejects an entry whose actor was not declared in the
+transaction.
+"""
 
 import re
 from collections.abc import Iterator
@@ -13,11 +15,11 @@ from django.db import connection
 
 from governance.models import Person
 
-# What tells the database who acts.
+# The triggers read the current actor from these.
 POSTGRESQL_SETTING = "governance.actor"
 SQLITE_FUNCTION = "governance_actor"
 _REFERENCE = re.compile(r"person:[1-9][0-9]*|(command|migration|system):[A-Za-z0-9_.-]+")
-_acting: ContextVar[str | None] = ContextVar("governance_actor", default=None)
+_current_actor: ContextVar[str | None] = ContextVar("governance_actor", default=None)
 
 
 @dataclass(frozen=True, slots=True)
@@ -29,14 +31,14 @@ class Command:
 
 @dataclass(frozen=True, slots=True)
 class Migration:
-    """A migration of the database, for example `Migration("governance.0003")`."""
+    """A database migration, for example `Migration("governance.0003")`."""
 
     name: str
 
 
 @dataclass(frozen=True, slots=True)
 class System:
-    """The site by itself, for example `System("ledger")`."""
+    """An automatic task, for example `System("ledger")`."""
 
     name: str
 
@@ -44,8 +46,8 @@ class System:
 Actor = Person | Command | Migration | System
 
 
-def reference(actor: Actor) -> str:
-    """How the ledger names `actor`: `person:12`, `command:demo`, `migration:...` or `system:...`."""
+def actor_reference(actor: Actor) -> str:
+    """Return the ledger's identifier for `actor`: `person:12`, `command:demo`, `migration:...` or `system:...`."""
     if isinstance(actor, Person):
         return f"person:{actor.pk}"
     return f"{type(actor).__name__.lower()}:{actor.name}"
@@ -56,22 +58,22 @@ def person_of(actor: Actor) -> Person | None:
 
 
 @contextmanager
-def acting(actor: str) -> Iterator[None]:
-    """Declares to the database who acts in this transaction. Raises ValueError for what names no actor."""
+def declare_actor(actor: str) -> Iterator[None]:
+    """Declare the actor of this transaction to the database. Raise ValueError if the reference is malformed."""
     if not _REFERENCE.fullmatch(actor):
         raise ValueError(f"“{actor}” names nobody who could change the record.")
-    if _acting.get() == actor and connection.in_atomic_block:  # declared already
+    if _current_actor.get() == actor and connection.in_atomic_block:  # already declared
         yield
         return
-    before = _acting.set(actor)
+    token = _current_actor.set(actor)
     _declare(actor)
     try:
         yield
     finally:
-        _acting.reset(before)
-        # A transaction that failed is over, and what was declared in it with it.
+        _current_actor.reset(token)
+        # A failed transaction has already lost its declaration.
         if not connection.needs_rollback and connection.in_atomic_block:
-            _declare(_acting.get() or "")
+            _declare(_current_actor.get() or "")
 
 
 def _declare(actor: str) -> None:
@@ -80,9 +82,11 @@ def _declare(actor: str) -> None:
             cursor.execute("SELECT set_config(%s, %s, true)", [POSTGRESQL_SETTING, actor])
 
 
-def tell_sqlite(*, connection: Any, **kwargs: Any) -> None:
-    """Gives each connection to SQLite the function that its guard asks: any other program that writes to the
-    file has none, and its write fails."""
+def register_sqlite_functions(*, connection: Any, **kwargs: Any) -> None:
+    """Register the function that the triggers call on each SQLite connection.
+
+    Other programs that open the file lack this function, so their writes fail.
+    """
     if connection.vendor == "sqlite":
         connection.connection.execute("PRAGMA trusted_schema = ON")
-        connection.connection.create_function(SQLITE_FUNCTION, 0, _acting.get)
+        connection.connection.create_function(SQLITE_FUNCTION, 0, _current_actor.get)

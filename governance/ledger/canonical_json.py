@@ -1,5 +1,7 @@
-"""Canonical JSON (RFC 8785): one value, one sequence of bytes, so that a hash says something about
-the value. `governance/verify.py` has an implementation of its own, which tests hold against this."""
+"""Canonical JSON (RFC 8785), so that equal values always have the same hash.
+
+`governance/verify.py` has an independent implementation, which the tests compare with this one.
+"""
 
 import hashlib
 import json
@@ -7,24 +9,25 @@ from collections.abc import Mapping
 from decimal import Decimal
 from typing import Any
 
-# The largest number up to which every integer is a double.
+# Every integer up to this one is exactly representable as a double.
 LARGEST_INTEGER = 2**53
 
 
 def canonical(value: Any) -> bytes:
-    """The canonical bytes of a JSON value (dict, list, tuple, str, int, float, bool or None).
+    """Return the canonical bytes of a JSON value (dict, list, tuple, str, int, float, bool or None).
 
-    Raises ValueError for what JSON cannot say exactly: NaN, infinities, integers that are no double,
-    lone surrogates; TypeError for any other type or for keys that are not text."""
-    return _text(value).encode("utf-8")
+    Raise ValueError for NaN, infinities, lone surrogates and integers that are not exact as doubles. Raise TypeError
+    for other types and for keys that are not strings.
+    """
+    return _serialize(value).encode("utf-8")
 
 
 def digest(value: Any) -> str:
-    """The SHA-256 of a value's canonical bytes, in hexadecimal."""
+    """Return the hexadecimal SHA-256 of a value's canonical bytes."""
     return hashlib.sha256(canonical(value)).hexdigest()
 
 
-def _text(value: Any) -> str:
+def _serialize(value: Any) -> str:
     if value is None:
         return "null"
     if isinstance(value, bool):
@@ -36,14 +39,14 @@ def _text(value: Any) -> str:
     if isinstance(value, float):
         return _number(value)
     if isinstance(value, Mapping):
-        return "{" + ",".join(f"{_string(key)}:{_text(value[key])}" for key in sorted(value, key=_utf16)) + "}"
+        return "{" + ",".join(f"{_string(key)}:{_serialize(value[key])}" for key in sorted(value, key=_utf16)) + "}"
     if isinstance(value, list | tuple):
-        return "[" + ",".join(map(_text, value)) + "]"
+        return "[" + ",".join(map(_serialize, value)) + "]"
     raise TypeError(f"{type(value).__name__} is not a JSON value")
 
 
 def _utf16(key: Any) -> bytes:
-    """What RFC 8785 sorts keys by."""
+    """Return the sort key that RFC 8785 specifies for object keys."""
     if not isinstance(key, str):
         raise TypeError(f"{key!r} is no key of a JSON object")
     return key.encode("utf-16-be")
@@ -55,7 +58,7 @@ def _string(text: str) -> str:
 
 
 def _integer(integer: int) -> str:
-    """Its digits, unless a reader of JSON, who takes every number as a double, would write others."""
+    """Serialize an integer, unless a parser that reads numbers as doubles would write different digits."""
     if abs(integer) > LARGEST_INTEGER and (
         integer.bit_length() > 1023 or _number(float(integer)) != int.__repr__(integer)
     ):
@@ -64,7 +67,7 @@ def _integer(integer: int) -> str:
 
 
 def _number(number: float) -> str:
-    """As ECMAScript writes it: the shortest digits that read back as the same double."""
+    """Serialize a float as ECMAScript does, with the shortest digits that round-trip."""
     if number != number or number in (float("inf"), float("-inf")):
         raise ValueError(f"{number} is not a JSON number")
     if number == 0:
@@ -72,7 +75,7 @@ def _number(number: float) -> str:
     sign = "-" if number < 0 else ""
     _, places, exponent = Decimal(repr(abs(number))).as_tuple()
     digits = "".join(map(str, places))
-    point = len(digits) + int(exponent)  # where the decimal point stands, counted from the first digit
+    point = len(digits) + int(exponent)  # position of the decimal point, counted from the first digit
     digits = digits.rstrip("0")
     if len(digits) <= point <= 21:
         return sign + digits.ljust(point, "0")

@@ -1,5 +1,8 @@
-"""The chained ledger (interchange 4): writes the record and its entries together, and exports the
-chain (`audit/integrity.py` verifies it). The chain holds ids and digests; words stand beside it, in payloads."""
+"""Write rows together with their ledger entries, and export the hash chain.
+
+The chain holds only IDs and digests. Text is stored outside it, in payloads. `audit/integrity.py` verifies the
+chain.
+"""
 
 import hashlib
 import json
@@ -16,181 +19,196 @@ from django.db import connection, models, transaction
 from django.utils import timezone
 
 from governance.ledger import registry, visibility
-from governance.ledger.actors import Actor, acting, person_of, reference
+from governance.ledger.actors import Actor, actor_reference, declare_actor, person_of
 from governance.ledger.canonical_json import canonical, digest
 from governance.ledger.serializers import (
-    BEFORE_THE_FIRST,
+    GENESIS_HASH,
     VERSION,
-    differences,
-    exported,
-    hashed,
-    held,
-    instant,
-    read_beside,
+    changed_columns,
+    decision_context,
+    format_timestamp,
+    hashed_fields,
+    serialize_entry,
+    serialize_row,
+    serialize_unredacted,
     subject_of,
-    values,
 )
 from governance.models import LedgerEntry, LedgerPayload
 from governance.models.redaction import reader
 
-__all__ = ["agrees", "append", "export", "head", "keep", "read_together", "subject_of", "writing"]
+__all__ = [
+    "append",
+    "export",
+    "head",
+    "matches_ledger",
+    "prefetch_payloads",
+    "save_with_entry",
+    "subject_of",
+    "write_transaction",
+]
 
-# Any number that all writers share.
+# An arbitrary advisory lock ID shared by all writers.
 _LOCK = 0x5167_6E70
 
 Row = TypeVar("Row", bound=models.Model)
 
-_NOTHING: Mapping[str, str | None] = MappingProxyType({})
-# What is read once for many questions; and of how many rows in one query, since a database takes only so many values.
-_together: ContextVar[Mapping[str, str | None]] = ContextVar("governance_ledger_read_together", default=_NOTHING)
-_AT_ONCE = 5000
+_EMPTY: Mapping[str, str | None] = MappingProxyType({})
+# Payloads loaded by `prefetch_payloads()`. They are fetched in batches because databases limit query parameters.
+_prefetched: ContextVar[Mapping[str, str | None]] = ContextVar("governance_ledger_read_together", default=_EMPTY)
+_BATCH_SIZE = 5000
 
 
 @contextmanager
-def writing() -> Iterator[None]:
-    """One transaction in which nobody else writes the record: what is read inside stays true."""
+def write_transaction() -> Iterator[None]:
+    """Open a transaction that holds the ledger's write lock, so that data read inside it cannot go stale."""
     with transaction.atomic(), reader.as_held():
-        _hold_the_head()
+        _lock_chain()
         yield
 
 
-def keep(row: Row, *, action: str, by: Actor, why: str = "") -> Row:
-    """Saves `row` and enters it in the ledger, values as the database now holds them."""
+def save_with_entry(row: Row, *, action: str, by: Actor, why: str = "") -> Row:
+    """Save `row` and append a ledger entry with its values as stored in the database."""
     person = person_of(by)
     row._history_user = person.user if person else None  # type: ignore[attr-defined]
     row._change_reason = action  # type: ignore[attr-defined]
-    with _declared(reference(by)):
+    with _in_actor_transaction(actor_reference(by)):
         row.save()
-        beside = read_beside(row)
-        payload = {"row": values(row)} | ({"reads": beside} if beside else {}) | ({"why": why} if why else {})
-        append(actor=reference(by), action=action, subject=subject_of(row), payload=payload)
+        context = decision_context(row)
+        payload = {"row": serialize_row(row)} | ({"reads": context} if context else {}) | ({"why": why} if why else {})
+        append(actor=actor_reference(by), action=action, subject=subject_of(row), payload=payload)
     return row
 
 
 @contextmanager
-def _declared(actor: str) -> Iterator[None]:
-    """What is written in here is `actor`'s, and in one transaction with its entry."""
+def _in_actor_transaction(actor: str) -> Iterator[None]:
+    """Declare `actor`, and require a transaction so that a change and its entry are committed together."""
     if not connection.in_atomic_block:
         raise transaction.TransactionManagementError("A ledger entry is written in the transaction of its change.")
-    with acting(actor):
+    with declare_actor(actor):
         yield
 
 
 def append(*, actor: str, action: str, subject: str, payload: dict[str, Any]) -> LedgerEntry:
-    """Adds one entry to the chain, inside the caller's transaction, which from here on is `actor`'s.
-    `payload` is a JSON object. Raises ValueError for what names no actor."""
-    with _declared(actor):
+    """Append an entry to the chain, inside the caller's transaction.
+
+    `payload` is a JSON object. Raise ValueError if `actor` is not a valid actor reference.
+    """
+    with _in_actor_transaction(actor):
         return _append(actor, action, subject, payload)
 
 
 def _append(actor: str, action: str, subject: str, payload: dict[str, Any]) -> LedgerEntry:
-    _hold_the_head()
+    _lock_chain()
     last = head()
-    beside = canonical(payload | {"salt": secrets.token_hex(16)})
+    salted_payload = canonical(payload | {"salt": secrets.token_hex(16)})
     entry = LedgerEntry(
         version=VERSION,
         seq=last.seq + 1 if last else 1,
-        at=instant(timezone.now()),
+        at=format_timestamp(timezone.now()),
         actor=actor,
         action=action,
         subject=subject,
-        payload_digest=hashlib.sha256(beside).hexdigest(),
-        previous=last.hash if last else BEFORE_THE_FIRST,
+        payload_digest=hashlib.sha256(salted_payload).hexdigest(),
+        previous=last.hash if last else GENESIS_HASH,
     )
-    entry.hash = digest(hashed(entry))
+    entry.hash = digest(hashed_fields(entry))
     entry.save(force_insert=True)
-    LedgerPayload.objects.create(entry=entry, canonical=beside.decode())
+    LedgerPayload.objects.create(entry=entry, canonical=salted_payload.decode())
     return entry
 
 
-def agrees(*kept: models.Model) -> bool:
-    """Whether each row says what the ledger last entered of it, in the columns that decide what the public
-    reads: a row alone proves nothing. What was withheld or erased from the ledger cannot be compared."""
+def matches_ledger(*kept: models.Model) -> bool:
+    """Return whether each row matches its latest ledger entry in the columns that affect publication.
+
+    A row alone is not proof. A withheld or erased payload cannot be compared, and counts as a match.
+    """
     subjects = {subject_of(row) for row in kept}
-    entered = _together.get()
-    if not subjects <= entered.keys():
-        entered = _entered(subjects)
-    return all(subject_of(row) in entered and _says(row, entered[subject_of(row)]) for row in kept)
+    payloads = _prefetched.get()
+    if not subjects <= payloads.keys():
+        payloads = _latest_payloads(subjects)
+    return all(subject_of(row) in payloads and _matches_payload(row, payloads[subject_of(row)]) for row in kept)
 
 
 @contextmanager
-def read_together(rows: Iterable[models.Model]) -> Iterator[None]:
-    """What the ledger last entered of these is read once, for whoever only reads and asks in here of each of them."""
-    before = _together.get()
-    _together.set({**before, **_entered({subject_of(row) for row in rows} - before.keys())})
+def prefetch_payloads(rows: Iterable[models.Model]) -> Iterator[None]:
+    """Load the latest payloads of `rows` once, for read-only code that calls `matches_ledger()` on each."""
+    before = _prefetched.get()
+    _prefetched.set({**before, **_latest_payloads({subject_of(row) for row in rows} - before.keys())})
     try:
         yield
     finally:
-        _together.set(before)
+        _prefetched.set(before)
 
 
-def _entered(subjects: Iterable[str]) -> dict[str, str | None]:
-    """By subject, what was entered of it last: None where that was withheld or erased. Nothing for what never was."""
-    found: dict[str, str | None] = {}
-    asked = sorted(subjects)
-    for start in range(0, len(asked), _AT_ONCE):
-        entries = LedgerEntry.objects.filter(subject__in=asked[start : start + _AT_ONCE]).order_by("seq")
-        found |= dict(entries.values_list("subject", "payload__canonical"))
-    return found
+def _latest_payloads(subjects: Iterable[str]) -> dict[str, str | None]:
+    """Map each subject to its latest payload, or None if it was withheld or erased. Omit subjects with no entry."""
+    payloads: dict[str, str | None] = {}
+    ordered = sorted(subjects)
+    for start in range(0, len(ordered), _BATCH_SIZE):
+        entries = LedgerEntry.objects.filter(subject__in=ordered[start : start + _BATCH_SIZE]).order_by("seq")
+        payloads |= dict(entries.values_list("subject", "payload__canonical"))
+    return payloads
 
 
-def _says(row: models.Model, payload: str | None) -> bool:
+def _matches_payload(row: models.Model, payload: str | None) -> bool:
     if payload is None:
         return True
-    now, then = held(row), json.loads(payload)["row"]
-    publishes = registry.keeping(type(row)).publishes or then
-    return not differences(now, {name: value for name, value in then.items() if name in publishes})
+    current, recorded = serialize_unredacted(row), json.loads(payload)["row"]
+    publishes = registry.get_policy(type(row)).publishes or recorded
+    return not changed_columns(current, {name: value for name, value in recorded.items() if name in publishes})
 
 
 def head() -> LedgerEntry | None:
-    """The last entry of the chain."""
+    """Return the last entry of the chain."""
     return LedgerEntry.objects.order_by("-seq").first()
 
 
 def export(
     file: Path, *, progress: Callable[[Iterator[bytes]], Iterable[bytes]] = iter, subjects: Container[str] | None = None
 ) -> LedgerEntry | None:
-    """Writes the chain to `file`, one entry a line and the checkpoint last; returns the head it ends
-    with. The file is there whole or not at all. Raises OSError when it cannot be written. `progress`
-    may watch the lines go by. With `subjects`, entries about any other row are exported without their payloads."""
+    """Write the chain to `file` atomically, one entry per line followed by a checkpoint, and return the last entry.
+
+    `progress` wraps the iterator of lines. If `subjects` is given, entries about other rows are exported without
+    their payloads. Raise OSError if the file cannot be written.
+    """
     last = head()
     sha256 = hashlib.sha256()
-    making = file.with_name(f".{file.name}.{os.getpid()}.making")
+    temporary = file.with_name(f".{file.name}.{os.getpid()}.making")
     try:
-        with making.open("wb") as out, reader.as_held():
+        with temporary.open("wb") as out, reader.as_held():
             for line in progress(_lines(last, subjects)):
                 out.write(line)
                 sha256.update(line)
             out.write(_checkpoint(last, sha256.hexdigest()))
-        making.replace(file)
+        temporary.replace(file)
     finally:
-        making.unlink(missing_ok=True)
+        temporary.unlink(missing_ok=True)
     return last
 
 
 def _lines(last: LedgerEntry | None, subjects: Container[str] | None) -> Iterator[bytes]:
     chain = LedgerEntry.objects.filter(seq__lte=last.seq if last else 0).order_by("seq").select_related("payload")
-    kept_back = visibility.Closed()
+    redactions = visibility.PayloadFilter()
     for entry in chain.iterator(chunk_size=500):
         is_wanted = subjects is None or entry.subject in subjects
-        ground = kept_back.ground_of(entry) if is_wanted else "Not part of this export"
-        yield canonical(exported(entry, ground=ground)) + b"\n"
+        ground = redactions.ground_of(entry) if is_wanted else "Not part of this export"
+        yield canonical(serialize_entry(entry, ground=ground)) + b"\n"
 
 
 def _checkpoint(last: LedgerEntry | None, file_sha256: str) -> bytes:
     line = {
         "checkpoint": {
-            "at": instant(timezone.now()),
+            "at": format_timestamp(timezone.now()),
             "count": last.seq if last else 0,
-            "head": last.hash if last else BEFORE_THE_FIRST,
+            "head": last.hash if last else GENESIS_HASH,
         },
         "file_sha256": file_sha256,
     }
     return canonical(line | {"hash": digest(line)}) + b"\n"
 
 
-def _hold_the_head() -> None:
-    # SQLite: every transaction takes the one write lock as it begins (settings, IMMEDIATE).
+def _lock_chain() -> None:
+    # On SQLite, every transaction takes the write lock when it begins (IMMEDIATE mode, in the settings).
     if connection.vendor == "postgresql":
         with connection.cursor() as cursor:
             cursor.execute("SELECT pg_advisory_xact_lock(%s)", [_LOCK])

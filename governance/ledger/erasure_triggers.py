@@ -1,7 +1,9 @@
-"""What the guards of the database let through: inside a transaction that declared it, and only where an erasure of that
-very row is entered, its words may give way to the mark of an erasure, column by column, and nothing else of it may
-change. What the ledger had beside an entry of that row may be deleted, and the lines of its history with a row that was
-disposed of."""
+"""The one exception to the append-only triggers.
+
+Text in a row's text columns may be replaced with the erasure marker if the transaction has declared an erasure and
+an erasure is recorded for that row. No other column may change. The row's ledger payloads may be deleted, and so may
+the history of a row that was disposed of.
+"""
 
 # ruff: noqa: S608 (conditions are made of our own names of tables and columns, nothing from outside)
 
@@ -18,7 +20,7 @@ from governance.ledger import registry
 from governance.models import Erasure, LedgerEntry, Pin
 from governance.models.redaction.columns import ERASED, texts
 
-# What tells the database which row is being erased, and which words of it.
+# The triggers read the row and the text being erased from these.
 POSTGRESQL_SUBJECT, POSTGRESQL_WORDS = "governance.erasing", "governance.erased_words"
 SQLITE_SUBJECT, SQLITE_WORDS = "governance_erasing", "governance_erased_words"
 _subject: ContextVar[str | None] = ContextVar("governance_erasing", default=None)
@@ -28,18 +30,19 @@ _ERASURES, _ENTRIES, _PINS = (model._meta.db_table for model in (Erasure, Ledger
 
 
 @contextmanager
-def declared(subject: str, words: str = "") -> Iterator[None]:
-    """Declares to the database that, until the end of this block, these words of that row are erased."""
+def declare_erasure(subject: str, words: str = "") -> Iterator[None]:
+    """Declare to the database that the text `words` is being erased from `subject` for the duration of the block."""
     before = _subject.get(), _words.get()
-    subject_before, words_before = _subject.set(subject), _words.set(words)
+    subject_token, words_token = _subject.set(subject), _words.set(words)
     _declare(subject, words)
     try:
         yield
-        # A statement that failed took the declaration with it, and PostgreSQL runs no other before it is rolled back.
+        # Not in `finally`: a failed statement loses the declaration, and PostgreSQL runs nothing else until
+        # rollback.
         _declare(before[0] or "", before[1] or "")
     finally:
-        _subject.reset(subject_before)
-        _words.reset(words_before)
+        _subject.reset(subject_token)
+        _words.reset(words_token)
 
 
 def _declare(subject: str, words: str) -> None:
@@ -51,8 +54,8 @@ def _declare(subject: str, words: str) -> None:
             )
 
 
-def tell_sqlite(*, connection: Any, **kwargs: Any) -> None:
-    """Gives each connection to SQLite the functions that its guards ask. What is overwritten is zeroed in the file."""
+def register_sqlite_functions(*, connection: Any, **kwargs: Any) -> None:
+    """Register the functions that the triggers call on each SQLite connection, and zero overwritten content."""
     if connection.vendor == "sqlite":
         connection.connection.create_function(SQLITE_SUBJECT, 0, _subject.get)
         connection.connection.create_function(SQLITE_WORDS, 0, _words.get)
@@ -60,61 +63,63 @@ def tell_sqlite(*, connection: Any, **kwargs: Any) -> None:
 
 
 @dataclass(frozen=True, slots=True)
-class Erasable:
-    """A guarded table: the row that its lines are about, and the columns in which words stand."""
+class ErasableTable:
+    """A protected table: the model and key that its rows refer to, and its text columns."""
 
     kind: str
     key: str
     columns: tuple[str, ...]
     is_history: bool
-    # The column that is given another value with each erasure: with it nobody tries words on the digests of before.
+    # The salt column. Each erasure changes it, so that guesses cannot be tested against earlier digests.
     salt: str = ""
 
     @property
     def arguments(self) -> list[str]:
-        """What PostgreSQL's function is told of it."""
+        """The arguments of the PostgreSQL trigger function."""
         return [self.kind, self.key, "history" if self.is_history else "row", self.salt, *self.columns]
 
-    def on_sqlite(self, verb: str, columns: list[str]) -> str:
-        """When an UPDATE or DELETE of a line is part of a declared erasure."""
-        declared = on_sqlite_of_whole_row(self.kind, self.key)
+    def sqlite_condition(self, verb: str, columns: list[str]) -> str:
+        """Return the SQL condition under which an UPDATE or DELETE is part of a declared erasure."""
+        declared = sqlite_whole_row_condition(self.kind, self.key)
         if verb == "DELETE":
             return declared if self.is_history else "0"
-        unchanged = [f'NEW."{each}" IS OLD."{each}"' for each in columns if each not in (*self.columns, self.salt)]
+        unchanged = [
+            f'NEW."{column}" IS OLD."{column}"' for column in columns if column not in (*self.columns, self.salt)
+        ]
         erased = [
-            f'(NEW."{each}" IS OLD."{each}" OR NEW."{each}" IS replace(OLD."{each}", {SQLITE_WORDS}(), \'{ERASED}\'))'
-            for each in self.columns
+            f'(NEW."{column}" IS OLD."{column}" OR NEW."{column}" IS replace(OLD."{column}", {SQLITE_WORDS}(), \'{ERASED}\'))'
+            for column in self.columns
         ]
         return " AND ".join([declared, *unchanged, *erased])
 
 
-def on_sqlite_of_whole_row(kind: str, key: str) -> str:
-    """When a row that is erased whole may be deleted."""
+def sqlite_whole_row_condition(kind: str, key: str) -> str:
+    """Return the SQL condition under which a whole row may be deleted by an erasure."""
     return (
         f"{SQLITE_SUBJECT}() IS ('{kind}:' || OLD.\"{key}\")"
         f" AND EXISTS (SELECT 1 FROM {_ERASURES} WHERE subject = {SQLITE_SUBJECT}())"
     )
 
 
-def of(table: str) -> Erasable | None:
-    """What may be erased of a guarded table; None where that is nothing."""
+def get_erasable_table(table: str) -> ErasableTable | None:
+    """Return the erasable columns of a protected table, or None if it has none."""
     return _erasable().get(table)
 
 
 @cache
-def _erasable() -> dict[str, Erasable]:
-    found = {}
-    for name, how in registry.KEEPING.items():
-        model = registry.model(name)
+def _erasable() -> dict[str, ErasableTable]:
+    tables = {}
+    for name, policy in registry.POLICIES.items():
+        model = registry.get_model(name)
         history = getattr(model, "history", None)
         kind, key = str(model._meta.model_name), str(model._meta.pk.column)
         columns = texts(model)
-        if columns and how.kept is registry.Kept.APPEND_ONLY:
-            found[model._meta.db_table] = Erasable(kind, key, columns, is_history=False)
+        if columns and policy.kept is registry.Mutability.APPEND_ONLY:
+            tables[model._meta.db_table] = ErasableTable(kind, key, columns, is_history=False)
         if history is not None:
-            salt = "salt" if how.salted else ""
-            found[history.model._meta.db_table] = Erasable(kind, key, columns, is_history=True, salt=salt)
-    return found
+            salt = "salt" if policy.salted else ""
+            tables[history.model._meta.db_table] = ErasableTable(kind, key, columns, is_history=True, salt=salt)
+    return tables
 
 
 SQLITE_PAYLOAD = (
@@ -128,12 +133,12 @@ SQLITE_PINNED = (
 
 POSTGRESQL_DECLARED = f"nullif(current_setting('{POSTGRESQL_SUBJECT}', true), '')"
 POSTGRESQL_PINNED = SQLITE_PINNED.replace(f"IS {SQLITE_SUBJECT}()", f"= {POSTGRESQL_DECLARED}")
-# The function is told: kind and key.
+# Trigger arguments: model name and key column.
 POSTGRESQL_WHOLE_ROW = (
     f"{POSTGRESQL_DECLARED} = TG_ARGV[0] || ':' || (to_jsonb(OLD) ->> TG_ARGV[1])"
     f" AND EXISTS (SELECT 1 FROM {_ERASURES} WHERE subject = {POSTGRESQL_DECLARED})"
 )
-# The function is told: kind, key, whether it is a history, its column of salt, and the columns in which words stand.
+# Trigger arguments: model name, key column, "history" or "row", salt column, then the text columns.
 POSTGRESQL_ROW = f"""
 DECLARE
   was jsonb := to_jsonb(OLD);

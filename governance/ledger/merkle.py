@@ -1,5 +1,7 @@
-"""The Merkle tree of RFC 6962, section 2.1, as it grows with the ledger. `governance/verify.py` checks what
-comes from here by an implementation of its own."""
+"""An append-only Merkle tree (RFC 6962, section 2.1).
+
+`governance/verify.py` checks its output with an independent implementation.
+"""
 
 import hashlib
 
@@ -15,8 +17,9 @@ def node_hash(left: bytes, right: bytes) -> bytes:
 
 
 class Tree:
-    """Keeps the hash of each full subtree, level by level, so that a root or a proof at any size takes a
-    few hashes and no leaf is hashed twice."""
+    """A Merkle tree that stores the hash of every full subtree, so that a root or proof at any size takes a few
+    hashes.
+    """
 
     def __init__(self) -> None:
         self._levels: list[bytearray] = [bytearray()]
@@ -26,7 +29,7 @@ class Tree:
         return len(self._levels[0]) // SIZE
 
     def append(self, data: bytes) -> None:
-        """Adds a leaf, and each subtree that it completes."""
+        """Add a leaf and each subtree that it completes."""
         self.last, node = data, leaf_hash(data)
         for level in self._levels:
             level += node
@@ -36,13 +39,15 @@ class Tree:
         self._levels.append(bytearray(node))
 
     def root(self, size: int | None = None) -> bytes:
-        """MTH of the first `size` leaves."""
-        size = self._within(size)
+        """Return the Merkle tree hash (MTH) of the first `size` leaves."""
+        size = self._check_size(size)
         return self._hash(0, size) if size else hashlib.sha256(b"").digest()
 
     def inclusion(self, index: int, size: int | None = None) -> list[bytes]:
-        """PATH: the audit path of the leaf at `index` (from 0), leaf upwards, in the tree of the first `size`."""
-        size = self._within(size)
+        """Return the audit path (PATH), leaf upwards, for the zero-based `index` in the tree of the first `size`
+        leaves.
+        """
+        size = self._check_size(size)
         if not 0 <= index < size:
             raise IndexError(index)
         path, start, end = [], 0, size
@@ -57,8 +62,8 @@ class Tree:
         return path[::-1]
 
     def consistency(self, old: int, size: int | None = None) -> list[bytes]:
-        """PROOF: that the tree of the first `size` leaves contains that of the first `old`."""
-        size = self._within(size)
+        """Return the consistency proof (PROOF) between the first `old` leaves and the first `size`."""
+        size = self._check_size(size)
         if not 0 <= old <= size:
             raise IndexError(old)
         path, start, end = [], 0, size
@@ -70,11 +75,11 @@ class Tree:
             else:
                 path.append(self._hash(start, middle))
                 start = middle
-        if start:  # else the verifier knows it: it is the old root itself
+        if start:  # otherwise this node is the old root, which the verifier has
             path.append(self._hash(start, end))
         return path[::-1]
 
-    def _within(self, size: int | None) -> int:
+    def _check_size(self, size: int | None) -> int:
         if size is None:
             return len(self)
         if not 0 <= size <= len(self):
@@ -82,7 +87,7 @@ class Tree:
         return size
 
     def _hash(self, start: int, end: int) -> bytes:
-        """Of the leaves from `start` to before `end`. Only the right edge of the tree is not kept."""
+        """Return the hash of leaves[start:end]. Only the right edge of the tree has to be computed."""
         width = end - start
         if width & (width - 1) == 0:
             place = start // width * SIZE
@@ -92,5 +97,5 @@ class Tree:
 
 
 def _left(width: int) -> int:
-    """The largest power of two smaller than `width`: so many leaves stand to the left."""
+    """Return the size of the left subtree: the largest power of two smaller than `width`."""
     return 1 << (width - 1).bit_length() - 1

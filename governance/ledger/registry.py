@@ -1,5 +1,7 @@
-"""How each model of the record is kept, in one table. `ledger/triggers.py`, `ledger/chain.py` and the tests over
-the whole program read it; a model that is missing here fails them."""
+"""The mutability policy of every governance model.
+
+`ledger/triggers.py` and `ledger/chain.py` read this table. The tests fail if a model is missing from it.
+"""
 
 from dataclasses import dataclass
 from enum import Enum
@@ -8,37 +10,37 @@ from django.apps import apps
 from django.db.models import Model
 
 
-class Kept(Enum):
-    APPEND_ONLY = "append-only"  # written once; the database refuses any change
-    LEDGERED = "ledgered"  # each change is entered in the ledger; never deleted
-    FREE = "free"  # no record: made again whenever it is missing, and nothing rests on it
+class Mutability(Enum):
+    APPEND_ONLY = "append-only"  # written once; the database rejects any change
+    LEDGERED = "ledgered"  # each change is written to the ledger; never deleted
+    FREE = "free"  # not part of the audit trail; nothing in it depends on these rows
 
 
 @dataclass(frozen=True, slots=True)
-class Keeping:
-    """How a model is kept, and how its row stands in the ledger."""
+class ModelPolicy:
+    """A model's mutability, and how its rows are serialized in the ledger."""
 
-    kept: Kept
-    # Long texts stand in the ledger by their SHA-256 only.
+    kept: Mutability
+    # Long text fields, which the ledger stores only as a SHA-256 digest.
     by_digest: frozenset[str] = frozenset()
-    # The columns that decide what the public reads; empty means all.
+    # The columns that affect publication. Empty means all.
     publishes: frozenset[str] = frozenset()
-    # Whether the row is no more than a fact about a person: of one that is erased nothing is left but the receipt.
+    # Whether the row is only a fact about a person, so that erasure deletes it and leaves just the receipt.
     erased_whole: bool = False
-    # What of it no person is named by, and stays in the ledger all the same.
+    # The columns of such a row that identify nobody, and stay in the ledger after erasure.
     outlasting: frozenset[str] = frozenset()
-    # What of a person stands in the ledger only as a digest keyed with the row's own salt: gone with the row's words.
+    # Personal data, which the ledger stores only as a digest keyed with the row's salt. Erasure replaces the salt.
     salted: frozenset[str] = frozenset()
 
 
-_APPEND_ONLY = Keeping(Kept.APPEND_ONLY)
-_LEDGERED = Keeping(Kept.LEDGERED)
-_FREE = Keeping(Kept.FREE)
+_APPEND_ONLY = ModelPolicy(Mutability.APPEND_ONLY)
+_LEDGERED = ModelPolicy(Mutability.LEDGERED)
+_FREE = ModelPolicy(Mutability.FREE)
 
-KEEPING: dict[str, Keeping] = {
+POLICIES: dict[str, ModelPolicy] = {
     "LedgerEntry": _APPEND_ONLY,
     "LedgerPayload": _APPEND_ONLY,
-    "Pin": Keeping(Kept.APPEND_ONLY, by_digest=frozenset({"content", "html", "manifest"})),
+    "Pin": ModelPolicy(Mutability.APPEND_ONLY, by_digest=frozenset({"content", "html", "manifest"})),
     "PinAuthor": _APPEND_ONLY,
     "PinnedFile": _APPEND_ONLY,
     "Decision": _APPEND_ONLY,
@@ -50,31 +52,35 @@ KEEPING: dict[str, Keeping] = {
     "Rectification": _APPEND_ONLY,
     "KeptFile": _APPEND_ONLY,
     "Erasure": _APPEND_ONLY,
-    "Person": Keeping(Kept.LEDGERED, salted=frozenset({"name", "organisation", "user_id"})),
+    "Person": ModelPolicy(Mutability.LEDGERED, salted=frozenset({"name", "organisation", "user_id"})),
     "Body": _LEDGERED,
     "Terms": _LEDGERED,
     "Appointment": _LEDGERED,
     "Membership": _LEDGERED,
-    # A passage keeps the copy that it took of its route.
+    # An approval round stores its own copy of the route.
     "Route": _LEDGERED,
     "RouteStage": _LEDGERED,
     "Workshop": _LEDGERED,
     "Document": _LEDGERED,
-    "Edition": Keeping(Kept.LEDGERED, publishes=frozenset({"document_id", "state", "effective_on"})),
-    "Passage": Keeping(
-        Kept.LEDGERED,
+    "Edition": ModelPolicy(Mutability.LEDGERED, publishes=frozenset({"document_id", "state", "effective_on"})),
+    "Passage": ModelPolicy(
+        Mutability.LEDGERED,
         publishes=frozenset({"edition_id", "number", "stages", "change", "first_stage", "change_agreed_by_id"}),
     ),
-    "Submission": Keeping(Kept.LEDGERED, publishes=frozenset({"passage_id", "stage", "body_id", "pin_id", "access"})),
+    "Submission": ModelPolicy(
+        Mutability.LEDGERED, publishes=frozenset({"passage_id", "stage", "body_id", "pin_id", "access"})
+    ),
     "Meeting": _LEDGERED,
-    "Attendance": Keeping(Kept.LEDGERED, erased_whole=True, outlasting=frozenset({"meeting_id"})),
+    "Attendance": ModelPolicy(Mutability.LEDGERED, erased_whole=True, outlasting=frozenset({"meeting_id"})),
     "AgendaItem": _LEDGERED,
     "Interest": _LEDGERED,
-    "Paper": Keeping(Kept.LEDGERED, publishes=frozenset({"meeting_id", "pin_id", "file_id", "access", "published_at"})),
+    "Paper": ModelPolicy(
+        Mutability.LEDGERED, publishes=frozenset({"meeting_id", "pin_id", "file_id", "access", "published_at"})
+    ),
     "Minutes": _LEDGERED,
     # A report may become the paper for an exempt item, so its text stays out of the ledger export.
-    "BoardReport": Keeping(
-        Kept.LEDGERED,
+    "BoardReport": ModelPolicy(
+        Mutability.LEDGERED,
         by_digest=frozenset(
             {
                 "title",
@@ -94,7 +100,7 @@ KEEPING: dict[str, Keeping] = {
     # The public's own text, which they can withdraw. Moderation is recorded against the consultation.
     "ConsultationComment": _FREE,
     "CallIn": _LEDGERED,
-    "ConfirmationLink": Keeping(Kept.LEDGERED, erased_whole=True),
+    "ConfirmationLink": ModelPolicy(Mutability.LEDGERED, erased_whole=True),
     "WorkItem": _LEDGERED,
     "Citation": _LEDGERED,
     "Finding": _LEDGERED,
@@ -126,40 +132,48 @@ KEEPING: dict[str, Keeping] = {
     "Indicator": _LEDGERED,
     # Bulk data: each import or edit is recorded against the indicator.
     "Reading": _FREE,
-    # A wheel of Wagtail's workflow, made again whenever it is missing.
+    # A Wagtail workflow task, recreated whenever it is missing.
     "BoardStageTask": _FREE,
 }
 
-# The chain itself is not entered in the chain.
-_THE_LEDGER = frozenset({"LedgerEntry", "LedgerPayload"})
+# The ledger's own models have no ledger entries.
+_LEDGER_MODELS = frozenset({"LedgerEntry", "LedgerPayload"})
 
 
-def model(name: str) -> type[Model]:
+def get_model(name: str) -> type[Model]:
     return apps.get_model("governance", name)
 
 
-def keeping(model: type[Model]) -> Keeping:
-    """How `model` is kept. Raises KeyError for one that is not of the record."""
-    return KEEPING[model.__name__]
+def get_policy(model: type[Model]) -> ModelPolicy:
+    """Return the policy for `model`. Raise KeyError if it is not registered."""
+    return POLICIES[model.__name__]
 
 
-def entered() -> list[type[Model]]:
-    """The models whose every row and change stands in the ledger."""
-    return [model(name) for name, how in KEEPING.items() if how.kept is not Kept.FREE and name not in _THE_LEDGER]
+def recorded_models() -> list[type[Model]]:
+    """Return the models whose rows and changes are all written to the ledger."""
+    return [
+        get_model(name)
+        for name, policy in POLICIES.items()
+        if policy.kept is not Mutability.FREE and name not in _LEDGER_MODELS
+    ]
 
 
-def append_only() -> list[type[Model]]:
-    """The models whose tables the database guards: those written once, and the histories."""
-    written_once = [model(name) for name, how in KEEPING.items() if how.kept is Kept.APPEND_ONLY]
-    histories = [history.model for name in KEEPING if (history := getattr(model(name), "history", None))]
+def append_only_models() -> list[type[Model]]:
+    """Return the models with append-only tables: the write-once models and the history models."""
+    written_once = [get_model(name) for name, policy in POLICIES.items() if policy.kept is Mutability.APPEND_ONLY]
+    histories = [history.model for name in POLICIES if (history := getattr(get_model(name), "history", None))]
     return written_once + histories
 
 
-def written_once() -> list[type[Model]]:
-    """Those of them that take a new row only with its actor declared: a ledger's entry says itself who acted."""
-    return [model(name) for name, how in KEEPING.items() if how.kept is Kept.APPEND_ONLY and name != "LedgerEntry"]
+def write_once_models() -> list[type[Model]]:
+    """Return the write-once models that need a declared actor. `LedgerEntry` has its own actor check."""
+    return [
+        get_model(name)
+        for name, policy in POLICIES.items()
+        if policy.kept is Mutability.APPEND_ONLY and name != "LedgerEntry"
+    ]
 
 
-def declared() -> list[type[Model]]:
-    """The models of which the database takes a row, new or changed, only with its actor declared, and lets none go."""
-    return [model(name) for name, how in KEEPING.items() if how.kept is Kept.LEDGERED]
+def mutable_models() -> list[type[Model]]:
+    """Return the models whose rows need a declared actor to be inserted or updated, and cannot be deleted."""
+    return [get_model(name) for name, policy in POLICIES.items() if policy.kept is Mutability.LEDGERED]

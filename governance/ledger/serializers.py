@@ -1,5 +1,4 @@
-"""How the record looks in the ledger (interchange 4): what of an entry is hashed, and how a row of
-the record stands in a payload."""
+"""Serialize ledger entries for hashing and export, and rows for payloads."""
 
 import hashlib
 import hmac
@@ -16,67 +15,70 @@ from governance.models import Decision, LedgerEntry, LedgerPayload
 from governance.models.redaction import reader
 
 VERSION = 1
-# What stands in place of a payload that is not held.
+# Exported in place of a missing payload.
 NOT_HELD = "not held"
-BEFORE_THE_FIRST = "0" * 64
-HASHED = ("version", "seq", "at", "actor", "action", "subject", "payload_digest", "previous")
+GENESIS_HASH = "0" * 64
+HASHED_FIELDS = ("version", "seq", "at", "actor", "action", "subject", "payload_digest", "previous")
 
 
-def hashed(entry: LedgerEntry) -> dict[str, Any]:
-    """The eight keys that an entry's hash covers."""
-    return {name: getattr(entry, name) for name in HASHED}
+def hashed_fields(entry: LedgerEntry) -> dict[str, Any]:
+    """Return the eight fields that an entry's hash covers."""
+    return {name: getattr(entry, name) for name in HASHED_FIELDS}
 
 
-def exported(entry: LedgerEntry, *, ground: str | None = None) -> dict[str, Any]:
-    """An entry as others get it (interchange 4). With a `ground` its payload is withheld."""
-    return hashed(entry) | {"hash": entry.hash} | ({"withheld": ground} if ground else _payload(entry))
+def serialize_entry(entry: LedgerEntry, *, ground: str | None = None) -> dict[str, Any]:
+    """Return an entry in the export format. If `ground` is given, the payload is withheld."""
+    return hashed_fields(entry) | {"hash": entry.hash} | ({"withheld": ground} if ground else _payload(entry))
 
 
 def _payload(entry: LedgerEntry) -> dict[str, Any]:
     try:
         return {"payload": json.loads(entry.payload.canonical)}
-    except (LedgerPayload.DoesNotExist, ValueError):  # gone, or no JSON any more
+    except (LedgerPayload.DoesNotExist, ValueError):  # missing, or no longer valid JSON
         return {"withheld": NOT_HELD}
 
 
 def subject_of(row: models.Model) -> str:
-    """How the ledger names a row: `decision:7`."""
+    """Return the ledger's identifier for a row, such as `decision:7`."""
     return f"{row._meta.model_name}:{row.pk}"
 
 
-def values(row: models.Model) -> dict[str, Any]:
-    """A row as it stands in a payload: what the database holds, as JSON values."""
-    return next(rows(type(row)._base_manager.filter(pk=row.pk)))[1]
+def serialize_row(row: models.Model) -> dict[str, Any]:
+    """Read a row from the database and return its values as they appear in a payload."""
+    return next(serialize_rows(type(row)._base_manager.filter(pk=row.pk)))[1]
 
 
-def read_beside(row: models.Model) -> dict[str, Any]:
-    """What a decision knows by number only, and others read with it. The verifier compares it with what the public is
-    told."""
+def decision_context(row: models.Model) -> dict[str, Any]:
+    """Return the body name and fingerprint that a decision refers to only by ID.
+
+    The verifier compares them with the published decision.
+    """
     if not isinstance(row, Decision):
         return {}
     return {"body": row.body_name, "fingerprint": row.pin.fingerprint if row.pin else None}
 
 
-def rows(queryset: models.QuerySet, *, of: type[models.Model] | None = None) -> Iterator[tuple[str, dict[str, Any]]]:
-    """The subject and the values of each row; of lines of a history, as rows `of` the model they are about."""
+def serialize_rows(
+    queryset: models.QuerySet, *, of: type[models.Model] | None = None
+) -> Iterator[tuple[str, dict[str, Any]]]:
+    """Yield the subject and values of each row. For a history queryset, pass the original model as `of`."""
     model = of or queryset.model
     for row in queryset.order_by("pk").values(*_columns(model)).iterator(chunk_size=500):
-        yield f"{model._meta.model_name}:{row[model._meta.pk.attname]}", _stated(model, row)
+        yield f"{model._meta.model_name}:{row[model._meta.pk.attname]}", _serialize(model, row)
 
 
-def held(row: models.Model) -> dict[str, Any]:
-    """The same of a row as it was read, without asking the database again."""
-    return _stated(type(row), {name: reader.held(row, name) for name in _columns(type(row))})
+def serialize_unredacted(row: models.Model) -> dict[str, Any]:
+    """Serialize a loaded row's unredacted values without another query."""
+    return _serialize(type(row), {name: reader.held(row, name) for name in _columns(type(row))})
 
 
-def read(row: models.Model) -> dict[str, Any]:
-    """The same as whoever reads now may read it."""
-    return _stated(type(row), {name: getattr(row, name) for name in _columns(type(row))})
+def serialize_redacted(row: models.Model) -> dict[str, Any]:
+    """Serialize a loaded row as the current reader may see it."""
+    return _serialize(type(row), {name: getattr(row, name) for name in _columns(type(row))})
 
 
-def differences(now: dict[str, Any], then: dict[str, Any]) -> list[str]:
-    """The columns of `then` that are not the same now. One that came with a later migration is not in
-    older entries."""
+def changed_columns(now: dict[str, Any], then: dict[str, Any]) -> list[str]:
+    """Return the columns of `then` that differ in `now`. Older entries lack columns added by later migrations."""
     return sorted(name for name in then if name not in now or canonical(now[name]) != canonical(then[name]))
 
 
@@ -84,17 +86,17 @@ def _columns(model: type[models.Model]) -> list[str]:
     return [field.attname for field in model._meta.concrete_fields]
 
 
-def _stated(model: type[models.Model], row: dict[str, Any]) -> dict[str, Any]:
-    keeping = registry.keeping(model)
-    stated = {name: _digested(value) if name in keeping.by_digest else _json(value) for name, value in row.items()}
-    if keeping.salted:
-        salt = str(stated.pop("salt"))
-        stated |= {name: _salted(stated[name], salt) for name in keeping.salted}
-    return stated
+def _serialize(model: type[models.Model], row: dict[str, Any]) -> dict[str, Any]:
+    policy = registry.get_policy(model)
+    serialized = {name: _digested(value) if name in policy.by_digest else _json(value) for name, value in row.items()}
+    if policy.salted:
+        salt = str(serialized.pop("salt"))
+        serialized |= {name: _salted(serialized[name], salt) for name in policy.salted}
+    return serialized
 
 
-def instant(at: datetime) -> str:
-    """An instant as the ledger writes it: UTC, to the microsecond."""
+def format_timestamp(at: datetime) -> str:
+    """Format a time for the ledger: UTC, to the microsecond."""
     return at.astimezone(UTC).strftime("%Y-%m-%dT%H:%M:%S.%fZ")
 
 
@@ -103,11 +105,11 @@ def _digested(text: str) -> dict[str, str]:
 
 
 def _salted(value: Any, salt: str) -> dict[str, str]:
-    """Proves what it said to whoever holds the row, and tells nobody else."""
+    """Return an HMAC that can be checked only by someone who has the row's salt."""
     return {"salted": hmac.new(salt.encode(), canonical(value), hashlib.sha256).hexdigest()}
 
 
 def _json(value: Any) -> Any:
     if isinstance(value, datetime):
-        return instant(value)
+        return format_timestamp(value)
     return value.isoformat() if hasattr(value, "isoformat") else value

@@ -1,10 +1,14 @@
-"""Guards in the database itself: what is append-only refuses every UPDATE and DELETE whoever asks, but for
-the words of a row whose erasure is entered and declared in the transaction (governance/ledger/erasure_triggers.py); a Wagtail revision that a pin cites keeps its content, and no entry enters the ledger but from a
-transaction that declared its actor. Installed after each migrate, since
-SQLite drops a table's triggers, silently, when a migration rebuilds it.
+"""Database triggers that protect the audit trail.
 
-Residue: whoever owns the database can take the guards away. `ledger verify` then shows what was
-changed, and a checkpoint held elsewhere shows it even if the ledger was rewritten too."""
+- Append-only tables reject every UPDATE and DELETE, except for a declared erasure (see `erasure_triggers.py`).
+- A Wagtail revision that a snapshot cites cannot change.
+- Ledger entries can be inserted only by a transaction that has declared its actor.
+
+The triggers are installed after every migrate, because SQLite silently drops them when it rebuilds a table.
+
+The database owner can remove them. `ledger verify` then shows what was changed, and a checkpoint held elsewhere
+shows it even if the ledger was rewritten too.
+"""
 
 # ruff: noqa: S608 (statements are made of our own names of tables and columns, nothing from outside)
 
@@ -20,7 +24,7 @@ from governance.models import LedgerEntry, LedgerPayload, Pin
 REVISIONS = "wagtailcore_revision"
 ENTRIES = LedgerEntry._meta.db_table
 PAYLOADS = LedgerPayload._meta.db_table
-# What makes a revision the text it is; that it went live, or on whose behalf, may still be noted.
+# The columns that define a revision's content. Others, such as go-live time and user, may still change.
 PINNED_COLUMNS = (
     "id",
     "content",
@@ -33,8 +37,8 @@ PINNED_COLUMNS = (
 
 
 @dataclass(frozen=True, slots=True)
-class Guard:
-    """A trigger: the table it stands on, its name and the statement that makes it."""
+class Trigger:
+    """A trigger's table, name and CREATE statement."""
 
     table: str
     name: str
@@ -42,8 +46,8 @@ class Guard:
 
 
 @dataclass(frozen=True, slots=True)
-class Standing:
-    """A guarded table, and which of its guards do not stand as we would make them."""
+class TableStatus:
+    """A protected table and the names of its missing or altered triggers."""
 
     table: str
     missing: list[str] = field(default_factory=list)
@@ -54,109 +58,116 @@ class Standing:
 
 
 def install(using: str = DEFAULT_DB_ALIAS) -> None:
-    """Puts every guard in place, anew where it differs. Tables that do not exist yet are left out."""
-    link = connections[using]
-    with transaction.atomic(using=using), link.cursor() as cursor:
-        if link.vendor == "postgresql":
+    """Create or replace every trigger, skipping tables that do not exist yet."""
+    connection = connections[using]
+    with transaction.atomic(using=using), connection.cursor() as cursor:
+        if connection.vendor == "postgresql":
             for name, body in _POSTGRESQL_BODIES.items():
                 cursor.execute(f"CREATE OR REPLACE FUNCTION {name}() RETURNS trigger LANGUAGE plpgsql AS $${body}$$")
-        for guard in list(_guards(link, _existing(link))):
-            on_table = f' ON "{guard.table}"' if link.vendor == "postgresql" else ""
-            cursor.execute(f'DROP TRIGGER IF EXISTS "{guard.name}"{on_table}')
-            cursor.execute(guard.statement)
+        for trigger in list(_expected_triggers(connection, _existing_tables(connection))):
+            on_table = f' ON "{trigger.table}"' if connection.vendor == "postgresql" else ""
+            cursor.execute(f'DROP TRIGGER IF EXISTS "{trigger.name}"{on_table}')
+            cursor.execute(trigger.statement)
 
 
-def tables(using: str = DEFAULT_DB_ALIAS) -> list[Standing]:
-    """The tables that take no change, and those that take one only with its actor declared; each with the guards
-    that it lacks."""
-    standing = _standing(connections[using])
-    expected = dict.fromkeys(_append_only_tables() + [each.table for each in _declared()])
-    return [standing.get(table, Standing(table, ["the table itself"])) for table in expected]
+def table_statuses(using: str = DEFAULT_DB_ALIAS) -> list[TableStatus]:
+    """Return the trigger status of each table that is append-only or needs a declared actor."""
+    statuses = _statuses(connections[using])
+    expected = dict.fromkeys(_append_only_tables() + [mutable.table for mutable in _mutable_tables()])
+    return [statuses.get(table, TableStatus(table, ["the table itself"])) for table in expected]
 
 
-def revisions_stand(using: str = DEFAULT_DB_ALIAS) -> bool:
-    """Whether pinned revisions are guarded."""
-    standing = _standing(connections[using]).get(REVISIONS)
-    return standing is not None and standing.stands
+def are_revisions_protected(using: str = DEFAULT_DB_ALIAS) -> bool:
+    """Return whether the triggers on snapshot revisions are intact."""
+    status = _statuses(connections[using]).get(REVISIONS)
+    return status is not None and status.stands
 
 
-def missing(using: str = DEFAULT_DB_ALIAS) -> list[str]:
-    """The existing tables whose guards do not stand."""
-    return [each.table for each in lacking(using)]
+def unprotected_tables(using: str = DEFAULT_DB_ALIAS) -> list[str]:
+    """Return the names of existing tables with missing or altered triggers."""
+    return [status.table for status in failing_statuses(using)]
 
 
-def lacking(using: str = DEFAULT_DB_ALIAS) -> list[Standing]:
-    """The same, each with the names of the guards that it lacks."""
-    return [each for each in _standing(connections[using]).values() if not each.stands]
+def failing_statuses(using: str = DEFAULT_DB_ALIAS) -> list[TableStatus]:
+    """Return the status of each existing table with missing or altered triggers."""
+    return [status for status in _statuses(connections[using]).values() if not status.stands]
 
 
 def _append_only_tables() -> list[str]:
-    return [model._meta.db_table for model in registry.append_only()]
+    return [model._meta.db_table for model in registry.append_only_models()]
 
 
 @dataclass(frozen=True, slots=True)
-class Declared:
-    """A table that takes a row, new or changed, only with its actor declared; and the rows that may leave it: none, or
-    those of a kind, by their key, that are erased whole."""
+class MutableTable:
+    """A table that needs a declared actor for inserts and updates.
+
+    Its rows cannot be deleted, except by an erasure if `erased_whole` holds the model name and key column.
+    """
 
     table: str
     erased_whole: tuple[str, ...] = ()
 
 
-def _declared() -> list[Declared]:
+def _mutable_tables() -> list[MutableTable]:
     return [
-        Declared(
+        MutableTable(
             model._meta.db_table,
-            (str(model._meta.model_name), str(model._meta.pk.column)) if registry.keeping(model).erased_whole else (),
+            (str(model._meta.model_name), str(model._meta.pk.column))
+            if registry.get_policy(model).erased_whole
+            else (),
         )
-        for model in registry.declared()
+        for model in registry.mutable_models()
     ]
 
 
 def _written_once_tables() -> list[str]:
-    return [model._meta.db_table for model in registry.written_once()]
+    return [model._meta.db_table for model in registry.write_once_models()]
 
 
-def _standing(link: BaseDatabaseWrapper) -> dict[str, Standing]:
-    """By existing table, whether the database holds each of its guards exactly as we would make it."""
-    held = _held_on_postgresql(link) if link.vendor == "postgresql" else _held_on_sqlite(link)
-    standing: dict[str, Standing] = {}
-    for guard in _guards(link, _existing(link)):
-        key = (guard.table, guard.name, guard.statement)
-        found = standing.setdefault(guard.table, Standing(guard.table))
-        if key not in held:
-            found.missing.append(guard.name)
-    return standing
+def _statuses(connection: BaseDatabaseWrapper) -> dict[str, TableStatus]:
+    """Compare each existing table's triggers with the expected definitions."""
+    installed = (
+        _installed_on_postgresql(connection) if connection.vendor == "postgresql" else _installed_on_sqlite(connection)
+    )
+    statuses: dict[str, TableStatus] = {}
+    for trigger in _expected_triggers(connection, _existing_tables(connection)):
+        key = (trigger.table, trigger.name, trigger.statement)
+        status = statuses.setdefault(trigger.table, TableStatus(trigger.table))
+        if key not in installed:
+            status.missing.append(trigger.name)
+    return statuses
 
 
-def _existing(link: BaseDatabaseWrapper) -> set[str]:
-    with link.cursor() as cursor:
-        return set(link.introspection.table_names(cursor))
+def _existing_tables(connection: BaseDatabaseWrapper) -> set[str]:
+    with connection.cursor() as cursor:
+        return set(connection.introspection.table_names(cursor))
 
 
-def _guards(link: BaseDatabaseWrapper, existing: set[str]) -> Iterator[Guard]:
+def _expected_triggers(connection: BaseDatabaseWrapper, existing: set[str]) -> Iterator[Trigger]:
     tables = [table for table in _append_only_tables() if table in existing]
-    declared = [each for each in _declared() if each.table in existing]
+    declared = [mutable for mutable in _mutable_tables() if mutable.table in existing]
     written_once = [table for table in _written_once_tables() if table in existing]
     pins = Pin._meta.db_table
     has_pins = pins in existing and REVISIONS in existing
-    if link.vendor == "postgresql":
-        yield from _on_postgresql(tables, declared, written_once, has_pins)
+    if connection.vendor == "postgresql":
+        yield from _postgresql_triggers(tables, declared, written_once, has_pins)
     else:
         for table in tables:
-            yield from _append_only_on_sqlite(link, table)
-        for each in declared:
-            yield from _declared_on_sqlite(each)
+            yield from _append_only_on_sqlite(connection, table)
+        for mutable in declared:
+            yield from _declared_on_sqlite(mutable)
         for table in written_once:
-            yield _sqlite_guard(table, "declared_insert", "BEFORE INSERT", _NOBODY, _refused_by_sqlite(table, "INSERT"))
+            yield _sqlite_trigger(
+                table, "declared_insert", "BEFORE INSERT", _NO_ACTOR, _sqlite_error_message(table, "INSERT")
+            )
         if ENTRIES in tables:
             undeclared = f"NEW.actor IS NOT {actors.SQLITE_FUNCTION}()"
-            yield _sqlite_guard(ENTRIES, "declared_actor", "BEFORE INSERT", undeclared, _UNDECLARED)
+            yield _sqlite_trigger(ENTRIES, "declared_actor", "BEFORE INSERT", undeclared, _UNDECLARED)
         if has_pins:
             yield from _pinned_on_sqlite(pins)
 
 
-# PostgreSQL: one function for what is append-only, one for pinned revisions
+# PostgreSQL: trigger functions shared between tables.
 
 _UNDECLARED = f"{ENTRIES} is append-only, and only by the actor that the transaction declared"
 _CHANGED = " OR ".join(f"OLD.{column} IS DISTINCT FROM NEW.{column}" for column in PINNED_COLUMNS)
@@ -186,7 +197,7 @@ BEGIN
   RETURN NEW;
 END """,
 }
-# Nothing of the record is written by nobody, and nothing of it goes but by an erasure.
+# Every write needs a declared actor, and only an erasure may delete.
 _POSTGRESQL_BODIES |= {
     "governance_declared_change": f"""
 BEGIN
@@ -222,7 +233,7 @@ _POSTGRESQL_EVENTS = {
     "governance_declared_row": ("INSERT", "ROW"),
     "governance_no_truncate": ("TRUNCATE", "STATEMENT"),
 }
-# By trigger, the bits of pg_trigger.tgtype: 1 each row, 2 before, 4 INSERT, 8 DELETE, 16 UPDATE, 32 TRUNCATE.
+# The pg_trigger.tgtype bits of each trigger: 1 each row, 2 before, 4 INSERT, 8 DELETE, 16 UPDATE, 32 TRUNCATE.
 _POSTGRESQL_TYPES = {
     "governance_append_only": 2 + 8 + 16 + 32,
     "governance_only_erasure": 1 + 2 + 8 + 16,
@@ -235,44 +246,48 @@ _POSTGRESQL_TYPES = {
 }
 
 
-def _on_postgresql(
-    tables: list[str], declared: list[Declared], written_once: list[str], has_pins: bool
-) -> Iterator[Guard]:
-    """For each statement, so that also one that meets no row is refused."""
+def _postgresql_triggers(
+    tables: list[str], declared: list[MutableTable], written_once: list[str], has_pins: bool
+) -> Iterator[Trigger]:
+    """Yield the triggers. The append-only one is statement-level, so it also rejects statements that match no rows."""
     for table in tables:
-        yield _postgresql_guard(table, "governance_append_only")
-        yield _postgresql_guard(
+        yield _postgresql_trigger(table, "governance_append_only")
+        yield _postgresql_trigger(
             table, "governance_only_erasure_of_payload" if table == PAYLOADS else "governance_only_erasure"
         )
-    for each in declared:
-        yield _postgresql_guard(each.table, "governance_declared_change")
-        yield _postgresql_guard(each.table, "governance_no_truncate")
+    for mutable in declared:
+        yield _postgresql_trigger(mutable.table, "governance_declared_change")
+        yield _postgresql_trigger(mutable.table, "governance_no_truncate")
     for table in written_once:
-        yield _postgresql_guard(table, "governance_declared_row")
+        yield _postgresql_trigger(table, "governance_declared_row")
     if ENTRIES in tables:
-        yield _postgresql_guard(ENTRIES, "governance_declared_actor")
+        yield _postgresql_trigger(ENTRIES, "governance_declared_actor")
     if has_pins:
-        yield _postgresql_guard(REVISIONS, "governance_pinned_revision")
+        yield _postgresql_trigger(REVISIONS, "governance_pinned_revision")
 
 
-def _postgresql_guard(table: str, name: str) -> Guard:
-    """What a function that stands on many tables may let through on this one, it is told."""
-    events, each = _POSTGRESQL_EVENTS.get(name, ("UPDATE OR DELETE", "ROW"))
-    told = ", ".join(f"'{argument}'" for argument in _told(table, name))
-    statement = f'CREATE TRIGGER {name} BEFORE {events} ON "{table}" FOR EACH {each} EXECUTE FUNCTION {name}({told})'
-    return Guard(table, name, statement)
+def _postgresql_trigger(table: str, name: str) -> Trigger:
+    """Build a trigger. Shared functions get their per-table settings as arguments."""
+    events, level = _POSTGRESQL_EVENTS.get(name, ("UPDATE OR DELETE", "ROW"))
+    arguments = ", ".join(f"'{argument}'" for argument in _trigger_arguments(table, name))
+    statement = (
+        f'CREATE TRIGGER {name} BEFORE {events} ON "{table}" FOR EACH {level} EXECUTE FUNCTION {name}({arguments})'
+    )
+    return Trigger(table, name, statement)
 
 
-def _told(table: str, name: str) -> list[str]:
-    if name == "governance_only_erasure" and (of := erasure_triggers.of(table)):
-        return of.arguments
+def _trigger_arguments(table: str, name: str) -> list[str]:
+    if name == "governance_only_erasure" and (erasable := erasure_triggers.get_erasable_table(table)):
+        return erasable.arguments
     if name == "governance_declared_change":
-        return [argument for each in _declared() if each.table == table for argument in each.erased_whole]
+        return [
+            argument for mutable in _mutable_tables() if mutable.table == table for argument in mutable.erased_whole
+        ]
     return []
 
 
-def _held_on_postgresql(link: BaseDatabaseWrapper) -> set[tuple[str, ...]]:
-    with link.cursor() as cursor:
+def _installed_on_postgresql(connection: BaseDatabaseWrapper) -> set[tuple[str, ...]]:
+    with connection.cursor() as cursor:
         cursor.execute(
             "SELECT c.relname, t.tgname, t.tgtype, p.prosrc, t.tgargs FROM pg_trigger t"
             " JOIN pg_class c ON c.oid = t.tgrelid JOIN pg_proc p ON p.oid = t.tgfoid"
@@ -280,98 +295,99 @@ def _held_on_postgresql(link: BaseDatabaseWrapper) -> set[tuple[str, ...]]:
             [list(_POSTGRESQL_BODIES)],
         )
         return {
-            (table, name, _made_again(table, name, bytes(told)))
-            for table, name, kind, body, told in cursor.fetchall()
+            (table, name, _rebuild_statement(table, name, bytes(arguments)))
+            for table, name, kind, body, arguments in cursor.fetchall()
             if kind == _POSTGRESQL_TYPES[name] and body == _POSTGRESQL_BODIES[name]
         }
 
 
-def _made_again(table: str, name: str, told: bytes) -> str:
-    """The statement that made a trigger, by what its function was told; empty if we would tell it something else."""
-    if told.decode().split("\0")[:-1] != _told(table, name):
+def _rebuild_statement(table: str, name: str, arguments: bytes) -> str:
+    """Rebuild an installed trigger's CREATE statement, or return "" if its arguments are not the expected ones."""
+    if arguments.decode().split("\0")[:-1] != _trigger_arguments(table, name):
         return ""
-    return _postgresql_guard(table, name).statement
+    return _postgresql_trigger(table, name).statement
 
 
-# SQLite: a trigger for each verb. INSERT OR REPLACE deletes the row in its way without a word to any
-# trigger on DELETE, so an INSERT that meets a row is refused as well.
+# SQLite: one trigger per operation. INSERT OR REPLACE deletes the conflicting row without firing DELETE triggers, so
+# a conflicting INSERT is rejected too.
 
 
-def _append_only_on_sqlite(link: BaseDatabaseWrapper, table: str) -> Iterator[Guard]:
-    columns = _columns(link, table)
+def _append_only_on_sqlite(connection: BaseDatabaseWrapper, table: str) -> Iterator[Trigger]:
+    columns = _columns(connection, table)
     for verb in ("UPDATE", "DELETE"):
-        yield _sqlite_guard(
+        yield _sqlite_trigger(
             table,
             f"no_{verb.lower()}",
             f"BEFORE {verb}",
             f"NOT ({_sqlite_erasure(table, verb, columns)})",
             f"{table} is append-only: {verb} refused",
         )
-    yield _sqlite_guard(
+    yield _sqlite_trigger(
         table,
         "no_replace",
         "BEFORE INSERT",
-        _meets_a_row(link, table),
+        _conflict_condition(connection, table),
         f"{table} is append-only: a row like this exists",
     )
 
 
-def _declared_on_sqlite(of: Declared) -> Iterator[Guard]:
-    """What would replace a row is an INSERT, and declares its actor or is refused."""
-    stays = f"NOT ({erasure_triggers.on_sqlite_of_whole_row(*of.erased_whole)})" if of.erased_whole else "1"
-    for verb, when in (("INSERT", _NOBODY), ("UPDATE", _NOBODY), ("DELETE", f"{_NOBODY} OR {stays}")):
-        refused = _refused_by_sqlite(of.table, verb)
-        yield _sqlite_guard(of.table, f"declared_{verb.lower()}", f"BEFORE {verb}", when, refused)
+def _declared_on_sqlite(mutable: MutableTable) -> Iterator[Trigger]:
+    """Yield the triggers that require an actor. A REPLACE is an INSERT, so it needs one too."""
+    is_protected = (
+        f"NOT ({erasure_triggers.sqlite_whole_row_condition(*mutable.erased_whole)})" if mutable.erased_whole else "1"
+    )
+    for verb, when in (("INSERT", _NO_ACTOR), ("UPDATE", _NO_ACTOR), ("DELETE", f"{_NO_ACTOR} OR {is_protected}")):
+        message = _sqlite_error_message(mutable.table, verb)
+        yield _sqlite_trigger(mutable.table, f"declared_{verb.lower()}", f"BEFORE {verb}", when, message)
 
 
-_NOBODY = f"{actors.SQLITE_FUNCTION}() IS NULL"
+_NO_ACTOR = f"{actors.SQLITE_FUNCTION}() IS NULL"
 
 
-def _refused_by_sqlite(table: str, verb: str) -> str:
+def _sqlite_error_message(table: str, verb: str) -> str:
     return f"{table} is part of the record: {verb} refused" + ("" if verb == "DELETE" else ", no actor is declared")
 
 
 def _sqlite_erasure(table: str, verb: str, columns: list[str]) -> str:
     if table == PAYLOADS:
         return erasure_triggers.SQLITE_PAYLOAD if verb == "DELETE" else "0"
-    of = erasure_triggers.of(table)
-    return of.on_sqlite(verb, columns) if of else "0"
+    erasable = erasure_triggers.get_erasable_table(table)
+    return erasable.sqlite_condition(verb, columns) if erasable else "0"
 
 
-def _columns(link: BaseDatabaseWrapper, table: str) -> list[str]:
-    with link.cursor() as cursor:
+def _columns(connection: BaseDatabaseWrapper, table: str) -> list[str]:
+    with connection.cursor() as cursor:
         cursor.execute("SELECT name FROM pragma_table_info(%s)", [table])
         return [name for (name,) in cursor.fetchall()]
 
 
-def _pinned_on_sqlite(pins: str) -> Iterator[Guard]:
+def _pinned_on_sqlite(pins: str) -> Iterator[Trigger]:
     is_pinned = f"EXISTS (SELECT 1 FROM {pins} WHERE revision_id = OLD.id)"
     changed = " OR ".join(f"OLD.{column} IS NOT NEW.{column}" for column in PINNED_COLUMNS)
-    refused = "a pinned revision does not change"
-    held = f"({changed}) AND {is_pinned} AND NOT {erasure_triggers.SQLITE_PINNED}"
-    yield _sqlite_guard(REVISIONS, "pinned_update", "BEFORE UPDATE", held, refused)
-    yield _sqlite_guard(REVISIONS, "pinned_delete", "BEFORE DELETE", is_pinned, refused)
-    yield _sqlite_guard(REVISIONS, "pinned_replace", "BEFORE INSERT", is_pinned.replace("OLD.id", "NEW.id"), refused)
+    message = "a pinned revision does not change"
+    is_protected = f"({changed}) AND {is_pinned} AND NOT {erasure_triggers.SQLITE_PINNED}"
+    yield _sqlite_trigger(REVISIONS, "pinned_update", "BEFORE UPDATE", is_protected, message)
+    yield _sqlite_trigger(REVISIONS, "pinned_delete", "BEFORE DELETE", is_pinned, message)
+    yield _sqlite_trigger(REVISIONS, "pinned_replace", "BEFORE INSERT", is_pinned.replace("OLD.id", "NEW.id"), message)
 
 
-def _sqlite_guard(table: str, what: str, event: str, when: str, message: str) -> Guard:
-    name = f"{table}_{what}"
+def _sqlite_trigger(table: str, suffix: str, event: str, when: str, message: str) -> Trigger:
+    name = f"{table}_{suffix}"
     statement = (
         f'CREATE TRIGGER "{name}" {event} ON "{table}" WHEN {when} BEGIN SELECT RAISE(ABORT, \'{message}\'); END'
     )
-    return Guard(table, name, statement)
+    return Trigger(table, name, statement)
 
 
-def _held_on_sqlite(link: BaseDatabaseWrapper) -> set[tuple[str, ...]]:
-    with link.cursor() as cursor:
+def _installed_on_sqlite(connection: BaseDatabaseWrapper) -> set[tuple[str, ...]]:
+    with connection.cursor() as cursor:
         cursor.execute("SELECT tbl_name, name, sql FROM sqlite_master WHERE type = 'trigger'")
         return set(cursor.fetchall())
 
 
-def _meets_a_row(link: BaseDatabaseWrapper, table: str) -> str:
-    """Whether a row to be inserted has a key of one that stands: SQLite's own number, the primary key, or
-    a unique index."""
-    with link.cursor() as cursor:
+def _conflict_condition(connection: BaseDatabaseWrapper, table: str) -> str:
+    """Return SQL that tests whether a new row conflicts on rowid, the primary key or a unique index."""
+    with connection.cursor() as cursor:
         cursor.execute("SELECT name, pk FROM pragma_table_info(%s)", [table])
         columns = cursor.fetchall()
         keys = [([name for name, is_key in columns if is_key], "")]
@@ -383,12 +399,12 @@ def _meets_a_row(link: BaseDatabaseWrapper, table: str) -> str:
         for index, sql in cursor.fetchall():
             cursor.execute("SELECT name FROM pragma_index_info(%s)", [index])
             keys.append(([name for (name,) in cursor.fetchall()], (sql or "").partition(" WHERE ")[2]))
-    same = [_same(table, key, condition, [name for name, _ in columns]) for key, condition in keys]
+    same = [_same_key_condition(table, key, condition, [name for name, _ in columns]) for key, condition in keys]
     return " OR ".join([f'EXISTS (SELECT 1 FROM "{table}" WHERE rowid = NEW.rowid)', *same])
 
 
-def _same(table: str, key: list[str], condition: str, columns: list[str]) -> str:
-    """A standing row with the same key; where the index is partial, only rows (and a new row) it holds."""
+def _same_key_condition(table: str, key: list[str], condition: str, columns: list[str]) -> str:
+    """Return SQL that tests for an existing row with the same key, honouring a partial index's condition."""
     matches = " AND ".join(f'"{column}" = NEW."{column}"' for column in key)
     if not condition:
         return f'EXISTS (SELECT 1 FROM "{table}" WHERE {matches})'

@@ -1,5 +1,7 @@
-"""What of the record is closed to the public, and on which ground: what was taken in private, and what
-was withheld since. Its entries stay in the chain, without their payloads."""
+"""Work out which rows are hidden from the public, and why: private items and later takedowns.
+
+Their entries stay in the chain but are exported without payloads.
+"""
 
 from collections.abc import Iterator
 from dataclasses import dataclass, field
@@ -54,22 +56,24 @@ from governance.models.submissions import CLOSED, Access
 from governance.states import EditionState
 
 
-def _as_decided(model: type[Model], decision: str = "") -> Iterator[tuple[type[Model], str]]:
-    """A decision, or what hangs on one, is as private as that was taken, and as what it is about."""
+def _decision_lookups(model: type[Model], decision: str = "") -> Iterator[tuple[type[Model], str]]:
+    """Yield the lookups that make a decision or a dependent row private: its own access, and that of what it
+    concerns.
+    """
     for about in reversed(ABOUT):
         yield model, f"{decision}{about}access"
         yield model, f"{decision}{about}agenda_item__access"
 
 
-# What is private, by itself or with what it hangs on, and where that says so; the nearest last.
+# Each model with the lookups that can make it private. The most direct lookup comes last, so its ground wins.
 PRIVATE: tuple[tuple[type[Model], str], ...] = (
-    # What its recorder replaced is as private as what took its place, and as its text.
+    # A re-recorded decision is as private as its replacement and the replacement's submission.
     (Decision, "replaced_by__submission__access"),
     (Decision, "replaced_by__access"),
-    *_as_decided(Decision),
+    *_decision_lookups(Decision),
     (Condition, "decision__replaced_by__submission__access"),
     (Condition, "decision__replaced_by__access"),
-    *_as_decided(Condition, "decision__"),
+    *_decision_lookups(Condition, "decision__"),
     (Interest, "agenda_item__access"),
     (MeetingAction, "agenda_item__access"),
     (ScrutinyDetail, "meeting_action__agenda_item__access"),
@@ -78,8 +82,8 @@ PRIVATE: tuple[tuple[type[Model], str], ...] = (
     (WorkItem, "agenda_item__access"),
     (Override, "agenda_item__access"),
     (OverrideProposal, "agenda_item__access"),
-    *_as_decided(Rectification, "decision__"),
-    *_as_decided(CallIn, "decision__"),
+    *_decision_lookups(Rectification, "decision__"),
+    *_decision_lookups(CallIn, "decision__"),
     (KeptFile, "papers__agenda_item__access"),
     (KeptFile, "papers__access"),
     (Paper, "agenda_item__access"),
@@ -87,9 +91,9 @@ PRIVATE: tuple[tuple[type[Model], str], ...] = (
     (Submission, "access"),
     (Paper, "access"),
 )
-# Texts, with the way to what they were put before a body as, and to what was decided on them. One that was also put before a
-# body in public, or decided on in public before that was private, is public. What an edition means may be written anew for each
-# body, and a document is as public as its editions.
+# Document content, with lookups to its submissions and decisions. It is public if it was also submitted to a body in
+# public, or decided on in public before becoming private. Implications may be rewritten for each body. A document is
+# as public as its editions.
 PRIVATE_TEXTS: dict[type[Model], tuple[str, str]] = {
     PinnedFile: ("pin__submissions", "pin__decisions"),
     Pin: ("submissions", "decisions"),
@@ -112,74 +116,79 @@ PRIVATE_TEXTS: dict[type[Model], tuple[str, str]] = {
     ProgressUpdate: ("action__priority__year__edition__passages__submissions", ""),
     Document: ("editions__passages__submissions", ""),
 }
-# What says a text as a body changed it, or as it meets a condition, with the way to that text. No body has it before it.
+# Models that hold a text amended by a body or to meet a condition, with the lookup to the snapshot. It has no
+# submission.
 AMENDED: dict[type[Model], str] = {Pin: "", PinnedFile: "pin__"}
 
 
 def grounds(*subjects: str) -> dict[str, str]:
-    """By how the ledger names it, why something is closed: of `subjects`, or of all there is."""
-    found = _grounds()
-    return {subject: ground for subject, ground in found.items() if not subjects or subject in subjects}
+    """Map each hidden subject to its ground, optionally only for `subjects`."""
+    by_subject = _grounds()
+    return {subject: ground for subject, ground in by_subject.items() if not subjects or subject in subjects}
 
 
 @while_unchanged
 def _grounds() -> dict[str, str]:
-    found = dict(_closed())
+    by_subject = dict(_private_subjects())
     with as_held():
         hidden = list(Withholding.objects.filter(lifted_at__isnull=True))
-    found |= {each.subject: each.get_ground_display() for each in hidden}
-    return found | {f"withholding:{each.pk}": each.get_ground_display() for each in hidden}
+    by_subject |= {takedown.subject: takedown.get_ground_display() for takedown in hidden}
+    return by_subject | {f"withholding:{takedown.pk}": takedown.get_ground_display() for takedown in hidden}
 
 
-# So reads what was entered of minutes before they were published; within words, the quotes would be escaped.
+# Marks the payload of minutes saved before publication. Free text cannot match it, because its quotes are escaped.
 _UNPUBLISHED = '"is_unpublished":true'
 
 
 @dataclass(frozen=True, slots=True)
-class Closed:
-    """What of the chain goes out without its payload, asked for once for many entries."""
+class PayloadFilter:
+    """Decide which payloads to withhold, loading the grounds once for many entries."""
 
     grounds: dict[str, str] = field(default_factory=grounds)
     hidden: Hidden = field(default_factory=withheld)
 
     def ground_of(self, entry: LedgerEntry) -> str | None:
-        """Why the payload of an entry is not shown: by its subject, or because it repeats words that are withheld."""
+        """Return why an entry's payload is withheld, if it is: its subject is hidden, or it repeats redacted text."""
         if not hasattr(entry, "payload"):
             return self.hidden.erased.get(entry.subject)
         if ground := self.grounds.get(entry.subject):
             return ground
         if notices := self.hidden.parts.get(entry.subject):
             return next(iter(notices.values()))
-        text = str(entry.payload.canonical)  # bytes, where somebody tampered with it
+        text = str(entry.payload.canonical)  # may be bytes after tampering
         if _UNPUBLISHED in text:
             return "Not published"
         repeats = self.hidden.repeated(text.replace('\\"', '"'), entry.subject)
         return "It repeats what is withheld" if repeats else None
 
 
-def erased() -> dict[str, int]:
-    """The subjects whose words were erased, as the ledger names them, each with the last entry that may have lost
-    what it recorded."""
+def erased_subjects() -> dict[str, int]:
+    """Map each erased subject to the last entry whose payload may have been deleted."""
     return dict(Erasure.objects.order_by().values_list("subject").annotate(Max("up_to")))
 
 
 def private_rows() -> Iterator[QuerySet]:
-    """The rows that were taken in private, model by model. A text is private with what was decided on it in private,
-    unless it was also put before a body in public; a document, unless it has an edition that anyone may know of."""
+    """Yield a queryset of private rows for each model.
+
+    A text considered in private is private unless it was also submitted in public. A document is private unless it
+    has a publicly known edition.
+    """
     for model in dict.fromkeys(model for model, _ in PRIVATE):
         is_private = Q()
-        for access_of in (way for each, way in PRIVATE if each is model):
-            is_private |= _says_so(model, access_of)
+        for access_of in (lookup for candidate, lookup in PRIVATE if candidate is model):
+            is_private |= _private_filter(model, access_of)
         yield model._default_manager.filter(is_private)
     for rows, _ in _private_texts():
         yield rows
-    yield Minutes.objects.filter(pk__in=said_in_minutes().values("id"))
+    yield Minutes.objects.filter(pk__in=minutes_revealing_private_items().values("id"))
 
 
-def said_in_minutes() -> QuerySet:
-    """Each version of minutes that was written before an item was taken in private, and says all of it, once for each such
-    item (`meeting__items`). Minutes that a meeting has confirmed are public as they are: an item is closed on an agenda with
-    such minutes only from the later one to which it went."""
+def minutes_revealing_private_items() -> QuerySet:
+    """Return the versions of minutes that were written before an item became private, and so report it in full.
+
+    There is one row for each such item (`meeting__items`). Confirmed minutes stay public as they are: an item on
+    their agenda can be made private only from the later agenda that it moved to.
+    """
     then = AgendaItem.history.filter(id=OuterRef("meeting__items"), history_date__lte=OuterRef("written_at"))
     written = Minutes.history.exclude(text="").filter(meeting__items__access__in=CLOSED)
     confirmed = Minutes.objects.exclude(state=Minutes.State.DRAFT).filter(
@@ -190,62 +199,66 @@ def said_in_minutes() -> QuerySet:
     )
 
 
-def _says_so(model: type[Model], access_of: str) -> Q:
-    """That a row says, by that way, that it is private. A decision says so for good, and may have been opened since."""
-    way = access_of.removesuffix("access")
-    if way.endswith(("concerns__", "decision__", "replaced_by__")) or (model is Decision and not way):
-        return kept_private(way)
+def _private_filter(model: type[Model], access_of: str) -> Q:
+    """Return a filter for rows that the lookup makes private. A decision's access is fixed, but it may have been
+    opened.
+    """
+    prefix = access_of.removesuffix("access")
+    if prefix.endswith(("concerns__", "decision__", "replaced_by__")) or (model is Decision and not prefix):
+        return kept_private(prefix)
     return Q(**{f"{access_of}__in": CLOSED})
 
 
-def editions() -> QuerySet:
-    """Those that were put before bodies in private alone: anyone else does not even read that they are there."""
-    return _in_private_alone(Edition)
+def private_editions() -> QuerySet:
+    """Return the editions submitted only in private. Even their existence is hidden from the public."""
+    return _submitted_only_in_private(Edition)
 
 
-def documents() -> QuerySet:
-    """Those of which anyone may know an edition: more than drafts, and what is before bodies in private."""
-    return Document.objects.filter(editions__in=_known()).distinct()
+def public_documents() -> QuerySet:
+    """Return the documents with a publicly known edition, which excludes drafts and private submissions."""
+    return Document.objects.filter(editions__in=_public_editions()).distinct()
 
 
 def _private_texts() -> Iterator[tuple[QuerySet, str]]:
-    """The texts that are private, model by model, each with the way to where that is said."""
+    """Yield each model's private texts with the lookup to their access level."""
     for model, (submissions, _) in PRIVATE_TEXTS.items():
-        yield _in_private_alone(model), f"{submissions}__access"
+        yield _submitted_only_in_private(model), f"{submissions}__access"
     for model, pin in AMENDED.items():
         yield _amended_in_private(model, pin), f"{pin}edition__passages__submissions__access"
 
 
 def _amended_in_private(model: type[Model], pin: str) -> QuerySet:
-    """As private as the edition was before a body, unless the amended text was decided on in public."""
-    found = {f"{pin}submissions": None, f"{pin}edition__passages__submissions__access__in": CLOSED}
+    """Return the amended texts of editions considered in private, unless the amended text was decided on in public."""
+    filters = {f"{pin}submissions": None, f"{pin}edition__passages__submissions__access__in": CLOSED}
     in_public = {f"{pin}decisions__in": Decision.objects.open().standing()}
-    return model._default_manager.filter(**found).exclude(**in_public)
+    return model._default_manager.filter(**filters).exclude(**in_public)
 
 
-def _in_private_alone(model: type[Model]) -> QuerySet:
+def _submitted_only_in_private(model: type[Model]) -> QuerySet:
     submissions, decisions = PRIVATE_TEXTS[model]
     access_of = f"{submissions}__access"
     closed = model._default_manager.filter(**{f"{access_of}__in": CLOSED}).exclude(**{access_of: Access.OPEN})
     if decisions:
         closed = closed.exclude(**{f"{decisions}__in": Decision.objects.open().standing()})
-    return closed.exclude(editions__in=_known()) if model is Document else closed
+    return closed.exclude(editions__in=_public_editions()) if model is Document else closed
 
 
-def _known() -> QuerySet[Edition]:
-    """The editions that were put before a body in public, or are known from elsewhere. One on which a body decided in public
-    stays known when it is a draft again."""
+def _public_editions() -> QuerySet[Edition]:
+    """Return the editions submitted in public or known from another source.
+
+    An edition that a body decided on in public stays known when it returns to draft.
+    """
     decided = Decision.objects.open().standing().filter(submission__isnull=False).values("submission__passage__edition")
     is_known = ~Q(state=EditionState.DRAFTING) | Q(pk__in=decided)
-    return Edition.objects.filter(is_known).exclude(pk__in=editions())
+    return Edition.objects.filter(is_known).exclude(pk__in=private_editions())
 
 
-def _closed() -> Iterator[tuple[str, str]]:
+def _private_subjects() -> Iterator[tuple[str, str]]:
     labels = dict(Access.choices)
-    found = [(model._default_manager.filter(_says_so(model, way)), way) for model, way in PRIVATE]
-    found += _private_texts()
-    for rows, access_of in found:
+    querysets = [(model._default_manager.filter(_private_filter(model, lookup)), lookup) for model, lookup in PRIVATE]
+    querysets += _private_texts()
+    for rows, access_of in querysets:
         for pk, access in rows.values_list("pk", access_of):
             yield f"{rows.model._meta.model_name}:{pk}", labels[access]
-    for pk, access in said_in_minutes().values_list("id", "meeting__items__access"):
+    for pk, access in minutes_revealing_private_items().values_list("id", "meeting__items__access"):
         yield f"minutes:{pk}", labels[access]

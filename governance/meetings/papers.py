@@ -121,7 +121,7 @@ def how_it_stands(paper: Paper) -> str:
 
 
 def is_public(paper: Paper) -> bool:
-    return paper.published_at is not None and not exempt_information.hides(paper)
+    return paper.published_at is not None and not exempt_information.is_private_paper(paper)
 
 
 def is_to_follow(paper: Paper) -> bool:

@@ -203,7 +203,7 @@ def public_record(
         "alternatives": decision.alternatives,
         "shortfalls": decision.shortfalls,
         "shortfall_reason": decision.shortfall_reason,
-        "decided_by": attendance.decider(decision),
+        "decided_by": attendance.decision_maker_name(decision),
         "minute_number": decision.minute_number,
         "source": decision.source,
     }
@@ -228,7 +228,7 @@ def public_part(decision: Decision) -> dict[str, Any]:
         "outcome": decision.outcome,
         "page_url": decision.get_absolute_url(),
         "record": record_of(decision),
-        "ground": exempt_information.reason(decision),
+        "ground": exempt_information.describe_decision_ground(decision),
         "wording": decision.public_wording,
         "basis": decision.basis,
         "notice": follow_up.describe(follow_up.for_decision(decision)),
@@ -265,7 +265,7 @@ def _step(passage: Passage, body: Body, stage: approval_routes.Stage, submission
     decision = _last_decision(submission)
     if decision is None:
         return _waiting(body, submission)
-    accepted = approval_routes.lets_go_on(
+    accepted = approval_routes.can_advance(
         stage, outcome=decision.outcome, quorum_met=decision.quorum_of_outcome.get("met")
     )
     state = "done" if decision.is_settled and accepted else "stopped" if passage.ended_at else "here"

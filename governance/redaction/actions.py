@@ -21,7 +21,7 @@ def withhold(
     *, subject: models.Model, ground: Withholding.Ground, by: Person, part: str = "", note: str = ""
 ) -> Withholding:
     """From now on the public reads a notice in the place of `part` of the row, or of all its words."""
-    with chain.writing():
+    with chain.write_transaction():
         raise_if_errors(refusals(subject=subject, ground=ground, part=part, by=by))
         withholding = Withholding(
             subject=subject_of(subject),
@@ -31,7 +31,7 @@ def withhold(
             withheld_at=timezone.now(),
             withheld_by=by,
         )
-        chain.keep(withholding, action="withholding.made", by=by)
+        chain.save_with_entry(withholding, action="withholding.made", by=by)
         for each in _elsewhere(subject):
             carry(came_from=subject, onto=each, by=by)
             tell(each)
@@ -78,7 +78,7 @@ def carry(*, came_from: models.Model, onto: models.Model, by: Person) -> None:
                 withheld_at=made.withheld_at,
                 withheld_by=made.withheld_by,
             )
-            chain.keep(again, action="withholding.made", by=by, why="It is withheld where it came from.")
+            chain.save_with_entry(again, action="withholding.made", by=by, why="It is withheld where it came from.")
 
 
 def _elsewhere(subject: models.Model) -> Iterable[models.Model]:
@@ -110,12 +110,12 @@ def on_other_agendas(item: AgendaItem) -> list[AgendaItem]:
 def lift(*, withholding: Withholding, why: str, by: Person) -> Withholding:
     """The public reads it again, on every agenda to which it came. A name stays as the seat alone: the clerk sets how a
     member is shown."""
-    with chain.writing():
+    with chain.write_transaction():
         withholding = Withholding.objects.select_for_update().get(pk=withholding.pk)
         raise_if_errors(refusals_to_lift(withholding=withholding, why=why, by=by))
         for each in all_of(withholding):
             each.lifted_at = timezone.now()
-            chain.keep(each, action="withholding.lifted", by=by, why=why)
+            chain.save_with_entry(each, action="withholding.lifted", by=by, why=why)
             tell(row_of(each.subject))
         withholding.refresh_from_db()
         return withholding
@@ -162,7 +162,7 @@ def _show_the_seat_alone(person: Person, by: Person) -> None:
     """In every seat: a name that is withheld at one board is not read at another."""
     for seat in Membership.objects.filter(person=person).exclude(public_form=Membership.PublicForm.SEAT):
         seat.public_form = Membership.PublicForm.SEAT
-        chain.keep(seat, action="membership.name_withheld", by=by)
+        chain.save_with_entry(seat, action="membership.name_withheld", by=by)
 
 
 def tell(subject: models.Model) -> None:

@@ -22,9 +22,9 @@ REQUIRED: dict[str, dict[str, str]] = {
 
 def save_report(*, report: BoardReport, by: Actor) -> BoardReport:
     """Save a new or edited report."""
-    with chain.writing():
+    with chain.write_transaction():
         raise_if_errors(validate_report(report=report, by=by))
-        return chain.keep(report, action="report.changed" if report.pk else "report.created", by=by)
+        return chain.save_with_entry(report, action="report.changed" if report.pk else "report.created", by=by)
 
 
 def validate_report(*, report: BoardReport, by: Actor) -> list[str]:
@@ -34,16 +34,16 @@ def validate_report(*, report: BoardReport, by: Actor) -> list[str]:
 
 def remove_report(*, report: BoardReport, by: Actor) -> BoardReport:
     """Take a report off the list. Copies that were attached to agenda items stay."""
-    with chain.writing():
+    with chain.write_transaction():
         raise_if_errors(permissions.validate_partnership_officer(by))
         report = BoardReport.objects.get(pk=report.pk)
         report.is_removed = True
-        return chain.keep(report, action="report.removed", by=by)
+        return chain.save_with_entry(report, action="report.removed", by=by)
 
 
 def attach_report(*, agenda_item: AgendaItem, title: str, name: str, data: bytes, by: Person) -> Paper:
     """Store a rendered report and make it a paper for the item. Later changes to the data do not alter the paper."""
-    with chain.writing():
+    with chain.write_transaction():
         raise_if_errors(paper_actions.refusals(agenda_item=agenda_item, by=by, title=title))
         file = file_actions.keep_file(name=name, data=data, by=by)
         return paper_actions.attach_paper(agenda_item=agenda_item, title=title, file=file, by=by)

@@ -140,7 +140,7 @@ def _public_value(number: float, unit: str) -> str:
 def decisions(title: str, found: Iterable[Decision], as_at: date) -> Outline:
     parts: list[Part] = []
     for decision in found:
-        is_private = exempt_information.covers(decision)
+        is_private = exempt_information.is_private_decision(decision)
         parts += [
             Heading(exempt_information.safe_title(decision) if is_private else decision.title),
             Paragraph(f"{decision.body_name} {sections.when_decided(decision)}", f"Decision {decision.pk}"),

@@ -1,11 +1,11 @@
-"""What of an agenda stands: nothing more is done to an item that was taken off it."""
+"""Rules for agenda items."""
 
 from governance.models import AgendaItem
 from signpost.errors import ErrorDetail
 
 
-def refusals(item: AgendaItem) -> list[str]:
-    """Why nothing is done to the item."""
+def validate_on_agenda(item: AgendaItem) -> list[str]:
+    """Return an error if the item was removed from the agenda."""
     if not item.is_taken_off:
         return []
     return [

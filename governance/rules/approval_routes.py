@@ -1,5 +1,7 @@
-"""The stages of a passage: what a body may resolve, what comes next, and when it takes effect.
-Read from the copy of the route that the passage took when it started."""
+"""The stages of an approval round: allowed outcomes, the next stage and the effective date.
+
+Stages are read from the copy of the route taken when the round started.
+"""
 
 from collections.abc import Iterable
 from dataclasses import asdict, dataclass
@@ -11,7 +13,7 @@ from governance.models import Decision, Passage, Route, RouteStage
 from governance.states import GRANTING, OUTCOMES_WITHOUT_QUORUM, RESOLVABLE, STILL_TO_DECIDE, Outcome
 from signpost.errors import ErrorDetail
 
-# What a body may always do with what is put before it. Where the route does not take that as enough, it waits for the body.
+# Outcomes a body may always choose. If the stage does not accept the outcome, the edition stays with that body.
 ALWAYS_POSSIBLE = frozenset(
     {
         Outcome.AGREED_IN_PRINCIPLE,
@@ -23,13 +25,13 @@ ALWAYS_POSSIBLE = frozenset(
         Outcome.WITHDRAWN,
     }
 )
-# What never lets an edition go on, whatever a route says.
+# Outcomes that never advance an edition, whatever the route says.
 STOPPING = frozenset({Outcome.DEFERRED, Outcome.REFERRED_BACK, Outcome.REJECTED, Outcome.WITHDRAWN})
 
 
 @dataclass(frozen=True, slots=True)
 class Stage:
-    """One body on a route, and what it is asked."""
+    """A body on an approval route, and what it is asked to do."""
 
     number: int
     body: int
@@ -38,44 +40,44 @@ class Stage:
     accepts: tuple[str, ...]
     notice_days: int
     effective_after_days: int
-    # A passage older than this rule asks again.
+    # The default applies to rounds stored without this field.
     amending: str = RouteStage.Amending.CONCUR
 
 
-def faults(route: Route) -> list[str]:
-    """Why nothing can set out on the route."""
-    asked = list(route.stages.standing())
-    boards = [stage for stage in asked if not stage.is_workshop]
-    found = [] if asked else [ErrorDetail(f"The approval route “{route}” has no stages.", code="route_empty")]
-    if asked and not boards:
-        found.append(
+def validate_route(route: Route) -> list[str]:
+    """Return the errors that prevent the route from being used."""
+    route_stages = list(route.stages.standing())
+    boards = [stage for stage in route_stages if not stage.is_workshop]
+    errors = [] if route_stages else [ErrorDetail(f"The approval route “{route}” has no stages.", code="route_empty")]
+    if route_stages and not boards:
+        errors.append(
             ErrorDetail(f"The approval route “{route}” needs a board after its workshop.", code="route_needs_board")
         )
     for stage in boards:
         if not stage.accepts:
-            found.append(
+            errors.append(
                 ErrorDetail(
                     f"Choose which outcomes at the {stage.body} move a draft to the next stage.",
                     code="stage_needs_outcomes",
                 )
             )
         if stopping := STOPPING.intersection(stage.accepts):
-            named = ", ".join(sorted(Outcome(each).label.lower() for each in stopping))
-            found.append(
+            labels = ", ".join(sorted(Outcome(outcome).label.lower() for outcome in stopping))
+            errors.append(
                 ErrorDetail(
-                    f"“{named}” at the {stage.body} stops a draft. Remove it from the outcomes that move a "
+                    f"“{labels}” at the {stage.body} stops a draft. Remove it from the outcomes that move a "
                     "draft to the next stage.",
                     code="stage_outcome_invalid",
                 )
             )
-    return found + circles(asked) + validate_workshop_position(asked)
+    return errors + validate_no_loops(route_stages) + validate_workshop_position(route_stages)
 
 
-def validate_workshop_position(asked: Iterable[RouteStage]) -> list[str]:
-    later = sorted(asked, key=lambda stage: stage.number)[1:]
+def validate_workshop_position(route_stages: Iterable[RouteStage]) -> list[str]:
+    later = sorted(route_stages, key=lambda stage: stage.number)[1:]
     return (
         [ErrorDetail("A workshop must be the first stage of its route.", code="workshop_not_first")]
-        if any(each.is_workshop for each in later)
+        if any(other.is_workshop for other in later)
         else []
     )
 
@@ -89,22 +91,24 @@ def board_stages(route: Route) -> list[RouteStage]:
     return [stage for stage in route.stages.standing() if not stage.is_workshop]
 
 
-def circles(asked: Iterable[RouteStage]) -> list[str]:
-    """Where stages lead an edition back to where it was. A body may come again, after another and for something else:
-    first to endorse and at the end to decide. Asked the same twice, it could only repeat itself; what it approved
-    and another body changed comes back to it without a stage (`amending`)."""
+def validate_no_loops(asked: Iterable[RouteStage]) -> list[str]:
+    """Return errors for stages that form a loop.
+
+    A body may appear again after another body and for a different purpose, such as to endorse and later to decide. A
+    text that it approved and another body amended returns to it without a stage (see `amending`).
+    """
     asked = sorted(asked, key=lambda stage: stage.number)
-    found: list[str] = [
+    errors: list[str] = [
         ErrorDetail(f"The {after.body} appears twice in a row. Remove one of its stages.", code="stage_repeated")
         for before, after in pairwise(asked)
         if before.body_id == after.body_id
     ]
-    if found:
-        return found
+    if errors:
+        return errors
     seen = set()
     for stage in asked:
         if (stage.body_id, stage.purpose) in seen:
-            found.append(
+            errors.append(
                 ErrorDetail(
                     f"The route returns to the {stage.body} {stage.get_purpose_display()} a second time. "
                     "Remove one of those stages or change its purpose.",
@@ -112,11 +116,11 @@ def circles(asked: Iterable[RouteStage]) -> list[str]:
                 )
             )
         seen.add((stage.body_id, stage.purpose))
-    return found
+    return errors
 
 
 def snapshot(route: Route) -> list[dict[str, Any]]:
-    """The route as it is now, for a passage to keep."""
+    """Return a copy of the route's stages to store on an approval round."""
     return [
         asdict(
             Stage(
@@ -135,39 +139,44 @@ def snapshot(route: Route) -> list[dict[str, Any]]:
 
 
 def stages(passage: Passage) -> tuple[Stage, ...]:
-    """The stages of a passage, in order."""
+    """Return the stages of an approval round, in order."""
     return tuple(Stage(**(stage | {"accepts": tuple(stage["accepts"])})) for stage in passage.stages)
 
 
 def stage(passage: Passage, number: int) -> Stage:
-    """The stage with that number. Raises LookupError if the passage has none."""
-    for each in stages(passage):
-        if each.number == number:
-            return each
+    """Return the stage with this number, or raise LookupError."""
+    for candidate in stages(passage):
+        if candidate.number == number:
+            return candidate
     raise LookupError(f"{passage} has no stage {number}")
 
 
-def following(passage: Passage, number: int) -> Stage | None:
-    """The stage after `number`; None after the last."""
-    return next((each for each in stages(passage) if each.number == number + 1), None)
+def next_stage(passage: Passage, number: int) -> Stage | None:
+    """Return the stage after `number`, or None after the last."""
+    return next((candidate for candidate in stages(passage) if candidate.number == number + 1), None)
 
 
 def accepts(stage: Stage, outcome: str) -> bool:
-    """Whether an outcome lets an edition go on at a stage. An approval with conditions is an approval;
-    its suspensive conditions hold the edition up by themselves."""
+    """Return whether the stage accepts the outcome.
+
+    Approval with conditions counts as approval. Suspensive conditions block the edition separately.
+    """
     if outcome == Outcome.APPROVED_WITH_CONDITIONS and Outcome.APPROVED in stage.accepts:
         return True
     return outcome in stage.accepts
 
 
-def lets_go_on(stage: Stage, *, outcome: str, quorum_met: bool | None) -> bool:
-    """Whether an outcome takes the edition past this stage. A body short of its quorum never does."""
+def can_advance(stage: Stage, *, outcome: str, quorum_met: bool | None) -> bool:
+    """Return whether the outcome advances the edition past this stage. An inquorate decision never does."""
     return accepts(stage, outcome) and quorum_met is not False
 
 
-def is_still_to_come(decision: Decision) -> bool:
-    """Whether what it is about is still to be decided, so that the notice given of it stands: the body put it off, or
-    granted less than the route asks for; on what has no route, it agreed in principle alone."""
+def is_undecided(decision: Decision) -> bool:
+    """Return whether the matter is still to be decided, so that its notice remains valid.
+
+    That is so if the body deferred it or granted less than the route requires or, without a route, agreed only in
+    principle.
+    """
     if decision.outcome in STILL_TO_DECIDE or decision.is_for_information:
         return True
     if decision.submission is None:
@@ -177,13 +186,15 @@ def is_still_to_come(decision: Decision) -> bool:
     return not accepts(stage(decision.submission.passage, decision.submission.stage), decision.outcome)
 
 
-def outcomes(stage: Stage | None, *, quorum_met: bool | None) -> list[Outcome]:
-    """What the body may resolve: at a stage only what the stage accepts and what is always possible."""
-    possible = [each for each in RESOLVABLE if stage is None or accepts(stage, each) or each in ALWAYS_POSSIBLE]
-    return [each for each in possible if quorum_met is not False or each in OUTCOMES_WITHOUT_QUORUM]
+def allowed_outcomes(stage: Stage | None, *, quorum_met: bool | None) -> list[Outcome]:
+    """Return the outcomes available to the body, given the stage and the quorum."""
+    possible = [
+        outcome for outcome in RESOLVABLE if stage is None or accepts(stage, outcome) or outcome in ALWAYS_POSSIBLE
+    ]
+    return [outcome for outcome in possible if quorum_met is not False or outcome in OUTCOMES_WITHOUT_QUORUM]
 
 
 def effective_date(stages: Iterable[Stage], *, decided_on: date) -> date:
-    """The day from which an edition is in force once the last body has decided."""
+    """Return the date on which an edition takes effect after the last body's decision."""
     last = max(stages, key=lambda stage: stage.number)
     return decided_on + timedelta(days=last.effective_after_days)

@@ -1,5 +1,4 @@
-"""Who was there for one item, and who of them may be counted and vote: from the attendance, the
-interests declared and the substitutes, as the clerk wrote them down."""
+"""Work out who was present for an item and who may count and vote, from attendance, interests and substitutes."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
@@ -23,31 +22,33 @@ from governance.models import (
 )
 from governance.rules import terms_of_reference
 
-# A meeting that begins in the afternoon or evening may go on past midnight, until this hour at the latest.
+# A meeting that starts after noon may run past midnight, until NIGHT_ENDS at the latest.
 NOON, NIGHT_ENDS = time(12), time(6)
 _NIGHT = timedelta(days=1)
 
 
 def since_start(at: time, begins: time) -> timedelta:
-    """How long after a meeting began, by the clock on the wall, a time of its day or of the night after it is; less than
-    nothing for one before it began."""
+    """Return the wall-clock time from the meeting's start to `at`, allowing for midnight. Negative if `at` is
+    earlier.
+    """
     is_past_midnight = begins >= NOON and at < NIGHT_ENDS
     passed = datetime.combine(date.min, at) - datetime.combine(date.min, begins)
     return passed + _NIGHT if is_past_midnight else passed
 
 
 @dataclass(frozen=True, slots=True)
-class Stretch:
-    """From when to when somebody was there; empty is from the start, or to the end. Who arrived before it began, or as it
-    did, was there from the start."""
+class AttendancePeriod:
+    """A period of attendance. None means from the start or to the end. Early arrival counts as from the start."""
 
     arrived: time | None = None
     left: time | None = None
     online: bool = False
 
     def covers(self, taken_at: time | None, *, begins: time = time()) -> bool:
-        """Whether they were there then; if nobody wrote down when it was, only who stayed throughout was. Times are in
-        the order of a meeting that `begins` then."""
+        """Return whether the period includes `taken_at`, in a meeting that starts at `begins`.
+
+        If the time was not recorded, only a period that spans the whole meeting counts.
+        """
         if taken_at is None:
             at_the_start = self.arrived is None or since_start(self.arrived, begins) <= timedelta()
             return at_the_start and self.left is None
@@ -58,25 +59,27 @@ class Stretch:
 
 @dataclass(frozen=True, slots=True)
 class Presence:
-    """Somebody with a vote who came: a member, or a substitute in the place of one (`stands_for` is that
-    member's person, `seat` the seat that is filled)."""
+    """A voting member or substitute who attended.
+
+    For a substitute, `stands_for` is the person ID of the member they replace and `seat` is that member's seat.
+    """
 
     person: int
     seat: str
-    stretches: tuple[Stretch, ...] = (Stretch(),)
+    stretches: tuple[AttendancePeriod, ...] = (AttendancePeriod(),)
     stands_for: int | None = None
     left_for_item: bool = False
-    # Stayed, with a disclosable pecuniary interest and no dispensation.
+    # Stayed in the room with a disclosable pecuniary interest and no dispensation.
     is_barred: bool = False
-    # When the meeting began: what comes after midnight comes after it.
+    # The meeting's start time, used to order times after midnight.
     begins: time = time()
 
-    def at(self, taken_at: time | None) -> Stretch | None:
-        return next((each for each in self.stretches if each.covers(taken_at, begins=self.begins)), None)
+    def at(self, taken_at: time | None) -> AttendancePeriod | None:
+        return next((period for period in self.stretches if period.covers(taken_at, begins=self.begins)), None)
 
 
-class Standing(Enum):
-    """Whether somebody counts for an item and votes on it, or why not."""
+class Eligibility(Enum):
+    """Whether an attendee counts and votes on an item, or the reason they do not."""
 
     COUNTS = "counts"
     NOT_THERE = "not_there"
@@ -86,42 +89,44 @@ class Standing(Enum):
     MEMBER_IS_THERE = "member_is_there"
 
 
-def standings(
+def assess_eligibility(
     presences: Sequence[Presence], *, taken_at: time | None, in_the_room_only: bool
-) -> list[tuple[Presence, Standing]]:
-    """Each with their standing. An interest is the person's, whichever of their seats it was declared in."""
+) -> list[tuple[Presence, Eligibility]]:
+    """Pair each attendee with their eligibility. An interest applies to the person, whichever seat it was declared
+    in.
+    """
 
-    def is_there(each: Presence) -> bool:
-        """Where only the room counts, who is online is absent, and somebody may sit in their place."""
-        stretch = each.at(taken_at)
+    def is_there(presence: Presence) -> bool:
+        """If only the room counts, an online member is absent and may be substituted."""
+        stretch = presence.at(taken_at)
         return stretch is not None and not (in_the_room_only and stretch.online)
 
-    there = {each.person for each in presences if each.stands_for is None and is_there(each)}
-    gone = {each.person for each in presences if each.left_for_item}
-    barred = {each.person for each in presences if each.is_barred}
+    present_people = {presence.person for presence in presences if presence.stands_for is None and is_there(presence)}
+    withdrawn = {presence.person for presence in presences if presence.left_for_item}
+    barred = {presence.person for presence in presences if presence.is_barred}
 
-    def standing(each: Presence) -> Standing:
-        stretch = each.at(taken_at)
+    def standing(presence: Presence) -> Eligibility:
+        stretch = presence.at(taken_at)
         if stretch is None:
-            return Standing.NOT_THERE
-        if each.person in gone:
-            return Standing.LEFT_FOR_IT
-        if each.person in barred:
-            return Standing.BARRED
-        if not is_there(each):
-            return Standing.ONLINE
-        return Standing.MEMBER_IS_THERE if each.stands_for in there else Standing.COUNTS
+            return Eligibility.NOT_THERE
+        if presence.person in withdrawn:
+            return Eligibility.LEFT_FOR_IT
+        if presence.person in barred:
+            return Eligibility.BARRED
+        if not is_there(presence):
+            return Eligibility.ONLINE
+        return Eligibility.MEMBER_IS_THERE if presence.stands_for in present_people else Eligibility.COUNTS
 
-    return [(each, standing(each)) for each in presences]
+    return [(presence, standing(presence)) for presence in presences]
 
 
 def members(meeting: Meeting) -> QuerySet[Membership]:
-    """Every seat and every substitute of the body on the day of the meeting."""
+    """Return the body's members and substitutes on the day of the meeting."""
     return Membership.objects.on(day_of(meeting)).filter(body=meeting.body_id).select_related("person")
 
 
 def voting_seats(meeting: Meeting) -> QuerySet[Membership]:
-    """The seats that have a vote; a substitute has none of their own."""
+    """Return the voting seats. A substitute has no seat of their own."""
     return members(meeting).filter(voting=True, substitute=False)
 
 
@@ -134,128 +139,126 @@ def begins_at(meeting: Meeting) -> time:
 
 
 def taken_on(item: AgendaItem) -> datetime | None:
-    """The day and the time by the clock on the wall at which an item was taken; None where nobody wrote it down."""
+    """Return the naive local date and time at which the item was taken, or None if it was not recorded."""
     if item.taken_at is None:
         return None
     begins = timezone.localtime(item.meeting.starts_at).replace(tzinfo=None)
     return begins + since_start(item.taken_at, begins.time())
 
 
-def is_to_come(at: time, meeting: Meeting) -> bool:
-    """Whether a time of the meeting, by the clock on the wall, has not come yet."""
+def is_in_future(at: time, meeting: Meeting) -> bool:
+    """Return whether a wall-clock time during the meeting is still in the future."""
     begins = timezone.localtime(meeting.starts_at).replace(tzinfo=None)
     return begins + since_start(at, begins.time()) > timezone.localtime().replace(tzinfo=None)
 
 
 def is_after(moment: datetime, decision: Decision) -> bool:
-    """Whether a moment is later than the decision: than its item was taken, where that is written down, else than
-    its day."""
+    """Return whether `moment` is after the decision: after its item's time if recorded, otherwise after its date."""
     if decision.decided_on is None:
         return False
     item = decision.agenda_item
     if item is None or item.taken_at is None:
         return timezone.localdate(moment) > decision.decided_on
-    return comes_after(moment, item)
+    return is_after_item(moment, item)
 
 
-def comes_after(moment: datetime, item: AgendaItem) -> bool:
-    """Whether a moment is later than the item: than when it was taken, where that is written down, else than the day
-    of its meeting."""
+def is_after_item(moment: datetime, item: AgendaItem) -> bool:
+    """Return whether `moment` is after the item: after its time if recorded, otherwise after the meeting date."""
     local, taken = timezone.localtime(moment).replace(tzinfo=None), taken_on(item)
     return local.date() > day_of(item.meeting) if taken is None else local > taken
 
 
 def of_meeting(meeting: Meeting) -> list[Presence]:
-    """Who with a vote came, whatever was on the agenda."""
+    """Return the voting members and substitutes who attended, ignoring interests."""
     return list(_presences(meeting, interests=()))
 
 
 def for_item(item: AgendaItem) -> list[Presence]:
-    """The same, as far as their interests let them take part in one item."""
+    """Return the voting members and substitutes who attended, with their interests in this item."""
     return list(_presences(item.meeting, interests=item.interests.standing().select_related("membership")))
 
 
-def entitled(item: AgendaItem) -> list[Membership]:
-    """Who may move, second and vote on an item: in the order of their names, each person once."""
+def entitled_members(item: AgendaItem) -> list[Membership]:
+    """Return the members entitled to move, second and vote on an item, once each and sorted by name."""
     counted = {
-        each.person
-        for each, standing in standings(
-            for_item(item), taken_at=item.taken_at, in_the_room_only=_in_the_room(_terms(item))
+        attendee.person
+        for attendee, standing in assess_eligibility(
+            for_item(item), taken_at=item.taken_at, in_the_room_only=_is_in_person_only(_terms(item))
         )
-        if standing is Standing.COUNTS
+        if standing is Eligibility.COUNTS
     }
-    found = {each.person_id: each for each in members(item.meeting) if each.person_id in counted}
-    return sorted(found.values(), key=lambda each: each.person.name)
+    by_person = {attendee.person_id: attendee for attendee in members(item.meeting) if attendee.person_id in counted}
+    return sorted(by_person.values(), key=lambda attendee: attendee.person.name)
 
 
 @dataclass(frozen=True, slots=True)
-class OnTheRoll:
-    """One member or substitute, and in words how they stand to an item."""
+class RollEntry:
+    """A member or substitute, whether they count for an item, and an explanation."""
 
     membership: Membership
     counts: bool
     sentence: str
 
 
-def roll(item: AgendaItem) -> list[OnTheRoll]:
-    """Everybody on the body that day: who counts for the item, and why the others do not."""
-    allowed = _terms(item)
-    attendance = {each.membership_id: each for each in _came(item.meeting, allowed)}
-    said = dict(item.meeting.attendance.values_list("membership", "state"))
-    judged = {
+def roll(item: AgendaItem) -> list[RollEntry]:
+    """Return everyone on the body that day, with whether they count for the item and why."""
+    terms = _terms(item)
+    attendance = {row.membership_id: row for row in _voting_attendance(item.meeting, terms)}
+    states = dict(item.meeting.attendance.values_list("membership", "state"))
+    eligibility = {
         pk: standing
         for (pk, _), (_, standing) in zip(
             attendance.items(),
-            standings(for_item(item), taken_at=item.taken_at, in_the_room_only=_in_the_room(allowed)),
+            assess_eligibility(for_item(item), taken_at=item.taken_at, in_the_room_only=_is_in_person_only(terms)),
             strict=True,
         )
     }
     return [
-        _on_the_roll(each, judged.get(each.pk), said.get(each.pk), item) for each in _by_name(members(item.meeting))
+        _roll_entry(row, eligibility.get(row.pk), states.get(row.pk), item) for row in _by_name(members(item.meeting))
     ]
 
 
-_WORDS = {
-    Standing.COUNTS: "Counts towards the quorum and may vote.",
-    Standing.LEFT_FOR_IT: "Declared an interest and left for this item.",
-    Standing.BARRED: "Has a disclosable pecuniary interest and no dispensation, so takes no part.",
-    Standing.ONLINE: "Attended online. Only members in the room count for this body.",
-    Standing.MEMBER_IS_THERE: "Does not count, because the member they substitute for was present.",
+_EXPLANATIONS = {
+    Eligibility.COUNTS: "Counts towards the quorum and may vote.",
+    Eligibility.LEFT_FOR_IT: "Declared an interest and left for this item.",
+    Eligibility.BARRED: "Has a disclosable pecuniary interest and no dispensation, so takes no part.",
+    Eligibility.ONLINE: "Attended online. Only members in the room count for this body.",
+    Eligibility.MEMBER_IS_THERE: "Does not count, because the member they substitute for was present.",
 }
 
 
-def _on_the_roll(membership: Membership, standing: Standing | None, said: str | None, item: AgendaItem) -> OnTheRoll:
-    if standing is Standing.NOT_THERE:
-        known = (
+def _roll_entry(membership: Membership, standing: Eligibility | None, state: str | None, item: AgendaItem) -> RollEntry:
+    if standing is Eligibility.NOT_THERE:
+        sentence = (
             "Was not present for this item."
             if item.taken_at
             else "Arrived late or left early. Enter the time this item was taken."
         )
-        return OnTheRoll(membership, False, known)
+        return RollEntry(membership, False, sentence)
     if standing:
-        return OnTheRoll(membership, standing is Standing.COUNTS, _WORDS[standing])
-    if said == Attendance.State.PRESENT:
-        return OnTheRoll(membership, False, "Present, but not a voting member.")
-    return OnTheRoll(membership, False, f"{Attendance.State(said).label}." if said else "Not said.")
+        return RollEntry(membership, standing is Eligibility.COUNTS, _EXPLANATIONS[standing])
+    if state == Attendance.State.PRESENT:
+        return RollEntry(membership, False, "Present, but not a voting member.")
+    return RollEntry(membership, False, f"{Attendance.State(state).label}." if state else "Not said.")
 
 
-def _by_name(found: Iterable[Membership]) -> list[Membership]:
-    return sorted(found, key=lambda each: each.person.name)
+def _by_name(memberships: Iterable[Membership]) -> list[Membership]:
+    return sorted(memberships, key=lambda membership: membership.person.name)
 
 
-def _in_the_room(allowed: Terms | None) -> bool:
-    return terms_of_reference.powers_of(allowed).in_the_room_only
+def _is_in_person_only(terms: Terms | None) -> bool:
+    return terms_of_reference.powers_of(terms).in_the_room_only
 
 
 def _terms(item: AgendaItem) -> Terms | None:
     return terms_of_reference.in_force(item.meeting.body, day_of(item.meeting))
 
 
-def _came(meeting: Meeting, allowed: Terms | None) -> list[Attendance]:
-    """The attendance of those who came and could have a vote by the terms of that day, in a fixed order."""
+def _voting_attendance(meeting: Meeting, terms: Terms | None) -> list[Attendance]:
+    """Return the attendance rows of those present who could vote under the terms in force, in a stable order."""
     present = meeting.attendance.filter(membership__in=members(meeting), state=Attendance.State.PRESENT)
-    found = present.select_related("membership", "in_place_of").order_by("pk")
-    return [each for each in found if _has_a_vote(each, substitutes=allowed is not None and allowed.substitutes)]
+    rows = present.select_related("membership", "in_place_of").order_by("pk")
+    return [row for row in rows if _has_a_vote(row, substitutes=terms is not None and terms.substitutes)]
 
 
 def _has_a_vote(attendance: Attendance, *, substitutes: bool) -> bool:
@@ -266,82 +269,87 @@ def _has_a_vote(attendance: Attendance, *, substitutes: bool) -> bool:
 
 def _presences(meeting: Meeting, *, interests: Iterable[Interest]) -> Iterator[Presence]:
     declared = list(interests)
-    allowed = terms_of_reference.in_force(meeting.body, day_of(meeting))
-    strict = terms_of_reference.powers_of(allowed).code_of_conduct
-    gone = {each.membership.person_id for each in declared if each.left_room}
-    barred = {each.membership.person_id for each in declared if strict and _bars(each)}
-    for each in _came(meeting, allowed):
-        person = each.membership.person_id
+    terms = terms_of_reference.in_force(meeting.body, day_of(meeting))
+    strict = terms_of_reference.powers_of(terms).code_of_conduct
+    withdrawn = {row.membership.person_id for row in declared if row.left_room}
+    barred = {row.membership.person_id for row in declared if strict and _is_disqualifying(row)}
+    for row in _voting_attendance(meeting, terms):
+        person = row.membership.person_id
         yield Presence(
             person=person,
-            seat=each.in_place_of.seat if each.in_place_of else each.membership.seat,
-            stretches=stretches(each),
-            stands_for=each.in_place_of.person_id if each.in_place_of else None,
-            left_for_item=person in gone,
+            seat=row.in_place_of.seat if row.in_place_of else row.membership.seat,
+            stretches=attendance_periods(row),
+            stands_for=row.in_place_of.person_id if row.in_place_of else None,
+            left_for_item=person in withdrawn,
             is_barred=person in barred,
             begins=begins_at(meeting),
         )
 
 
-def _bars(interest: Interest) -> bool:
+def _is_disqualifying(interest: Interest) -> bool:
     return interest.kind == Interest.Kind.PECUNIARY and not interest.dispensation
 
 
-def interests_in(decision: Decision) -> tuple[str, ...]:
-    """The interests declared in what was decided, each in a sentence for anyone."""
+def describe_interests(decision: Decision) -> tuple[str, ...]:
+    """Return a public sentence for each interest declared in the decision's item."""
     item = decision.agenda_item
     if item is None:
         return ()
     standing = item.interests.standing().select_related("membership__person").order_by("pk")
-    return tuple(map(declared, standing))
+    return tuple(map(describe_interest, standing))
 
 
-def declared(interest: Interest) -> str:
-    """An interest in a sentence for anyone. Its nature and the words of a dispensation are given only where the code of
-    conduct asks for it: of those who appear by name."""
+def describe_interest(interest: Interest) -> str:
+    """Describe an interest for the public.
+
+    Its nature and any dispensation are given only for members who are named in public, as the code of conduct
+    requires.
+    """
     by_name = interest.membership.public_form == Membership.PublicForm.NAME
-    who = named(interest.membership) if by_name else "One member"
-    said = f"{who} declared an interest" + (f" ({interest.nature})" if by_name and interest.nature else "")
+    who = display_name(interest.membership) if by_name else "One member"
+    sentence = f"{who} declared an interest" + (f" ({interest.nature})" if by_name and interest.nature else "")
     left = " and left the room for this item." if interest.left_room else " and stayed."
     if not interest.dispensation:
-        return f"{said}{left}"
-    return f"{said}{left} " + (f"Dispensation: {interest.dispensation}." if by_name else "They had a dispensation.")
+        return f"{sentence}{left}"
+    return f"{sentence}{left} " + (f"Dispensation: {interest.dispensation}." if by_name else "They had a dispensation.")
 
 
-def decider(decision: Decision) -> str:
-    """Who decided for the body between its meetings, as everyone may read them: by name or title where their seat is read
-    so, else by the post or the seat that they had that day. Empty where nobody decided alone, or at all."""
+def decision_maker_name(decision: Decision) -> str:
+    """Return the public name of the individual who made a decision between meetings, or "" if there is none.
+
+    Use their name or title if their seat shows it, and otherwise the post or seat they held that day.
+    """
     if decision.decided_by_id is None or not Decision.objects.made().filter(pk=decision.pk).exists():
         return ""
-    theirs = {"person": decision.decided_by_id}
+    person_filter = {"person": decision.decided_by_id}
     day = decision.decided_on or timezone.localdate(decision.recorded_at)
-    seats = Membership.objects.on(day).filter(body=decision.body_id, **theirs)
+    seats = Membership.objects.on(day).filter(body=decision.body_id, **person_filter)
     seat = seats.select_related("person").order_by("pk").first()
     if seat and seat.public_name != seat.seat_alone:
-        return named(seat)
-    held = Appointment.objects.on(day).filter(Q(body=decision.body_id) | Q(body=None), **theirs)
-    of_a_chair = Q(post__in=(Post.CHAIR, Post.VICE_CHAIR))
-    as_such = held.filter(of_a_chair if decision.basis == Basis.CHAIRS_ACTION else ~of_a_chair)
-    if post := as_such.order_by("pk").first():
+        return display_name(seat)
+    appointments = Appointment.objects.on(day).filter(Q(body=decision.body_id) | Q(body=None), **person_filter)
+    is_chair = Q(post__in=(Post.CHAIR, Post.VICE_CHAIR))
+    relevant = appointments.filter(is_chair if decision.basis == Basis.CHAIRS_ACTION else ~is_chair)
+    if post := relevant.order_by("pk").first():
         return f"The {post.get_post_display().lower()}"
-    return named(seat) if seat else "An officer"
+    return display_name(seat) if seat else "An officer"
 
 
-def named(membership: Membership) -> str:
-    """A member as the public reads them, at the head of a line."""
+def display_name(membership: Membership) -> str:
+    """Return a member's public name with an initial capital."""
     name = membership.public_name
     return f"{name[0].upper()}{name[1:]}"
 
 
-def stretches(attendance: Attendance) -> tuple[Stretch, ...]:
-    """From when to when somebody who came was there."""
-    first = Stretch(attendance.arrived_at, attendance.left_at, attendance.mode == Attendance.Mode.ONLINE)
-    return (first, *(_read(each) for each in attendance.came_back))
+def attendance_periods(attendance: Attendance) -> tuple[AttendancePeriod, ...]:
+    """Return an attendee's periods of attendance."""
+    first = AttendancePeriod(attendance.arrived_at, attendance.left_at, attendance.mode == Attendance.Mode.ONLINE)
+    return (first, *(_parse_period(period) for period in attendance.came_back))
 
 
-def _read(stretch: dict[str, str | None]) -> Stretch:
+def _parse_period(stretch: dict[str, str | None]) -> AttendancePeriod:
     arrived, left = stretch["arrived"], stretch.get("left")
-    return Stretch(
+    return AttendancePeriod(
         time.fromisoformat(arrived) if arrived else None,
         time.fromisoformat(left) if left else None,
         stretch.get("mode") == Attendance.Mode.ONLINE,

@@ -1,5 +1,8 @@
-"""An item taken in private: on which ground, and what everyone may read of it all the same (sections 100A to
-100C and Schedule 12A of the Local Government Act 1972; a body outside Part VA gives its own reason)."""
+"""Rules for items taken in private: the exemption ground, and what must still be public.
+
+See sections 100A to 100C and Schedule 12A of the Local Government Act 1972. A body outside Part VA gives its own
+reason.
+"""
 
 from datetime import date
 from typing import Any
@@ -9,7 +12,7 @@ from governance.rules import attendance, terms_of_reference
 from governance.rules.types import Privacy
 from signpost.errors import ErrorDetail
 
-# Schedule 12A, part 1, as it stands for England.
+# Schedule 12A, part 1 (England).
 PARAGRAPHS = {
     1: "information about an individual",
     2: "information that would show who an individual is",
@@ -19,31 +22,31 @@ PARAGRAPHS = {
     6: "a notice or an order that the council means to make",
     7: "the prevention, investigation or prosecution of crime",
 }
-# What says of an item, and of what is put before a body, whether and why it is private.
+# The fields that say whether and why an agenda item or submission is private.
 COLUMNS = ("access", "exempt_paragraph", "closed_reason", "public_title")
-WITHOUT_A_TITLE = "An item taken in private"
+DEFAULT_PUBLIC_TITLE = "An item taken in private"
 
 
 def is_private(item: AgendaItem) -> bool:
     return item.access in CLOSED
 
 
-def columns(of: AgendaItem | Submission) -> dict[str, Any]:
-    """How it is private, for another row of the same matter."""
+def privacy_fields(of: AgendaItem | Submission) -> dict[str, Any]:
+    """Return the privacy fields, to copy to another row about the same matter."""
     return {name: getattr(of, name) for name in COLUMNS}
 
 
-def columns_for(body: Body, item: AgendaItem, *, on: date) -> dict[str, Any]:
-    """How a body lists what came from a private item: private as there, on a ground that it has itself."""
-    here = lawful(body, on)
-    return columns(item) | ({} if item.access in here else {"access": here[0], "exempt_paragraph": None})
+def privacy_fields_for(body: Body, item: AgendaItem, *, on: date) -> dict[str, Any]:
+    """Return the privacy fields for a matter arising from a private item, using a ground available to `body`."""
+    grounds = available_grounds(body, on)
+    return privacy_fields(item) | ({} if item.access in grounds else {"access": grounds[0], "exempt_paragraph": None})
 
 
-def covers(decision: Decision) -> bool:
-    """Whether a decision was taken in private, or is about one that was, however far back."""
+def is_private_decision(decision: Decision) -> bool:
+    """Return whether the decision, or any earlier decision that it concerns, was taken in private."""
     if was_taken_in_private(decision):
         return True
-    return decision.concerns is not None and covers(decision.concerns)
+    return decision.concerns is not None and is_private_decision(decision.concerns)
 
 
 def was_taken_in_private(decision: Decision) -> bool:
@@ -51,35 +54,35 @@ def was_taken_in_private(decision: Decision) -> bool:
     return decision.is_kept_private or (item is not None and is_private(item))
 
 
-def hides(paper: Paper) -> bool:
-    """Whether a paper is private, by itself or with its item."""
+def is_private_paper(paper: Paper) -> bool:
+    """Return whether the paper or its agenda item is private."""
     return paper.access in CLOSED or is_private(paper.agenda_item)
 
 
 def title(item: AgendaItem) -> str:
-    """What anyone may read as the name of the item."""
-    return (item.public_title or WITHOUT_A_TITLE) if is_private(item) else item.title
+    """Return the item's title as the public may see it."""
+    return (item.public_title or DEFAULT_PUBLIC_TITLE) if is_private(item) else item.title
 
 
-def why_urgent(item: AgendaItem) -> str:
-    """What anyone may read of why the chair takes the item without notice; empty for one that is not urgent."""
+def public_urgency_reason(item: AgendaItem) -> str:
+    """Return the public reason for taking the item without notice, or "" if it is not urgent."""
     return "Withheld, because the item is private." if item.urgent_reason and is_private(item) else item.urgent_reason
 
 
 def safe_title(decision: Decision) -> str:
-    """What anyone may read as the name of a decision taken in private: the item's own, at a meeting."""
+    """Return the public title of a private decision. At a meeting, this is the item's public title."""
     item = decision.agenda_item
-    return title(item) if item and is_private(item) else decision.public_title or WITHOUT_A_TITLE
+    return title(item) if item and is_private(item) else decision.public_title or DEFAULT_PUBLIC_TITLE
 
 
-def reason(decision: Decision) -> str:
-    """The sentence of its ground, wherever it was decided."""
+def describe_decision_ground(decision: Decision) -> str:
+    """Describe a decision's exemption ground, whether it was taken at a meeting or between meetings."""
     item = decision.agenda_item
-    return sentence(item if item and is_private(item) else decision)
+    return describe_ground(item if item and is_private(item) else decision)
 
 
-def sentence(item: AgendaItem | Decision) -> str:
-    """Why the item, or the decision between meetings, is private, in a sentence for anyone; empty for an open one."""
+def describe_ground(item: AgendaItem | Decision) -> str:
+    """Describe for the public why an item or a decision between meetings is private. Return "" if it is open."""
     match item.access:
         case Access.EXEMPT if item.exempt_paragraph in PARAGRAPHS:
             about = PARAGRAPHS[item.exempt_paragraph]
@@ -93,51 +96,48 @@ def sentence(item: AgendaItem | Decision) -> str:
     return ""
 
 
-def refusals(item: AgendaItem) -> list[str]:
-    """Why the agenda cannot be published with the item as it stands: the lawful public part must be there."""
+def validate_private_item(item: AgendaItem) -> list[str]:
+    """Return errors if a private item lacks the public details that the law requires on an agenda."""
     if not is_private(item):
         return []
-    reasons = refusals_of_kind(item)
-    named = f"Item {item.number} is private"
+    errors = validate_item_ground(item)
+    prefix = f"Item {item.number} is private"
     if not item.public_title.strip():
-        reasons.append(ErrorDetail(f"{named}: enter a public title.", code="public_title_required"))
+        errors.append(ErrorDetail(f"{prefix}: enter a public title.", code="public_title_required"))
     if item.access == Access.EXEMPT and item.exempt_paragraph not in PARAGRAPHS:
-        reasons.append(
+        errors.append(
             ErrorDetail(
-                f"{named}: choose the paragraph of Schedule 12A that applies (1 to 7).",
+                f"{prefix}: choose the paragraph of Schedule 12A that applies (1 to 7).",
                 code="exempt_paragraph_required",
             )
         )
     if item.access != Access.CONFIDENTIAL and not item.closed_reason.strip():
-        reasons.append(
+        errors.append(
             ErrorDetail(
-                f"{named}: explain why the public interest in withholding it outweighs the public "
+                f"{prefix}: explain why the public interest in withholding it outweighs the public "
                 "interest in disclosing it.",
                 code="public_interest_required",
             )
         )
-    return reasons
+    return errors
 
 
-def refusals_of_kind(item: AgendaItem) -> list[str]:
-    """Why the body cannot close an item on that ground: a body outside Part VA has no exempt items."""
-    found = refusals_of_access(item.meeting.body, Access(item.access), on=attendance.day_of(item.meeting))
-    return [
-        ErrorDetail(f"Item {item.number}: {sentence[0].lower()}{sentence[1:]}", code="wrong_ground")
-        for sentence in found
-    ]
+def validate_item_ground(item: AgendaItem) -> list[str]:
+    """Return errors if the body cannot use the item's ground. A body outside Part VA has no exempt items."""
+    errors = validate_access(item.meeting.body, Access(item.access), on=attendance.day_of(item.meeting))
+    return [ErrorDetail(f"Item {item.number}: {error[0].lower()}{error[1:]}", code="wrong_ground") for error in errors]
 
 
-def lawful(body: Body, on: date) -> tuple[Access, ...]:
-    """On which grounds the body can take something in private on the day."""
+def available_grounds(body: Body, on: date) -> tuple[Access, ...]:
+    """Return the grounds on which the body can take an item in private on this date."""
     if terms_of_reference.powers(body, on).public_access:
         return Access.EXEMPT, Access.CONFIDENTIAL
     return (Access.NOT_FOR_PUBLICATION,)
 
 
-def refusals_of_access(body: Body, access: Access, *, on: date) -> list[str]:
-    """Why the body cannot take an item in private on that ground; none for an open one."""
-    if access not in CLOSED or access in lawful(body, on):
+def validate_access(body: Body, access: Access, *, on: date) -> list[str]:
+    """Return errors if the body cannot use this ground on this date. Open items always pass."""
+    if access not in CLOSED or access in available_grounds(body, on):
         return []
     if access == Access.NOT_FOR_PUBLICATION:
         return [
@@ -154,32 +154,35 @@ def refusals_of_access(body: Body, access: Access, *, on: date) -> list[str]:
     ]
 
 
-def refusals_between_meetings(
+def validate_private_decision(
     body: Body, privacy: Privacy, *, public_title: str, public_wording: str, on: date
 ) -> list[str]:
-    """Why a decision between meetings cannot be kept private so: the same grounds hold as at a meeting, and the public
-    part is written when it is recorded (for an executive regulations 13 and 20 of SI 2012/2089)."""
-    found = refusals_to_keep_private(body, privacy, public_title=public_title, on=on)
+    """Validate a private decision between meetings.
+
+    The same grounds apply as at a meeting, and the public wording is required when it is recorded (for an executive,
+    regulations 13 and 20 of SI 2012/2089).
+    """
+    errors = validate_privacy(body, privacy, public_title=public_title, on=on)
     if privacy.access in CLOSED and not public_wording.strip():
-        found.append(ErrorDetail("Enter the public wording of the decision.", code="public_wording_required"))
-    return found
+        errors.append(ErrorDetail("Enter the public wording of the decision.", code="public_wording_required"))
+    return errors
 
 
-def refusals_to_keep_private(body: Body, privacy: Privacy, *, public_title: str, on: date) -> list[str]:
-    """Why what the body decides on, or what is decided for it, cannot be kept private so."""
+def validate_privacy(body: Body, privacy: Privacy, *, public_title: str, on: date) -> list[str]:
+    """Validate the ground, reason and public title of a private matter."""
     if privacy.access not in CLOSED:
         return []
     by_law = terms_of_reference.powers(body, on).public_access
-    found: list[str] = []
+    errors: list[str] = []
     if by_law and privacy.access == Access.NOT_FOR_PUBLICATION:
-        found.append(
+        errors.append(
             ErrorDetail(
                 "A council decision can only be private as exempt or confidential. Choose one of these.",
                 code="wrong_ground",
             )
         )
     if not by_law and privacy.access != Access.NOT_FOR_PUBLICATION:
-        found.append(
+        errors.append(
             ErrorDetail(
                 f"The rules on exempt information do not apply to the {body}. Choose “not for "
                 "publication” and give the reason.",
@@ -187,30 +190,33 @@ def refusals_to_keep_private(body: Body, privacy: Privacy, *, public_title: str,
             )
         )
     if privacy.access == Access.EXEMPT and privacy.exempt_paragraph not in PARAGRAPHS:
-        found.append(
+        errors.append(
             ErrorDetail("Choose the paragraph of Schedule 12A that applies (1 to 7).", code="exempt_paragraph_required")
         )
     if privacy.access != Access.CONFIDENTIAL and not privacy.closed_reason.strip():
-        found.append(
+        errors.append(
             ErrorDetail(
                 "Explain why the public interest in withholding it outweighs the public interest in disclosing it.",
                 code="public_interest_required",
             )
         )
     if not public_title.strip():
-        found.append(ErrorDetail("Enter a public title.", code="public_title_required"))
-    return found
+        errors.append(ErrorDetail("Enter a public title.", code="public_title_required"))
+    return errors
 
 
-def refusals_to_record(item: AgendaItem, public_wording: str | None = None) -> list[str]:
-    """Why nothing is recorded of the item yet: what anyone may read of a decision is written down with it, for it
-    cannot be added once the decision counts. `public_wording` is left out until it is typed."""
+def validate_for_recording(item: AgendaItem, public_wording: str | None = None) -> list[str]:
+    """Validate a private item before recording a decision on it.
+
+    The public wording is required now because it cannot be added after confirmation. Omit `public_wording` to check
+    the item before the form is filled in.
+    """
     if not is_private(item) or public_wording is None:
-        return refusals(item)
+        return validate_private_item(item)
     if public_wording.strip():
-        return refusals(item)
+        return validate_private_item(item)
     return [
-        *refusals(item),
+        *validate_private_item(item),
         ErrorDetail(
             f"Item {item.number} is private: enter the public wording of the resolution.",
             code="public_wording_required",
@@ -218,21 +224,20 @@ def refusals_to_record(item: AgendaItem, public_wording: str | None = None) -> l
     ]
 
 
-def refusals_to_publish_outcome(item: AgendaItem) -> list[str]:
-    """Why what was resolved in private cannot be published yet: the resolution to exclude the public and a
-    written summary belong to it (section 100C(2))."""
+def validate_outcome_publication(item: AgendaItem) -> list[str]:
+    """Validate that a private item has an exclusion resolution and a public summary (section 100C(2))."""
     if not is_private(item):
         return []
-    reasons = refusals(item)
+    errors = validate_private_item(item)
     if item.access == Access.EXEMPT and not item.exclusion_resolution.strip():
-        reasons.append(
+        errors.append(
             ErrorDetail(
                 f"Item {item.number} is exempt: enter the resolution to exclude the press and public.",
                 code="exclusion_resolution_required",
             )
         )
     if not item.public_summary.strip():
-        reasons.append(
+        errors.append(
             ErrorDetail(f"Item {item.number} is private: enter a public summary.", code="public_summary_required")
         )
-    return reasons
+    return errors

@@ -21,17 +21,18 @@ DAYS_FOR_A_SECOND_NOTICE = 5
 
 @dataclass(frozen=True, slots=True)
 class ClearDays:
-    """How one body counts clear days. The law names no calendar; councils count working days for papers,
-    since these must lie open at offices that are shut at weekends (R v Swansea City Council ex parte
-    Elitestone, 1993). What is published at the `cut_off` hour or later, or on a day that does not count,
-    counts as published on the next day that does."""
+    """A body's method of counting clear days.
+
+    The law names no calendar. Councils count working days for papers, because these must be open to inspection at
+    offices that close at weekends (R v Swansea City Council ex parte Elitestone, 1993). Anything published at or
+    after `cut_off`, or on a day that does not count, is treated as published on the next day that does.
+    """
 
     days: Days = ENGLAND
     cut_off: time | None = None
 
     def day_of(self, published_at: datetime) -> date:
-        """The day that counts as the day of publication, in London. Raises ValueError for a moment without
-        its time zone."""
+        """Return the deemed publication date, in London time. Raise ValueError for a naive datetime."""
         if published_at.tzinfo is None:
             raise ValueError("The date and time must have a time zone.")
         local = published_at.astimezone(LONDON)
@@ -39,30 +40,32 @@ class ClearDays:
         return self.days.first_from(local.date() + timedelta(days=late))
 
     def given(self, published_at: datetime, meets_on: date) -> int:
-        """How many clear days lie between publication and meeting."""
+        """Return the number of clear days between publication and the meeting."""
         return self.days.between(self.day_of(published_at), meets_on)
 
     def earliest(self, published_at: datetime, count: int) -> date:
-        """The first day on which a meeting has had `count` clear days' notice."""
+        """Return the first meeting date that gives `count` clear days' notice."""
         published_on = self.day_of(published_at)
         return self.days.after(published_on, count) + timedelta(days=1) if count else published_on
 
     def latest(self, meets_on: date, count: int) -> date:
-        """The last day on which to publish, before the cut-off, for `count` clear days before a meeting."""
+        """Return the last day to publish, before the cut-off, to give `count` clear days' notice."""
         return self.days.before(meets_on, count + 1) if count else meets_on
 
 
-# Nobody counts working days for these.
+# Notice of key decisions is counted in calendar days.
 FOR_KEY_DECISIONS = ClearDays(EVERY_DAY)
 
 
 @dataclass(frozen=True, slots=True)
 class Publicity:
-    """What was made public before an executive takes a key decision, and who agreed to less.
+    """The notice given of a key decision under SI 2012/2089.
 
-    `document_at`: when the document of regulation 9(1) was published. `exception_at`: when the notice of
-    regulation 10(1)(b) was, and `chair_informed`, that the chair of scrutiny (or each member) was told.
-    `urgency_agreed_by`: who agreed that the decision cannot be deferred, one of those in regulation 11(1)."""
+    - `document_at`: when the regulation 9(1) document was published.
+    - `exception_at`: when the regulation 10(1)(b) notice was published.
+    - `chair_informed`: whether the chair of scrutiny (or each member) was informed.
+    - `urgency_agreed_by`: who agreed under regulation 11(1) that the decision cannot be deferred.
+    """
 
     document_at: datetime | None = None
     exception_at: datetime | None = None
@@ -70,27 +73,33 @@ class Publicity:
     urgency_agreed_by: str = ""
 
 
-def refusals_of_key_decision(
+def validate_key_decision_notice(
     publicity: Publicity, *, decided_on: date, for_an_exception: ClearDays = ClearDays()
 ) -> list[str]:
-    """Why a key decision may not be taken on that day. None stands in the way when one of the three roads
-    of SI 2012/2089 is open: 28 clear days (regulation 9), the general exception (10), special urgency (11)."""
+    """Return errors unless the notice satisfies one of the procedures in SI 2012/2089.
+
+    These are 28 clear days (regulation 9), the general exception (10) and special urgency (11).
+    """
     if publicity.urgency_agreed_by.strip():
         return []
-    reasons = _too_short(publicity.document_at, decided_on, DAYS_FOR_A_KEY_DECISION, FOR_KEY_DECISIONS)
-    if reasons and publicity.exception_at:
-        reasons = _too_short(publicity.exception_at, decided_on, DAYS_FOR_A_GENERAL_EXCEPTION, for_an_exception)
+    errors = _validate_notice_length(publicity.document_at, decided_on, DAYS_FOR_A_KEY_DECISION, FOR_KEY_DECISIONS)
+    if errors and publicity.exception_at:
+        errors = _validate_notice_length(
+            publicity.exception_at, decided_on, DAYS_FOR_A_GENERAL_EXCEPTION, for_an_exception
+        )
         if not publicity.chair_informed:
-            reasons.append(
+            errors.append(
                 ErrorDetail(
                     "The chair of scrutiny has not been informed of the general exception (regulation 10).",
                     code="scrutiny_chair_not_informed",
                 )
             )
-    return reasons
+    return errors
 
 
-def _too_short(published_at: datetime | None, decided_on: date, needed: int, clear: ClearDays) -> list[str]:
+def _validate_notice_length(
+    published_at: datetime | None, decided_on: date, needed: int, clear: ClearDays
+) -> list[str]:
     if published_at is None:
         return [
             ErrorDetail(
@@ -117,8 +126,7 @@ MONTHS_TO_RESPOND = 2
 
 @dataclass(frozen=True, slots=True)
 class CallInWindow:
-    """From the publication of a decision until it can no longer be called in; from then on it may be
-    carried out. A request that comes at the very moment it closes is too late."""
+    """The call-in period, from publication until the decision may be implemented. The closing time is exclusive."""
 
     opens: datetime
     closes: datetime
@@ -130,11 +138,13 @@ class CallInWindow:
 def call_in_window(
     published_at: datetime, *, days: int = 5, cut_off: time | None = None, working_days: Days = ENGLAND
 ) -> CallInWindow:
-    """The time in which a decision can be called in: until the `cut_off` hour (without one: the end) of the
-    working day number `days` after the day of its publication. What is published at the cut-off or later
-    counts as published on the next working day. Each council's own rules say how many days and which hour
-    (for example 4pm on the fifth working day); the law requires the power, section 9F(4) of the Local
-    Government Act 2000. Raises ValueError for a moment without its time zone."""
+    """Return the call-in period for a decision.
+
+    It ends `days` working days after publication, at `cut_off` or else at the end of the day. Publication at or
+    after the cut-off counts as the next working day. Section 9F(4) of the Local Government Act 2000 requires the
+    power, and each council sets the period (for example 4pm on the fifth working day). Raise ValueError for a naive
+    datetime.
+    """
     published_on = ClearDays(working_days, cut_off).day_of(published_at)
     last = working_days.after(published_on, days)
     end = datetime.combine(last, cut_off) if cut_off else datetime.combine(last + timedelta(days=1), time())
@@ -142,9 +152,11 @@ def call_in_window(
 
 
 def response_due(received_on: date, *, months: int = MONTHS_TO_RESPOND) -> date:
-    """The last day on which an authority or its executive answers scrutiny's report: within two months
-    *beginning with* the day it was received (section 9FE of the Local Government Act 2000), so the day of
-    receipt is the first. Ends on the day before the same date, or with a month that has no such date."""
+    """Return the deadline for an authority or its executive to respond to a scrutiny report.
+
+    Section 9FE of the Local Government Act 2000 allows two months *beginning with* the day of receipt. The period
+    ends the day before the corresponding date, or on the last day of a month that has no such date.
+    """
     ahead = received_on.month - 1 + months
     year, month = received_on.year + ahead // 12, ahead % 12 + 1
     days_in_month = monthrange(year, month)[1]

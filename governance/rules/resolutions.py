@@ -1,4 +1,4 @@
-"""What can be resolved, and what a record of it must say: rules over values, the same at a meeting and outside."""
+"""Validate the content of a resolution. The same rules apply at and between meetings."""
 
 from datetime import date, timedelta
 
@@ -21,59 +21,61 @@ from governance.states import (
 from signpost.dates import format_date
 from signpost.errors import ErrorDetail
 
-# What has effect later than this has a slip in its year.
-FURTHEST = timedelta(days=10 * 365)
+# A date further ahead than this is assumed to have a mistyped year.
+MAX_TIME_AHEAD = timedelta(days=10 * 365)
 
 
-def refusals_of_words(resolution: Resolution) -> list[str]:
-    """What the record needs in words. A referral says why and what must change; a withdrawal, who asked and why."""
-    found: list[str] = (
+def validate_wording(resolution: Resolution) -> list[str]:
+    """Require the wording, and reasons for a referral back or a withdrawal."""
+    errors: list[str] = (
         []
         if resolution.wording.strip()
         else [ErrorDetail("Enter the exact wording of the resolution.", code="wording_required")]
     )
     if resolution.reasons.strip():
-        return found
+        return errors
     if resolution.outcome == Outcome.REFERRED_BACK:
-        found.append(
+        errors.append(
             ErrorDetail("Enter why it is referred back and what must change.", code="referral_reason_required")
         )
     if resolution.outcome == Outcome.WITHDRAWN:
-        found.append(ErrorDetail("Enter who asked for it to be withdrawn, and why.", code="withdrawal_reason_required"))
-    return found
+        errors.append(
+            ErrorDetail("Enter who asked for it to be withdrawn, and why.", code="withdrawal_reason_required")
+        )
+    return errors
 
 
-def refusals_of_days(resolution: Resolution, *, met_on: date | None = None) -> list[str]:
-    """A body decides on the day it meets, nobody decides in the future, and nothing has effect before it is decided."""
+def validate_dates(resolution: Resolution, *, met_on: date | None = None) -> list[str]:
+    """Validate the decision date (the meeting date, and not in the future) and the effective date."""
     day = resolution.decided_on
-    found: list[str] = []
+    errors: list[str] = []
     if met_on is not None and day != met_on:
-        found.append(
+        errors.append(
             ErrorDetail(
                 f"The decision date must be the date of the meeting, {format_date(met_on)}.", code="not_meeting_date"
             )
         )
     if day > timezone.localdate():
-        found.append(ErrorDetail("The date cannot be in the future.", code="date_in_future"))
+        errors.append(ErrorDetail("The date cannot be in the future.", code="date_in_future"))
     if resolution.effective_on is not None and resolution.effective_on < day:
-        found.append(
+        errors.append(
             ErrorDetail(
                 f"The decision cannot take effect before it was made, on {format_date(day)}.",
                 code="effective_before_decision",
             )
         )
-    if resolution.effective_on is not None and resolution.effective_on > day + FURTHEST:
-        found.append(
+    if resolution.effective_on is not None and resolution.effective_on > day + MAX_TIME_AHEAD:
+        errors.append(
             ErrorDetail(
                 f"Check the year: {format_date(resolution.effective_on)} is more than 10 years ahead.",
                 code="effective_date_too_far",
             )
         )
-    return found
+    return errors
 
 
-def refusals_of_power(resolution: Resolution) -> list[str]:
-    """What lets somebody decide between meetings was agreed, and does not end before it began."""
+def validate_delegation(resolution: Resolution) -> list[str]:
+    """Validate a delegation: the outcome must allow it, and its end date must be plausible."""
     if not resolution.delegates:
         if resolution.delegates_until:
             return [
@@ -84,9 +86,9 @@ def refusals_of_power(resolution: Resolution) -> list[str]:
             ]
         return []
     outcome = Outcome(resolution.outcome)
-    found: list[str] = []
+    errors: list[str] = []
     if outcome not in DELEGATING:
-        found.append(
+        errors.append(
             ErrorDetail(
                 f"A decision recorded as “{outcome.label.lower()}” cannot delegate authority. Remove the "
                 "delegation or choose another outcome.",
@@ -94,26 +96,26 @@ def refusals_of_power(resolution: Resolution) -> list[str]:
             )
         )
     if resolution.delegates_until and resolution.delegates_until < resolution.decided_on:
-        found.append(
+        errors.append(
             ErrorDetail(
                 f"The delegation cannot end on {format_date(resolution.delegates_until)}, before the "
                 f"decision on {format_date(resolution.decided_on)}. Enter a later date or leave it blank.",
                 code="delegation_ends_too_early",
             )
         )
-    if resolution.delegates_until and resolution.delegates_until > resolution.decided_on + FURTHEST:
-        found.append(
+    if resolution.delegates_until and resolution.delegates_until > resolution.decided_on + MAX_TIME_AHEAD:
+        errors.append(
             ErrorDetail(
                 f"Check the year: the delegation would end on {format_date(resolution.delegates_until)}, "
                 "more than 10 years ahead.",
                 code="delegation_ends_too_late",
             )
         )
-    return found
+    return errors
 
 
-def refusals_of_conditions(resolution: Resolution) -> list[str]:
-    """A condition has words, a day, someone who discharges it, and that is never its owner."""
+def validate_conditions(resolution: Resolution) -> list[str]:
+    """Validate the conditions. Each needs text, a due date, an owner and a different person or body to sign it off."""
     outcome, conditions = Outcome(resolution.outcome), resolution.conditions
     if outcome == Outcome.APPROVED_WITH_CONDITIONS and not conditions:
         return [
@@ -127,42 +129,42 @@ def refusals_of_conditions(resolution: Resolution) -> list[str]:
             )
         ]
     decided_on = resolution.decided_on
-    found: list[str] = []
+    errors: list[str] = []
     if resolution.kind == Decision.Kind.CORRECTION and resolution.concerns:
-        # Each has the day that it had, which may be past by now.
+        # Corrected conditions keep their due dates, which may now be in the past.
         decided_on = resolution.concerns.original.decided_on or decided_on
     for number, condition in enumerate(conditions, start=1):
-        found += [
+        errors += [
             ErrorDetail(f"Condition {number}: {sentence}", code="condition_invalid")
-            for sentence in _faults(condition, decided_on)
+            for sentence in _validate_condition(condition, decided_on)
         ]
-    return found
+    return errors
 
 
-def _faults(condition: NewCondition, decided_on: date) -> list[str]:
-    found = [] if condition.text.strip() else ["enter what must be done."]
+def _validate_condition(condition: NewCondition, decided_on: date) -> list[str]:
+    errors = [] if condition.text.strip() else ["enter what must be done."]
     if condition.owner is None and not condition.owner_title.strip():
-        found.append("choose an owner.")
+        errors.append("choose an owner.")
     if condition.due_on is None:
-        found.append("enter a due date.")
+        errors.append("enter a due date.")
     elif condition.due_on < decided_on:
-        found.append("the due date is before the decision. Enter a later date.")
-    elif condition.due_on > decided_on + FURTHEST:
-        found.append("the due date is more than 10 years ahead. Check the year.")
+        errors.append("the due date is before the decision. Enter a later date.")
+    elif condition.due_on > decided_on + MAX_TIME_AHEAD:
+        errors.append("the due date is more than 10 years ahead. Check the year.")
     if condition.discharging == Condition.Discharging.OFFICER and condition.discharger is None:
-        found.append("choose the officer who will sign it off.")
+        errors.append("choose the officer who will sign it off.")
     if condition.discharger and condition.discharger == condition.owner:
-        found.append("the owner cannot also sign it off. Choose another officer.")
-    return found
+        errors.append("the owner cannot also sign it off. Choose another officer.")
+    return errors
 
 
 def is_executive(body: Body, on: date) -> bool:
-    """Whether what the body decides on the day is an executive decision: such can be called in."""
+    """Return whether the body makes executive decisions, which can be called in, on this date."""
     return terms_of_reference.powers(body, on).call_in
 
 
-def refusals_of_formalities(body: Body, resolution: Resolution) -> list[str]:
-    """What the law wants of an executive decision (SI 2012/2089, regulations 9 to 13); of others, nothing."""
+def validate_formalities(body: Body, resolution: Resolution) -> list[str]:
+    """Validate the legal requirements for an executive decision (SI 2012/2089, regulations 9 to 13)."""
     if not is_executive(body, resolution.decided_on):
         is_key = resolution.formalities.is_key
         return (
@@ -174,56 +176,56 @@ def refusals_of_formalities(body: Body, resolution: Resolution) -> list[str]:
             if is_key
             else []
         )
-    found = []
+    errors = []
     if not resolution.reasons.strip():
-        found.append(
+        errors.append(
             ErrorDetail(
                 "Enter the reasons for the decision (SI 2012/2089, regulations 12 and 13).", code="reasons_required"
             )
         )
     if not resolution.alternatives.strip():
-        found.append(
+        errors.append(
             ErrorDetail(
                 "Enter the alternatives considered and rejected, or state that there were none.",
                 code="alternatives_required",
             )
         )
-    return found + _refusals_of_key_decision(body, resolution)
+    return errors + _validate_key_decision(body, resolution)
 
 
-def _refusals_of_key_decision(body: Body, resolution: Resolution) -> list[str]:
-    """What is missing of its notice. To put it off needs none: that may be why it is put off."""
+def _validate_key_decision(body: Body, resolution: Resolution) -> list[str]:
+    """Validate the notice of a key decision. A deferral needs no notice, since lack of it may be the reason."""
     formalities = resolution.formalities
-    found: list[str] = []
+    errors: list[str] = []
     planned = formalities.planned
     if planned and planned.body_id != body.pk:
-        found.append(
+        errors.append(
             ErrorDetail(
                 f"That forward plan entry belongs to the {planned.body}, not the {body}.", code="plan_entry_other_body"
             )
         )
     if planned and planned.state == PlannedDecision.State.WITHDRAWN:
-        found.append(ErrorDetail("That forward plan entry was withdrawn.", code="plan_entry_withdrawn"))
+        errors.append(ErrorDetail("That forward plan entry was withdrawn.", code="plan_entry_withdrawn"))
     if formalities.urgency and not formalities.urgency_agreed_by.strip():
-        found.append(
+        errors.append(
             ErrorDetail("Enter who agreed to the urgency or was informed of it.", code="urgency_agreement_required")
         )
     if resolution.outcome in STILL_TO_DECIDE:
-        return found
+        return errors
     if planned and planned.is_key and not formalities.is_key:
-        found.append(
+        errors.append(
             ErrorDetail("The forward plan lists this as a key decision. Mark it as one here too.", code="must_be_key")
         )
     too_short = (
-        notice_periods.refusals_of_key_decision(publicity(formalities), decided_on=resolution.decided_on)
+        notice_periods.validate_key_decision_notice(publicity(formalities), decided_on=resolution.decided_on)
         if formalities.is_key
         else []
     )
-    return found + (too_short or _before_the_day_told(formalities, resolution.decided_on))
+    return errors + (too_short or _validate_notified_date(formalities, resolution.decided_on))
 
 
-def _before_the_day_told(formalities: Formalities, decided_on: date) -> list[str]:
-    """Whoever meant to speak goes by the day of which notice was given; only special urgency needs none."""
+def _validate_notified_date(formalities: Formalities, decided_on: date) -> list[str]:
+    """Reject a decision before the notified date, which the public relies on, unless it is specially urgent."""
     planned = formalities.planned
     if planned is None or planned.noticed_at is None or formalities.urgency == Decision.Urgency.SPECIAL_URGENCY:
         return []
@@ -240,7 +242,7 @@ def _before_the_day_told(formalities: Formalities, decided_on: date) -> list[str
 
 
 def publicity(formalities: Formalities) -> Publicity:
-    """What was made public before the decision, as the forward plan and its record say."""
+    """Return the notice given of a decision, from its forward plan entry and urgency."""
     planned, agreed_by = formalities.planned, formalities.urgency_agreed_by
     if formalities.urgency == Decision.Urgency.SPECIAL_URGENCY:
         return Publicity(urgency_agreed_by=agreed_by)
@@ -250,13 +252,16 @@ def publicity(formalities: Formalities) -> Publicity:
     return Publicity(document_at=noticed_at)
 
 
-def refusals_of_kind(resolution: Resolution, *, body: Body) -> list[str]:
-    """Why a decision may not take back or correct another. Both are new decisions of the same body; what was
-    decided first stays in the record as it was. A discharge says which condition is met."""
+def validate_kind(resolution: Resolution, *, body: Body) -> list[str]:
+    """Validate a rescission, correction or discharge.
+
+    A rescission or correction is a new decision of the same body, and leaves the original unchanged. A discharge
+    must name its condition.
+    """
     kind, concerns = resolution.kind, resolution.concerns
     if kind == Decision.Kind.DISCHARGE:
         return (
-            _before(concerns, resolution)
+            _validate_date_order(concerns, resolution)
             if resolution.condition
             else [ErrorDetail("Choose the condition that is discharged.", code="condition_required")]
         )
@@ -265,39 +270,41 @@ def refusals_of_kind(resolution: Resolution, *, body: Body) -> list[str]:
     verb = "rescinds" if kind == Decision.Kind.RESCISSION else "corrects"
     if concerns is None:
         return [ErrorDetail(f"Choose the decision that this one {verb}.", code="earlier_decision_required")]
-    found: list[str] = []
+    errors: list[str] = []
     if concerns.body_id != body.pk:
-        found.append(ErrorDetail(f"Only the {concerns.body} {verb} its own decisions.", code="other_body"))
-    found += _before(concerns, resolution)
+        errors.append(ErrorDetail(f"Only the {concerns.body} {verb} its own decisions.", code="other_body"))
+    errors += _validate_date_order(concerns, resolution)
     if not Decision.objects.settled().filter(pk=concerns.pk).exists():
-        found.append(
+        errors.append(
             ErrorDetail(
                 "That decision has not been confirmed, so the clerk can re-record it instead.",
                 code="earlier_decision_unconfirmed",
             )
         )
     elif not Decision.objects.holding().filter(pk=concerns.pk).exists():
-        found.append(
+        errors.append(
             ErrorDetail(
                 "That decision has already been rescinded, corrected or referred back.",
                 code="earlier_decision_superseded",
             )
         )
     if concerns.kind == Decision.Kind.RESCISSION:
-        found.append(
+        errors.append(
             ErrorDetail("Record the new decision as a separate resolution or correction.", code="needs_own_resolution")
         )
     if not resolution.reasons.strip():
-        found.append(ErrorDetail(f"Enter why the body {verb} it.", code="reason_required"))
+        errors.append(ErrorDetail(f"Enter why the body {verb} it.", code="reason_required"))
     if kind == Decision.Kind.CORRECTION:
-        found += _could_not_have_been(resolution.outcome, concerns)
-        found += refusals_to_put_off(concerns, resolution.effective_on)
-    return found + refusals_to_rescind(kind, resolution.outcome)
+        errors += _validate_original_quorum(resolution.outcome, concerns)
+        errors += validate_postponement(concerns, resolution.effective_on)
+    return errors + validate_rescission_outcome(kind, resolution.outcome)
 
 
-def refusals_of_mistake(resolution: Resolution) -> list[str]:
-    """A meeting took place, and what it did with an item is an outcome of it. Of what was recorded between meetings the
-    minutes can be corrected to say that nobody decided it; in an entry that says so itself nothing is left to put right."""
+def validate_voiding(resolution: Resolution) -> list[str]:
+    """Allow "entered by mistake" only as a correction of a decision between meetings.
+
+    An item at a meeting always has a real outcome. An entry that is already void cannot be corrected.
+    """
     if resolution.concerns and resolution.concerns.is_mistake:
         return [
             ErrorDetail("That entry has been voided. Record what was decided as a new decision.", code="already_void")
@@ -316,15 +323,15 @@ def refusals_of_mistake(resolution: Resolution) -> list[str]:
     ]
 
 
-def refusals_to_rescind(kind: str, outcome: str) -> list[str]:
-    """To take a decision back is a decision: a body that only notes the motion takes nothing back."""
+def validate_rescission_outcome(kind: str, outcome: str) -> list[str]:
+    """Reject a rescission with an outcome, such as noting the motion, that rescinds nothing."""
     if kind == Decision.Kind.RESCISSION and outcome not in RESCINDING:
         return [ErrorDetail("A motion to rescind must be approved or rejected.", code="rescission_outcome_invalid")]
     return []
 
 
-def refusals_without_quorum(kind: str, quorum_met: bool | None) -> list[str]:
-    """Too few to resolve anything neither rescind nor correct, nor find a condition met: each is a decision."""
+def validate_kind_quorum(kind: str, quorum_met: bool | None) -> list[str]:
+    """Reject a rescission, correction or discharge at an inquorate meeting, since each is a decision."""
     if quorum_met is False and kind != Decision.Kind.RESOLUTION:
         return [
             ErrorDetail(
@@ -336,8 +343,8 @@ def refusals_without_quorum(kind: str, quorum_met: bool | None) -> list[str]:
     return []
 
 
-def _could_not_have_been(outcome: str, concerns: Decision) -> list[str]:
-    """A correction puts right what was written down, and gives no body the quorum that it did not have."""
+def _validate_original_quorum(outcome: str, concerns: Decision) -> list[str]:
+    """Reject a correction to an outcome that the original inquorate meeting could not have reached."""
     if concerns.quorum_of_outcome.get("met") is not False or outcome in OUTCOMES_WITHOUT_QUORUM:
         return []
     return [
@@ -349,8 +356,8 @@ def _could_not_have_been(outcome: str, concerns: Decision) -> list[str]:
     ]
 
 
-def refusals_to_put_off(concerns: Decision, effective_on: date | None) -> list[str]:
-    """What is in force has begun, and took the place of what was before it: no correction gives it a day to come."""
+def validate_postponement(concerns: Decision, effective_on: date | None) -> list[str]:
+    """Reject a future effective date for an edition that is already in force and has replaced its predecessor."""
     edition = concerns.submission.passage.edition if concerns.submission else None
     today = timezone.localdate()
     if edition is None or edition.state not in (EditionState.ADOPTED, EditionState.IN_FORCE):
@@ -366,8 +373,8 @@ def refusals_to_put_off(concerns: Decision, effective_on: date | None) -> list[s
     ]
 
 
-def _before(concerns: Decision | None, resolution: Resolution) -> list[str]:
-    """Nobody takes back, corrects or finds fulfilled what is decided later."""
+def _validate_date_order(concerns: Decision | None, resolution: Resolution) -> list[str]:
+    """Reject a decision dated before the one that it rescinds, corrects or discharges."""
     if concerns is None or concerns.decided_on is None or resolution.decided_on >= concerns.decided_on:
         return []
     return [
@@ -380,8 +387,8 @@ def _before(concerns: Decision | None, resolution: Resolution) -> list[str]:
     ]
 
 
-def cannot(body: Body, outcome: Outcome) -> str:
-    """That the route does not let a body resolve so."""
+def outcome_not_allowed_error(body: Body, outcome: Outcome) -> str:
+    """Return the error for an outcome that the route does not allow at this stage."""
     return ErrorDetail(
         f"At this stage the {body} cannot resolve “{Outcome(outcome).label.lower()}”.", code="outcome_not_allowed"
     )

@@ -1,17 +1,20 @@
-"""Separation of duties, by person: who wrote any of a text, who records, who confirms, who owns a condition
-and who discharges it are not the same. Two other officers may say otherwise, for one item and for good."""
+"""Separation of duties.
+
+Authors, recorders, confirmers, condition owners and those who discharge conditions must be different people. Two
+other officers can grant a permanent exception for one item.
+"""
 
 from governance.models import AgendaItem, Condition, Decision, Interest, Override, Person, Pin, PinAuthor
 from signpost.errors import ErrorDetail
 
 
 def is_overridden(person: Person, *, duty: Override.Duty, item: AgendaItem | None) -> bool:
-    """Whether two officers let `person` do that duty on the item in spite of another they had."""
+    """Return whether `person` has an approved exception for this duty on the item."""
     return item is not None and Override.objects.filter(agenda_item=item, person=person, duty=duty).exists()
 
 
-def refusals_of_author(person: Person, *, duty: Override.Duty, pin: Pin | None, item: AgendaItem | None) -> list[str]:
-    """Authors do not act on what a body says of their text."""
+def validate_not_author(person: Person, *, duty: Override.Duty, pin: Pin | None, item: AgendaItem | None) -> list[str]:
+    """Prevent an author from acting on a decision about their own text."""
     if pin is None or is_overridden(person, duty=duty, item=item):
         return []
     if not PinAuthor.objects.filter(pin=pin, person=person).exists():
@@ -23,8 +26,8 @@ def refusals_of_author(person: Person, *, duty: Override.Duty, pin: Pin | None, 
     ]
 
 
-def refusals_of_interest(person: Person, *, duty: Override.Duty, item: AgendaItem | None) -> list[str]:
-    """Nor does who has an interest; this nobody can override."""
+def validate_no_interest(person: Person, *, duty: Override.Duty, item: AgendaItem | None) -> list[str]:
+    """Prevent someone with a declared interest from acting on the item. This cannot be overridden."""
     if item is None or not Interest.objects.standing().filter(agenda_item=item, membership__person=person).exists():
         return []
     return [
@@ -34,8 +37,8 @@ def refusals_of_interest(person: Person, *, duty: Override.Duty, item: AgendaIte
     ]
 
 
-def refusals_of_owner(person: Person, *, condition: Condition, verb: str) -> list[str]:
-    """Who had to see to a condition does not say, record or confirm that it is met."""
+def validate_not_owner(person: Person, *, condition: Condition, verb: str) -> list[str]:
+    """Prevent a condition's owner from stating, recording or confirming that it is met."""
     item = condition.decision.agenda_item
     if condition.owner_id != person.pk or is_overridden(person, duty=Override.Duty.DISCHARGE, item=item):
         return []
@@ -44,17 +47,19 @@ def refusals_of_owner(person: Person, *, condition: Condition, verb: str) -> lis
     ]
 
 
-def refusals_to_confirm_own(person: Person, decision: Decision) -> list[str]:
-    """The same of a decision between meetings. At a meeting it is the body that finds a condition met, whoever signs its
-    minutes."""
+def validate_discharge_confirmer(person: Person, decision: Decision) -> list[str]:
+    """Prevent a condition's owner from confirming its discharge between meetings.
+
+    At a meeting the body discharges the condition, so it does not matter who signs the minutes.
+    """
     condition = Condition.objects.filter(discharge=decision).first()
     if condition is None or decision.agenda_item_id:
         return []
-    return refusals_of_owner(person, condition=condition, verb="confirm")
+    return validate_not_owner(person, condition=condition, verb="confirm")
 
 
-def refusals(person: Person, *, duty: Override.Duty, pin: Pin | None, item: AgendaItem | None) -> list[str]:
-    """Why `person` may not do that duty on the text and the item."""
-    return refusals_of_author(person, duty=duty, pin=pin, item=item) + refusals_of_interest(
+def validate_duty(person: Person, *, duty: Override.Duty, pin: Pin | None, item: AgendaItem | None) -> list[str]:
+    """Return errors if `person` is an author of the text or has an interest in the item."""
+    return validate_not_author(person, duty=duty, pin=pin, item=item) + validate_no_interest(
         person, duty=duty, item=item
     )

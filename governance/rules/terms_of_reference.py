@@ -1,5 +1,7 @@
-"""What the terms of a body let it do on a day, and what follows from its legal kind: one table, so that no
-other module asks which kind a body is."""
+"""A body's powers on a given date, from its terms of reference and legal type.
+
+Powers are defined in one table so that no other module has to check the type of a body.
+"""
 
 from dataclasses import dataclass
 from datetime import date
@@ -14,17 +16,17 @@ AGREED_BY_THE_PARTNERSHIP = "Agreed by the partnership; it binds no organisation
 
 @dataclass(frozen=True, slots=True)
 class Powers:
-    """What a kind of body may do by law, whatever its own terms say."""
+    """The legal powers of a type of body, regardless of its own terms."""
 
-    # Who decides, for a reader.
+    # A description for display.
     who_decides: str
     decides: bool = True
-    # More than one person, so that they can vote.
+    # Whether the body has more than one member, and so can vote.
     votes: bool = True
     # Members must be in the room to count and to vote (schedule 12 of the Local Government Act 1972).
     in_the_room_only: bool = False
-    # Agenda and papers five clear days before, open to the public (sections 100A to 100E of that Act; for an
-    # executive SI 2012/2089). Without: as its own terms say.
+    # Agenda and papers are public five clear days before a meeting (sections 100A to 100E of that Act; SI 2012/2089
+    # for an executive). Otherwise the body's own terms apply.
     notice_by_law: bool = False
     public_access: bool = False
     # Decisions of an executive, whoever takes them, can be called in (section 9F of the Local Government Act 2000).
@@ -32,10 +34,10 @@ class Powers:
     # A member with a disclosable pecuniary interest takes no part without a dispensation (sections 31 and 33 of
     # the Localism Act 2011).
     code_of_conduct: bool = False
-    # Who presides has a second vote when votes are equal (schedule 12, paragraphs 39 and 44, of the Local Government Act
-    # 1972). Without: as its own terms say.
+    # The chair has a casting vote (schedule 12, paragraphs 39 and 44, of the Local Government Act 1972). Otherwise
+    # the body's own terms apply.
     casting_vote: bool = False
-    # What a decision binds, when that is not plain.
+    # A note on whom its decisions bind, if that is not obvious.
     binding: str = ""
 
 
@@ -73,23 +75,23 @@ BY_KIND: dict[LegalKind, Powers] = {
     LegalKind.WORKSHOP: Powers("Nobody: a workshop gathers views.", decides=False, votes=False),
 }
 
-# A body whose terms are not entered: nothing more is asked of it than of a partnership.
+# A body with no recorded terms has the same requirements as a partnership.
 UNKNOWN = Powers("Its members. The type of body is not recorded.")
 
 
 def in_force(body: Body, on: date) -> Terms | None:
-    """The terms of the body on that day."""
+    """Return the body's terms of reference on this date."""
     return body.terms.on(on).order_by("-valid_from").first()
 
 
-def manner_of_confirming(body: Body, on: date) -> Terms.Confirming:
-    """How what the body decides on the day is confirmed: by its chair, signed in, unless its terms say otherwise."""
+def confirmation_method(body: Body, on: date) -> Terms.Confirming:
+    """Return how decisions on this date are confirmed. By default the chair signs in."""
     terms = in_force(body, on)
     return Terms.Confirming(terms.confirming) if terms else Terms.Confirming.CHAIR
 
 
 def powers(body: Body, on: date) -> Powers:
-    """What the kind that the body has on that day lets it do."""
+    """Return the powers of the body's legal type on this date."""
     return powers_of(in_force(body, on))
 
 
@@ -97,16 +99,16 @@ def powers_of(terms: Terms | None) -> Powers:
     return BY_KIND[LegalKind(terms.legal_kind)] if terms else UNKNOWN
 
 
-def lapsed(body: Body, on: date) -> Terms | None:
-    """The last terms of the body before that day, when they had ended by then and no others were in force."""
+def lapsed_terms(body: Body, on: date) -> Terms | None:
+    """Return the body's most recently ended terms, if none are in force on this date."""
     if in_force(body, on):
         return None
     return body.terms.filter(valid_to__lt=on).order_by("-valid_to").first()
 
 
-def refusals_to_decide(body: Body, on: date) -> list[str]:
-    """Why the body decides nothing on that day."""
-    if (ended := lapsed(body, on)) and ended.valid_to:
+def validate_can_decide(body: Body, on: date) -> list[str]:
+    """Return errors if the body cannot make decisions on this date."""
+    if (ended := lapsed_terms(body, on)) and ended.valid_to:
         return [
             ErrorDetail(
                 f"The terms of reference of the {body} ended on {date_format(ended.valid_to, 'j F Y')}. "
@@ -124,6 +126,6 @@ def refusals_to_decide(body: Body, on: date) -> list[str]:
     ]
 
 
-def gives_casting_vote(terms: Terms | None) -> bool:
-    """Whether who presides has a second vote when votes are equal: by law, or as the terms say."""
+def has_casting_vote(terms: Terms | None) -> bool:
+    """Return whether the law or the terms give the chair a casting vote."""
     return powers_of(terms).casting_vote or (terms is not None and terms.casting_vote)

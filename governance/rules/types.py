@@ -1,6 +1,7 @@
-"""What was resolved, and on what power: all that is written down of a decision besides where and by whom it was
-recorded. Each part is empty unless told: a partnership counts no votes, most decisions are no key decisions, and few
-hang on conditions."""
+"""Value objects for the content of a decision and the authority for it.
+
+Each part is empty by default: a partnership counts no votes, and most decisions are not key and have no conditions.
+"""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, fields
@@ -13,7 +14,7 @@ from governance.states import Outcome
 
 @dataclass(frozen=True, slots=True)
 class Votes:
-    """How it was carried: by consensus, or by figures. Empty: not recorded."""
+    """The consensus or vote counts for a decision. None means not recorded."""
 
     by_consensus: bool | None = None
     votes_for: int | None = None
@@ -26,8 +27,10 @@ class Votes:
 
 @dataclass(frozen=True, slots=True)
 class Formalities:
-    """What the record of an executive decision must hold by law (SI 2012/2089, regulations 9 to 13), and any
-    other may. `planned` is the entry of the forward plan that gave notice of it."""
+    """Details that an executive decision must record (SI 2012/2089, regulations 9 to 13) and others may.
+
+    `planned` is the forward plan entry that gave notice of it.
+    """
 
     is_key: bool = False
     urgency: str = Decision.Urgency.NONE
@@ -39,7 +42,7 @@ class Formalities:
 
 @dataclass(frozen=True, slots=True)
 class NewCondition:
-    """A condition as it is recorded with its decision."""
+    """A condition to record with a decision."""
 
     text: str
     due_on: date | None = None
@@ -56,10 +59,11 @@ NO_FORMALITIES = Formalities()
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Resolution:
-    """What was resolved, the same at a meeting and between meetings.
+    """The content of a decision, at or between meetings.
 
-    `amended` is the text as the body changed it (`decisions.actions.amend`). A rescission, a correction of the minutes and a discharge
-    say by `kind` and `concerns` what they are about; a discharge names its `condition` too."""
+    `amended` is the text as amended by the body. A rescission, correction or discharge sets `kind` and `concerns`,
+    and a discharge also sets `condition`.
+    """
 
     outcome: Outcome
     wording: str
@@ -77,7 +81,7 @@ class Resolution:
     concerns: Decision | None = None
     condition: Condition | None = None
     amended: Pin | None = None
-    # The basis on which it lets somebody decide for the body between its meetings, and until when.
+    # The basis on which it delegates decisions between meetings, and until when.
     delegates: Basis | str = ""
     delegates_until: date | None = None
     # Why it went ahead despite late or missing papers, notice or implications. Only the forms insist on it.
@@ -86,8 +90,10 @@ class Resolution:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Mandate:
-    """Who decided between meetings, on which basis, and what gives the power: a resolution held here
-    (`authorised_by`) or a clause of the constitution."""
+    """The decision-maker and basis of a decision between meetings.
+
+    The authority is a recorded resolution (`authorised_by`) or a clause of the constitution.
+    """
 
     basis: Basis
     decided_by: Person | None = None
@@ -97,7 +103,7 @@ class Mandate:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Privacy:
-    """Whether a decision between meetings is kept from the public, and on which ground."""
+    """The access level and exemption ground of a decision between meetings."""
 
     access: Access = Access.OPEN
     exempt_paragraph: int | None = None
@@ -106,10 +112,10 @@ class Privacy:
 
 OPEN = Privacy()
 
-# What has columns of its own kind, or is written beside the decision.
+# Attributes that do not map directly to a model field of the same name.
 _PARTS = frozenset({"votes", "formalities", "conditions", "planned", "concerns", "condition", "amended", "clause"})
 
 
-def columns(part: Votes | Formalities | NewCondition | Resolution | Mandate | Privacy) -> Mapping[str, Any]:
-    """The columns of the record that `part` fills by the same name."""
+def model_fields(part: Votes | Formalities | NewCondition | Resolution | Mandate | Privacy) -> Mapping[str, Any]:
+    """Return the values of `part` that map directly to model fields."""
     return {field.name: getattr(part, field.name) for field in fields(part) if field.name not in _PARTS}

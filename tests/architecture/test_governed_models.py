@@ -11,7 +11,7 @@ from django.apps import apps
 
 from governance.ledger import registry as ledger_registry
 from governance.ledger import triggers
-from governance.ledger.registry import Kept
+from governance.ledger.registry import Mutability
 from governance.models.base import AppendOnly, GovernedQuerySet, Ledgered
 from tests.databases import ROOT
 
@@ -43,16 +43,16 @@ def governed_models():
 
 
 def entered_names():
-    return {model.__name__ for model in ledger_registry.entered()} | {"LedgerEntry", "LedgerPayload"}
+    return {model.__name__ for model in ledger_registry.recorded_models()} | {"LedgerEntry", "LedgerPayload"}
 
 
 def test_every_model_is_classed():
-    assert set(ledger_registry.KEEPING) == set(governed_models())
+    assert set(ledger_registry.POLICIES) == set(governed_models())
 
 
-@pytest.mark.parametrize(("kept", "base"), [(Kept.APPEND_ONLY, AppendOnly), (Kept.LEDGERED, Ledgered)])
+@pytest.mark.parametrize(("kept", "base"), [(Mutability.APPEND_ONLY, AppendOnly), (Mutability.LEDGERED, Ledgered)])
 def test_a_models_class_is_also_its_base(kept, base):
-    named = {name for name, how in ledger_registry.KEEPING.items() if how.kept is kept}
+    named = {name for name, how in ledger_registry.POLICIES.items() if how.kept is kept}
     derived = {
         name
         for name, model in governed_models().items()
@@ -71,7 +71,7 @@ def test_querysets_of_the_record_refuse_what_leaves_no_trace():
 
 def test_what_changes_has_a_history_and_no_bare_many_to_many():
     for name, model in governed_models().items():
-        if ledger_registry.KEEPING[name].kept is not Kept.LEDGERED:
+        if ledger_registry.POLICIES[name].kept is not Mutability.LEDGERED:
             continue
         assert hasattr(model, "history"), name
         assert not model._meta.local_many_to_many, name
@@ -90,16 +90,16 @@ WHEELS |= {"ConsultationComment"}
 def test_every_table_of_the_record_and_of_its_histories_is_guarded():
     """Over what Django itself knows of the app, histories and tables between tables too: a new one that is forgotten is
     named here."""
-    guarded = {model._meta.db_table for model in (*ledger_registry.append_only(), *ledger_registry.declared())}
+    guarded = {model._meta.db_table for model in (*ledger_registry.append_only_models(), *ledger_registry.mutable_models())}
     models = apps.get_app_config("governance").get_models(include_auto_created=True)
 
     unguarded = {model.__name__ for model in models if model._meta.db_table not in guarded}
     assert unguarded == {*WHEELS, "ConsultationComment_themes"}
-    assert {name for name, how in ledger_registry.KEEPING.items() if how.kept is Kept.FREE} == WHEELS
+    assert {name for name, how in ledger_registry.POLICIES.items() if how.kept is Mutability.FREE} == WHEELS
 
 
 def test_every_history_is_append_only_and_no_table_of_another_app():
-    tables = {model._meta.db_table for model in ledger_registry.append_only()}
+    tables = {model._meta.db_table for model in ledger_registry.append_only_models()}
     histories = {
         model._meta.db_table
         for model in apps.get_app_config("governance").get_models()

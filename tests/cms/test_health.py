@@ -30,7 +30,7 @@ def test_a_part_that_fails_is_named_and_nothing_more_is_said(client, home, monke
 
 
 def test_a_site_whose_record_is_not_guarded_is_not_ready(client, home, monkeypatch):
-    monkeypatch.setattr("governance.ledger.triggers.revisions_stand", lambda: False)
+    monkeypatch.setattr("governance.ledger.triggers.are_revisions_protected", lambda: False)
 
     assert client.get("/health/ready").json()["parts"]["record"] == "not ready"
 

@@ -68,7 +68,7 @@ class Board:
 
 def slip_in(row: Row) -> Row:
     """Saves a row past its module and the ledger, as a program could that says who acts."""
-    with transaction.atomic(), actors.acting(actors.reference(BY)):
+    with transaction.atomic(), actors.declare_actor(actors.actor_reference(BY)):
         row.save()
     return row
 

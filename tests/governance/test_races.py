@@ -77,7 +77,7 @@ def test_two_submissions_at_once(committed):
 def test_many_entries_at_once_have_no_gap(committed):
     def write():
         for number in range(10):
-            with chain.writing():
+            with chain.write_transaction():
                 chain.append(actor="command:tests", action="test", subject=f"test:{number}", payload={})
 
     assert at_once(*[write] * 4) == [None] * 4

@@ -98,4 +98,4 @@ def test_the_record_moves_only_along_the_tables(send, wellbeing):
 
 def possible_at(item):
     stage = approval_routes.stage(item.submission.passage, item.submission.stage)
-    return approval_routes.outcomes(stage, quorum_met=None)
+    return approval_routes.allowed_outcomes(stage, quorum_met=None)

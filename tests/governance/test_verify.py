@@ -15,14 +15,14 @@ from hypothesis import strategies as st
 
 from governance import verify
 from governance.ledger.canonical_json import canonical, digest
-from governance.ledger.serializers import BEFORE_THE_FIRST, HASHED
+from governance.ledger.serializers import GENESIS_HASH, HASHED_FIELDS
 
 ACTIONS = ["meeting.held", "decision.recorded", "decision.confirmed", "edition.adopted"]
 
 
 def export(count=4, withheld=()):
     """The bytes of a small ledger, made by the letter of interchange 4."""
-    lines, previous = [], BEFORE_THE_FIRST
+    lines, previous = [], GENESIS_HASH
     for seq in range(1, count + 1):
         payload = {"row": {"id": seq, "wording": "That it be approved – “at last”."}, "salt": f"{seq:032x}"}
         entry = {
@@ -150,7 +150,7 @@ def entry_around(payload, **more):
         "action": "decision.recorded",
         "subject": "decision:1",
         "payload_digest": hashlib.sha256(payload).hexdigest(),
-        "previous": BEFORE_THE_FIRST,
+        "previous": GENESIS_HASH,
     } | more
     line = canonical(entry | {"hash": digest(entry), "payload": 0})
     return line.replace(b'"payload":0', b'"payload":' + payload)
@@ -267,7 +267,7 @@ def test_an_entry_out_of_line_is_caught_even_when_the_rest_was_made_to_fit_it(ke
     for before, entry in itertools.pairwise(entries[148:]):
         if entry is not entries[149] or key != "previous":
             entry["previous"] = before["hash"]
-        entry["hash"] = digest({each: entry[each] for each in HASHED})
+        entry["hash"] = digest({each: entry[each] for each in HASHED_FIELDS})
     lines = [line_of(entry) for entry in entries]
 
     found = findings(b"".join(lines) + checkpoint_line(lines, 200, entries[-1]["hash"]))
@@ -279,7 +279,7 @@ def test_bytes_that_are_no_text_are_caught_in_a_ledger_read_by_forms():
     lines = LONG.splitlines(keepends=True)
     payload = json.loads(lines[149])["payload"]
     broken = canonical(payload).replace(b"approved", b"appr\xffved")
-    entry = {key: value for key, value in json.loads(lines[149]).items() if key in HASHED}
+    entry = {key: value for key, value in json.loads(lines[149]).items() if key in HASHED_FIELDS}
     entry["payload_digest"] = hashlib.sha256(broken).hexdigest()
     lines[149] = (
         canonical(entry | {"hash": digest(entry), "payload": payload}).replace(canonical(payload), broken) + b"\n"
@@ -294,11 +294,11 @@ def rewritten(change):
     """The export with `change` made to its second entry, and everything after made to fit."""
     entries = [json.loads(line) for line in EXPORT.splitlines()[:-1]]
     change(entries[1])
-    previous, lines = BEFORE_THE_FIRST, []
+    previous, lines = GENESIS_HASH, []
     for entry in entries:
         entry["previous"] = previous
         entry["payload_digest"] = digest(entry["payload"])
-        entry["hash"] = previous = digest({key: entry[key] for key in HASHED})
+        entry["hash"] = previous = digest({key: entry[key] for key in HASHED_FIELDS})
         lines.append(line_of(entry))
     return b"".join(lines) + checkpoint_line(lines, len(lines), previous)
 

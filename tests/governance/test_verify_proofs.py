@@ -14,7 +14,7 @@ from hypothesis import strategies as st
 from governance import verify
 from governance.ledger import merkle
 from governance.ledger.canonical_json import digest
-from governance.ledger.serializers import BEFORE_THE_FIRST
+from governance.ledger.serializers import GENESIS_HASH
 from tests.governance.test_verify import checkpoint_line, line_of
 
 ORIGIN = "council.example/ledger"
@@ -37,7 +37,7 @@ READS = {"body": "SEND Board", "fingerprint": "f" * 64}
 
 def ledger_of(count=7, **of_the_decision):
     """The entries of a small ledger; the fourth recorded a decision."""
-    entries, previous = [], BEFORE_THE_FIRST
+    entries, previous = [], GENESIS_HASH
     for seq in range(1, count + 1):
         payload = {"row": {"id": seq}, "salt": f"{seq:032x}"}
         if seq == DECIDED:

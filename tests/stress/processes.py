@@ -114,6 +114,6 @@ def _watched(act: Callable[[], Any], statements: Statements) -> int:
 
 def _was_killed(process: Any) -> bool:
     assert process.exitcode in (0, -signal.SIGKILL), "the act failed of itself"
-    with chain.writing():
+    with chain.write_transaction():
         pass  # PostgreSQL ends the transaction of a dead client when it notices, so wait for it
     return process.exitcode != 0

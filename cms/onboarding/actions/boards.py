@@ -23,7 +23,7 @@ class NewBoard:
 
 def create_boards(*, partnership: NewBoard, health: NewBoard, valid_from: date, user: User) -> list[User]:
     """Create everything or nothing, and return the new accounts to invite. Raises ActionError."""
-    with chain.writing():
+    with chain.write_transaction():
         raise_if_errors(validate_board_set_up(user))
         partnership_board = _create_body(partnership, LegalKind.PARTNERSHIP, Terms.Deciding.CONSENSUS, valid_from)
         # A Health and Wellbeing Board is a council committee: Health and Social Care Act 2012, section 194.

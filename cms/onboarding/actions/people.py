@@ -47,11 +47,11 @@ def add_people(*, body: Body, people: Sequence[NewPerson], valid_from: date, use
     """Add everyone or nobody, and return the new accounts to invite. Raises ActionError with every person's errors."""
     new_accounts: list[User] = []
     errors: list[str] = []
-    with chain.writing():
+    with chain.write_transaction():
         by = get_actor(user, body)
         for details in people:
             try:
-                with chain.writing():
+                with chain.write_transaction():
                     new_accounts += _add_person(body, details, valid_from, user=user, by=by)
             except ActionError as error:
                 prefix = f"{details.source}: " if details.source else ""

@@ -287,7 +287,7 @@ def _public_summary_tasks(bodies: list[Body]) -> Iterator[Task]:
         decisions__isnull=False,
     )
     for item in items.select_related("meeting__body").order_by("meeting__starts_at", "number").distinct():
-        if exempt_information.refusals_to_publish_outcome(item):
+        if exempt_information.validate_outcome_publication(item):
             sentence = f"Write the public summary of item {item.number}, decided in private: {item.meeting}"
             yield Task(timezone.localdate(item.meeting.starts_at), sentence, "Write", item)
 
@@ -356,7 +356,7 @@ def _condition_tasks(bodies: list[Body], on: date) -> Iterator[Task]:
 
 def _publication_tasks(bodies: list[Body], clerk: Person) -> Iterator[Task]:
     """Yield unpublished decisions that are subject to call-in. Publication starts the call-in period."""
-    for decision in effective_dates.unpublished(bodies):
+    for decision in effective_dates.unpublished_decisions(bodies):
         if not publish.validate_publication(decision=decision, by=clerk):
             sentence = f"Publish the decision of the {decision.body_name} to start the call-in period: {decision.title}"
             yield Task(effective_dates.day_of(decision), sentence, "Publish", decision)
@@ -420,7 +420,7 @@ def _reconsideration_tasks(bodies: list[Body]) -> Iterator[Task]:
     automatically.
     """
     for body in bodies:
-        for decision in effective_dates.sent_back(body):
+        for decision in effective_dates.awaiting_reconsideration(body):
             day = max(timezone.localdate(each.received_at) for each in decision.call_ins.all())
             yield Task(
                 day, f"Arrange for this called-in decision to be reconsidered: {decision.title}, {body}", "Record", body

@@ -169,7 +169,7 @@ class DecisionForm(forms.Form):
 def _earlier_decisions(body: Body, replaces: Decision | None) -> QuerySet[Decision]:
     """Return the decisions that the body can rescind, correct, or reconsider after a call-in."""
     eligible = Q(pk__in=Decision.objects.holding().values("pk")) | Q(
-        pk__in=effective_dates.sent_back(body, replaces=replaces).values("pk")
+        pk__in=effective_dates.awaiting_reconsideration(body, replaces=replaces).values("pk")
     )
     voided = Q(kind=Decision.Kind.RESOLUTION, outcome=Outcome.ENTERED_BY_MISTAKE)
     return body.decisions.filter(eligible).exclude(voided)

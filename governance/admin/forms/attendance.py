@@ -40,7 +40,7 @@ class AttendanceForm(forms.Form):
         begins: time,
         recorded: Attendance | None = None,
     ) -> None:
-        later = attendance.stretches(recorded)[1:] if recorded else ()
+        later = attendance.attendance_periods(recorded)[1:] if recorded else ()
         initial = {name: getattr(recorded, name, None) for name in self.base_fields} if recorded else {}
         initial |= {"back_at": later[0].arrived, "left_again_at": later[0].left} if later else {}
         super().__init__(data, prefix=f"member-{membership.pk}", initial=initial)
@@ -97,7 +97,7 @@ class AttendanceForm(forms.Form):
         values = dict(self.cleaned_data)
         back, left_again = values.pop("back_at"), values.pop("left_again_at")
         online = values["mode"] == Attendance.Mode.ONLINE
-        first = (attendance.Stretch(back, left_again, online),) if back else ()
+        first = (attendance.AttendancePeriod(back, left_again, online),) if back else ()
         return values | {"came_back": (*first, *self.later[1:])}
 
     @property

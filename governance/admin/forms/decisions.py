@@ -389,7 +389,7 @@ class BetweenMeetingsForm(BaseActionForm):
             formal = FormalitiesForm(body=about).fields
             self.fields |= formal
             self.order_fields([*before, *formal])
-        if (sent_back := effective_dates.sent_back(about, replaces=replaces)).exists():
+        if (sent_back := effective_dates.awaiting_reconsideration(about, replaces=replaces)).exists():
             set_queryset(self, "concerns", sent_back.select_related("agenda_item"))
         else:
             del self.fields["concerns"]

@@ -22,7 +22,7 @@ class LedgerFilter(forms.Form):
         super().__init__(*args, **kwargs)
         choices = [("", "All"), *kinds]
         # A saved link may filter by one model instead of a category.
-        for model in ledger_registry.entered():
+        for model in ledger_registry.recorded_models():
             if model._meta.model_name == self.data.get("kind"):
                 choices.append((self.data["kind"], capfirst(str(model._meta.verbose_name))))
         set_choices(self, "kind", choices)

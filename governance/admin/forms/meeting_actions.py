@@ -148,7 +148,7 @@ class CloseItemForm(PrivateForm):
     def choose(self, about: AgendaItem) -> None:
         if about.access != Access.OPEN:
             self.initial = {**{name: getattr(about, name) for name in self.fields}, **self.initial}
-        lawful = exempt_information.lawful(about.meeting.body, timezone.localdate(about.meeting.starts_at))
+        lawful = exempt_information.available_grounds(about.meeting.body, timezone.localdate(about.meeting.starts_at))
         self.initial.setdefault("access", lawful[0])
         if public := private_session.stays_public(agenda_item=about):
             self.says = (

@@ -68,7 +68,7 @@ class AgendaItemForm(forms.Form):
     def __init__(self, *args: Any, waiting: QuerySet[Submission], meeting: Meeting, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         set_queryset(self, "submission", waiting)
-        lawful = exempt_information.lawful(meeting.body, timezone.localdate(meeting.starts_at))
+        lawful = exempt_information.available_grounds(meeting.body, timezone.localdate(meeting.starts_at))
         set_choices(self, "access", [(each.value, each.label) for each in (Access.OPEN, *lawful)])
 
     def clean_purpose(self) -> AgendaItem.Purpose:

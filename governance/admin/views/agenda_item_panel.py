@@ -99,10 +99,10 @@ class ItemPanel:
     @property
     def public_part_missing(self) -> list[str]:
         """Errors for the public text that a private decision still lacks."""
-        return exempt_information.refusals_to_publish_outcome(self.item) if self.decision else []
+        return exempt_information.validate_outcome_publication(self.item) if self.decision else []
 
     @property
-    def roll(self) -> list[attendance_rules.OnTheRoll]:
+    def roll(self) -> list[attendance_rules.RollEntry]:
         """Every member of the body, with their attendance for this item."""
         return attendance_rules.roll(self.item)
 
@@ -125,7 +125,7 @@ class ItemPanel:
     @property
     def ground(self) -> str:
         """A sentence giving the exemption ground, or an empty string if the item is public."""
-        return exempt_information.sentence(self.item)
+        return exempt_information.describe_ground(self.item)
 
     @property
     def problems(self) -> bool:
@@ -155,7 +155,7 @@ def build_forms(item: AgendaItem, by: Person | None, data: Any = None, *, presen
     offers_all = offers_all or not item.meeting.attendance.exists()
     return ItemForms(
         item,
-        outcomes=approval_routes.outcomes(stage, quorum_met=None if offers_all else quorum.for_item(item).met),
+        outcomes=approval_routes.allowed_outcomes(stage, quorum_met=None if offers_all else quorum.for_item(item).met),
         members=get_members(item.meeting),
         replaces=_get_replaceable_decision(item, by),
         data=data,

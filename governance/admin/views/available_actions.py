@@ -78,7 +78,7 @@ def _submit(edition: Edition, by: Person | None) -> AvailableAction:
         return AvailableAction(label, ["No approval route has been set up. Ask a clerk to add one."])
     if errors := get_blocking_errors(submit.validate_submission, edition=edition, by=by):
         return AvailableAction(label, errors)
-    route_errors = {route: approval_routes.faults(route) for route in routes}
+    route_errors = {route: approval_routes.validate_route(route) for route in routes}
     valid_routes = [route for route, problems in route_errors.items() if not problems]
     if not valid_routes:
         return AvailableAction(

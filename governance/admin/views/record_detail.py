@@ -13,7 +13,7 @@ from governance.admin.views.actions import registry as action_registry
 from governance.audit import field_changes, timeline
 from governance.ledger import registry as ledger_registry
 from governance.ledger import visibility
-from governance.ledger.serializers import read, subject_of
+from governance.ledger.serializers import serialize_redacted, subject_of
 from governance.models import KeptFile, Withholding
 from governance.models.redaction.columns import WORDS
 from governance.models.redaction.reader import redacted
@@ -21,7 +21,7 @@ from governance.public.views.documents import served
 from governance.redaction import permissions as redaction_permissions
 from governance.redaction import references
 
-KINDS = {str(model._meta.model_name): model for model in map(ledger_registry.model, ledger_registry.KEEPING)}
+KINDS = {str(model._meta.model_name): model for model in map(ledger_registry.get_model, ledger_registry.POLICIES)}
 # Comments have their own views, which hide those held for safeguarding.
 del KINDS["consultationcomment"]
 
@@ -70,7 +70,7 @@ def withhold(request: HttpRequest) -> HttpResponse:
 
 def _field_values(row: Model) -> list[tuple[str, str]]:
     """Return the label and display value of each non-empty field."""
-    values = read(row)
+    values = serialize_redacted(row)
     names = field_changes.Names([(type(row), values)])
     fields = [field for field in row._meta.concrete_fields if field.attname in values]
     pairs = [(_label(field), field_changes.said(field, values[field.attname], names)) for field in fields]

@@ -22,14 +22,14 @@ from signpost.errors import ErrorDetail
 
 def adopt_edition(*, passage: Passage, by: Actor) -> Edition:
     """End the approval round and adopt its edition, bringing it into force if the effective date has arrived."""
-    with chain.writing():
+    with chain.write_transaction():
         edition = Edition.objects.select_for_update().get(pk=passage.edition_id)
         raise_if_errors(validate_adoption(passage=passage))
         edition.state = EditionState.ADOPTED
         edition.effective_on = effective_date(passage)
-        chain.keep(edition, action="edition.adopted", by=by)
+        chain.save_with_entry(edition, action="edition.adopted", by=by)
         passage.ended_at = timezone.now()
-        chain.keep(passage, action="passage.ended", by=by)
+        chain.save_with_entry(passage, action="passage.ended", by=by)
         if not validate_bring_into_force(edition=edition):
             edition = bring_into_force(edition=edition, by=by)
         else:
@@ -78,7 +78,7 @@ def effective_date(passage: Passage) -> date | None:
 
 def update_effective_date(*, edition: Edition, by: Actor) -> Edition:
     """Recalculate an adopted edition's effective date after a notice or call-in, and bring it into force if due."""
-    with chain.writing():
+    with chain.write_transaction():
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
         passage = edition.latest_passage
         if edition.state != EditionState.ADOPTED or passage is None:
@@ -87,7 +87,7 @@ def update_effective_date(*, edition: Edition, by: Actor) -> Edition:
         if edition.effective_on == day:
             return edition
         edition.effective_on = day
-        chain.keep(edition, action="edition.dated", by=by)
+        chain.save_with_entry(edition, action="edition.dated", by=by)
         if not validate_bring_into_force(edition=edition):
             return bring_into_force(edition=edition, by=by)
         record_changed.send(sender=Edition, pk=edition.pk)
@@ -100,17 +100,17 @@ def suspend_edition(*, edition: Edition, by: Actor) -> Edition:
     A call-in made in time suspends the decision until it is resolved, even if it was only recorded after the edition
     came into force.
     """
-    with chain.writing():
+    with chain.write_transaction():
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
         passage = edition.latest_passage
         if edition.state != EditionState.IN_FORCE or passage is None or effective_date(passage) is not None:
             return edition
         previous = _find_superseded_edition(edition)
         edition.state, edition.effective_on = EditionState.ADOPTED, None
-        chain.keep(edition, action="edition.suspended", by=by)
+        chain.save_with_entry(edition, action="edition.suspended", by=by)
         if previous:
             previous.state = EditionState.IN_FORCE
-            chain.keep(previous, action="edition.restored", by=by)
+            chain.save_with_entry(previous, action="edition.restored", by=by)
         for changed in filter(None, (edition, previous)):
             _broadcast_change(changed)
         return edition
@@ -138,7 +138,7 @@ def bring_into_force(*, edition: Edition, by: Actor) -> Edition:
     If this edition has itself been overtaken, or was recorded long after its effective date, it is superseded and
     the newer one stays in force.
     """
-    with chain.writing():
+    with chain.write_transaction():
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
         raise_if_errors(validate_bring_into_force(edition=edition))
         current = (
@@ -150,11 +150,11 @@ def bring_into_force(*, edition: Edition, by: Actor) -> Edition:
             return _supersede(edition, newer=current, by=by)
         if current:
             current.state = EditionState.SUPERSEDED
-            chain.keep(current, action="edition.superseded", by=by)
+            chain.save_with_entry(current, action="edition.superseded", by=by)
         edition.state = EditionState.IN_FORCE
         if edition.review_by is None:
             edition.review_by = review_dates.next_review(edition)
-        chain.keep(edition, action="edition.in_force", by=by)
+        chain.save_with_entry(edition, action="edition.in_force", by=by)
         for changed in filter(None, (current, edition)):
             _broadcast_change(changed)
         dated = Edition.objects.select_for_update().filter(
@@ -204,7 +204,7 @@ def _supersede(edition: Edition, *, newer: Edition, by: Actor) -> Edition:
     """Mark the edition superseded. It keeps its effective date only if that was before `newer` took effect."""
     edition.state = EditionState.SUPERSEDED
     edition.effective_on = edition.effective_on if _began_before(edition, newer) else None
-    chain.keep(edition, action="edition.superseded", by=by)
+    chain.save_with_entry(edition, action="edition.superseded", by=by)
     _broadcast_change(edition)
     return edition
 
@@ -240,7 +240,7 @@ def validate_bring_into_force(*, edition: Edition) -> list[str]:
 
 def find_blockers(edition: Edition) -> list[str]:
     """Return the reasons why an adopted edition has no effective date yet."""
-    return [sentence for decision in _approving_decisions(edition) for sentence in effective_dates.obstacles(decision)]
+    return [sentence for decision in _approving_decisions(edition) for sentence in effective_dates.blocking_errors(decision)]
 
 
 def bring_due_into_force(*, by: Actor) -> list[Edition]:

@@ -81,13 +81,13 @@ def _current_snapshot(passage: Passage) -> Pin | None:
 
 def restart_round(*, passage: Passage, pin: Pin, by: Actor, why: str = "") -> Passage:
     """Start a new round on the same route, involving only the bodies that have not approved `pin`."""
-    with chain.writing():
+    with chain.write_transaction():
         close_passage(passage=passage, by=by, why=why)
         edition = Edition.objects.select_for_update().get(pk=passage.edition_id)
         new_passage = submit.continue_passage(passage=passage, change=Passage.Change.AGAIN, reason=why, by=by)
         first = submit.submit_to_stage(passage=new_passage, stage=_first_unapproved_stage(passage, pin), pin=pin, by=by)
         new_passage.first_stage = first.stage
-        chain.keep(new_passage, action="passage.asks", by=by)
+        chain.save_with_entry(new_passage, action="passage.asks", by=by)
         _set_edition_state(edition, EditionState.IN_GOVERNANCE, by=by)
         workflow.sync_workflow(edition)
         return new_passage
@@ -110,13 +110,13 @@ def _apply_resolution(decision: Decision, submission: Submission, *, by: Actor) 
         return
     stage = approval_routes.stage(passage, submission.stage)
     outcome = Outcome(decision.outcome)
-    if approval_routes.lets_go_on(stage, outcome=outcome, quorum_met=decision.quorum_of_outcome.get("met")):
+    if approval_routes.can_advance(stage, outcome=outcome, quorum_met=decision.quorum_of_outcome.get("met")):
         _advance_to_next_stage(passage, decision, by=by)
     elif outcome in FINAL_OUTCOME_STATES:
         _end_round(passage, FINAL_OUTCOME_STATES[outcome], by=by)
     else:
         submission.state = SubmissionState.PROPOSED
-        chain.keep(submission, action="submission.relisted", by=by)
+        chain.save_with_entry(submission, action="submission.relisted", by=by)
         _link_to_existing_item(submission, by=by)
         workflow.sync_workflow(passage.edition)
     record_changed.send(sender=Edition, pk=passage.edition_id)
@@ -130,10 +130,10 @@ def _link_to_existing_item(submission: Submission, *, by: Actor) -> None:
     if item is None:
         return
     submission.state = SubmissionState.SCHEDULED
-    chain.keep(submission, action="submission.scheduled", by=by)
+    chain.save_with_entry(submission, action="submission.scheduled", by=by)
     if item.meeting.papers_published_at:
         submission.state = SubmissionState.PUBLISHED
-        chain.keep(submission, action="submission.published", by=by)
+        chain.save_with_entry(submission, action="submission.published", by=by)
 
 
 def _add_to_work_programme(item: AgendaItem, *, by: Actor) -> None:
@@ -143,7 +143,7 @@ def _add_to_work_programme(item: AgendaItem, *, by: Actor) -> None:
     if listed.exists() or item.led_to.filter(body=body).exclude(state=WorkItem.State.DROPPED).exists():
         return
     work_item = WorkItem(body=body, title=item.title, purpose=item.purpose, note="Deferred.", arose_from=item)
-    chain.keep(work_item, action="work.planned", by=by)
+    chain.save_with_entry(work_item, action="work.planned", by=by)
 
 
 def _advance_to_next_stage(passage: Passage, decision: Decision, *, by: Actor) -> None:
@@ -188,10 +188,10 @@ def close_passage(*, passage: Passage, by: Actor, why: str = "") -> None:
     """End the approval round and withdraw its open submissions."""
     for submission in passage.submissions.filter(state__in=OPEN_STATES):
         submission.state = SubmissionState.WITHDRAWN
-        chain.keep(submission, action="submission.withdrawn", by=by, why=why)
+        chain.save_with_entry(submission, action="submission.withdrawn", by=by, why=why)
     if passage.ended_at is None:
         passage.ended_at = timezone.now()
-        chain.keep(passage, action="passage.ended", by=by, why=why)
+        chain.save_with_entry(passage, action="passage.ended", by=by, why=why)
 
 
 def _set_edition_state(edition: Edition, state: EditionState, *, by: Actor) -> None:
@@ -200,7 +200,7 @@ def _set_edition_state(edition: Edition, state: EditionState, *, by: Actor) -> N
     edition.state = state
     if state in (EditionState.DRAFTING, EditionState.IN_GOVERNANCE):
         edition.effective_on = None
-    chain.keep(edition, action=f"edition.{state.value}", by=by)
+    chain.save_with_entry(edition, action=f"edition.{state.value}", by=by)
     record_changed.send(sender=Edition, pk=edition.pk)
 
 
@@ -216,10 +216,10 @@ def _meet_condition(decision: Decision, *, by: Actor) -> None:
     condition = Condition.objects.select_for_update().get(discharge=decision)
     if decision.outcome not in GRANTING:
         condition.discharge = None
-        chain.keep(condition, action="condition.not_met", by=by)
+        chain.save_with_entry(condition, action="condition.not_met", by=by)
         return
     condition.state = ConditionState.MET
-    chain.keep(condition, action="condition.met", by=by)
+    chain.save_with_entry(condition, action="condition.met", by=by)
     submission = condition.decision.submission
     if submission is None:
         return
@@ -261,7 +261,7 @@ def _is_affected_by(decision: Decision, edition: Edition) -> bool:
 def _lapse_conditions(decision: Decision, *, by: Actor) -> None:
     for condition in decision.conditions.filter(state=ConditionState.OPEN):
         condition.state = ConditionState.LAPSED
-        chain.keep(condition, action="condition.lapsed", by=by)
+        chain.save_with_entry(condition, action="condition.lapsed", by=by)
 
 
 def _apply_correction(original: Decision, corrected: Decision, *, by: Actor) -> None:
@@ -270,7 +270,7 @@ def _apply_correction(original: Decision, corrected: Decision, *, by: Actor) -> 
     waited = approval_status.has_unmet_conditions(original)
     _carry_over_met_conditions(original, corrected, by=by)
     _lapse_conditions(original, by=by)
-    if approval_routes.is_still_to_come(corrected):
+    if approval_routes.is_undecided(corrected):
         forward_plan_actions.plan_again(taken_by=original.told_before, by=by)
     if (
         corrected.outcome == Outcome.DEFERRED != original.outcome
@@ -283,8 +283,8 @@ def _apply_correction(original: Decision, corrected: Decision, *, by: Actor) -> 
         return
     stage = approval_routes.stage(passage, original.submission.stage)
     met = original.quorum_of_outcome.get("met")
-    had_advanced = approval_routes.lets_go_on(stage, outcome=original.outcome, quorum_met=met)
-    advances = approval_routes.lets_go_on(stage, outcome=corrected.outcome, quorum_met=met)
+    had_advanced = approval_routes.can_advance(stage, outcome=original.outcome, quorum_met=met)
+    advances = approval_routes.can_advance(stage, outcome=corrected.outcome, quorum_met=met)
     ended, ends = (FINAL_OUTCOME_STATES.get(Outcome(decision.outcome)) for decision in (original, corrected))
     if had_advanced and advances:
         if waited and passage == original.submission.passage and passage.ended_at is None:
@@ -339,7 +339,7 @@ def _carry_over_met_conditions(original: Decision, corrected: Decision, *, by: A
         if previous := next((candidate for candidate in met if candidate.says(condition.text)), None):
             condition.state = ConditionState.MET
             condition.evidence, condition.evidence_file = previous.evidence, previous.evidence_file
-            chain.keep(condition, action="condition.met", by=by)
+            chain.save_with_entry(condition, action="condition.met", by=by)
 
 
 def _reassess_condition(original: Decision, corrected: Decision | None, *, by: Actor) -> None:
@@ -350,7 +350,7 @@ def _reassess_condition(original: Decision, corrected: Decision | None, *, by: A
     stays_met = corrected is not None and corrected.outcome in GRANTING
     condition.discharge = corrected if stays_met else None
     condition.state = ConditionState.MET if stays_met else ConditionState.OPEN
-    chain.keep(condition, action="condition.met" if stays_met else "condition.reopened", by=by)
+    chain.save_with_entry(condition, action="condition.met" if stays_met else "condition.reopened", by=by)
     if condition.decision.submission and condition.decision.submission.passage.ended_at is not None:
         _republish(condition.decision.submission.passage.edition)
 
@@ -360,10 +360,10 @@ def _reopen(passage: Passage, submission: Submission, *, by: Actor) -> None:
     submission = Submission.objects.select_for_update().get(pk=submission.pk)
     if submission.state != SubmissionState.DECIDED:
         submission.state = SubmissionState.DECIDED
-        chain.keep(submission, action="submission.decided", by=by)
+        chain.save_with_entry(submission, action="submission.decided", by=by)
     if passage.ended_at is not None:
         passage.ended_at = None
-        chain.keep(passage, action="passage.reopened", by=by)
+        chain.save_with_entry(passage, action="passage.reopened", by=by)
     edition = Edition.objects.select_for_update().get(pk=passage.edition_id)
     _set_edition_state(edition, EditionState.IN_GOVERNANCE, by=by)
     passage.edition = edition

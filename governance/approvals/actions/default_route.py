@@ -23,7 +23,7 @@ def create_default_route(
 ) -> Route:
     """Create the route and require a health inequalities impact in papers to both boards. Other routes are unchanged."""
     boards = (partnership_board, health_board)
-    with chain.writing():
+    with chain.write_transaction():
         errors = validate_default_route(by=by)
         if partnership_board == health_board:
             errors.append(ErrorDetail("Choose two different boards.", code="same_board"))
@@ -64,4 +64,4 @@ def _require_health_inequalities(*, body: Body, by: Actor) -> None:
     kind = body.implication_types.filter(code=code, document_kind="").first()
     kind = kind or ImplicationType(body=body, code=code, name=HEALTH_INEQUALITIES)
     kind.required = True
-    chain.keep(kind, action="implicationtype.asked_for", by=by)
+    chain.save_with_entry(kind, action="implicationtype.asked_for", by=by)

@@ -18,7 +18,7 @@ from governance.ledger import chain
 from governance.ledger.actors import Actor, person_of
 from governance.models import CLOSED, Decision, Edition, Passage, Person, Pin, Post, Route, Submission, Workshop
 from governance.rules import approval_routes, exempt_information
-from governance.rules.types import OPEN, Privacy, columns
+from governance.rules.types import OPEN, Privacy, model_fields
 from governance.signals import record_changed
 from governance.states import EDITION_TRANSITIONS, ON_AN_AGENDA, EditionState, SubmissionState
 from signpost.errors import ErrorDetail
@@ -42,7 +42,7 @@ def submit_edition(
     see that it was submitted, and its agenda item shows `public_title`. `engagement_reason` explains any stakeholder
     groups that a strategy has not engaged; None skips that check.
     """
-    with chain.writing():
+    with chain.write_transaction():
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
         raise_if_errors(
             validate_submission(edition=edition, route=route, by=by, privacy=privacy, public_title=public_title)
@@ -60,11 +60,11 @@ def submit_edition(
             change=Passage.Change.FIRST if number == 1 else Passage.Change.MATERIAL,
             change_reason=change_reason,
         )
-        chain.keep(passage, action="passage.started", by=by)
+        chain.save_with_entry(passage, action="passage.started", by=by)
         edition.state = EditionState.IN_GOVERNANCE
-        chain.keep(edition, action="edition.submitted", by=by)
+        chain.save_with_entry(edition, action="edition.submitted", by=by)
         first = approval_routes.stages(passage)[0]
-        private = {**columns(privacy), "public_title": public_title} if privacy.access in CLOSED else None
+        private = {**model_fields(privacy), "public_title": public_title} if privacy.access in CLOSED else None
         submission = submit_to_stage(
             passage=passage, stage=first, pin=pin, by=by, private=private, recommendation=recommendation
         )
@@ -90,7 +90,7 @@ def validate_submission(
             )
         )
     if route:
-        errors += approval_routes.faults(route) + _validate_privacy(route, privacy, public_title)
+        errors += approval_routes.validate_route(route) + _validate_privacy(route, privacy, public_title)
         errors += _validate_workshop(edition, route)
     return errors + snapshots.validate_snapshot(edition=edition)
 
@@ -110,7 +110,7 @@ def _validate_privacy(route: Route, privacy: Privacy, public_title: str) -> list
     first = next(iter(approval_routes.board_stages(route)), None)
     if first is None:
         return []
-    return exempt_information.refusals_to_keep_private(
+    return exempt_information.validate_privacy(
         first.body, privacy, public_title=public_title, on=timezone.localdate()
     )
 
@@ -126,7 +126,7 @@ def continue_passage(*, passage: Passage, change: Passage.Change, reason: str, b
         change=change,
         change_reason=reason,
     )
-    return chain.keep(following, action="passage.started", by=by)
+    return chain.save_with_entry(following, action="passage.started", by=by)
 
 
 def submit_to_stage(
@@ -150,17 +150,17 @@ def submit_to_stage(
         stage=stage.number,
         body_id=stage.body,
         pin=pin,
-        **(private or (exempt_information.columns(previous) if previous else {})),
+        **(private or (exempt_information.privacy_fields(previous) if previous else {})),
         recommendation=recommendation,
         submitted_at=timezone.now(),
         submitted_by=person_of(by),
     )
-    return chain.keep(submission, action="submission.proposed", by=by)
+    return chain.save_with_entry(submission, action="submission.proposed", by=by)
 
 
 def withdraw_edition(*, edition: Edition, reason: str, by: Person) -> Edition:
     """Permanently withdraw a draft or an edition that is awaiting approval."""
-    with chain.writing():
+    with chain.write_transaction():
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
         raise_if_errors(validate_withdrawal(edition=edition, reason=reason, by=by))
         return _remove_from_route(edition, EditionState.WITHDRAWN, "edition.withdrawn", reason=reason, by=by)
@@ -168,7 +168,7 @@ def withdraw_edition(*, edition: Edition, reason: str, by: Person) -> Edition:
 
 def return_to_draft(*, edition: Edition, reason: str, by: Person) -> Edition:
     """Return a submitted edition to draft. If it is resubmitted, every body considers the new text."""
-    with chain.writing():
+    with chain.write_transaction():
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
         raise_if_errors(validate_return_to_draft(edition=edition, reason=reason, by=by))
         return _remove_from_route(edition, EditionState.DRAFTING, "edition.taken_back", reason=reason, by=by)
@@ -194,11 +194,11 @@ def _remove_from_route(edition: Edition, state: EditionState, action: str, *, re
     if passage:
         for submission in passage.submissions.filter(state=SubmissionState.PROPOSED):
             submission.state = SubmissionState.WITHDRAWN
-            chain.keep(submission, action="submission.withdrawn", by=by, why=reason)
+            chain.save_with_entry(submission, action="submission.withdrawn", by=by, why=reason)
         passage.ended_at = timezone.now()
-        chain.keep(passage, action="passage.ended", by=by, why=reason)
+        chain.save_with_entry(passage, action="passage.ended", by=by, why=reason)
     edition.state = state
-    chain.keep(edition, action=action, by=by, why=reason)
+    chain.save_with_entry(edition, action=action, by=by, why=reason)
     workflow.sync_workflow(edition)
     record_changed.send(sender=Edition, pk=edition.pk)
     return edition

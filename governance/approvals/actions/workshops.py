@@ -30,13 +30,13 @@ def plan_workshop(
     draft_due_on: date | None = None,
 ) -> Workshop:
     """Set or change the date of a draft's workshop. `route` defaults to the draft's default route."""
-    with chain.writing():
+    with chain.write_transaction():
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
         errors = find_field_errors(held_on=held_on, draft_due_on=draft_due_on)
         raise_if_errors([*validate_planning(edition=edition, by=by), *errors.values()])
         workshop = _get_or_build(edition, route)
         workshop.held_on, workshop.venue, workshop.draft_due_on = held_on, venue, draft_due_on
-        return chain.keep(workshop, action="workshop.updated" if workshop.pk else "workshop.planned", by=by)
+        return chain.save_with_entry(workshop, action="workshop.updated" if workshop.pk else "workshop.planned", by=by)
 
 
 def complete_workshop(
@@ -52,7 +52,7 @@ def complete_workshop(
     source: str = "",
 ) -> Workshop:
     """Record who attended and what was agreed, each one per line. Calling it again corrects the record."""
-    with chain.writing():
+    with chain.write_transaction():
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
         errors = find_field_errors(
             held_on=held_on, draft_due_on=draft_due_on, organisations=organisations, shared_priorities=shared_priorities
@@ -64,12 +64,12 @@ def complete_workshop(
         workshop.held_on, workshop.venue, workshop.draft_due_on = held_on, venue, draft_due_on
         workshop.organisations, workshop.shared_priorities = _tidy(organisations), _tidy(shared_priorities)
         workshop.source = source or workshop.source
-        return chain.keep(workshop, action=action, by=by)
+        return chain.save_with_entry(workshop, action=action, by=by)
 
 
 def cancel_workshop(*, workshop: Workshop, reason: str, by: Person) -> Workshop:
     """Remove a workshop from view. It stays in the audit trail, and the draft can have another."""
-    with chain.writing():
+    with chain.write_transaction():
         workshop = Workshop.objects.select_for_update().get(pk=workshop.pk)
         errors: list[str] = (
             []
@@ -78,7 +78,7 @@ def cancel_workshop(*, workshop: Workshop, reason: str, by: Person) -> Workshop:
         )
         raise_if_errors(validate_cancellation(workshop=workshop, by=by) + errors)
         workshop.state = Workshop.State.CANCELLED
-        return chain.keep(workshop, action="workshop.cancelled", by=by, why=reason)
+        return chain.save_with_entry(workshop, action="workshop.cancelled", by=by, why=reason)
 
 
 def validate_planning(*, edition: Edition, by: Person) -> list[str]:

@@ -11,7 +11,7 @@ from django.utils import timezone
 from governance import permissions
 from governance.exceptions import raise_if_errors
 from governance.ledger import chain
-from governance.ledger.actors import Actor, reference
+from governance.ledger.actors import Actor, actor_reference
 from governance.ledger.serializers import subject_of
 from governance.models import (
     Appointment,
@@ -77,7 +77,7 @@ def agree_terms(
 ) -> Terms:
     """What a body is, what makes its quorum and how it works, from a day on. `edition` is the terms of
     reference themselves, when they are held here, and `clause` where they say so."""
-    with chain.writing():
+    with chain.write_transaction():
         agreed = Terms(
             body=body,
             legal_kind=legal_kind,
@@ -97,20 +97,20 @@ def agree_terms(
             call_in_members=call_in_members,
         )
         raise_if_errors(_faults(agreed) + refusals_to_keep(by=by, body=body) + refusals_of_terms(agreed))
-        return chain.keep(agreed, action="terms.agreed", by=by)
+        return chain.save_with_entry(agreed, action="terms.agreed", by=by)
 
 
 def amend_terms(*, mistaken: Terms, agreed: Mapping[str, Any], by: Person) -> Terms:
     """Puts right terms that were typed otherwise than they were agreed, for all their days. `agreed`: what is otherwise,
     by the name of its field."""
-    with chain.writing():
+    with chain.write_transaction():
         row = Terms.objects.select_for_update().get(pk=mistaken.pk)
         raise_if_errors(refusals_to_amend_terms(mistaken=row, by=by))
         in_time = _called_in_in_time(row.body)
         for name, value in agreed.items():
             setattr(row, name, value)
         raise_if_errors(_faults(row) + refusals_of_terms(row))
-        chain.keep(row, action="terms.amended", by=by)
+        chain.save_with_entry(row, action="terms.amended", by=by)
         raise_if_errors(_would_be_too_late(in_time - _called_in_in_time(row.body)))
         return row
 
@@ -132,7 +132,7 @@ def refusals_to_amend_terms(*, mistaken: Terms, by: Person) -> list[str]:
 def _called_in_in_time(body: Body) -> set[CallIn]:
     """The requests to call in what the body decided that came while its terms allow it."""
     found = CallIn.objects.filter(decision__body=body).exclude(state=CallInState.REFUSED).select_related("decision")
-    return {call_in for call_in in found if effective_dates.came_in_time(call_in)}
+    return {call_in for call_in in found if effective_dates.was_received_in_time(call_in)}
 
 
 def _would_be_too_late(call_ins: Collection[CallIn]) -> list[str]:
@@ -165,7 +165,7 @@ def refusals_of_terms(agreed: Terms) -> list[str]:
         # Terms often begin long before they are entered here, and the seats only then.
         today = timezone.localdate()
         latest = max(agreed.valid_from, min(agreed.valid_to or today, today))
-        reasons = quorum.faults(agreed.quorum_rule) or quorum.out_of_reach(
+        reasons = quorum.validate_rule(agreed.quorum_rule) or quorum.validate_rule_achievable(
             agreed.quorum_rule, body=agreed.body, on=latest
         )
     powers = terms_of_reference.powers_of(agreed)
@@ -224,11 +224,11 @@ def appoint(
     *, person: Person, body: Body | None, post: Post, by: Actor, valid_from: date, valid_to: date | None = None
 ) -> Appointment:
     """Gives a person a post at a body, and with it the authority of that post; for the whole council without one."""
-    with chain.writing():
+    with chain.write_transaction():
         appointment = Appointment(person=person, body=body, post=post, valid_from=valid_from, valid_to=valid_to)
         raise_if_errors(_faults(appointment) + _not_theirs_to_keep(appointment, by) + refusals(person=person, by=by))
         raise_if_errors(_held_already(appointment))
-        return chain.keep(appointment, action="appointment.made", by=by)
+        return chain.save_with_entry(appointment, action="appointment.made", by=by)
 
 
 def refusals(*, person: Person, by: Actor) -> list[str]:
@@ -273,7 +273,7 @@ def seat_member(
     public_form: Membership.PublicForm | None = None,
 ) -> Membership:
     """Gives a person a seat on a body, or makes them a substitute for its members."""
-    with chain.writing():
+    with chain.write_transaction():
         membership = Membership(
             person=person,
             body=body,
@@ -287,7 +287,7 @@ def seat_member(
         )
         raise_if_errors(_faults(membership) + refusals_to_keep(by=by, body=body))
         raise_if_errors(refusals_of_seat(membership) + _seats_themselves(membership, by))
-        return chain.keep(membership, action="membership.began", by=by)
+        return chain.save_with_entry(membership, action="membership.began", by=by)
 
 
 def default_public_form(person: Person, seat: Seat) -> Membership.PublicForm:
@@ -321,11 +321,11 @@ def amend_member(
     *, membership: Membership, public_form: Membership.PublicForm, by: Person, post_title: str = ""
 ) -> Membership:
     """Puts right how the public reads who holds a seat, at every meeting."""
-    with chain.writing():
+    with chain.write_transaction():
         membership = Membership.objects.select_for_update().get(pk=membership.pk)
         raise_if_errors(refusals_to_amend_member(membership=membership, public_form=public_form, by=by))
         membership.public_form, membership.post_title = public_form, post_title
-        chain.keep(membership, action="membership.amended", by=by)
+        chain.save_with_entry(membership, action="membership.amended", by=by)
         for pk in membership.body.decisions.order_by("pk").values_list("pk", flat=True):
             record_changed.send(sender=Decision, pk=pk)
         return membership
@@ -356,15 +356,15 @@ def _withheld(person: Person, public_form: str) -> list[str]:
 
 def amend_vote(*, membership: Membership, voting: bool, substitute: bool, by: Person) -> Membership:
     """Puts right whether who holds a seat votes, or only in a member's place, for all its days."""
-    with chain.writing():
+    with chain.write_transaction():
         membership = Membership.objects.select_for_update().get(pk=membership.pk)
         raise_if_errors(refusals_to_amend_vote(membership=membership, by=by))
         membership.voting, membership.substitute = voting, substitute
-        chain.keep(membership, action="membership.vote_amended", by=by)
+        chain.save_with_entry(membership, action="membership.vote_amended", by=by)
         if not substitute:
             for attendance in membership.attendance.filter(in_place_of__isnull=False):
                 attendance.in_place_of = None
-                chain.keep(attendance, action="attendance.recorded", by=by)
+                chain.save_with_entry(attendance, action="attendance.recorded", by=by)
         return membership
 
 
@@ -403,7 +403,7 @@ def refusals_of_seat(membership: Membership) -> list[str]:
 
 def give_to_another(*, held: Appointment | Membership, person: Person, by: Person) -> Appointment | Membership:
     """A post or a seat was entered for the wrong person: it is that of `person` from its first day, and at once."""
-    with chain.writing():
+    with chain.write_transaction():
         row = type(held).objects.select_for_update().get(pk=held.pk)
         raise_if_errors(refusals_to_give(held=row, by=by))
         row.person = person
@@ -411,14 +411,14 @@ def give_to_another(*, held: Appointment | Membership, person: Person, by: Perso
             raise_if_errors(refusals(person=person, by=by) + _held_already(row))
         else:
             raise_if_errors(refusals_of_seat(row) + _seats_themselves(row, by))
-        return chain.keep(row, action=f"{row._meta.model_name}.given_to_another", by=by)
+        return chain.save_with_entry(row, action=f"{row._meta.model_name}.given_to_another", by=by)
 
 
 def refusals_to_give(*, held: Appointment | Membership, by: Person) -> list[str]:
     """Why it stays with whom it was entered for: they have acted since, or something rests on it."""
     reasons = _not_theirs_to_keep(held, by)
     entered = LedgerEntry.objects.filter(subject=subject_of(held)).order_by("seq").values("seq")[:1]
-    has_acted = LedgerEntry.objects.filter(actor=reference(held.person), seq__gt=entered).exists()
+    has_acted = LedgerEntry.objects.filter(actor=actor_reference(held.person), seq__gt=entered).exists()
     has_come = isinstance(held, Membership) and held.attendance.exists()
     if has_acted or has_come or _rests_on(held):
         reasons.append(
@@ -433,11 +433,11 @@ def refusals_to_give(*, held: Appointment | Membership, by: Person) -> list[str]
 
 def end(*, dated: Terms | Appointment | Membership, on: date, by: Actor) -> None:
     """The last day of terms, a post or a seat."""
-    with chain.writing():
+    with chain.write_transaction():
         row = type(dated).objects.select_for_update().get(pk=dated.pk)
         raise_if_errors(_not_theirs_to_keep(row, by) + refusals_to_end(row, on=on))
         row.valid_to = on
-        chain.keep(row, action=f"{row._meta.model_name}.ended", by=by)
+        chain.save_with_entry(row, action=f"{row._meta.model_name}.ended", by=by)
     dated.valid_to = on
 
 

@@ -25,14 +25,14 @@ Row = TypeVar("Row", Person, Body, Route, RouteStage)
 def enter(*, row: Row, by: Actor, why: str = "", is_respelt: bool = False) -> Row:
     """A person, a body, a route or one of its stages: new, or as it was changed. A body that is renamed keeps its former
     name for what it did under it, unless that was only spelt wrong."""
-    with chain.writing():
+    with chain.write_transaction():
         if isinstance(row, Body) and not is_respelt:
             _keep_former_name(row)
         raise_if_errors(_faults(row) + refusals(row=row, by=by))
         if isinstance(row, Person):
             row.salt = new_salt()
         verb = "entered" if row._state.adding else "changed"
-        return chain.keep(row, action=f"{row._meta.model_name}.{verb}", by=by, why=why)
+        return chain.save_with_entry(row, action=f"{row._meta.model_name}.{verb}", by=by, why=why)
 
 
 def _keep_former_name(body: Body) -> None:
@@ -45,7 +45,7 @@ def _keep_former_name(body: Body) -> None:
 
 def enter_route(*, name: str, stages: Iterable[dict[str, Any]], by: Actor, assumption: str = "") -> Route:
     """A route with its stages in their order; of each the body, and what else is not as usual."""
-    with chain.writing():
+    with chain.write_transaction():
         route = enter(row=Route(name=name, assumption=assumption), by=by)
         for number, stage in enumerate(stages, start=1):
             enter(row=RouteStage(route=route, number=number, **stage), by=by)
@@ -55,11 +55,11 @@ def enter_route(*, name: str, stages: Iterable[dict[str, Any]], by: Actor, assum
 def take_off(*, stage: RouteStage, reason: str, by: Person) -> RouteStage:
     """The body is asked no more along the route, from today. An edition that is under way keeps the route with which it
     set out, and the stage stays in the record."""
-    with chain.writing():
+    with chain.write_transaction():
         stage = RouteStage.objects.select_for_update().get(pk=stage.pk)
         raise_if_errors(refusals_to_take_off(stage=stage, reason=reason, by=by))
         stage.taken_off_on = timezone.localdate()
-        return chain.keep(stage, action="routestage.taken_off", by=by, why=reason)
+        return chain.save_with_entry(stage, action="routestage.taken_off", by=by, why=reason)
 
 
 def refusals_to_take_off(*, stage: RouteStage, by: Person, reason: str | None = None) -> list[str]:
@@ -72,7 +72,7 @@ def refusals_to_take_off(*, stage: RouteStage, by: Person, reason: str | None = 
 
 def person_of_account(*, user: Any, by: Actor) -> Person:
     """Who acts with an account; entered under its name if they are not there yet."""
-    with chain.writing():
+    with chain.write_transaction():
         held = Person.objects.filter(user=user).first()
         return held or enter(row=Person(name=str(user), user=user), by=by)
 
@@ -88,17 +88,17 @@ def find_body(name: str) -> Body | None:
 
 def body_named(*, name: str, by: Actor) -> Body:
     """The body that has that name, or had it; entered if it is not there yet."""
-    with chain.writing():
+    with chain.write_transaction():
         return find_body(name) or enter(row=Body(name=name, slug=slugify(name)[:100]), by=by)
 
 
 def part_from_account(*, user: Any, by: Actor | None = None) -> None:
     """The person stays when their account goes, and nobody acts as them. Without `by` the site does it, since the
     account is being deleted."""
-    with chain.writing():
+    with chain.write_transaction():
         for person in Person.objects.select_for_update().filter(user=user):
             person.user, person.salt = None, new_salt()
-            chain.keep(person, action="person.account_deleted", by=by or System("accounts"))
+            chain.save_with_entry(person, action="person.account_deleted", by=by or System("accounts"))
 
 
 def refusals(*, row: Row, by: Actor) -> list[str]:
@@ -190,7 +190,7 @@ def _circles_with(stage: RouteStage) -> list[str]:
     if stage.number is None:
         return []
     stages = [*stage.route.stages.standing().exclude(pk=stage.pk), stage]
-    return approval_routes.circles(stages) + approval_routes.validate_workshop_position(stages)
+    return approval_routes.validate_no_loops(stages) + approval_routes.validate_workshop_position(stages)
 
 
 def _faults(row: Row) -> list[str]:

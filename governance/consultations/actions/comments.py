@@ -15,9 +15,10 @@ from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.ledger.actors import Actor, System
 from governance.models import Consultation, ConsultationComment, FeedbackTheme, Person
+from signpost.errors import ErrorDetail
 
 Status = ConsultationComment.Status
-NOT_OPEN = "This consultation is not open, so we cannot accept your comment."
+NOT_OPEN = ErrorDetail("This consultation is not open, so we cannot accept your comment.", code="consultation_not_open")
 RELEASE_LOG_ACTION = "governance.consultation_comment.release"
 
 
@@ -25,7 +26,9 @@ def submit_comment(*, consultation: Consultation, section: int, text: str, token
     """Save a comment for moderation, or hold it and raise an alert if it suggests danger. Idempotent for a `token`."""
     raise_if_errors(validate_open(consultation=consultation))
     if section not in section_headings(consultation.pin):
-        raise_if_errors(["Select the part of the draft that your comment is about."])
+        raise_if_errors(
+            [ErrorDetail("Select the part of the draft that your comment is about.", code="invalid_section")]
+        )
     screening = get_screening()
     is_concern = screening.suggests_danger(text)  # before the transaction, so classifiers do not hold the write lock
     values = {"section": section, "text": text, "status": Status.HELD if is_concern else Status.PENDING}
@@ -47,7 +50,7 @@ def withdraw_comment(*, comment: ConsultationComment) -> None:
 
 def approve_comment(*, comment: ConsultationComment, public_text: str, by: Person) -> None:
     """Approve an anonymised version of the comment, to be published with the results."""
-    with chain.writing():
+    with chain.write_transaction():
         comment = _lock(comment)
         raise_if_errors([*validate_moderate(comment=comment, by=by), *validate_public_text(public_text=public_text)])
         comment.status, comment.public_text, comment.rejection_reason = Status.APPROVED, public_text, ""
@@ -56,21 +59,26 @@ def approve_comment(*, comment: ConsultationComment, public_text: str, by: Perso
 
 def reject_comment(*, comment: ConsultationComment, reason: str, by: Person) -> None:
     """Keep the comment off the public site. It still counts as a response."""
-    with chain.writing():
+    with chain.write_transaction():
         comment = _lock(comment)
         is_known = reason in ConsultationComment.RejectionReason.values
-        raise_if_errors([*validate_moderate(comment=comment, by=by), *([] if is_known else ["Select a reason."])])
+        raise_if_errors(
+            [
+                *validate_moderate(comment=comment, by=by),
+                *([] if is_known else [ErrorDetail("Select a reason.", code="reason_required")]),
+            ]
+        )
         comment.status, comment.public_text, comment.rejection_reason = Status.REJECTED, "", reason
         _save(comment, "rejected", by)
 
 
 def tag_comment(*, comment: ConsultationComment, themes: Collection[FeedbackTheme], by: Person) -> None:
     """Replace the comment's themes."""
-    with chain.writing():
+    with chain.write_transaction():
         comment = _lock(comment)
         raise_if_errors(validate_moderate(comment=comment, by=by))
         if any(theme.edition_id != comment.consultation.edition_id or theme.is_removed for theme in themes):
-            raise_if_errors(["Select themes that belong to this draft."])
+            raise_if_errors([ErrorDetail("Select themes that belong to this draft.", code="theme_of_other_edition")])
         if set(themes) != set(comment.themes.all()):
             comment.themes.set(themes)
             _save(comment, "tagged", by)
@@ -78,7 +86,7 @@ def tag_comment(*, comment: ConsultationComment, themes: Collection[FeedbackThem
 
 def refer_comment(*, comment: ConsultationComment, by: Person) -> None:
     """Pass the comment to the safeguarding team. Officers and the public can no longer read it."""
-    with chain.writing():
+    with chain.write_transaction():
         comment = _lock(comment)
         raise_if_errors(validate_moderate(comment=comment, by=by))
         comment.status, comment.public_text, comment.rejection_reason = Status.HELD, "", ""
@@ -90,12 +98,14 @@ def release_comment(*, comment: ConsultationComment, by: Any) -> None:
     """Return a held comment for moderation and close its alert.
 
     `by` is a user account, because moderators need not be in the register of people. Wagtail's log names them."""
-    with chain.writing():
+    with chain.write_transaction():
         comment, screening = _lock(comment), get_screening()
         if not screening.is_safeguarding_reader(by):
-            raise_if_errors(["Only a moderator can release a comment."])
+            raise_if_errors([ErrorDetail("Only a moderator can release a comment.", code="not_moderator")])
         if comment.status != Status.HELD:
-            raise_if_errors(["This comment has already been released or withdrawn."])
+            raise_if_errors(
+                [ErrorDetail("This comment has already been released or withdrawn.", code="comment_not_held")]
+            )
         comment.status = Status.PENDING
         _save(comment, "released", Person.objects.filter(user=by).first() or System("safeguarding"))
         log(instance=comment, action=RELEASE_LOG_ACTION, user=by)
@@ -106,22 +116,30 @@ def validate_open(*, consultation: Consultation) -> list[str]:
     if consultation.is_open:
         return []
     if consultation.status in (Consultation.Status.CLOSED, Consultation.Status.RESULTS):
-        return [f"This consultation closed on {consultation.closes_on:%-d %B %Y}, so we cannot accept your comment."]
+        return [
+            ErrorDetail(
+                f"This consultation closed on {consultation.closes_on:%-d %B %Y}, so we cannot accept your comment.",
+                code="consultation_closed",
+            )
+        ]
     return [NOT_OPEN]
 
 
 def validate_moderate(*, comment: ConsultationComment, by: Person) -> list[str]:
     if comment.status == Status.HELD:
-        return ["This comment is with the safeguarding team."]
+        return [ErrorDetail("This comment is with the safeguarding team.", code="comment_held")]
     if comment.status == Status.WITHDRAWN:
-        return ["The writer has withdrawn this comment."]
+        return [ErrorDetail("The writer has withdrawn this comment.", code="comment_withdrawn")]
     return permissions.validate_partnership_officer(by)
 
 
 def validate_public_text(*, public_text: str) -> list[str]:
     if not public_text.strip():
-        return ["Enter the text to publish."]
-    return [f"Remove {found} from the text to publish." for found in get_screening().find_personal_data(public_text)]
+        return [ErrorDetail("Enter the text to publish.", code="text_required")]
+    return [
+        ErrorDetail(f"Remove {found} from the text to publish.", code="personal_data")
+        for found in get_screening().find_personal_data(public_text)
+    ]
 
 
 def _lock(comment: ConsultationComment) -> ConsultationComment:
@@ -130,4 +148,4 @@ def _lock(comment: ConsultationComment) -> ConsultationComment:
 
 def _save(comment: ConsultationComment, verb: str, by: Actor) -> None:
     comment.save()
-    chain.keep(comment.consultation, action=f"consultation.comment_{verb}", by=by, why=f"Comment {comment.pk}")
+    chain.save_with_entry(comment.consultation, action=f"consultation.comment_{verb}", by=by, why=f"Comment {comment.pk}")

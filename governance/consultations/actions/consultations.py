@@ -11,6 +11,7 @@ from governance.ledger import chain
 from governance.models import Consultation, Edition, Person, Post
 from governance.models.submissions import CLOSED
 from governance.states import EditionState
+from signpost.errors import ErrorDetail
 
 Status = Consultation.Status
 DRAFT_STATES = (EditionState.DRAFTING, EditionState.IN_GOVERNANCE)
@@ -20,7 +21,7 @@ def create_consultation(
     *, edition: Edition, title: str, introduction: str, opens_on: date, closes_on: date, by: Person
 ) -> Consultation:
     """Take a snapshot of the draft as it is now. The snapshot is public from `opens_on`, and is not a submission."""
-    with chain.writing():
+    with chain.write_transaction():
         edition = Edition.objects.get(pk=edition.pk)
         dates = validate_dates(edition=edition, opens_on=opens_on, closes_on=closes_on)
         raise_if_errors([*validate_create(edition=edition, by=by), *dates.values()])
@@ -32,49 +33,59 @@ def create_consultation(
             opens_on=opens_on,
             closes_on=closes_on,
         )
-        return chain.keep(consultation, action="consultation.created", by=by)
+        return chain.save_with_entry(consultation, action="consultation.created", by=by)
 
 
 def update_consultation(
     *, consultation: Consultation, title: str, introduction: str, opens_on: date, closes_on: date, by: Person
 ) -> Consultation:
     """Change the title, introduction or dates. The snapshot never changes."""
-    with chain.writing():
+    with chain.write_transaction():
         current = Consultation.objects.get(pk=consultation.pk)
         dates = validate_dates(edition=current.edition, opens_on=opens_on, closes_on=closes_on, consultation=current)
         raise_if_errors([*validate_update(consultation=current, by=by), *dates.values()])
         current.title, current.introduction = title, introduction
         current.opens_on, current.closes_on = opens_on, closes_on
-        return chain.keep(current, action="consultation.updated", by=by)
+        return chain.save_with_entry(current, action="consultation.updated", by=by)
 
 
 def cancel_consultation(*, consultation: Consultation, reason: str, by: Person) -> Consultation:
     """Remove the consultation and its snapshot from the public site. Officers can still read the comments."""
-    with chain.writing():
+    with chain.write_transaction():
         current = Consultation.objects.get(pk=consultation.pk)
         raise_if_errors(validate_update(consultation=current, by=by))
         current.cancelled_on = timezone.localdate()
-        return chain.keep(current, action="consultation.cancelled", by=by, why=reason)
+        return chain.save_with_entry(current, action="consultation.cancelled", by=by, why=reason)
 
 
 def publish_results(*, consultation: Consultation, results: str, by: Person) -> Consultation:
     """Publish the summary with the approved comments and the answered themes, or correct a published summary."""
-    with chain.writing():
+    with chain.write_transaction():
         current = Consultation.objects.get(pk=consultation.pk)
-        missing = [] if results.strip() else ["Enter a summary of the results."]
+        missing = [] if results.strip() else [ErrorDetail("Enter a summary of the results.", code="results_required")]
         raise_if_errors([*validate_publish_results(consultation=current, by=by), *missing])
         current.results = results
         current.results_published_on = current.results_published_on or timezone.localdate()
-        return chain.keep(current, action="consultation.results_published", by=by)
+        return chain.save_with_entry(current, action="consultation.results_published", by=by)
 
 
 def validate_create(*, edition: Edition, by: Person) -> list[str]:
     if errors := _validate_lead(edition, by):
         return errors
     if edition.state not in DRAFT_STATES:
-        return ["You can only consult on a draft that has not been approved, rejected or withdrawn."]
+        return [
+            ErrorDetail(
+                "You can only consult on a draft that has not been approved, rejected or withdrawn.",
+                code="edition_not_draft",
+            )
+        ]
     if edition.passages.filter(submissions__access__in=CLOSED).exists():
-        return ["This draft was submitted as an exempt or confidential item, so it cannot be published."]
+        return [
+            ErrorDetail(
+                "This draft was submitted as an exempt or confidential item, so it cannot be published.",
+                code="edition_exempt",
+            )
+        ]
     return snapshots.validate_snapshot(edition=edition)
 
 
@@ -82,9 +93,9 @@ def validate_update(*, consultation: Consultation, by: Person) -> list[str]:
     if errors := _validate_lead(consultation.edition, by):
         return errors
     if consultation.status == Status.CANCELLED:
-        return ["This consultation has been cancelled."]
+        return [ErrorDetail("This consultation has been cancelled.", code="consultation_cancelled")]
     if consultation.status == Status.RESULTS:
-        return ["The results of this consultation have been published."]
+        return [ErrorDetail("The results of this consultation have been published.", code="results_published")]
     return []
 
 
@@ -92,11 +103,21 @@ def validate_publish_results(*, consultation: Consultation, by: Person) -> list[
     if errors := _validate_lead(consultation.edition, by):
         return errors
     if consultation.status == Status.CANCELLED:
-        return ["This consultation has been cancelled."]
+        return [ErrorDetail("This consultation has been cancelled.", code="consultation_cancelled")]
     if consultation.status in (Status.SCHEDULED, Status.OPEN):
-        return [f"You can publish the results after the consultation closes on {consultation.closes_on:%-d %B %Y}."]
+        return [
+            ErrorDetail(
+                f"You can publish the results after the consultation closes on {consultation.closes_on:%-d %B %Y}.",
+                code="consultation_not_closed",
+            )
+        ]
     if consultation.status == Status.CLOSED and (count := consultation.comments.pending().count()):
-        return [f"Moderate every comment before you publish the results. Awaiting moderation: {count}."]
+        return [
+            ErrorDetail(
+                f"Moderate every comment before you publish the results. Awaiting moderation: {count}.",
+                code="comments_pending",
+            )
+        ]
     return []
 
 
@@ -104,21 +125,28 @@ def validate_dates(
     *, edition: Edition, opens_on: date, closes_on: date, consultation: Consultation | None = None
 ) -> dict[str, str]:
     """Return errors by field name. Pass `consultation` when changing the dates of an existing one."""
-    today, errors = timezone.localdate(), {}
+    today = timezone.localdate()
+    errors: dict[str, str] = {}
     if consultation is None or opens_on != consultation.opens_on:
         if consultation and consultation.opens_on <= today:
-            errors["opens_on"] = "You cannot change the opening date after the consultation has opened."
+            errors["opens_on"] = ErrorDetail(
+                "You cannot change the opening date after the consultation has opened.", code="already_opened"
+            )
         elif opens_on < today:
-            errors["opens_on"] = "The opening date must be today or in the future."
+            errors["opens_on"] = ErrorDetail("The opening date must be today or in the future.", code="opens_in_past")
     others = edition.consultations.filter(cancelled_on=None)
     if consultation:
         others = others.exclude(pk=consultation.pk)
     if closes_on < opens_on:
-        errors["closes_on"] = "The closing date must be the same as or after the opening date."
+        errors["closes_on"] = ErrorDetail(
+            "The closing date must be the same as or after the opening date.", code="closes_before_opening"
+        )
     elif closes_on < today and (consultation is None or closes_on != consultation.closes_on):
-        errors["closes_on"] = "The closing date must be today or in the future."
+        errors["closes_on"] = ErrorDetail("The closing date must be today or in the future.", code="closes_in_past")
     elif others.filter(opens_on__lte=closes_on, closes_on__gte=opens_on).exists():
-        errors["closes_on"] = "These dates overlap another consultation on the same draft."
+        errors["closes_on"] = ErrorDetail(
+            "These dates overlap another consultation on the same draft.", code="dates_overlap"
+        )
     return errors
 
 
@@ -126,4 +154,4 @@ def _validate_lead(edition: Edition, by: Person) -> list[str]:
     body = edition.document.overseen_by
     if permissions.holds(by, post=Post.LEAD_OFFICER, body=body, on=timezone.localdate()):
         return []
-    return [f"Only the lead officer of the {body} can do this."]
+    return [ErrorDetail(f"Only the lead officer of the {body} can do this.", code="not_lead_officer")]

@@ -20,27 +20,27 @@ from signpost.errors import ErrorDetail
 
 def enter_rules(*, by: Actor) -> None:
     """The rules that are not there yet; what the council changed stays. Can be run again."""
-    with chain.writing():
+    with chain.write_transaction():
         entered = set(RetentionRule.objects.values_list("record_class", flat=True))
         for each in CLASSES:
             if each.code not in entered:
                 rule = RetentionRule(
                     record_class=each.code, name=each.name, months=each.months, authority=TO_BE_CONFIRMED
                 )
-                chain.keep(rule, action="retention.entered", by=by)
+                chain.save_with_entry(rule, action="retention.entered", by=by)
 
 
 def change_rule(
     *, retention_rule: RetentionRule, months: int | None, authority: str, reason: str, by: Person
 ) -> RetentionRule:
     """A class of record is kept another time than before; `months` of None: for good."""
-    with chain.writing():
+    with chain.write_transaction():
         rule = RetentionRule.objects.select_for_update().get(pk=retention_rule.pk)
         raise_if_errors(
             refusals_to_change_rule(retention_rule=rule, months=months, authority=authority, reason=reason, by=by)
         )
         rule.months, rule.authority = months, authority
-        return chain.keep(rule, action="retention.changed", by=by, why=reason)
+        return chain.save_with_entry(rule, action="retention.changed", by=by, why=reason)
 
 
 def refusals_to_change_rule(
@@ -77,7 +77,7 @@ def refusals_to_change_rule(
 
 def put_forward(*, rows: Sequence[Model], reason: str, by: Person) -> list[ErasureRequest]:
     """Asks for the disposal of each of the rows; of all or none. Raises ActionError with what stands in the way of any."""
-    with chain.writing():
+    with chain.write_transaction():
         raise_if_errors(refusals(rows=rows, reason=reason, by=by))
         basis = ErasureRequest.Basis.RETENTION
         return [erase.ask_erasure(subject=row, basis=basis, reason=reason, by=by) for row in rows]
@@ -110,12 +110,12 @@ def dispose(*, requests: Sequence[ErasureRequest], by: Person) -> list[Erasure]:
 def hold(*, subject: Model, reason: str, by: Person, until: date | None = None) -> LegalHold:
     """Keeps a row longer than its time: it is neither disposed of nor erased before somebody lifts the hold. On the day
     `until`, the officers are asked whether it is still needed."""
-    with chain.writing():
+    with chain.write_transaction():
         raise_if_errors(refusals_to_hold(subject=subject, reason=reason, until=until, by=by))
         placed = LegalHold(
             subject=subject_of(subject), reason=reason, until=until, placed_by=by, placed_at=timezone.now()
         )
-        return chain.keep(placed, action="hold.placed", by=by)
+        return chain.save_with_entry(placed, action="hold.placed", by=by)
 
 
 def refusals_to_hold(*, subject: Model, by: Person, reason: str | None = None, until: date | None = None) -> list[str]:
@@ -136,11 +136,11 @@ def to_look_at(officer: Person, on: date) -> QuerySet[LegalHold]:
 
 def keep_hold(*, placed: LegalHold, why: str, by: Person, until: date | None = None) -> LegalHold:
     """It is still needed, and looked at again on another day, or on none."""
-    with chain.writing():
+    with chain.write_transaction():
         placed = LegalHold.objects.select_for_update().get(pk=placed.pk)
         raise_if_errors(refusals_to_lift(placed=placed, why=why, by=by) + _refusals_of_day(until))
         placed.until = until
-        return chain.keep(placed, action="hold.kept", by=by, why=why)
+        return chain.save_with_entry(placed, action="hold.kept", by=by, why=why)
 
 
 def _refusals_of_day(until: date | None) -> list[str]:
@@ -153,11 +153,11 @@ def _refusals_of_day(until: date | None) -> list[str]:
 
 def lift_hold(*, placed: LegalHold, why: str, by: Person) -> LegalHold:
     """It is no longer kept longer than its time."""
-    with chain.writing():
+    with chain.write_transaction():
         placed = LegalHold.objects.select_for_update().get(pk=placed.pk)
         raise_if_errors(refusals_to_lift(placed=placed, why=why, by=by))
         placed.lifted_at = timezone.now()
-        return chain.keep(placed, action="hold.lifted", by=by, why=why)
+        return chain.save_with_entry(placed, action="hold.lifted", by=by, why=why)
 
 
 def refusals_to_lift(*, placed: LegalHold, by: Person, why: str | None = None) -> list[str]:

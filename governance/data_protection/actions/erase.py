@@ -23,8 +23,8 @@ from governance.exceptions import raise_if_errors
 from governance.files import storage
 from governance.ledger import chain, erasure_triggers
 from governance.ledger import registry as ledger_registry
-from governance.ledger.actors import acting, reference
-from governance.ledger.serializers import subject_of, values
+from governance.ledger.actors import declare_actor, actor_reference
+from governance.ledger.serializers import subject_of, serialize_row
 from governance.models import (
     Appointment,
     Decision,
@@ -61,7 +61,7 @@ def ask_erasure(
 ) -> ErasureRequest:
     """Asks that the words of a row, or of one part of it, be erased; of a name that others have too, `also_in` says from
     which other rows it goes. Nothing goes before a second officer agrees."""
-    with chain.writing():
+    with chain.write_transaction():
         raise_if_errors(refusals(subject=subject, basis=basis, reason=reason, part=part, by=by))
         request = ErasureRequest(
             subject=subject_of(subject),
@@ -74,7 +74,7 @@ def ask_erasure(
         )
         request.offered = [each.subject for each in _may_mean_others(request, subject)]
         raise_if_errors(_kept_among(loses_words_too(request)))
-        return chain.keep(request, action="erasure.asked", by=by)
+        return chain.save_with_entry(request, action="erasure.asked", by=by)
 
 
 def refusals(
@@ -120,13 +120,13 @@ def refusals(
 
 def agree_erasure(*, request: ErasureRequest, by: Person) -> list[Erasure]:
     """The second officer agrees: the words go now, from everywhere. Returns the receipts."""
-    with chain.writing():
+    with chain.write_transaction():
         request = ErasureRequest.objects.select_for_update().get(pk=request.pk)
         raise_if_errors(refusals_to_agree(request=request, by=by))
         row = erasure_scope.row_of(request.subject)
         assert row is not None  # or it was refused
         request.state, request.answered_by, request.answered_at = ErasureRequest.State.DONE, by, timezone.now()
-        chain.keep(request, action="erasure.agreed", by=by)
+        chain.save_with_entry(request, action="erasure.agreed", by=by)
         return _erase(request, row, by)
 
 
@@ -162,12 +162,12 @@ def loses_words_too(request: ErasureRequest) -> list[Model]:
 
 def refuse_erasure(*, request: ErasureRequest, why: str, by: Person) -> ErasureRequest:
     """The second officer, or who asked, says that it stays."""
-    with chain.writing():
+    with chain.write_transaction():
         request = ErasureRequest.objects.select_for_update().get(pk=request.pk)
         raise_if_errors(refusals_to_refuse(request=request, why=why, by=by))
         request.state, request.answered_by, request.answered_at = ErasureRequest.State.REFUSED, by, timezone.now()
         request.answer = why
-        return chain.keep(request, action="erasure.refused", by=by, why=why)
+        return chain.save_with_entry(request, action="erasure.refused", by=by, why=why)
 
 
 def refusals_to_refuse(*, request: ErasureRequest, by: Person, why: str | None = None) -> list[str]:
@@ -322,7 +322,7 @@ def _erase_words(request: ErasureRequest, taken: Words, by: Person) -> Erasure:
     """From one row, its history and what the ledger has beside its entries; with a receipt and a new entry of the row
     as it is now."""
     kind = str(taken.row._meta.model_name)
-    is_gone = ledger_registry.keeping(type(taken.row)).erased_whole and taken.subject == request.subject
+    is_gone = ledger_registry.get_policy(type(taken.row)).erased_whole and taken.subject == request.subject
     receipt = Erasure(
         request=request,
         subject=taken.subject,
@@ -330,13 +330,13 @@ def _erase_words(request: ErasureRequest, taken: Words, by: Person) -> Erasure:
         up_to=LedgerEntry.objects.order_by("-seq").values_list("seq", flat=True)[0],
         at=timezone.now(),
     )
-    chain.keep(receipt, action="erasure.made", by=by)
+    chain.save_with_entry(receipt, action="erasure.made", by=by)
     for words in taken.words:
-        with acting(reference(by)), erasure_triggers.declared(taken.subject, words):
+        with declare_actor(actor_reference(by)), erasure_triggers.declare_erasure(taken.subject, words):
             _overwrite(taken.row, words)
             if isinstance(taken.row, Person):
                 _take_another_salt(taken.row)
-    with acting(reference(by)), erasure_triggers.declared(taken.subject):
+    with declare_actor(actor_reference(by)), erasure_triggers.declare_erasure(taken.subject):
         _delete_payloads(taken, receipt.up_to, everything=is_gone)
         if isinstance(taken.row, Pin):
             _erase_from_revision(taken.row, taken.words)
@@ -344,10 +344,10 @@ def _erase_words(request: ErasureRequest, taken: Words, by: Person) -> Erasure:
             _delete(taken.row)
     payload: dict[str, Any] = {}
     if is_gone:
-        payload = {name: getattr(taken.row, name) for name in ledger_registry.keeping(type(taken.row)).outlasting}
-    elif type(taken.row) in ledger_registry.entered():
-        payload = {"row": values(taken.row)}
-    chain.append(actor=reference(by), action=f"{kind}.erased", subject=taken.subject, payload=payload)
+        payload = {name: getattr(taken.row, name) for name in ledger_registry.get_policy(type(taken.row)).outlasting}
+    elif type(taken.row) in ledger_registry.recorded_models():
+        payload = {"row": serialize_row(taken.row)}
+    chain.append(actor=actor_reference(by), action=f"{kind}.erased", subject=taken.subject, payload=payload)
     return receipt
 
 
@@ -356,7 +356,7 @@ def _take_another_address(taken: Words, by: Person) -> None:
     row = taken.row
     if isinstance(row, Document | Edition) and any(words in row.slug for words in taken.words):
         row.slug = neutral_address(row)
-        chain.keep(row, action=f"{row._meta.model_name}.readdressed", by=by)
+        chain.save_with_entry(row, action=f"{row._meta.model_name}.readdressed", by=by)
 
 
 def _fingerprint(row: Model) -> str:

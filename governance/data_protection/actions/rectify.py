@@ -17,14 +17,14 @@ from signpost.errors import ErrorDetail
 
 def add_note(*, about: Decision | Meeting, note: str, asked_on: date, by: Person) -> Rectification:
     """Puts a note beside a decision, or beside what is recorded of a meeting."""
-    with chain.writing():
+    with chain.write_transaction():
         raise_if_errors(refusals(about=about, note=note, asked_on=asked_on, by=by))
         beside: dict[str, Decision | Meeting] = {str(about._meta.model_name): about}
         rectification = Rectification(
             body=about.body, note=note, asked_on=asked_on, noted_at=timezone.now(), noted_by=by, **beside
         )
-        raise_if_errors(double_submit.refusals(rectification))
-        chain.keep(rectification, action="rectification.noted", by=by)
+        raise_if_errors(double_submit.validate_not_duplicate(rectification))
+        chain.save_with_entry(rectification, action="rectification.noted", by=by)
         if isinstance(about, Decision):
             record_changed.send(sender=Decision, pk=about.pk)
         return rectification

@@ -44,7 +44,7 @@ def amend_in_meeting(*, agenda_item: AgendaItem, by: Person) -> Pin:
 
     The lead officer does this. The clerk then records the decision with the snapshot as `Resolution.amended`.
     """
-    with chain.writing():
+    with chain.write_transaction():
         item = AgendaItem.objects.select_for_update().get(pk=agenda_item.pk)
         raise_if_errors(validate_meeting_amendment(agenda_item=item, by=by))
         submission = item.submission
@@ -84,7 +84,7 @@ def amend_under(*, decision: Decision, by: Person) -> Pin:
 
     It replaces the approved text once the discharge or correction has been decided.
     """
-    with chain.writing():
+    with chain.write_transaction():
         raise_if_errors(validate_amendment_under(decision=decision, by=by))
         if decision.pin is None:
             raise LookupError(f"{decision} has no text")
@@ -155,7 +155,7 @@ def correct_text(
     The authority is the approving `decision` or a clause of the constitution. The amended text takes effect once the
     correction is confirmed.
     """
-    with chain.writing():
+    with chain.write_transaction():
         raise_if_errors(validate_correction(decision=decision, by=by, amended=amended, decided_by=decided_by))
         return delegated.decide_outside_a_meeting(
             body=decision.body,
@@ -233,7 +233,7 @@ def resubmit_as_minor(*, edition: Edition, reason: str, by: Person) -> Submissio
 
     Once the referring body's clerk agrees, it resumes at that body. Earlier bodies' decisions remain valid.
     """
-    with chain.writing():
+    with chain.write_transaction():
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
         raise_if_errors(validate_resubmission(edition=edition, by=by, reason=reason))
         referral = find_referral(edition)
@@ -246,9 +246,9 @@ def resubmit_as_minor(*, edition: Edition, reason: str, by: Person) -> Submissio
         passage.first_stage = referral.submission.stage
         stage = approval_routes.stage(passage, passage.first_stage)
         submission = submit.submit_to_stage(passage=passage, stage=stage, pin=pin, by=by)
-        chain.keep(passage, action="passage.asks", by=by)
+        chain.save_with_entry(passage, action="passage.asks", by=by)
         edition.state = EditionState.IN_GOVERNANCE
-        chain.keep(edition, action="edition.submitted", by=by)
+        chain.save_with_entry(edition, action="edition.submitted", by=by)
         workflow.sync_workflow(edition)
         record_changed.send(sender=Edition, pk=edition.pk)
         return submission
@@ -287,18 +287,18 @@ def find_referral(edition: Edition) -> Decision | None:
 
 def agree_minor(*, passage: Passage, by: Person) -> Passage:
     """Record that the referring body's clerk accepts the change as minor."""
-    with chain.writing():
+    with chain.write_transaction():
         passage = Passage.objects.select_for_update().get(pk=passage.pk)
         raise_if_errors(validate_change_assessment(passage=passage, by=by))
         passage.change_agreed_by = by
-        chain.keep(passage, action="passage.agreed_minor", by=by)
+        chain.save_with_entry(passage, action="passage.agreed_minor", by=by)
         workflow.sync_workflow(passage.edition)
         return passage
 
 
 def mark_as_material(*, passage: Passage, reason: str, by: Person) -> Submission:
     """Record that the change is material, and submit the same text to the first body."""
-    with chain.writing():
+    with chain.write_transaction():
         passage = Passage.objects.select_for_update().get(pk=passage.pk)
         raise_if_errors(validate_change_assessment(passage=passage, by=by, reason=reason))
         pin = passage.submissions.get().pin

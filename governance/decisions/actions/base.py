@@ -12,7 +12,7 @@ from governance.ledger import chain
 from governance.lib.dates import when
 from governance.models import Basis, Body, Condition, Decision, Passage, Person, Pin, PlannedDecision, Post, Submission
 from governance.rules import approval_routes, effective_dates, resolutions, terms_of_reference
-from governance.rules.types import Resolution, columns
+from governance.rules.types import Resolution, model_fields
 from governance.signals import record_changed
 from governance.states import CallInState, ConditionState, Outcome, SubmissionState
 from signpost.errors import ErrorDetail
@@ -21,24 +21,24 @@ from signpost.errors import ErrorDetail
 def save_decision(*, decision: Decision, resolution: Resolution, by: Person) -> Decision:
     """Fill in `decision` from `resolution` and save it with its conditions. Call inside a transaction."""
     for part in (resolution, resolution.votes, resolution.formalities):
-        for name, value in columns(part).items():
+        for name, value in model_fields(part).items():
             setattr(decision, name, value)
     decision.shortfall_reason = resolution.shortfall_reason.strip() if decision.shortfalls else ""
     decision.concerns = resolution.concerns or (
         None if decision.is_mistake else _find_reconsidered_decision(decision.submission)
     )
     decision.recorded_at, decision.recorded_by = timezone.now(), by
-    chain.keep(decision, action="decision.struck_out" if decision.is_mistake else "decision.recorded", by=by)
+    chain.save_with_entry(decision, action="decision.struck_out" if decision.is_mistake else "decision.recorded", by=by)
     for number, new in enumerate(resolution.conditions, start=1):
-        chain.keep(Condition(decision=decision, number=number, **columns(new)), action="condition.recorded", by=by)
+        chain.save_with_entry(Condition(decision=decision, number=number, **model_fields(new)), action="condition.recorded", by=by)
     if decision.replaces:
         for old in decision.replaces.conditions.filter(state=ConditionState.OPEN):
             old.state = ConditionState.LAPSED
-            chain.keep(old, action="condition.lapsed", by=by)
+            chain.save_with_entry(old, action="condition.lapsed", by=by)
     _update_forward_plan(decision, resolution.formalities.planned, by=by)
     if condition := resolution.condition:
         condition.discharge = decision
-        chain.keep(condition, action="condition.discharge_recorded", by=by)
+        chain.save_with_entry(condition, action="condition.discharge_recorded", by=by)
     if decision.submission:
         workflow.sync_workflow(decision.submission.passage.edition)
     for changed in filter(None, (decision, decision.replaces, decision.concerns)):
@@ -49,29 +49,29 @@ def save_decision(*, decision: Decision, resolution: Resolution, by: Person) -> 
 
 def _update_forward_plan(decision: Decision, planned: PlannedDecision | None, *, by: Person) -> None:
     """Mark the forward plan entry as taken, unless the matter is still undecided, and reopen one linked in error."""
-    if approval_routes.is_still_to_come(decision):
+    if approval_routes.is_undecided(decision):
         planned = None
     if decision.replaces:
         forward_plan_actions.plan_again(taken_by=[decision.replaces], but=planned, by=by)
     if planned:
         planned.state, planned.decision = PlannedDecision.State.TAKEN, decision
-        chain.keep(planned, action="plan.taken", by=by)
+        chain.save_with_entry(planned, action="plan.taken", by=by)
 
 
 def validate_resolution(
     *, body: Body, resolution: Resolution, met_on: date | None = None, replaces: Decision | None = None
 ) -> list[str]:
     """Validate a resolution, wherever it was decided. `met_on` is the meeting date, if there was one."""
-    errors = resolutions.refusals_of_words(resolution)
-    errors += resolutions.refusals_of_days(resolution, met_on=met_on)
-    errors += resolutions.refusals_of_power(resolution)
-    errors += resolutions.refusals_of_conditions(resolution)
-    errors += resolutions.refusals_of_formalities(body, resolution)
+    errors = resolutions.validate_wording(resolution)
+    errors += resolutions.validate_dates(resolution, met_on=met_on)
+    errors += resolutions.validate_delegation(resolution)
+    errors += resolutions.validate_conditions(resolution)
+    errors += resolutions.validate_formalities(body, resolution)
     errors += _validate_plan_entry(resolution.formalities.planned, replaces)
     errors += _validate_earlier_decision(body, resolution, replaces)
-    errors += resolutions.refusals_of_kind(resolution, body=body) + resolutions.refusals_of_mistake(resolution)
+    errors += resolutions.validate_kind(resolution, body=body) + resolutions.validate_voiding(resolution)
     if resolution.outcome != Outcome.NOTED or resolution.kind != Decision.Kind.RESOLUTION:
-        errors += terms_of_reference.refusals_to_decide(body, resolution.decided_on)
+        errors += terms_of_reference.validate_can_decide(body, resolution.decided_on)
     return errors
 
 
@@ -95,7 +95,7 @@ def _validate_earlier_decision(body: Body, resolution: Resolution, replaces: Dec
     earlier = resolution.concerns
     if earlier is None or resolution.kind != Decision.Kind.RESOLUTION or resolution.amended:
         return []
-    if effective_dates.sent_back(body, replaces=replaces).filter(pk=earlier.pk).exists():
+    if effective_dates.awaiting_reconsideration(body, replaces=replaces).filter(pk=earlier.pk).exists():
         return []
     if effective_dates.is_sent_back(earlier):
         return [
@@ -177,7 +177,7 @@ def validate_submitted_text(submission: Submission) -> list[str]:
 def mark_decided(*, submission: Submission, by: Person, basis: Basis = Basis.MEETING) -> None:
     """Mark the submission as decided. Call inside a transaction."""
     submission.state, submission.basis = SubmissionState.DECIDED, basis
-    chain.keep(submission, action="submission.decided", by=by)
+    chain.save_with_entry(submission, action="submission.decided", by=by)
 
 
 def snapshot_decided_on(submission: Submission | None, resolution: Resolution | None) -> Pin | None:

@@ -45,7 +45,7 @@ def discharge_condition(
     Pass `agenda_item` if the body decided at a meeting, otherwise `decided_by`. `amended` is the revised text, if
     the condition required one (see `amend.amend_under()`).
     """
-    with chain.writing():
+    with chain.write_transaction():
         condition = Condition.objects.select_for_update().get(pk=condition.pk)
         raise_if_errors(
             validate_discharge(
@@ -148,7 +148,7 @@ def validate_discharge(
                 code="discharge_pending",
             )
         )
-    errors += separation_of_duties.refusals_of_owner(by, condition=condition, verb="record")
+    errors += separation_of_duties.validate_not_owner(by, condition=condition, verb="record")
     if decided_by or agenda_item:
         errors += _validate_discharger(condition, agenda_item, decided_by, decided_on or timezone.localdate())
     if evidence is not None and not evidence.strip() and evidence_file is None:
@@ -207,4 +207,4 @@ def _validate_discharger(
                     code="discharge_reserved_to_officer",
                 )
             ]
-    return separation_of_duties.refusals_of_owner(decided_by, condition=condition, verb="say") if decided_by else []
+    return separation_of_duties.validate_not_owner(decided_by, condition=condition, verb="say") if decided_by else []

@@ -45,7 +45,7 @@ from governance.rules import (
     separation_of_duties,
     terms_of_reference,
 )
-from governance.rules.resolutions import refusals_to_put_off, refusals_to_rescind, refusals_without_quorum
+from governance.rules.resolutions import validate_postponement, validate_rescission_outcome, validate_kind_quorum
 from governance.signals import record_changed
 from signpost.errors import ErrorDetail, error_codes
 
@@ -63,7 +63,7 @@ OFFICERS = (Post.CLERK, Post.LEAD_OFFICER, Post.SCRUTINY_OFFICER, Post.MONITORIN
 
 def confirm_decision(*, decision: Decision, by: Person) -> Confirmation:
     """Confirm a decision as the signed-in chair, or as the person who took it between meetings."""
-    with chain.writing():
+    with chain.write_transaction():
         decision = Decision.objects.select_for_update().get(pk=decision.pk)
         raise_if_errors(validate_confirmation(decision=decision, by=by))
         return _confirm(decision, Terms.Confirming.CHAIR, by=by)
@@ -79,7 +79,7 @@ def _validate_chair_confirmation(decision: Decision, by: Person) -> list[str]:
 
 def confirm_against_sheet(*, decision: Decision, sheet: KeptFile, by: Person) -> Confirmation:
     """Confirm a decision as a second officer who has checked the signed sheet, which is stored with it."""
-    with chain.writing():
+    with chain.write_transaction():
         decision = Decision.objects.select_for_update().get(pk=decision.pk)
         raise_if_errors(validate_sheet_confirmation(decision=decision, by=by, sheet=sheet))
         return _confirm(decision, Terms.Confirming.SHEET, by=by, sheet=sheet)
@@ -107,13 +107,13 @@ def send_link(*, decision: Decision, person: Person, by: Person) -> Confirmation
 
     The code appears only in the email body, because logs and mail scanners read URLs.
     """
-    with chain.writing():
+    with chain.write_transaction():
         decision = Decision.objects.select_for_update().get(pk=decision.pk)
         raise_if_errors(validate_send_link(decision=decision, by=by, person=person))
         code, now = _new_code(), timezone.now()
         for earlier in _unused_links(decision):
             earlier.expires_at = now
-            chain.keep(earlier, action="link.ended", by=by)
+            chain.save_with_entry(earlier, action="link.ended", by=by)
         link = ConfirmationLink(
             decision=decision,
             person=person,
@@ -121,7 +121,7 @@ def send_link(*, decision: Decision, person: Person, by: Person) -> Confirmation
             sent_at=now,
             expires_at=now + LINK_LIFETIME,
         )
-        chain.keep(link, action="link.sent", by=by)
+        chain.save_with_entry(link, action="link.sent", by=by)
         transaction.on_commit(lambda: _email_link(link, code))
         return link
 
@@ -155,12 +155,12 @@ def find_link(number: int, code: str) -> ConfirmationLink | None:
 
 def confirm_by_link(*, link: ConfirmationLink, by: Person) -> Confirmation:
     """Confirm the decision as the link's recipient, and mark the link as used."""
-    with chain.writing():
+    with chain.write_transaction():
         link = ConfirmationLink.objects.select_for_update().get(pk=link.pk)
         decision = Decision.objects.select_for_update().get(pk=link.decision_id)
         raise_if_errors(validate_link_confirmation(link=link, by=by))
         link.used_at = timezone.now()
-        chain.keep(link, action="link.used", by=by)
+        chain.save_with_entry(link, action="link.used", by=by)
         return _confirm(decision, Terms.Confirming.LINK, by=by)
 
 
@@ -187,7 +187,7 @@ def _confirm(
         sheet=sheet,
         sheet_sha256=sheet.sha256 if sheet else "",
     )
-    chain.keep(confirmation, action="decision.confirmed", by=by)
+    chain.save_with_entry(confirmation, action="decision.confirmed", by=by)
     advance.apply_decision(decision=decision, by=by)
     for changed in filter(None, (decision, decision.concerns)):
         record_changed.send(sender=Decision, pk=changed.pk)
@@ -232,7 +232,7 @@ def _validate_confirmer(decision: Decision, by: Person) -> list[str]:
 
 
 def _validate_method(decision: Decision, manner: Terms.Confirming) -> list[str]:
-    given = terms_of_reference.manner_of_confirming(decision.body, effective_dates.day_of(decision))
+    given = terms_of_reference.confirmation_method(decision.body, effective_dates.day_of(decision))
     if given == manner:
         return []
     usual = given.label[0].lower() + given.label[1:]
@@ -298,7 +298,7 @@ def _validate_confirmable(decision: Decision, by: Person) -> list[str]:
                 code="confirmer_is_recorder",
             )
         )
-    errors += separation_of_duties.refusals_to_confirm_own(by, decision)
+    errors += separation_of_duties.validate_discharge_confirmer(by, decision)
     if decision.pin:
         errors += snapshots.validate_integrity(decision.pin)
     # An author of the text cannot confirm a voided record of it either.
@@ -307,7 +307,7 @@ def _validate_confirmable(decision: Decision, by: Person) -> list[str]:
         errors
         + _revalidate_decision(decision)
         + _validate_attendance_unchanged(decision)
-        + separation_of_duties.refusals(by, duty=Override.Duty.CONFIRM, pin=text, item=item)
+        + separation_of_duties.validate_duty(by, duty=Override.Duty.CONFIRM, pin=text, item=item)
     )
 
 
@@ -319,11 +319,11 @@ def _has_lost_basis(decision: Decision) -> bool:
 
 def _revalidate_decision(decision: Decision) -> list[str]:
     """Repeat checks that may have passed, or not existed, when the decision was recorded."""
-    errors = refusals_to_rescind(decision.kind, decision.outcome)
+    errors = validate_rescission_outcome(decision.kind, decision.outcome)
     if decision.agenda_item:
-        errors += refusals_without_quorum(decision.kind, decision.quorum.get("met"))
+        errors += validate_kind_quorum(decision.kind, decision.quorum.get("met"))
     if decision.kind == Decision.Kind.CORRECTION and decision.concerns:
-        errors += refusals_to_put_off(decision.concerns, decision.effective_on)
+        errors += validate_postponement(decision.concerns, decision.effective_on)
     return [
         ErrorDetail(f"{error} The clerk must re-record the decision.", code=code)
         for error, code in zip(errors, error_codes(errors), strict=True)
@@ -335,7 +335,7 @@ def _validate_attendance_unchanged(decision: Decision) -> list[str]:
     item = decision.agenda_item
     if item is None:
         return []
-    counted = [membership.pk for membership in attendance.entitled(item)]
+    counted = [membership.pk for membership in attendance.entitled_members(item)]
     # Older decisions store only the totals.
     differing = _describe_attendee_changes(decision.counted, counted) if decision.counted is not None else ""
     differing = differing or _describe_quorum_changes(decision.quorum, quorum.for_item(item).as_json())

@@ -43,8 +43,8 @@ from governance.rules import (
     terms_of_reference,
     voting,
 )
-from governance.rules.resolutions import cannot
-from governance.rules.types import OPEN, Mandate, Privacy, Resolution, columns
+from governance.rules.resolutions import outcome_not_allowed_error
+from governance.rules.types import OPEN, Mandate, Privacy, Resolution, model_fields
 from governance.signals import record_changed
 from governance.states import DELEGATING, GRANTING, MeetingState, Outcome, SubmissionState
 from signpost.dates import format_date
@@ -87,7 +87,7 @@ def decide_outside_a_meeting(
 
     For a private decision, only the public title, public wording and exemption ground are published.
     """
-    with chain.writing():
+    with chain.write_transaction():
         if submission:
             submission = Submission.objects.select_for_update().get(pk=submission.pk)
         raise_if_errors(
@@ -117,8 +117,8 @@ def decide_outside_a_meeting(
             },
             shortfalls=shortfalls.find_missing_implications(submission),
             replaces=replaces,
-            **columns(mandate),
-            **columns(privacy),
+            **model_fields(mandate),
+            **model_fields(privacy),
         )
         decision_base.save_decision(decision=decision, resolution=resolution, by=by)
         if replaces is None:
@@ -127,10 +127,10 @@ def decide_outside_a_meeting(
             _update_noting_item(decision, by=by)
             redaction_actions.tell(replaces)
         if submission and privacy.access in CLOSED:
-            for name, value in columns(privacy).items():
+            for name, value in model_fields(privacy).items():
                 setattr(submission, name, value)
             submission.public_title = resolution.public_title
-            chain.keep(submission, action="submission.closed", by=by)
+            chain.save_with_entry(submission, action="submission.closed", by=by)
             record_changed.send(sender=Edition, pk=submission.passage.edition_id)
         if submission and submission.state in OPEN_STATES:
             decision_base.mark_decided(submission=submission, by=by, basis=mandate.basis)
@@ -166,7 +166,7 @@ def void_decision(*, replaces: Decision, reason: str, by: Person) -> Decision:
     The text's previous visibility is restored at once. It goes back to awaiting the body when the person who would
     have confirmed the original confirms this record.
     """
-    with chain.writing():
+    with chain.write_transaction():
         replaces = Decision.objects.select_for_update().get(pk=replaces.pk)
         raise_if_errors(validate_void(replaces=replaces, by=by, reason=reason))
         is_private = replaces.access in CLOSED
@@ -240,7 +240,7 @@ def validate_delegated_decision(
     """Validate a decision between meetings. Omitted arguments are skipped, so views can check before the form."""
     text = decision_base.snapshot_decided_on(submission, resolution)
     errors = permissions.lacks(by, post=Post.CLERK, body=body, on=timezone.localdate())
-    errors += separation_of_duties.refusals(by, duty=Override.Duty.RECORD, pin=text, item=None)
+    errors += separation_of_duties.validate_duty(by, duty=Override.Duty.RECORD, pin=text, item=None)
     errors += decision_base.validate_replacement(replaces, by=by)
     if mandate is not None:
         day = resolution.decided_on if resolution else timezone.localdate()
@@ -257,7 +257,7 @@ def validate_delegated_decision(
         return errors
     if mandate is not None:
         errors += _validate_votes(body, mandate, resolution)
-    errors += exempt_information.refusals_between_meetings(
+    errors += exempt_information.validate_private_decision(
         body,
         privacy,
         public_title=resolution.public_title,
@@ -279,15 +279,15 @@ def validate_delegated_decision(
                 )
             )
         stage = approval_routes.stage(submission.passage, submission.stage)
-        if resolution.outcome not in approval_routes.outcomes(stage, quorum_met=None):
-            errors.append(cannot(body, resolution.outcome))
+        if resolution.outcome not in approval_routes.allowed_outcomes(stage, quorum_met=None):
+            errors.append(outcome_not_allowed_error(body, resolution.outcome))
     return errors + decision_base.validate_resolution(body=body, resolution=resolution, replaces=replaces)
 
 
 def _validate_votes(body: Body, mandate: Mandate, resolution: Resolution) -> list[str]:
     votes, outcome = resolution.votes, Outcome(resolution.outcome)
     if mandate.basis == Basis.WRITTEN_PROCEDURE:
-        return voting.refusals_in_writing(body=body, votes=votes, outcome=outcome, on=resolution.decided_on)
+        return voting.validate_written_votes(body=body, votes=votes, outcome=outcome, on=resolution.decided_on)
     return (
         [
             ErrorDetail(
@@ -303,7 +303,7 @@ def _validate_votes(body: Body, mandate: Mandate, resolution: Resolution) -> lis
 def _describe_responses(body: Body, mandate: Mandate, resolution: Resolution) -> str:
     if mandate.basis != Basis.WRITTEN_PROCEDURE:
         return NO_QUORUM
-    return voting.answers_in_words(body, resolution.votes, resolution.decided_on)
+    return voting.describe_written_responses(body, resolution.votes, resolution.decided_on)
 
 
 def validate_mandate(
@@ -370,7 +370,7 @@ def _validate_not_duplicate(body: Body, title: str, resolution: Resolution, mand
 
 def _safe_title(decision: Decision) -> str:
     """Return a title that is safe to show on a public agenda."""
-    return exempt_information.safe_title(decision) if exempt_information.covers(decision) else decision.title
+    return exempt_information.safe_title(decision) if exempt_information.is_private_decision(decision) else decision.title
 
 
 def _list_for_noting(decision: Decision, *, by: Person) -> None:
@@ -402,7 +402,7 @@ def _update_noting_item(decision: Decision, *, by: Person) -> None:
             planned.state = WorkItem.State.PLANNED
         if planned.state == WorkItem.State.PLANNED:
             planned.title = _noting_title(decision)
-        chain.keep(planned, action="work.renamed", by=by)
+        chain.save_with_entry(planned, action="work.renamed", by=by)
 
 
 def _noting_title(decision: Decision) -> str:
@@ -608,7 +608,7 @@ def _validate_delegation_scope(resolution: Decision, basis: Basis, day: date) ->
 
 
 def _validate_not_author(decided_by: Person, pin: Pin | None) -> list[str]:
-    if separation_of_duties.refusals_of_author(decided_by, duty=Override.Duty.RECORD, pin=pin, item=None):
+    if separation_of_duties.validate_not_author(decided_by, duty=Override.Duty.RECORD, pin=pin, item=None):
         return [
             ErrorDetail(
                 f"{decided_by} wrote part of this text, so someone else must take the decision.",

@@ -26,7 +26,7 @@ def propose_override(
     *, agenda_item: AgendaItem, person: Person, duty: Override.Duty, reason: str, by: Person
 ) -> OverrideProposal:
     """Request that `person` may carry out `duty` on an item despite having another role in it."""
-    with chain.writing():
+    with chain.write_transaction():
         raise_if_errors(validate_proposal(agenda_item=agenda_item, person=person, duty=duty, reason=reason, by=by))
         now = timezone.now()
         proposal = OverrideProposal(
@@ -38,7 +38,7 @@ def propose_override(
             asked_at=now,
             expires_at=now + PROPOSAL_LIFETIME,
         )
-        return chain.keep(proposal, action="duty.override_asked", by=by)
+        return chain.save_with_entry(proposal, action="duty.override_asked", by=by)
 
 
 def validate_proposal(
@@ -49,7 +49,7 @@ def validate_proposal(
     duty: Override.Duty | None = None,
     reason: str | None = None,
 ) -> list[str]:
-    errors = _validate_officer(by, agenda_item) + agenda.refusals(agenda_item)
+    errors = _validate_officer(by, agenda_item) + agenda.validate_on_agenda(agenda_item)
     if person == by:
         errors.append(
             ErrorDetail(
@@ -75,7 +75,7 @@ def validate_proposal(
 
 def agree_override(*, agenda_item: AgendaItem, proposal: OverrideProposal, by: Person) -> Override:
     """Approve another officer's override request."""
-    with chain.writing():
+    with chain.write_transaction():
         AgendaItem.objects.select_for_update().get(pk=agenda_item.pk)
         raise_if_errors(validate_approval(agenda_item=agenda_item, proposal=proposal, by=by))
         override = Override(
@@ -87,14 +87,14 @@ def agree_override(*, agenda_item: AgendaItem, proposal: OverrideProposal, by: P
             agreed_by=by,
             at=timezone.now(),
         )
-        chain.keep(override, action="duty.overridden", by=by)
+        chain.save_with_entry(override, action="duty.overridden", by=by)
         for decision in agenda_item.decisions.all():
             record_changed.send(sender=Decision, pk=decision.pk)
         return override
 
 
 def validate_approval(*, agenda_item: AgendaItem, by: Person, proposal: OverrideProposal | None = None) -> list[str]:
-    errors = _validate_officer(by, agenda_item) + agenda.refusals(agenda_item)
+    errors = _validate_officer(by, agenda_item) + agenda.validate_on_agenda(agenda_item)
     if proposal is None:
         return (
             errors

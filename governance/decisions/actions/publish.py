@@ -14,11 +14,11 @@ from signpost.errors import ErrorDetail
 
 def publish_notice(*, decision: Decision, by: Person) -> DecisionNotice:
     """Publish a decision. An unconfirmed one is published as a draft, and its call-in period still starts."""
-    with chain.writing():
+    with chain.write_transaction():
         decision = Decision.objects.select_for_update().get(pk=decision.pk)
         raise_if_errors(validate_publication(decision=decision, by=by))
         notice = DecisionNotice(decision=decision, published_at=timezone.now(), published_by=by)
-        chain.keep(notice, action="decision.published", by=by)
+        chain.save_with_entry(notice, action="decision.published", by=by)
         if decision.submission:
             adopt.update_effective_date(edition=decision.submission.passage.edition, by=by)
         record_changed.send(sender=Decision, pk=decision.pk)
@@ -39,7 +39,7 @@ def validate_publication(*, decision: Decision, by: Person) -> list[str]:
             ErrorDetail("This decision has been re-recorded. Publish the new record.", code="decision_re_recorded")
         )
     if item := decision.agenda_item:
-        errors += exempt_information.refusals_to_publish_outcome(item)
+        errors += exempt_information.validate_outcome_publication(item)
         if exempt_information.is_private(item) and not decision.public_wording.strip():
             errors.append(
                 ErrorDetail(

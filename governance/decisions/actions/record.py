@@ -37,7 +37,7 @@ from governance.rules import (
     separation_of_duties,
     voting,
 )
-from governance.rules.resolutions import cannot, refusals_without_quorum
+from governance.rules.resolutions import outcome_not_allowed_error, validate_kind_quorum
 from governance.rules.types import Resolution
 from governance.states import (
     GRANTING,
@@ -63,7 +63,7 @@ def record_decision(
 
     Until it is confirmed, the recorder can re-record it by passing `replaces`. Both records are kept.
     """
-    with chain.writing():
+    with chain.write_transaction():
         item = AgendaItem.objects.select_for_update().get(pk=agenda_item.pk)
         raise_if_errors(
             validate_decision(agenda_item=item, by=by, resolution=resolution, submission=submission, replaces=replaces)
@@ -79,7 +79,7 @@ def record_decision(
             title=corrected.title if corrected else item.title,
             # A correction needs its own quorum. `quorum_of_outcome` gives that of the original decision.
             quorum=quorum.for_item(item).as_json(),
-            counted=[membership.pk for membership in attendance.entitled(item)],
+            counted=[membership.pk for membership in attendance.entitled_members(item)],
             shortfalls=shortfalls.find_for_item(item),
             replaces=replaces,
         )
@@ -102,14 +102,14 @@ def validate_decision(
     """Validate a decision. Omit `resolution` to run only the checks that apply before the form is filled in."""
     item, body = agenda_item, agenda_item.meeting.body
     amended = resolution.amended if resolution else None
-    errors = agenda.refusals(item) + _validate_meeting_held(item)
+    errors = agenda.validate_on_agenda(item) + _validate_meeting_held(item)
     errors += permissions.lacks(by, post=Post.CLERK, body=body, on=timezone.localdate())
-    errors += exempt_information.refusals_to_record(item, resolution.public_wording if resolution else None)
+    errors += exempt_information.validate_for_recording(item, resolution.public_wording if resolution else None)
     errors += _validate_not_recorded(item, by=by, replaces=replaces)
     if submission and submission.pk != item.submission_id:
         errors.append(ErrorDetail("That edition is not the subject of this item.", code="edition_not_for_item"))
     text = decision_base.snapshot_decided_on(item.submission, resolution)
-    errors += separation_of_duties.refusals(by, duty=Override.Duty.RECORD, pin=text, item=item)
+    errors += separation_of_duties.validate_duty(by, duty=Override.Duty.RECORD, pin=text, item=item)
     errors += _validate_submission_state(item.submission, replaces) + _validate_item_privacy(item)
     errors += _validate_amendment(item, amended)
     errors += _validate_stays_discharge(replaces, resolution)
@@ -125,7 +125,7 @@ def validate_decision(
     errors += _validate_outcome(item, resolution)
     errors += _validate_no_new_suspension(resolution) + _validate_condition_stays_met(resolution)
     errors += _validate_related_privacy(item, resolution.concerns)
-    errors += voting.refusals(item=item, votes=resolution.votes, outcome=resolution.outcome)
+    errors += voting.validate_votes(item=item, votes=resolution.votes, outcome=resolution.outcome)
     met_on = attendance.day_of(item.meeting)
     return errors + decision_base.validate_resolution(
         body=body, resolution=resolution, met_on=met_on, replaces=replaces
@@ -146,7 +146,7 @@ def find_warnings(*, agenda_item: AgendaItem) -> list[str]:
                 code="snapshot_erased",
             )
         )
-    if attendance.comes_after(pin.pinned_at, agenda_item):
+    if attendance.is_after_item(pin.pinned_at, agenda_item):
         pinned = timezone.localtime(pin.pinned_at)
         warnings.append(
             ErrorDetail(
@@ -177,7 +177,7 @@ def _validate_related_privacy(item: AgendaItem, concerns: Decision | None) -> li
 
     A decision about a private one inherits its privacy. A decision about that one must itself be taken in private.
     """
-    if concerns is None or exempt_information.is_private(item) or not exempt_information.covers(concerns):
+    if concerns is None or exempt_information.is_private(item) or not exempt_information.is_private_decision(concerns):
         return []
     if exempt_information.was_taken_in_private(concerns):
         return []
@@ -195,7 +195,7 @@ def _validate_no_new_suspension(resolution: Resolution) -> list[str]:
     if resolution.kind != Decision.Kind.CORRECTION or original is None or original.submission is None:
         return []
     stage = approval_routes.stage(original.submission.passage, original.submission.stage)
-    had_advanced = approval_routes.lets_go_on(
+    had_advanced = approval_routes.can_advance(
         stage, outcome=original.outcome, quorum_met=original.quorum_of_outcome.get("met")
     )
     if not had_advanced or approval_status.has_unmet_conditions(original):
@@ -336,17 +336,17 @@ def _validate_amendment(item: AgendaItem, amended: Pin | None) -> list[str]:
 def _validate_outcome(item: AgendaItem, resolution: Resolution) -> list[str]:
     """Check that the route and the quorum allow the outcome."""
     stage = approval_routes.stage(item.submission.passage, item.submission.stage) if item.submission else None
-    if resolution.kind == Decision.Kind.RESOLUTION and resolution.outcome not in approval_routes.outcomes(
+    if resolution.kind == Decision.Kind.RESOLUTION and resolution.outcome not in approval_routes.allowed_outcomes(
         stage, quorum_met=None
     ):
-        return [cannot(item.meeting.body, resolution.outcome)]
+        return [outcome_not_allowed_error(item.meeting.body, resolution.outcome)]
     return _validate_quorum(item, resolution)
 
 
 def _validate_quorum(item: AgendaItem, resolution: Resolution) -> list[str]:
     """Allow an inquorate meeting only to note or defer the item, and not to agree the recommendation."""
     present = quorum.for_item(item)
-    if errors := refusals_without_quorum(resolution.kind, present.met):
+    if errors := validate_kind_quorum(resolution.kind, present.met):
         return [*errors, *present.sentences]
     if present.met is not False or resolution.outcome in OUTCOMES_WITHOUT_QUORUM:
         recommended = item.recommendation.strip()

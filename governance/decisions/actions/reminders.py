@@ -15,7 +15,7 @@ from governance import emails, permissions
 from governance.decisions import selectors as decision_selectors
 from governance.ledger import chain
 from governance.ledger.actors import Actor
-from governance.ledger.serializers import instant, subject_of
+from governance.ledger.serializers import format_timestamp, subject_of
 from governance.models import Condition, LedgerEntry, MeetingAction, Person, Post
 from governance.states import ConditionState
 from signpost.dates import format_date
@@ -75,12 +75,12 @@ def _remind_about_action(action: MeetingAction, by: Actor) -> bool | None:
         recipients = list(permissions.holders(post=Post.RESPONDER, body=action.asked_of, on=today))
     if not any(_can_be_emailed(person) for person in recipients):
         return False
-    with chain.writing():
+    with chain.write_transaction():
         action = MeetingAction.objects.select_for_update().get(pk=action.pk)
         if action.state != MeetingAction.State.OPEN or action.answered_on:
             return None
         action.chased_on = today
-        chain.keep(action, action="action.chased", by=by)
+        chain.save_with_entry(action, action="action.chased", by=by)
         url = emails.address(reverse("governance_admin:own-papers"))
         instructions = f"Please update its progress here, or contact the clerk:\n\n{url}"
         emails.tell(recipients, f"Overdue action: {action.body}", f"{_due_sentence(action.due_on)}{instructions}")
@@ -91,11 +91,11 @@ def _remind_about_condition(condition: Condition, by: Actor) -> bool | None:
     """Return True if sent, False if the owner cannot be emailed, or None if it was discharged meanwhile."""
     if not _can_be_emailed(condition.owner):
         return False
-    with chain.writing():
+    with chain.write_transaction():
         condition = Condition.objects.select_for_update().get(pk=condition.pk)
         if condition.state != ConditionState.OPEN or condition.discharge_id:
             return None
-        chain.keep(condition, action=CHASED, by=by)
+        chain.save_with_entry(condition, action=CHASED, by=by)
         emails.tell(
             [condition.owner] if condition.owner else [],
             f"A condition assigned to you is due: {condition.decision.body}",
@@ -113,6 +113,6 @@ def _can_be_emailed(owner: Person | None) -> bool:
 
 
 def _last_reminder(condition: Condition) -> date | None:
-    since = instant(timezone.now() - REMINDER_INTERVAL)
+    since = format_timestamp(timezone.now() - REMINDER_INTERVAL)
     entries = LedgerEntry.objects.filter(subject=subject_of(condition), action=CHASED, at__gte=since)
     return timezone.localdate() if entries.exists() else None

@@ -34,12 +34,12 @@ def create_document(
     review_months: int | None = None,
 ) -> Document:
     """Create a document. Its text is held by its editions."""
-    with chain.writing():
+    with chain.write_transaction():
         raise_if_errors(validate_create_document(slug=slug, overseen_by=overseen_by, by=by))
         document = Document(
             title=title, slug=slug, kind=kind, overseen_by=overseen_by, summary=summary, review_months=review_months
         )
-        return chain.keep(document, action="document.created", by=by)
+        return chain.save_with_entry(document, action="document.created", by=by)
 
 
 def validate_create_document(*, slug: str, overseen_by: Body | None = None, by: Actor | None = None) -> list[str]:
@@ -67,12 +67,12 @@ def amend_document(
     review_months: int | None = None,
 ) -> Document:
     """Update a document's details or move it to another overseeing body. The slug does not change."""
-    with chain.writing():
+    with chain.write_transaction():
         document = Document.objects.select_for_update().get(pk=document.pk)
         raise_if_errors(validate_amend_document(document=document, by=by, overseen_by=overseen_by))
         document.title, document.summary = title, summary
         document.overseen_by, document.review_months = overseen_by, review_months
-        chain.keep(document, action="document.amended", by=by)
+        chain.save_with_entry(document, action="document.amended", by=by)
         for pk in document.editions.order_by("pk").values_list("pk", flat=True):
             record_changed.send(sender=Edition, pk=pk)
         return document
@@ -111,7 +111,7 @@ def create_edition(
     source: str = "",
 ) -> Edition:
     """Create a draft edition, linked to `page` if given."""
-    with chain.writing():
+    with chain.write_transaction():
         raise_if_errors(validate_create_edition(document=document, slug=slug, page=page, predecessor=predecessor))
         edition = Edition(
             document=document,
@@ -125,7 +125,7 @@ def create_edition(
             provenance=provenance,
             source=source,
         )
-        chain.keep(edition, action="edition.created", by=by)
+        chain.save_with_entry(edition, action="edition.created", by=by)
         record_changed.send(sender=Edition, pk=edition.pk)
         return edition
 
@@ -162,7 +162,7 @@ def begin_edition(
 
     The page is empty, unless `copy_current` is set and `current_text` finds a text to start from.
     """
-    with chain.writing():
+    with chain.write_transaction():
         raise_if_errors(validate_begin_edition(by=by, document=document, period=period))
         slug = _get_available_slug(document, period)
         predecessor = document.editions.filter(state__in=approval_status.BEGUN).order_by("pk").last()
@@ -231,11 +231,11 @@ def validate_begin_edition(*, by: Person, document: Document | None = None, peri
 
 def amend_edition(*, edition: Edition, title: str, period: str, by: Person, period_ends: date | None = None) -> Edition:
     """Update an edition's title and period. Its slug and text do not change."""
-    with chain.writing():
+    with chain.write_transaction():
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
         raise_if_errors(validate_amend_edition(edition=edition, title=title, by=by))
         edition.title, edition.period, edition.period_ends = title, period, period_ends
-        chain.keep(edition, action="edition.amended", by=by)
+        chain.save_with_entry(edition, action="edition.amended", by=by)
         record_changed.send(sender=Edition, pk=edition.pk)
         return edition
 
@@ -274,7 +274,7 @@ def page_model_for(document: Document) -> type[GovernedPage]:
     for model in apps.get_models():
         if issubclass(model, GovernedPage) and model.document_kind == document.kind:
             return model
-    raise LookupError(f"No kind of page holds the text of a document of kind {document.kind}.")
+    raise LookupError(f"There is no page model for documents of kind {document.kind}.")
 
 
 def get_index_page(page_model: type[GovernedPage]) -> Page | None:
@@ -299,11 +299,11 @@ def _create_page(document: Document, *, title: str, slug: str, by: Person, sourc
 
 def place_on_page(*, edition: Edition, page: Page, by: Actor) -> Edition:
     """Link a draft edition to its page."""
-    with chain.writing():
+    with chain.write_transaction():
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
         raise_if_errors(validate_place_on_page(edition=edition, page=page))
         edition.page_id = page.pk
-        chain.keep(edition, action="edition.placed", by=by)
+        chain.save_with_entry(edition, action="edition.placed", by=by)
         record_changed.send(sender=Edition, pk=edition.pk)
         return edition
 

@@ -28,7 +28,7 @@ def record_implication(
     signed_off_on: date | None = None,
 ) -> Implication:
     """Record an implication, or the reason why none applies. Any earlier version stays in the history."""
-    with chain.writing():
+    with chain.write_transaction():
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
         values = [item.strip() for item in (text, none_needed_because, signed_off_by_post)]
         reasons = validate_implication_values(edition, kind, *values, signed_off_on=signed_off_on)
@@ -38,7 +38,7 @@ def record_implication(
             implication = edition.implications.filter(kind=item).first() or Implication(edition=edition, kind=item)
             implication.text, implication.none_needed_because, implication.signed_off_by_post = values
             implication.signed_off_on = signed_off_on
-            saved.append(chain.keep(implication, action="implication.set_out", by=by))
+            saved.append(chain.save_with_entry(implication, action="implication.set_out", by=by))
         return saved[0]
 
 
@@ -102,7 +102,7 @@ def add_implication_type(
     *, body: Body, name: str, by: Person, document_kind: Document.Kind | str = "", required: bool = True
 ) -> ImplicationType:
     """Add an implication to the body's papers, for one kind of document or for all."""
-    with chain.writing():
+    with chain.write_transaction():
         raise_if_errors(validate_add_implication_type(body=body, name=name, document_kind=document_kind, by=by))
         kind = ImplicationType(
             body=body,
@@ -112,7 +112,7 @@ def add_implication_type(
             required=required,
             order=body.implication_types.count() + 1,
         )
-        return chain.keep(kind, action="implicationtype.asked_for", by=by)
+        return chain.save_with_entry(kind, action="implicationtype.asked_for", by=by)
 
 
 def validate_add_implication_type(

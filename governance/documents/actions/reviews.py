@@ -17,18 +17,18 @@ from signpost.errors import ErrorDetail
 
 def set_review(*, edition: Edition, review_by: date, by: Person) -> Edition:
     """Set the date by which the edition must be reviewed."""
-    with chain.writing():
+    with chain.write_transaction():
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
         raise_if_errors(validate_set_review(edition=edition, by=by, review_by=review_by))
         edition.review_by = review_by
-        chain.keep(edition, action="edition.review_set", by=by)
+        chain.save_with_entry(edition, action="edition.review_set", by=by)
         record_changed.send(sender=Edition, pk=edition.pk)
         return edition
 
 
 def begin_review(*, edition: Edition, by: Person) -> Edition:
     """Start a review. The edition stays in force meanwhile."""
-    with chain.writing():
+    with chain.write_transaction():
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
         raise_if_errors(validate_begin_review(edition=edition, by=by))
         return _begin(edition, by=by)
@@ -36,11 +36,11 @@ def begin_review(*, edition: Edition, by: Person) -> Edition:
 
 def end_review(*, edition: Edition, review_by: date, reason: str, by: Person) -> Edition:
     """End a review with no changes, and set the next review date."""
-    with chain.writing():
+    with chain.write_transaction():
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
         raise_if_errors(validate_end_review(edition=edition, by=by, review_by=review_by, reason=reason))
         edition.under_review_since, edition.review_by = None, review_by
-        chain.keep(edition, action="edition.reviewed", by=by, why=reason)
+        chain.save_with_entry(edition, action="edition.reviewed", by=by, why=reason)
         record_changed.send(sender=Edition, pk=edition.pk)
         return edition
 
@@ -61,7 +61,7 @@ def validate_end_review(
 
 def begin_due_reviews(*, by: Actor) -> list[Edition]:
     """Start every review that is due, and return the editions."""
-    with chain.writing():
+    with chain.write_transaction():
         due = [
             review.edition
             for review in review_dates.register()
@@ -100,6 +100,6 @@ def validate_begin_review(*, edition: Edition, by: Person) -> list[str]:
 
 def _begin(edition: Edition, *, by: Actor) -> Edition:
     edition.under_review_since = timezone.localdate()
-    chain.keep(edition, action="edition.under_review", by=by)
+    chain.save_with_entry(edition, action="edition.under_review", by=by)
     record_changed.send(sender=Edition, pk=edition.pk)
     return edition

@@ -18,7 +18,7 @@ from governance.files import storage
 from governance.ledger import chain
 from governance.ledger.actors import Actor, person_of
 from governance.ledger.canonical_json import canonical, digest
-from governance.ledger.serializers import differences, subject_of, values
+from governance.ledger.serializers import changed_columns, subject_of, serialize_row
 from governance.models import Decision, Edition, Erasure, LedgerEntry, Person, Pin, PinAuthor, PinnedFile
 from governance.models.redaction import reader
 from signpost.errors import ErrorDetail
@@ -37,7 +37,7 @@ def pin_edition(
     `amends` links it to an earlier snapshot, but only a decision can authorise the amendment (see `amendments`). The
     snapshot refers to a new revision with no user, because Wagtail's autosave overwrites a user's latest revision.
     """
-    with chain.writing():
+    with chain.write_transaction():
         raise_if_errors(validate_snapshot(edition=edition, revision=revision))
         source = _get_source_revision(edition, revision)
         page = source.as_object()
@@ -58,11 +58,11 @@ def pin_edition(
             amended_under=amended_under,
         )
         pin.fingerprint = fingerprint(pin)
-        chain.keep(pin, action="pin.made", by=by)
+        chain.save_with_entry(pin, action="pin.made", by=by)
         for author in _get_authors(edition):
-            chain.keep(PinAuthor(pin=pin, person=author), action="pin.author", by=by)
+            chain.save_with_entry(PinAuthor(pin=pin, person=author), action="pin.author", by=by)
         for entry in manifest:
-            chain.keep(PinnedFile(pin=pin, **entry), action="pin.file", by=by)
+            chain.save_with_entry(PinnedFile(pin=pin, **entry), action="pin.file", by=by)
         return pin
 
 
@@ -155,7 +155,7 @@ def matches_erasure_entry(pin: Pin) -> bool:
     erased = LedgerEntry.objects.filter(subject=subject_of(pin), action="pin.erased").order_by("-seq").first()
     if erased is None:
         return False
-    return not differences(values(pin), json.loads(erased.payload.canonical)["row"])
+    return not changed_columns(serialize_row(pin), json.loads(erased.payload.canonical)["row"])
 
 
 def _get_source_revision(edition: Edition, revision: Revision | None) -> Revision:

@@ -24,6 +24,7 @@ from governance.ledger import chain as ledger_chain
 from governance.ledger.actors import Actor
 from governance.models import Basis, Body, Decision, Edition, Meeting
 from governance.states import RESOLVABLE, Outcome
+from signpost.errors import ErrorDetail
 from signpost.inputs import bounded_readers, limits
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.limits import LimitError
@@ -173,7 +174,7 @@ def import_decisions(
         (int(values.get(LINE) or number), values) for number, values in enumerate(progress(list(table)), start=2)
     )
     while batch := list(islice(numbered, BATCH_SIZE)):
-        with batch_transaction(), ledger_chain.writing():
+        with batch_transaction(), ledger_chain.write_transaction():
             outcomes = [(number, *_import_row(values, number, seen, by=by)) for number, values in batch]
             transaction.set_rollback(dry_run)
         for number, row, status, error in outcomes:
@@ -204,7 +205,12 @@ def _import_row(
 def _is_duplicate(row: Row, number: int, before: Row) -> bool:
     """Return True if the row repeats an earlier one with the same key. Raises ActionError if they conflict."""
     raise_if_errors(
-        [f"Line {number} says otherwise of the same decision. Keep the one that is right."]
+        [
+            ErrorDetail(
+                f"Line {number} says otherwise of the same decision. Keep the one that is right.",
+                code="conflicting_rows",
+            )
+        ]
         if (row.outcome, row.wording) != (before.outcome, before.wording)
         else []
     )
@@ -216,20 +222,34 @@ def parse_row(values: dict[str, str]) -> Row:
     reasons: list[str] = []
     if extra_cells := values.get(EXTRA_CELLS, ""):
         reasons.append(
-            f"It has more cells than the first line has headings: “{extra_cells}” stands under none. Give the column a heading, "
-            "or put a cell that holds a comma in quotation marks."
+            ErrorDetail(
+                f"It has more cells than the first line has headings: “{extra_cells}” stands under none. Give the column a heading, "
+                "or put a cell that holds a comma in quotation marks.",
+                code="extra_cells",
+            )
         )
     if values.get("decided_on") and values.get("date_stated"):
         reasons.append(
-            "decided_on and date_stated are both filled in. Keep the day, or what the source says where it gives no day."
+            ErrorDetail(
+                "decided_on and date_stated are both filled in. Keep the day, or what the source says where it gives no day.",
+                code="both_dates",
+            )
         )
     body = registers.find_body(values["body"])
     if body is None:
-        reasons.append(f"body: there is no “{values['body']}”. Enter the body first, or use its name as it stands.")
+        reasons.append(
+            ErrorDetail(
+                f"body: there is no “{values['body']}”. Enter the body first, or use its name as it stands.",
+                code="body_unknown",
+            )
+        )
     outcome = _parse_outcome(values["outcome"])
     if outcome is None:
         reasons.append(
-            f"outcome: “{values['outcome']}” is none. Use one of: {', '.join(choice.label for choice in RESOLVABLE)}."
+            ErrorDetail(
+                f"outcome: “{values['outcome']}” is none. Use one of: {', '.join(choice.label for choice in RESOLVABLE)}.",
+                code="outcome_unknown",
+            )
         )
     edition = None
     dates: dict[str, date | None] = {"decided_on": None, "meeting_on": None}
@@ -238,14 +258,20 @@ def parse_row(values: dict[str, str]) -> Row:
             dates[name] = parse_date(values.get(name, ""))
         except ValueError:
             reasons.append(
-                f"{name}: “{values[name]}” is no day. Write it like 2024-06-18 or 18/06/2024, the year with four figures."
+                ErrorDetail(
+                    f"{name}: “{values[name]}” is no day. Write it like 2024-06-18 or 18/06/2024, the year with four figures.",
+                    code="invalid_date",
+                )
             )
     if values.get("edition") or values.get("document"):
         edition = _find_edition(values.get("document", ""), values.get("edition", ""))
         if edition is None:
             reasons.append(
-                f"edition: there is no “{values.get('edition', '')}” of “{values.get('document', '')}”. "
-                "Use the title or the address of each, or leave both empty and give a title."
+                ErrorDetail(
+                    f"edition: there is no “{values.get('edition', '')}” of “{values.get('document', '')}”. "
+                    "Use the title or the address of each, or leave both empty and give a title.",
+                    code="edition_unknown",
+                )
             )
     if body is None or outcome is None or reasons:
         raise ActionError(reasons)
@@ -273,8 +299,11 @@ def _save_row(row: Row, *, by: Actor) -> bool:
             return False
         raise_if_errors(
             [
-                f"It is in the record otherwise already ({decision.get_outcome_display().lower()}, "
-                f"decision {decision.pk}). Put it right there."
+                ErrorDetail(
+                    f"It is in the record otherwise already ({decision.get_outcome_display().lower()}, "
+                    f"decision {decision.pk}). Put it right there.",
+                    code="conflicts_with_existing",
+                )
             ]
         )
     record_imported_decision(

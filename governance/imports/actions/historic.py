@@ -44,7 +44,7 @@ def import_edition(
     excerpt: str = "",
 ) -> Edition:
     """Create a historic edition without its text. `excerpt` quotes the source."""
-    with chain.writing():
+    with chain.write_transaction():
         raise_if_errors(validate_import_edition(document=document, slug=slug, state=state, source=source))
         edition = Edition(
             document=document,
@@ -60,7 +60,7 @@ def import_edition(
             source=source,
             excerpt=excerpt,
         )
-        chain.keep(edition, action="edition.imported", by=by)
+        chain.save_with_entry(edition, action="edition.imported", by=by)
         record_changed.send(sender=Edition, pk=edition.pk)
         return edition
 
@@ -103,7 +103,7 @@ def record_imported_decision(
     stated”. `meeting_on` is only used for validation, and is taken from `agenda_item` if that is given. `replaces`
     is the imported decision that this one corrects.
     """
-    with chain.writing():
+    with chain.write_transaction():
         if edition:
             edition = Edition.objects.select_for_update().get(pk=edition.pk)
         title = title or (edition.title if edition else "")
@@ -138,7 +138,7 @@ def record_imported_decision(
             source=source,
             replaces=replaces,
         )
-        chain.keep(decision, action="decision.imported", by=by)
+        chain.save_with_entry(decision, action="decision.imported", by=by)
         record_changed.send(sender=Decision, pk=decision.pk)
         if edition := decision.submission.passage.edition if decision.submission else None:
             record_changed.send(sender=Edition, pk=edition.pk)
@@ -161,7 +161,7 @@ def correct_imported_decision(
 
     Both entries stay in the ledger, and the latest is shown.
     """
-    with chain.writing():
+    with chain.write_transaction():
         decision = Decision.objects.select_for_update().get(pk=decision.pk)
         raise_if_errors(validate_correct_imported_decision(decision=decision, by=by))
         replacement = record_imported_decision(
@@ -297,7 +297,7 @@ def _get_or_create_submission(
             stage | {"accepts": _get_accepted_outcomes(outcome)} if stage["number"] == submission.stage else stage
             for stage in passage.stages
         ]
-        chain.keep(passage, action="passage.imported", by=by)
+        chain.save_with_entry(passage, action="passage.imported", by=by)
     return submission
 
 
@@ -325,7 +325,7 @@ def _create_submission(edition: Edition, body: Body, outcome: Outcome, *, by: Ac
             "effective_after_days": 0,
         },
     ]
-    chain.keep(passage, action="passage.imported", by=by)
+    chain.save_with_entry(passage, action="passage.imported", by=by)
     submission = Submission(
         passage=passage,
         stage=len(passage.stages),
@@ -335,4 +335,4 @@ def _create_submission(edition: Edition, body: Body, outcome: Outcome, *, by: Ac
         submitted_at=now,
         submitted_by=person_of(by),
     )
-    return chain.keep(submission, action="submission.imported", by=by)
+    return chain.save_with_entry(submission, action="submission.imported", by=by)

@@ -61,7 +61,7 @@ def import_meeting(
     `say` is called with one line for each thing to enter by hand. A `dry_run` saves nothing.
     """
     if len(published.items) + len(published.attendees) <= ROWS_PER_TRANSACTION:
-        with chain.writing():
+        with chain.write_transaction():
             meeting = _start(published, body, source, action=IMPORTED, by=by)
             result = _import_rows(meeting, published, by=by, say=say)
             transaction.set_rollback(dry_run)
@@ -78,14 +78,14 @@ def _import_in_batches(
     """Import a long meeting, or continue an import that was interrupted."""
     meeting = _start(published, body, source, action=STARTED, by=by)
     result = _import_rows(meeting, published, by=by, say=say)
-    with batch_transaction(), chain.writing():
+    with batch_transaction(), chain.write_transaction():
         meeting.refresh_from_db()
-        chain.keep(meeting, action=IMPORTED, by=by)
+        chain.save_with_entry(meeting, action=IMPORTED, by=by)
     return result
 
 
 def _start(published: moderngov.PublishedMeeting, body: Body, source: str, *, action: str, by: Actor) -> Meeting:
-    with chain.writing():
+    with chain.write_transaction():
         raise_if_errors(validate_import_meeting(published=published, body=body, by=by))
         if unfinished := Meeting.objects.filter(body=body, modern_gov_id=published.id).first():
             return unfinished
@@ -98,7 +98,7 @@ def _start(published: moderngov.PublishedMeeting, body: Body, source: str, *, ac
             modern_gov_id=published.id,
             official_record_url=_build_meeting_url(body, published.id),
         )
-        return chain.keep(meeting, action=action, by=by)
+        return chain.save_with_entry(meeting, action=action, by=by)
 
 
 def _import_rows(
@@ -108,7 +108,7 @@ def _import_rows(
     is_past = meeting.state == MeetingState.REPORTED
     items = AgendaItem.objects.filter(meeting=meeting).order_by("number")
     for numbered in batched(enumerate(published.items, start=1), ROWS_PER_TRANSACTION):
-        with batch_transaction(), chain.writing():
+        with batch_transaction(), chain.write_transaction():
             stored = set(items.values_list("number", flat=True))
             new = [
                 (_create_item(meeting, number, entry, by=by), entry)
@@ -119,7 +119,7 @@ def _import_rows(
                 if is_past and entry.resolution:
                     _import_decision(item, entry, by=by, say=say)
     for attendees in batched(published.attendees if is_past else (), ROWS_PER_TRANSACTION):
-        with batch_transaction(), chain.writing():
+        with batch_transaction(), chain.write_transaction():
             for attendee in attendees:
                 _import_attendance(meeting, attendee, by=by, say=say)
     decisions = Decision.objects.filter(agenda_item__meeting=meeting)
@@ -191,7 +191,7 @@ def _create_item(meeting: Meeting, number: int, published: moderngov.PublishedIt
         title=published.title[:255] or "Title not stated",
         modern_gov_id=published.id,
     )
-    return chain.keep(item, action="item.imported", by=by)
+    return chain.save_with_entry(item, action="item.imported", by=by)
 
 
 def _import_decision(
@@ -224,7 +224,7 @@ def enter_outcome(
     *, agenda_item: AgendaItem, outcome: Outcome, wording: str, by: Person, minute_number: str = ""
 ) -> Decision:
     """Record the outcome of an imported agenda item from the signed minutes."""
-    with chain.writing():
+    with chain.write_transaction():
         item = AgendaItem.objects.select_for_update().get(pk=agenda_item.pk)
         raise_if_errors(validate_enter_outcome(agenda_item=item, wording=wording, by=by))
         return _record_decision(item, outcome=outcome, wording=wording, minute_number=minute_number, by=by)
@@ -266,7 +266,7 @@ def _import_attendance(
         say(f"{published.name}: listed twice. The first entry was used.")
         return
     attendance = Attendance(meeting=meeting, membership=matches[0], state=published.state)
-    chain.keep(attendance, action="attendance.imported", by=by)
+    chain.save_with_entry(attendance, action="attendance.imported", by=by)
 
 
 def _normalize_name(name: str) -> str:

@@ -47,7 +47,7 @@ class Command(BaseCommand):
             code = getattr(self, action)(**options)
         except DatabaseError as error:
             raise CommandError(f"The ledger cannot be read: {error}", returncode=2) from error
-        except (ImproperlyConfigured, checkpoints.Inconsistent, verify.Unreadable) as why:
+        except (ImproperlyConfigured, checkpoints.InconsistentLedgerError, verify.Unreadable) as why:
             raise CommandError(str(why), returncode=2) from why
         except OSError as error:
             raise CommandError(
@@ -79,7 +79,7 @@ class Command(BaseCommand):
         return 0
 
     def tables(self, **options: Any) -> int:
-        standing = triggers.tables()
+        standing = triggers.table_statuses()
         for table in standing:
             self.stdout.write(f"{table.table} {'guarded' if table.stands else 'NOT GUARDED'}")
         guarded = sum(table.stands for table in standing)
@@ -104,10 +104,10 @@ class Command(BaseCommand):
             to=[address],
         )
         message.attach(checkpoint.file.name, checkpoint.text, "text/plain")
-        for name, text in checkpoints.proofs(checkpoint, to=address):
+        for name, text in checkpoints.consistency_proofs(checkpoint, to=address):
             message.attach(name, text, "text/plain")
         message.send()
-        checkpoints.note_mailed(checkpoint, to=address)
+        checkpoints.record_emailed(checkpoint, to=address)
 
     def cosign(self, *, file: Path, **options: Any) -> int:
         try:
@@ -122,7 +122,7 @@ class Command(BaseCommand):
         return 0
 
     def key(self, **options: Any) -> int:
-        key = signing_keys.make()
+        key = signing_keys.get_or_create_key()
         self.stdout.write("Checkpoints are signed. Who checks the signature needs this public key:")
         self.stdout.write(key.public)
         return 0

@@ -28,7 +28,7 @@ def assign_action(
     due_on: date | None = None,
 ) -> MeetingAction:
     """Something to be done, asked for at an item (whose body it is then), or by the body besides."""
-    with chain.writing():
+    with chain.write_transaction():
         whose = agenda_item.meeting.body if agenda_item else body
         raise_if_errors(
             refusals(by=by, body=whose, agenda_item=agenda_item, text=text, owner=owner, owner_title=owner_title)
@@ -41,8 +41,8 @@ def assign_action(
             owner_title=owner_title,
             due_on=due_on,
         )
-        raise_if_errors(double_submit.refusals(action))
-        return chain.keep(action, action="action.assigned", by=by)
+        raise_if_errors(double_submit.validate_not_duplicate(action))
+        return chain.save_with_entry(action, action="action.assigned", by=by)
 
 
 def refusals(
@@ -57,7 +57,7 @@ def refusals(
     """Why nothing is asked of anybody. The owner is a person, or the post that the public reads."""
     if body is None:
         return [ErrorDetail("Select the committee or board that requested the action.", code="body_required")]
-    reasons = _lacks(body, by) + (agenda.refusals(agenda_item) if agenda_item else [])
+    reasons = _lacks(body, by) + (agenda.validate_on_agenda(agenda_item) if agenda_item else [])
     if agenda_item and agenda_item.meeting.state not in HAS_MET:
         reasons.append(ErrorDetail("Mark the meeting as held before adding actions.", code="meeting_not_held"))
     if text is not None and not text.strip():
@@ -69,11 +69,11 @@ def refusals(
 
 def report_progress(*, action: MeetingAction, progress: str, by: Person) -> MeetingAction:
     """How far it is, in the words of its owner or of the clerk."""
-    with chain.writing():
+    with chain.write_transaction():
         action = MeetingAction.objects.select_for_update().get(pk=action.pk)
         raise_if_errors(refusals_to_report(action=action, progress=progress, by=by))
         action.progress = progress
-        return chain.keep(action, action="action.progress", by=by)
+        return chain.save_with_entry(action, action="action.progress", by=by)
 
 
 def refusals_to_report(*, action: MeetingAction, by: Person, progress: str | None = None) -> list[str]:
@@ -88,12 +88,12 @@ def close_action(
     *, action: MeetingAction, state: MeetingAction.State, by: Person, at_meeting: Meeting, progress: str = ""
 ) -> MeetingAction:
     """A later meeting found it done, or no longer wanted."""
-    with chain.writing():
+    with chain.write_transaction():
         action = MeetingAction.objects.select_for_update().get(pk=action.pk)
         raise_if_errors(refusals_to_close(action=action, state=state, at_meeting=at_meeting, progress=progress, by=by))
         action.state, action.closed_at_meeting = state, at_meeting
         action.progress = progress or action.progress
-        return chain.keep(action, action=f"action.{MeetingAction.State(state).value}", by=by)
+        return chain.save_with_entry(action, action=f"action.{MeetingAction.State(state).value}", by=by)
 
 
 def refusals_to_close(
@@ -135,12 +135,12 @@ def refusals_to_close(
 def hand_over(*, body: Body, owner: Person, to: Person, reason: str, by: Person) -> list[MeetingAction]:
     """All that somebody still has to do for a body goes to another, as when they leave: the reason is given once, and
     each action is entered by itself."""
-    with chain.writing():
+    with chain.write_transaction():
         raise_if_errors(refusals_to_hand_over(body=body, owner=owner, to=to, reason=reason, by=by))
         handed = list(owned(body, owner).select_for_update())
         for action in handed:
             action.owner = to
-            chain.keep(action, action="action.handed_over", by=by, why=reason)
+            chain.save_with_entry(action, action="action.handed_over", by=by, why=reason)
         return handed
 
 
@@ -171,11 +171,11 @@ def owned(body: Body, owner: Person) -> QuerySet[MeetingAction]:
 
 def note_reminder(*, action: MeetingAction, by: Person) -> MeetingAction:
     """Its owner was reminded today."""
-    with chain.writing():
+    with chain.write_transaction():
         action = MeetingAction.objects.select_for_update().get(pk=action.pk)
         raise_if_errors(refusals_to_remind(action=action, by=by))
         action.chased_on = timezone.localdate()
-        return chain.keep(action, action="action.chased", by=by)
+        return chain.save_with_entry(action, action="action.chased", by=by)
 
 
 def refusals_to_remind(*, action: MeetingAction, by: Person) -> list[str]:

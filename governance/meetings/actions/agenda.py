@@ -54,18 +54,18 @@ def list_item(
     notice, once the papers are out. `edition`: what it is about, when nothing is decided on that edition. A text
     that a body before took in private is listed as it was taken there, also when `access` says it is open; and so is
     what `came_from` an item that is private."""
-    with chain.writing():
+    with chain.write_transaction():
         meeting = Meeting.objects.select_for_update().get(pk=meeting.pk)
         if submission:
             submission = Submission.objects.select_for_update().get(pk=submission.pk)
         day = timezone.localdate(meeting.starts_at)
-        private = exempt_information.columns(submission) if submission else {}
+        private = exempt_information.privacy_fields(submission) if submission else {}
         if came_from and exempt_information.is_private(came_from):
-            private = exempt_information.columns_for(meeting.body, came_from, on=day)
+            private = exempt_information.privacy_fields_for(meeting.body, came_from, on=day)
         access = access if access in CLOSED else Access(private.get("access", Access.OPEN))
         title = title or (submission.passage.edition.title if submission else "")
         if submission is None or access != submission.access:
-            raise_if_errors(exempt_information.refusals_of_access(meeting.body, access, on=day))
+            raise_if_errors(exempt_information.validate_access(meeting.body, access, on=day))
         raise_if_errors(
             refusals_to_list(
                 meeting=meeting, by=by, title=title, submission=submission, number=number, urgent_reason=urgent_reason
@@ -83,12 +83,12 @@ def list_item(
             urgent_reason=urgent_reason,
             **private | {"access": access},
         )
-        chain.keep(item, action="item.listed", by=by)
+        chain.save_with_entry(item, action="item.listed", by=by)
         if submission:
             submission.state = SubmissionState.SCHEDULED
             if access in CLOSED:
                 submission.access = access
-            chain.keep(submission, action="submission.scheduled", by=by)
+            chain.save_with_entry(submission, action="submission.scheduled", by=by)
             if submission.pin:
                 papers.attach_paper(agenda_item=item, pin=submission.pin, by=by)
             workflow.sync_workflow(submission.passage.edition)
@@ -165,14 +165,14 @@ def amend_item(
 ) -> AgendaItem:
     """Puts right how an item stands on an agenda that nobody has read yet; its history keeps what stood there. `number`:
     its place, for which the others make room."""
-    with chain.writing():
+    with chain.write_transaction():
         item = AgendaItem.objects.select_for_update().get(pk=agenda_item.pk)
         raise_if_errors(refusals_to_amend(agenda_item=item, by=by, title=title, number=number))
         if number and number != item.number:
             _move_to(item, number, by=by)
         item.title, item.recommendation = title, recommendation
         item.purpose, item.presented_by = purpose, presented_by
-        return chain.keep(item, action="item.amended", by=by)
+        return chain.save_with_entry(item, action="item.amended", by=by)
 
 
 def _move_to(item: AgendaItem, number: int, *, by: Person) -> None:
@@ -180,10 +180,10 @@ def _move_to(item: AgendaItem, number: int, *, by: Person) -> None:
     step = 1 if number > item.number else -1
     between = list(_between(item, number).order_by("number" if step > 0 else "-number"))
     item.number = 0
-    chain.keep(item, action="item.renumbered", by=by)
+    chain.save_with_entry(item, action="item.renumbered", by=by)
     for moved in between:
         moved.number -= step
-        chain.keep(moved, action="item.renumbered", by=by)
+        chain.save_with_entry(moved, action="item.renumbered", by=by)
     item.number = number
 
 
@@ -198,7 +198,7 @@ def refusals_to_amend(
 ) -> list[str]:
     """Why the item stays as it was listed."""
     meeting = agenda_item.meeting
-    reasons = refusals(body=meeting.body, by=by) + agenda_rules.refusals(agenda_item)
+    reasons = refusals(body=meeting.body, by=by) + agenda_rules.validate_on_agenda(agenda_item)
     reasons += _is_decided(agenda_item)
     if not _is_being_written(meeting):
         reasons.append(
@@ -230,20 +230,20 @@ def take_off_item(*, agenda_item: AgendaItem, reason: str, by: Person) -> Agenda
     them is decided on and known by its number. The edition
     that was to be decided on waits for another agenda, and its lead officer may take it back; what came from the work
     programme stands there again."""
-    with chain.writing():
+    with chain.write_transaction():
         item = AgendaItem.objects.select_for_update().get(pk=agenda_item.pk)
         raise_if_errors(refusals_to_take_off(agenda_item=item, reason=reason, by=by))
         item.state = ItemState.TAKEN_OFF
-        chain.keep(item, action="item.taken_off", by=by, why=reason)
+        chain.save_with_entry(item, action="item.taken_off", by=by, why=reason)
         later = item.meeting.agenda.filter(number__gt=item.number).order_by("number")
         for each in () if later.filter(decisions__isnull=False).exists() else later:
             each.number -= 1
-            chain.keep(each, action="item.renumbered", by=by)
+            chain.save_with_entry(each, action="item.renumbered", by=by)
         if work_item := WorkItem.objects.filter(agenda_item=item).first():
             # The item that it was stays with it: what was private there is so in the programme too.
             work_item.meeting = None
             work_item.state = WorkItem.State.DROPPED if item.is_of_a_mistake else WorkItem.State.PLANNED
-            chain.keep(work_item, action="work.freed", by=by, why=reason)
+            chain.save_with_entry(work_item, action="work.freed", by=by, why=reason)
         # It may have been decided on at a meeting that broke off, and was written up since.
         if item.submission and item.submission.state in ON_AN_AGENDA:
             release_submission(submission=item.submission, reason=reason, by=by)
@@ -254,7 +254,7 @@ def take_off_item(*, agenda_item: AgendaItem, reason: str, by: Person) -> Agenda
 def refusals_to_take_off(*, agenda_item: AgendaItem, by: Person, reason: str | None = None) -> list[str]:
     """Why the item stays on the agenda."""
     meeting = agenda_item.meeting
-    reasons = refusals(body=meeting.body, by=by) + agenda_rules.refusals(agenda_item)
+    reasons = refusals(body=meeting.body, by=by) + agenda_rules.validate_on_agenda(agenda_item)
     reasons += _is_decided(agenda_item)
     is_settled = not _is_being_written(meeting)
     if is_settled and meeting.state in {MeetingState.PUBLISHED, *HAS_MET}:

@@ -15,7 +15,7 @@ from governance.ledger import chain
 from governance.models import AgendaItem, Attendance, Confirmation, Interest, Meeting, Membership, Minutes, Person, Post
 from governance.rules import agenda, terms_of_reference
 from governance.rules import attendance as attendance_rules
-from governance.rules.attendance import Stretch
+from governance.rules.attendance import AttendancePeriod
 from governance.states import MeetingState
 from signpost.errors import ErrorDetail
 
@@ -32,12 +32,12 @@ def record_attendance(
     mode: Attendance.Mode = Attendance.Mode.IN_ROOM,
     arrived_at: time | None = None,
     left_at: time | None = None,
-    came_back: Sequence[Stretch] = (),
+    came_back: Sequence[AttendancePeriod] = (),
     in_place_of: Membership | None = None,
 ) -> Attendance:
     """Whether a member came, how, and from when to when (`came_back`: the later stretches of who left in
     between); for a substitute, in whose place. Said again, it replaces what was said."""
-    with chain.writing():
+    with chain.write_transaction():
         meeting = Meeting.objects.select_for_update().get(pk=meeting.pk)
         raise_if_errors(
             refusals(
@@ -45,7 +45,7 @@ def record_attendance(
                 membership=membership,
                 state=state,
                 by=by,
-                stretches=(Stretch(arrived_at, left_at), *came_back),
+                stretches=(AttendancePeriod(arrived_at, left_at), *came_back),
                 in_place_of=in_place_of,
             )
         )
@@ -57,7 +57,7 @@ def record_attendance(
         attendance.arrived_at, attendance.left_at = arrived_at, left_at
         attendance.came_back = [_kept(each) for each in came_back]
         attendance.in_place_of = in_place_of
-        kept = chain.keep(attendance, action="attendance.recorded", by=by)
+        kept = chain.save_with_entry(attendance, action="attendance.recorded", by=by)
         raise_if_errors(_count_otherwise(meeting, confirmed))
         return kept
 
@@ -65,7 +65,7 @@ def record_attendance(
 def record_all(*, meeting: Meeting, said: Callable[[], Iterable[dict[str, Any]]], by: Person) -> list[Attendance]:
     """Records several members, or none of them. What is `said` of each is asked for while nobody else writes, so that it
     can be compared with what is recorded. Raises ActionError."""
-    with chain.writing():
+    with chain.write_transaction():
         return [record_attendance(meeting=meeting, by=by, **each) for each in said()]
 
 
@@ -75,7 +75,7 @@ def refusals(
     by: Person,
     membership: Membership | None = None,
     state: Attendance.State | None = None,
-    stretches: Sequence[Stretch] = (),
+    stretches: Sequence[AttendancePeriod] = (),
     in_place_of: Membership | None = None,
 ) -> list[str]:
     """Why the attendance may not be recorded so; without a membership, why nobody's may."""
@@ -100,11 +100,11 @@ def refusals(
 
 def take_item(*, agenda_item: AgendaItem, taken_at: time, by: Person) -> AgendaItem:
     """When the item was taken; with the times of attendance it says who was there for it."""
-    with chain.writing():
+    with chain.write_transaction():
         item = AgendaItem.objects.select_for_update().get(pk=agenda_item.pk)
         raise_if_errors(refusals_to_take(agenda_item=item, taken_at=taken_at, by=by))
         item.taken_at = taken_at
-        return chain.keep(item, action="item.taken", by=by)
+        return chain.save_with_entry(item, action="item.taken", by=by)
 
 
 def refusals_to_take(*, agenda_item: AgendaItem, by: Person, taken_at: time | None = None) -> list[str]:
@@ -142,7 +142,7 @@ def declare_interest(
 ) -> Interest:
     """A member's interest in an item, whether they left for it, and the dispensation if they had one; said
     again, it replaces what was said."""
-    with chain.writing():
+    with chain.write_transaction():
         agenda_item = AgendaItem.objects.select_for_update().get(pk=agenda_item.pk)
         raise_if_errors(
             refusals_of_interest(
@@ -159,7 +159,7 @@ def declare_interest(
         interest.nature, interest.left_room, interest.kind = nature, left_room, kind
         interest.taken_back_on = None
         interest.dispensation, interest.dispensation_by = dispensation, dispensation_by
-        return chain.keep(interest, action="interest.declared", by=by)
+        return chain.save_with_entry(interest, action="interest.declared", by=by)
 
 
 def refusals_of_interest(
@@ -201,13 +201,13 @@ def take_back_interest(*, interest: Interest, reason: str, by: Person) -> Intere
     """The member declared no such interest: it was entered by mistake. It counts for nothing from now on and nobody
     outside reads of it; what was entered and why it was taken back stay in the record. Once a decision on the item is
     confirmed, only where the same members count for it then."""
-    with chain.writing():
+    with chain.write_transaction():
         interest = Interest.objects.select_for_update(of=("self",)).get(pk=interest.pk)
         raise_if_errors(refusals_to_take_back(interest=interest, reason=reason, by=by))
         meeting = interest.agenda_item.meeting
         confirmed = _confirmed(meeting)
         interest.taken_back_on = timezone.localdate()
-        kept = chain.keep(interest, action="interest.taken_back", by=by, why=reason)
+        kept = chain.save_with_entry(interest, action="interest.taken_back", by=by, why=reason)
         raise_if_errors(_count_otherwise(meeting, confirmed))
         return kept
 
@@ -235,7 +235,7 @@ def refusals_to_take_back(*, interest: Interest, by: Person, reason: str | None 
 def refusals_to_write_up(*, agenda_item: AgendaItem, by: Person) -> list[str]:
     """Why `by` may not write down what happened at an item. It stands once the chair has confirmed it."""
     meeting = agenda_item.meeting
-    reasons = _lacks(meeting, by) + agenda.refusals(agenda_item)
+    reasons = _lacks(meeting, by) + agenda.validate_on_agenda(agenda_item)
     if meeting.state in DID_NOT_MEET:
         reasons.append(
             ErrorDetail(
@@ -276,7 +276,7 @@ def _confirmed(meeting: Meeting) -> dict[AgendaItem, set[int]]:
 
 
 def _counting(item: AgendaItem) -> set[int]:
-    return {each.person_id for each in attendance_rules.entitled(item)}
+    return {each.person_id for each in attendance_rules.entitled_members(item)}
 
 
 def _count_otherwise(meeting: Meeting, confirmed: dict[AgendaItem, set[int]]) -> list[str]:
@@ -363,7 +363,7 @@ def _to_come(meeting: Meeting, *times: time | None) -> list[str]:
     """What is written down of a meeting has happened."""
     if meeting.starts_at > timezone.now():
         return []  # which is said already
-    ahead = next((at for at in times if at is not None and attendance_rules.is_to_come(at, meeting)), None)
+    ahead = next((at for at in times if at is not None and attendance_rules.is_in_future(at, meeting)), None)
     if ahead is None:
         return []
     return [
@@ -374,7 +374,7 @@ def _to_come(meeting: Meeting, *times: time | None) -> list[str]:
     ]
 
 
-def _out_of_order(stretches: Sequence[Stretch], begins: time) -> list[str]:
+def _out_of_order(stretches: Sequence[AttendancePeriod], begins: time) -> list[str]:
     """Times follow each other from the beginning of the meeting on, past midnight too."""
     times = [
         [None if at is None else attendance_rules.since_start(at, begins) for at in (each.arrived, each.left)]
@@ -401,7 +401,7 @@ def _out_of_order(stretches: Sequence[Stretch], begins: time) -> list[str]:
     return []
 
 
-def _kept(stretch: Stretch) -> dict[str, Any]:
+def _kept(stretch: AttendancePeriod) -> dict[str, Any]:
     return {
         "arrived": f"{stretch.arrived:%H:%M}" if stretch.arrived else None,
         "left": f"{stretch.left:%H:%M}" if stretch.left else None,

@@ -24,5 +24,5 @@ def refusals(*, body: Body, by: Person) -> list[str]:
 def release_submission(*, submission: Submission, reason: str, by: Person) -> None:
     """It waits for another meeting."""
     submission.state = SubmissionState.PROPOSED
-    chain.keep(submission, action="submission.relisted", by=by, why=reason)
+    chain.save_with_entry(submission, action="submission.relisted", by=by, why=reason)
     workflow.sync_workflow(submission.passage.edition)

@@ -35,12 +35,12 @@ _LETTERS_ALONE = re.compile(r"\W+")
 def write_minutes(*, meeting: Meeting, text: str, by: Person) -> Minutes:
     """The draft of a meeting's minutes, for officers until it is published; written again, it replaces the draft, and its
     history keeps both."""
-    with chain.writing():
+    with chain.write_transaction():
         meeting = Meeting.objects.select_for_update().get(pk=meeting.pk)
         raise_if_errors(refusals(meeting=meeting, text=text, by=by))
         minutes = latest(meeting) or Minutes(meeting=meeting, is_unpublished=True)
         minutes.text, minutes.written_at = text, timezone.now()
-        return chain.keep(minutes, action="minutes.written", by=by)
+        return chain.save_with_entry(minutes, action="minutes.written", by=by)
 
 
 def refusals(*, meeting: Meeting, by: Person, text: str | None = None) -> list[str]:
@@ -64,11 +64,11 @@ def refusals(*, meeting: Meeting, by: Person, text: str | None = None) -> list[s
 
 def publish_minutes(*, minutes: Minutes, by: Person) -> Minutes:
     """Everyone reads the draft from now on, as it is and as it is written again."""
-    with chain.writing():
+    with chain.write_transaction():
         minutes = Minutes.objects.select_for_update().get(pk=minutes.pk)
         raise_if_errors(refusals_to_publish(minutes=minutes, by=by))
         minutes.is_unpublished = False
-        return chain.keep(minutes, action="minutes.published", by=by)
+        return chain.save_with_entry(minutes, action="minutes.published", by=by)
 
 
 def refusals_to_publish(*, minutes: Minutes, by: Person) -> list[str]:
@@ -81,11 +81,11 @@ def refusals_to_publish(*, minutes: Minutes, by: Person) -> list[str]:
 
 def sign_minutes(*, minutes: Minutes, signed: KeptFile, by: Person) -> Minutes:
     """The signed minutes as a file, beside the text they were made from."""
-    with chain.writing():
+    with chain.write_transaction():
         minutes = Minutes.objects.select_for_update().get(pk=minutes.pk)
         raise_if_errors(refusals_to_sign(minutes=minutes, signed=signed, by=by))
         minutes.signed = signed
-        return chain.keep(minutes, action="minutes.signed", by=by)
+        return chain.save_with_entry(minutes, action="minutes.signed", by=by)
 
 
 def refusals_to_sign(*, minutes: Minutes, by: Person, signed: KeptFile | None = None) -> list[str]:
@@ -106,13 +106,13 @@ def confirm_minutes(
     *, minutes: Minutes, at_meeting: Meeting, by: Person, correction: str = "", signed: KeptFile | None = None
 ) -> Minutes:
     """A later meeting confirmed the minutes as a true record, with a `correction` or without one."""
-    with chain.writing():
+    with chain.write_transaction():
         minutes = Minutes.objects.select_for_update().get(pk=minutes.pk)
         raise_if_errors(refusals_to_confirm(minutes=minutes, at_meeting=at_meeting, signed=signed, by=by))
         minutes.state, minutes.is_unpublished = Minutes.State.CONFIRMED, False
         minutes.confirmed_at_meeting, minutes.correction = at_meeting, correction
         minutes.signed = signed or minutes.signed
-        return chain.keep(minutes, action="minutes.confirmed", by=by, why=correction)
+        return chain.save_with_entry(minutes, action="minutes.confirmed", by=by, why=correction)
 
 
 def refusals_to_confirm(
@@ -142,7 +142,7 @@ def correct_minutes(
     signed: KeptFile | None = None,
 ) -> Minutes:
     """Another version, as a later meeting corrected it; the version before stays as it was confirmed."""
-    with chain.writing():
+    with chain.write_transaction():
         minutes = Minutes.objects.select_for_update().get(pk=minutes.pk)
         raise_if_errors(
             refusals_to_correct(
@@ -150,7 +150,7 @@ def correct_minutes(
             )
         )
         minutes.state = Minutes.State.CORRECTED
-        chain.keep(minutes, action="minutes.replaced", by=by, why=correction)
+        chain.save_with_entry(minutes, action="minutes.replaced", by=by, why=correction)
         corrected = Minutes(
             meeting=minutes.meeting,
             version=minutes.version + 1,
@@ -161,7 +161,7 @@ def correct_minutes(
             confirmed_at_meeting=at_meeting,
             correction=correction,
         )
-        return chain.keep(corrected, action="minutes.corrected", by=by, why=correction)
+        return chain.save_with_entry(corrected, action="minutes.corrected", by=by, why=correction)
 
 
 def refusals_to_correct(
@@ -198,16 +198,16 @@ def refusals_to_correct(
 
 def file_official_record(*, meeting: Meeting, by: Person, address: str = "", signed: KeptFile | None = None) -> Meeting:
     """Where the official record of the meeting is, and its signed minutes: for a body that keeps it elsewhere."""
-    with chain.writing():
+    with chain.write_transaction():
         meeting = Meeting.objects.select_for_update().get(pk=meeting.pk)
         raise_if_errors(refusals_to_file_record(meeting=meeting, by=by, address=address, signed=signed))
         if address != meeting.official_record_url:
             meeting.official_record_url = address
-            chain.keep(meeting, action="meeting.filed_elsewhere", by=by)
+            chain.save_with_entry(meeting, action="meeting.filed_elsewhere", by=by)
         if signed:
             minutes = latest(meeting) or Minutes(meeting=meeting, written_at=timezone.now())
             minutes.signed, minutes.state = signed, Minutes.State.CONFIRMED
-            chain.keep(minutes, action="minutes.signed", by=by)
+            chain.save_with_entry(minutes, action="minutes.signed", by=by)
         return meeting
 
 
@@ -260,7 +260,7 @@ def behind(minutes: Minutes) -> str:
 def closed_since(minutes: Minutes) -> str:
     """“item 4 was taken in private”: what was closed only after the minutes were written, so that they say all of it; empty
     for nothing."""
-    said = visibility.said_in_minutes().filter(id=minutes.pk, written_at=minutes.written_at)
+    said = visibility.minutes_revealing_private_items().filter(id=minutes.pk, written_at=minutes.written_at)
     numbers = sorted(set(said.values_list("meeting__items__number", flat=True)))
     return f"{_numbered(numbers)} {'were' if len(numbers) > 1 else 'was'} taken in private" if numbers else ""
 
@@ -309,7 +309,7 @@ def _told(item: AgendaItem) -> Iterator[str]:
     if exempt_information.is_private(item):
         yield from (item.exclusion_resolution, item.public_summary)
     for decision in item.decisions.standing():
-        yield decision.public_wording if exempt_information.covers(decision) else decision.wording
+        yield decision.public_wording if exempt_information.is_private_decision(decision) else decision.wording
 
 
 def missing(minutes: Minutes) -> str:

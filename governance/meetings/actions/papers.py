@@ -42,7 +42,7 @@ def attach_paper(
 ) -> Paper:
     """A paper for an item: a pinned edition, a file, or, with neither, one that is to follow. Private when
     its item is, unless told."""
-    with chain.writing():
+    with chain.write_transaction():
         meeting = Meeting.objects.select_for_update().get(pk=agenda_item.meeting_id)
         title = title or (pin.title if pin else file.name if file else "")
         raise_if_errors(refusals(agenda_item=agenda_item, by=by, title=title, file=file, pin=pin))
@@ -57,7 +57,7 @@ def attach_paper(
             is_background=is_background,
             is_supplementary=meeting.papers_published_at is not None,
         )
-        return chain.keep(paper, action="paper.attached", by=by)
+        return chain.save_with_entry(paper, action="paper.attached", by=by)
 
 
 def refusals(
@@ -70,7 +70,7 @@ def refusals(
 ) -> list[str]:
     """Why the paper is not attached."""
     meeting = agenda_item.meeting
-    reasons = _lacks(meeting, by) + agenda.refusals(agenda_item) + _takes_none(meeting)
+    reasons = _lacks(meeting, by) + agenda.validate_on_agenda(agenda_item) + _takes_none(meeting)
     if Decision.objects.settled().filter(agenda_item=agenda_item).exists():
         reasons.append(
             ErrorDetail(
@@ -97,12 +97,12 @@ def refusals(
 
 def supply_paper(*, paper: Paper, file: KeptFile, by: Person) -> Paper:
     """The file of a paper that was to follow. It is public from the next publication on."""
-    with chain.writing():
+    with chain.write_transaction():
         paper = Paper.objects.select_for_update().get(pk=paper.pk)
         raise_if_errors(refusals_to_supply(paper=paper, file=file, by=by))
         paper.file = file
         paper.is_supplementary = paper.meeting.papers_published_at is not None
-        return chain.keep(paper, action="paper.supplied", by=by)
+        return chain.save_with_entry(paper, action="paper.supplied", by=by)
 
 
 def refusals_to_supply(*, paper: Paper, by: Person, file: KeptFile | None = None) -> list[str]:
@@ -120,7 +120,7 @@ def refusals_to_supply(*, paper: Paper, by: Person, file: KeptFile | None = None
 
 def correct_paper(*, paper: Paper, file: KeptFile, why: str, by: Person) -> Paper:
     """Another paper in the place of one that was wrong; the old one is kept and stays readable."""
-    with chain.writing():
+    with chain.write_transaction():
         paper = Paper.objects.select_for_update().get(pk=paper.pk)
         raise_if_errors(refusals_to_correct(paper=paper, file=file, why=why, by=by))
         corrected = Paper(
@@ -134,7 +134,7 @@ def correct_paper(*, paper: Paper, file: KeptFile, why: str, by: Person) -> Pape
             is_supplementary=paper.meeting.papers_published_at is not None,
             replaces=paper,
         )
-        return chain.keep(corrected, action="paper.corrected", by=by, why=why)
+        return chain.save_with_entry(corrected, action="paper.corrected", by=by, why=why)
 
 
 def refusals_to_correct(*, paper: Paper, by: Person, file: KeptFile | None = None, why: str | None = None) -> list[str]:
@@ -169,7 +169,7 @@ def refusals_to_correct(*, paper: Paper, by: Person, file: KeptFile | None = Non
 
 def carry_papers(*, item: AgendaItem, onto: AgendaItem, by: Person) -> list[Paper]:
     """The papers of an item, for the meeting it was put off to; not yet public there."""
-    with chain.writing():
+    with chain.write_transaction():
         there = {paper.pin_id for paper in onto.papers.all() if paper.pin_id}
         carried = [each for each in papers.standing(item.meeting) if each.agenda_item_id == item.pk]
         again = []
@@ -193,23 +193,23 @@ def publish_papers(*, meeting: Meeting, by: Person, short_notice_reason: str = "
     """From now on anyone may read the agenda and its papers, as drafts to be decided on. Done again, it
     makes public what was added since, also what was tabled at the meeting. `short_notice_reason`: why they come late, as
     the chair agreed."""
-    with chain.writing():
+    with chain.write_transaction():
         meeting = Meeting.objects.select_for_update().get(pk=meeting.pk)
         reason = short_notice_reason.strip()
         raise_if_errors(refusals_to_publish(meeting=meeting, by=by, short_notice_reason=reason))
         now = timezone.now()
         for paper in papers.standing(meeting).unpublished():
             paper.published_at = now
-            chain.keep(paper, action="paper.published", by=by, why=reason)
+            chain.save_with_entry(paper, action="paper.published", by=by, why=reason)
         if meeting.state == MeetingState.SCHEDULED:
             meeting.state = MeetingState.PUBLISHED
         meeting.papers_published_at = meeting.papers_published_at or now
         if reason:
             meeting.short_notice_reason = f"{meeting.short_notice_reason} {reason}".strip()
-        chain.keep(meeting, action="meeting.published", by=by, why=reason)
+        chain.save_with_entry(meeting, action="meeting.published", by=by, why=reason)
         for submission in Submission.objects.filter(agenda_items__in=meeting.agenda, state=SubmissionState.SCHEDULED):
             submission.state = SubmissionState.PUBLISHED
-            chain.keep(submission, action="submission.published", by=by)
+            chain.save_with_entry(submission, action="submission.published", by=by)
             workflow.sync_workflow(submission.passage.edition)
             record_changed.send(sender=Edition, pk=submission.passage.edition_id)
         if not _has_begun(meeting):
@@ -229,7 +229,7 @@ def refusals_to_publish(*, meeting: Meeting, by: Person, short_notice_reason: st
     for paper in papers.standing(meeting):
         reasons += papers.faults(paper)
     for item in meeting.agenda.filter(access__in=CLOSED).order_by("number"):
-        reasons += exempt_information.refusals(item)
+        reasons += exempt_information.validate_private_item(item)
     reasons += implications.validate_meeting_implications(meeting)
     reasons += _decided_before(meeting)
     late = papers.notice(meeting, at=timezone.now())

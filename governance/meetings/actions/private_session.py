@@ -45,7 +45,7 @@ def close_item(
 ) -> AgendaItem:
     """From now on only those entitled read the item, its papers and what is decided on it; the others read
     `public_title` and the ground, also on the agendas from which it came. Said again, it replaces what was said."""
-    with chain.writing():
+    with chain.write_transaction():
         item = AgendaItem.objects.select_for_update().get(pk=agenda_item.pk)
         raise_if_errors(refusals_of_what_is_public(agenda_item=item))
         elsewhere = _elsewhere(item)
@@ -55,20 +55,20 @@ def close_item(
         for each in (item, *elsewhere):
             _close(each, like=item, by=by)
         if item.submission:
-            for name, value in exempt_information.columns(item).items():
+            for name, value in exempt_information.privacy_fields(item).items():
                 setattr(item.submission, name, value)
-            chain.keep(item.submission, action="submission.closed", by=by)
+            chain.save_with_entry(item.submission, action="submission.closed", by=by)
             record_changed.send(sender=Edition, pk=item.submission.passage.edition_id)
         return item
 
 
 def _close(item: AgendaItem, *, like: AgendaItem, by: Person) -> None:
-    for name, value in exempt_information.columns(like).items():
+    for name, value in exempt_information.privacy_fields(like).items():
         setattr(item, name, value)
-    chain.keep(item, action="item.closed", by=by, why=item.closed_reason)
+    chain.save_with_entry(item, action="item.closed", by=by, why=item.closed_reason)
     for paper in item.papers.exclude(access__in=CLOSED):
         paper.access = item.access
-        chain.keep(paper, action="paper.closed", by=by)
+        chain.save_with_entry(paper, action="paper.closed", by=by)
     _tell(item)
 
 
@@ -94,18 +94,18 @@ def _was_taken(item: AgendaItem) -> bool:
 
 def _is_read_alike(one: AgendaItem, other: AgendaItem) -> bool:
     are_open = not exempt_information.is_private(one) and not exempt_information.is_private(other)
-    return are_open or exempt_information.columns(one) == exempt_information.columns(other)
+    return are_open or exempt_information.privacy_fields(one) == exempt_information.privacy_fields(other)
 
 
 def refusals(*, agenda_item: AgendaItem, by: Person) -> list[str]:
     """Why the item, as it now stands, is not closed."""
     reasons = permissions.lacks(by, post=Post.CLERK, body=agenda_item.meeting.body, on=timezone.localdate())
-    reasons += agenda.refusals(agenda_item)
+    reasons += agenda.validate_on_agenda(agenda_item)
     if agenda_item.access not in CLOSED:
         reasons.append(
             ErrorDetail("Choose a ground: exempt, confidential or not for publication.", code="ground_required")
         )
-    return reasons + exempt_information.refusals(agenda_item)
+    return reasons + exempt_information.validate_private_item(agenda_item)
 
 
 def refusals_of_what_is_public(*, agenda_item: AgendaItem) -> list[str]:
@@ -156,7 +156,7 @@ def stays_public(*, agenda_item: AgendaItem) -> list[str]:
 def open_item(*, agenda_item: AgendaItem, reason: str, by: Person) -> AgendaItem:
     """What was private may be read by everyone from now on: the item, what was decided on it, and the papers that were
     closed on its ground. One about an edition is opened with its text, before every body."""
-    with chain.writing():
+    with chain.write_transaction():
         item = AgendaItem.objects.select_for_update().get(pk=agenda_item.pk)
         raise_if_errors(refusals_to_open_item(agenda_item=item, reason=reason, by=by))
         if item.submission:
@@ -170,7 +170,7 @@ def open_item(*, agenda_item: AgendaItem, reason: str, by: Person) -> AgendaItem
 
 def refusals_to_open_item(*, agenda_item: AgendaItem, by: Person, reason: str | None = None) -> list[str]:
     """Why the item stays private."""
-    reasons = agenda.refusals(agenda_item)
+    reasons = agenda.validate_on_agenda(agenda_item)
     if not exempt_information.is_private(agenda_item):
         reasons.append(ErrorDetail("This item is already public.", code="item_is_public"))
     elif agenda_item.submission:
@@ -182,14 +182,14 @@ def open_text(*, edition: Edition, reason: str, by: Person) -> Edition:
     """A text that was put before its bodies in private is public, as far as it would be had it never been private; with
     its items, what was decided on it between meetings, and the papers that were closed on their ground. What was entered
     on it by mistake is about something else, and stays private."""
-    with chain.writing():
+    with chain.write_transaction():
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
         raise_if_errors(refusals_to_open_text(edition=edition, reason=reason, by=by))
         for submission in _closed(edition):
             for item in submission.agenda_items.filter(access__in=CLOSED).order_by("pk"):
                 _open(item, reason=reason, by=by)
             submission.access = Access.OPEN
-            chain.keep(submission, action="submission.opened", by=by, why=reason)
+            chain.save_with_entry(submission, action="submission.opened", by=by, why=reason)
             for decision in _decided_privately(submission):
                 _open_decision(decision, reason=reason, by=by)
         publishing.publish_edition(edition)
@@ -239,21 +239,21 @@ def read_text_as_before(*, mistake: Decision, by: Actor) -> None:
     while first.replaces is not None:
         first = first.replaces
     before, closed = (
-        exempt_information.columns(submission.history.as_of(first.recorded_at)),
-        exempt_information.columns(submission),
+        exempt_information.privacy_fields(submission.history.as_of(first.recorded_at)),
+        exempt_information.privacy_fields(submission),
     )
     if before == closed:
         return
     edition = submission.passage.edition
     went_on, inherited = [submission], [closed]
     for each in _closed(edition).filter(pk__gt=submission.pk):
-        if exempt_information.columns(each.history.earliest("history_id")) in inherited:
-            inherited.append(exempt_information.columns(each))
+        if exempt_information.privacy_fields(each.history.earliest("history_id")) in inherited:
+            inherited.append(exempt_information.privacy_fields(each))
             went_on += [] if _came_before_its_body(each) else [each]
     for each in went_on:
         for name, value in before.items():
             setattr(each, name, value)
-        chain.keep(each, action="submission.access_restored", by=by)
+        chain.save_with_entry(each, action="submission.access_restored", by=by)
     record_changed.send(sender=Edition, pk=edition.pk)
 
 
@@ -268,7 +268,7 @@ def _came_before_its_body(submission: Submission) -> bool:
 def open_decision(*, decision: Decision, reason: str, by: Person) -> Decision:
     """A decision that was taken in private between meetings may be read by everyone from now on. One about a text that is
     private is opened with that."""
-    with chain.writing():
+    with chain.write_transaction():
         decision = Decision.objects.select_for_update(of=("self",)).get(pk=decision.pk)
         raise_if_errors(refusals_to_open_decision(decision=decision, reason=reason, by=by))
         if decision.submission and decision.submission.access in CLOSED:
@@ -296,7 +296,7 @@ def refusals_to_open_decision(*, decision: Decision, by: Person, reason: str | N
 
 def _open_decision(decision: Decision, *, reason: str, by: Person) -> None:
     opening = Opening(decision=decision, opened_at=timezone.now(), opened_by=by)
-    chain.keep(opening, action="decision.opened", by=by, why=reason)
+    chain.save_with_entry(opening, action="decision.opened", by=by, why=reason)
     _tell(decision)
 
 
@@ -308,9 +308,9 @@ def _closed(edition: Edition) -> QuerySet[Submission]:
 def _open(item: AgendaItem, *, reason: str, by: Person) -> None:
     for paper in item.papers.filter(access=item.access).order_by("pk"):
         paper.access = Access.OPEN
-        chain.keep(paper, action="paper.opened", by=by, why=reason)
+        chain.save_with_entry(paper, action="paper.opened", by=by, why=reason)
     item.access = Access.OPEN
-    chain.keep(item, action="item.opened", by=by, why=reason)
+    chain.save_with_entry(item, action="item.opened", by=by, why=reason)
     _tell(item)
 
 
@@ -350,17 +350,17 @@ def summarise_item(
 ) -> AgendaItem:
     """What anyone may read of an item that was taken in private: a summary, and the resolution to exclude the public
     (sections 100A(4) and 100C(2) of the Local Government Act 1972)."""
-    with chain.writing():
+    with chain.write_transaction():
         item = AgendaItem.objects.select_for_update().get(pk=agenda_item.pk)
         item.public_summary, item.exclusion_resolution = public_summary, exclusion_resolution
         raise_if_errors(refusals_to_summarise(agenda_item=item, by=by))
-        return chain.keep(item, action="item.summarised", by=by)
+        return chain.save_with_entry(item, action="item.summarised", by=by)
 
 
 def refusals_to_summarise(*, agenda_item: AgendaItem, by: Person) -> list[str]:
     """Why the summary, as it now stands, is not enough."""
     reasons = permissions.lacks(by, post=Post.CLERK, body=agenda_item.meeting.body, on=timezone.localdate())
-    reasons += agenda.refusals(agenda_item)
+    reasons += agenda.validate_on_agenda(agenda_item)
     if not exempt_information.is_private(agenda_item):
         reasons.append(ErrorDetail("This item is public, so it does not need a summary.", code="item_is_public"))
-    return reasons + exempt_information.refusals_to_publish_outcome(agenda_item)
+    return reasons + exempt_information.validate_outcome_publication(agenda_item)

@@ -47,10 +47,10 @@ def schedule_meeting(
     *, body: Body, starts_at: datetime, by: Person, place: str = "", source: str = "", in_the_past: bool = False
 ) -> Meeting:
     """A meeting to come. One of an earlier day, entered afterwards, says so (`in_the_past`)."""
-    with chain.writing():
+    with chain.write_transaction():
         raise_if_errors(refusals_to_schedule(body=body, starts_at=starts_at, by=by, in_the_past=in_the_past))
         meeting = Meeting(body=body, starts_at=starts_at, place=place, source=source)
-        return chain.keep(meeting, action="meeting.scheduled", by=by)
+        return chain.save_with_entry(meeting, action="meeting.scheduled", by=by)
 
 
 def refusals_to_schedule(*, body: Body, starts_at: datetime, by: Person, in_the_past: bool = False) -> list[str]:
@@ -79,12 +79,12 @@ def refusals_to_schedule(*, body: Body, starts_at: datetime, by: Person, in_the_
 def amend_meeting(*, meeting: Meeting, starts_at: datetime, place: str, by: Person) -> Meeting:
     """Puts right where a meeting to come is and, until its papers are out, when. Who was told of its papers is told of the
     other place."""
-    with chain.writing():
+    with chain.write_transaction():
         meeting = Meeting.objects.select_for_update().get(pk=meeting.pk)
         raise_if_errors(refusals_to_amend_meeting(meeting=meeting, starts_at=starts_at, by=by))
         has_moved = place != meeting.place
         meeting.starts_at, meeting.place = starts_at, place
-        chain.keep(meeting, action="meeting.amended", by=by)
+        chain.save_with_entry(meeting, action="meeting.amended", by=by)
         if has_moved:
             emails.is_elsewhere(meeting)
         return meeting
@@ -133,7 +133,7 @@ def report_meeting(
 ) -> Meeting:
     """A past meeting known only from a paper that names it. What was on its agenda can be listed; what it
     decided is imported, with its source."""
-    with chain.writing():
+    with chain.write_transaction():
         raise_if_errors(refusals_to_report(body=body, starts_at=starts_at, source=source, by=by))
         meeting = Meeting(
             body=body,
@@ -143,7 +143,7 @@ def report_meeting(
             source=source,
             state=MeetingState.REPORTED,
         )
-        return chain.keep(meeting, action="meeting.reported", by=by)
+        return chain.save_with_entry(meeting, action="meeting.reported", by=by)
 
 
 def refusals_to_report(*, body: Body, starts_at: datetime, source: str, by: Person) -> list[str]:
@@ -163,11 +163,11 @@ def refusals_to_report(*, body: Body, starts_at: datetime, source: str, by: Pers
 
 def hold_meeting(*, meeting: Meeting, by: Person) -> Meeting:
     """Says that the meeting took place; decisions can be recorded from then on."""
-    with chain.writing():
+    with chain.write_transaction():
         meeting = Meeting.objects.select_for_update().get(pk=meeting.pk)
         raise_if_errors(refusals_to_hold(meeting=meeting, by=by))
         meeting.state = MeetingState.HELD
-        return chain.keep(meeting, action="meeting.held", by=by)
+        return chain.save_with_entry(meeting, action="meeting.held", by=by)
 
 
 def refusals_to_hold(*, meeting: Meeting, by: Person) -> list[str]:
@@ -178,17 +178,17 @@ def refusals_to_hold(*, meeting: Meeting, by: Person) -> list[str]:
     for item in (
         meeting.agenda.filter(access__in=CLOSED).exclude(state=ItemState.TAKEN_OFF).select_related("meeting__body")
     ):
-        reasons += exempt_information.refusals(item)
+        reasons += exempt_information.validate_private_item(item)
     return reasons
 
 
 def take_back_held(*, meeting: Meeting, reason: str, by: Person) -> Meeting:
     """It was said by mistake that the meeting took place: it stands as it stood before, and can be called off."""
-    with chain.writing():
+    with chain.write_transaction():
         meeting = Meeting.objects.select_for_update().get(pk=meeting.pk)
         raise_if_errors(refusals_to_take_back_held(meeting=meeting, reason=reason, by=by))
         meeting.state = MeetingState.PUBLISHED if meeting.papers_published_at else MeetingState.SCHEDULED
-        return chain.keep(meeting, action="meeting.not_held", by=by, why=reason)
+        return chain.save_with_entry(meeting, action="meeting.not_held", by=by, why=reason)
 
 
 def refusals_to_take_back_held(*, meeting: Meeting, by: Person, reason: str | None = None) -> list[str]:
@@ -221,13 +221,13 @@ def refusals_to_take_back_held(*, meeting: Meeting, by: Person, reason: str | No
 
 def cancel_meeting(*, meeting: Meeting, reason: str, by: Person) -> Meeting:
     """The meeting does not take place; what was on its agenda waits for another."""
-    with chain.writing():
+    with chain.write_transaction():
         return _call_off(meeting, MeetingState.CANCELLED, reason=reason, by=by)
 
 
 def find_inquorate(*, meeting: Meeting, reason: str, by: Person) -> Meeting:
     """Too few came for the meeting to begin; what was on its agenda waits for another."""
-    with chain.writing():
+    with chain.write_transaction():
         return _call_off(meeting, MeetingState.INQUORATE, reason=reason, by=by)
 
 
@@ -248,7 +248,7 @@ def refusals_to_call_off(*, meeting: Meeting, state: MeetingState, by: Person, r
 
 def postpone_meeting(*, meeting: Meeting, starts_at: datetime, reason: str, by: Person, place: str = "") -> Meeting:
     """The meeting takes place on another day, with the same agenda; returns the meeting of that day."""
-    with chain.writing():
+    with chain.write_transaction():
         meeting = Meeting.objects.select_for_update().get(pk=meeting.pk)
         raise_if_errors(refusals_to_postpone(meeting=meeting, starts_at=starts_at, reason=reason, by=by))
         meeting = _call_off(meeting, MeetingState.POSTPONED, reason=reason, by=by)
@@ -266,11 +266,11 @@ def refusals_to_postpone(
 def adjourn_meeting(*, meeting: Meeting, starts_at: datetime, reason: str, by: Person, place: str = "") -> Meeting:
     """The meeting breaks off and goes on another day with what it has not decided; returns the meeting of
     that day. What it decided before stands, and can still be recorded."""
-    with chain.writing():
+    with chain.write_transaction():
         meeting = Meeting.objects.select_for_update().get(pk=meeting.pk)
         raise_if_errors(refusals_to_adjourn(meeting=meeting, starts_at=starts_at, reason=reason, by=by))
         meeting.state = MeetingState.ADJOURNED
-        chain.keep(meeting, action="meeting.adjourned", by=by, why=reason)
+        chain.save_with_entry(meeting, action="meeting.adjourned", by=by, why=reason)
         _set_free(meeting, reason=reason, by=by)
         return _go_on(meeting, starts_at, place, by=by)
 
@@ -297,13 +297,13 @@ def refusals_to_adjourn(
 
 def relist(*, meeting: Meeting, onto: Meeting, by: Person) -> list[AgendaItem]:
     """Puts everything that a meeting left undone on the agenda of another, with its papers."""
-    with chain.writing():
+    with chain.write_transaction():
         meeting = Meeting.objects.select_for_update().get(pk=meeting.pk)
         onto = Meeting.objects.select_for_update().get(pk=onto.pk)
         raise_if_errors(refusals_to_relist(meeting=meeting, onto=onto, by=by))
         moved = [_move(item, onto, by=by) for item in left_undone(meeting, onto)]
         meeting.continued_as = onto
-        chain.keep(meeting, action="meeting.continued", by=by)
+        chain.save_with_entry(meeting, action="meeting.continued", by=by)
         return moved
 
 
@@ -343,7 +343,7 @@ def refusals_to_relist(*, meeting: Meeting, by: Person, onto: Meeting | None = N
 def relist_anew(*, meeting: Meeting, starts_at: datetime, by: Person, place: str = "") -> Meeting:
     """Makes a meeting for what another left undone, when the diary has none or none that suits, and puts all of it on
     its agenda; returns the new meeting."""
-    with chain.writing():
+    with chain.write_transaction():
         meeting = Meeting.objects.select_for_update().get(pk=meeting.pk)
         raise_if_errors(refusals_to_relist_anew(meeting=meeting, starts_at=starts_at, by=by))
         return _go_on(meeting, starts_at, place, by=by)
@@ -378,7 +378,7 @@ def _call_off(meeting: Meeting, state: MeetingState, *, reason: str, by: Person)
     meeting = Meeting.objects.select_for_update().get(pk=meeting.pk)
     raise_if_errors(refusals_to_call_off(meeting=meeting, state=state, by=by, reason=reason))
     meeting.state = state
-    chain.keep(meeting, action=f"meeting.{state.value}", by=by, why=reason)
+    chain.save_with_entry(meeting, action=f"meeting.{state.value}", by=by, why=reason)
     emails.is_called_off(meeting)
     _set_free(meeting, reason=reason, by=by)
     return meeting
@@ -421,7 +421,7 @@ def _move(item: AgendaItem, onto: Meeting, *, by: Person) -> AgendaItem:
     papers.carry_papers(item=item, onto=moved, by=by)
     if work_item := getattr(item, "work_item", None):
         work_item.agenda_item, work_item.meeting = moved, onto
-        chain.keep(work_item, action="work.listed", by=by)
+        chain.save_with_entry(work_item, action="work.listed", by=by)
     return moved
 
 

@@ -33,7 +33,7 @@ def plan_item(
 ) -> WorkItem:
     """Something for a coming meeting, or by a day. `arose_from`: the item at which it was asked for; `decision`: what was
     decided between meetings, for the body to note."""
-    with chain.writing():
+    with chain.write_transaction():
         raise_if_errors(refusals(body=body, by=by, title=title, meeting=meeting, wanted_by=wanted_by))
         planned = WorkItem(
             body=body,
@@ -45,8 +45,8 @@ def plan_item(
             arose_from=arose_from,
             decision=decision,
         )
-        raise_if_errors(double_submit.refusals(planned))
-        return chain.keep(planned, action="work.planned", by=by)
+        raise_if_errors(double_submit.validate_not_duplicate(planned))
+        return chain.save_with_entry(planned, action="work.planned", by=by)
 
 
 def refusals(
@@ -66,11 +66,11 @@ def refer_item(
     *, agenda_item: AgendaItem, to: Body, by: Person, title: str = "", note: str = "", wanted_by: date | None = None
 ) -> WorkItem:
     """What one body asks another to take: it stands in that body's work programme, with where it came from."""
-    with chain.writing():
+    with chain.write_transaction():
         title = title or agenda_item.title
         raise_if_errors(refusals_to_refer(agenda_item=agenda_item, to=to, by=by, wanted_by=wanted_by))
         referred = WorkItem(body=to, title=title, note=note, wanted_by=wanted_by, arose_from=agenda_item)
-        return chain.keep(referred, action="work.referred", by=by)
+        return chain.save_with_entry(referred, action="work.referred", by=by)
 
 
 def refusals_to_refer(
@@ -79,7 +79,7 @@ def refusals_to_refer(
     """Why the item is not referred. The clerk of the body that refers does it."""
     sender = agenda_item.meeting.body
     reasons = permissions.lacks(by, post=Post.CLERK, body=sender, on=timezone.localdate())
-    reasons += agenda.refusals(agenda_item)
+    reasons += agenda.validate_on_agenda(agenda_item)
     if to is None:
         return reasons
     if to.pk == sender.pk:
@@ -97,7 +97,7 @@ def refusals_to_refer(
 def list_planned(*, work_item: WorkItem, meeting: Meeting, by: Person, recommendation: str = "") -> AgendaItem:
     """Puts what was planned on an agenda: in private, when it comes from an item that is. What is taken once more is
     asked as it was before, and what was put off comes with its papers."""
-    with chain.writing():
+    with chain.write_transaction():
         planned = WorkItem.objects.select_for_update().get(pk=work_item.pk)
         raise_if_errors(refusals_to_list(work_item=planned, meeting=meeting, by=by))
         # It may have come off an agenda.
@@ -122,7 +122,7 @@ def list_planned(*, work_item: WorkItem, meeting: Meeting, by: Person, recommend
             papers.carry_papers(item=before, onto=item, by=by)
         planned.agenda_item, planned.meeting = item, meeting
         planned.state = WorkItem.State.LISTED
-        chain.keep(planned, action="work.listed", by=by)
+        chain.save_with_entry(planned, action="work.listed", by=by)
         return item
 
 
@@ -143,7 +143,7 @@ def refusals_to_list(*, work_item: WorkItem, by: Person, meeting: Meeting | None
 
 def draft_agenda(*, meeting: Meeting, work_items: Iterable[WorkItem], by: Person) -> list[AgendaItem]:
     """Puts what was planned on the agenda of a meeting, one after the other; all of it, or nothing."""
-    with chain.writing():
+    with chain.write_transaction():
         return [list_planned(work_item=each, meeting=meeting, by=by) for each in work_items]
 
 
@@ -157,7 +157,7 @@ def refusals_to_draft(*, meeting: Meeting, by: Person) -> list[str]:
 
 def take_again(*, meeting: Meeting, agenda_items: Iterable[AgendaItem], by: Person) -> list[AgendaItem]:
     """Puts on the agenda what the body took at meetings before, as it stood there; all of it, or nothing."""
-    with chain.writing():
+    with chain.write_transaction():
         raise_if_errors(refusals_to_take_again(meeting=meeting, by=by))
         return [_take_again(each, meeting, by) for each in agenda_items]
 
@@ -185,11 +185,11 @@ def refusals_to_take_again(*, meeting: Meeting, by: Person) -> list[str]:
 
 def drop_planned(*, work_item: WorkItem, reason: str, by: Person) -> WorkItem:
     """It is not taken after all."""
-    with chain.writing():
+    with chain.write_transaction():
         planned = WorkItem.objects.select_for_update().get(pk=work_item.pk)
         raise_if_errors(refusals_to_drop(work_item=planned, reason=reason, by=by))
         planned.state = WorkItem.State.DROPPED
-        return chain.keep(planned, action="work.dropped", by=by, why=reason)
+        return chain.save_with_entry(planned, action="work.dropped", by=by, why=reason)
 
 
 def refusals_to_drop(*, work_item: WorkItem, by: Person, reason: str | None = None) -> list[str]:

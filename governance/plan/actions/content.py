@@ -12,6 +12,7 @@ from governance.ledger.actors import Actor
 from governance.models import Ambition, Edition, Indicator, Measure, Milestone, Person, PlanAction, PlanYear, Priority
 from governance.plan import validators
 from governance.plan.permissions import validate_plan_editor
+from signpost.errors import ErrorDetail
 
 PlanItem = Ambition | Priority | PlanAction | Milestone | Measure
 Item = TypeVar("Item", bound=PlanItem)
@@ -33,7 +34,7 @@ def add_priority(
     *, year: PlanYear, title: str, by: Actor, number: int | None = None, description: str = "", origin: str = ""
 ) -> Priority:
     """Add a priority. It takes the next number unless one is given."""
-    with chain.writing():
+    with chain.write_transaction():
         number = next_number(year.priorities.all()) if number is None else number
         priority = Priority(year=year, number=number, title=title, description=description, origin=origin)
         return _save(priority, "created", by)
@@ -49,7 +50,7 @@ def add_action(
     owner: Person | None = None,
     owner_title: str = "",
 ) -> PlanAction:
-    with chain.writing():
+    with chain.write_transaction():
         action = PlanAction(
             priority=priority,
             number=next_number(priority.actions.all()),
@@ -74,7 +75,7 @@ def edit_item(*, item: Item, changes: Mapping[str, Any], by: Actor) -> Item:
     """Set some of an item's `EDITABLE_FIELDS`. Raises ValueError for any other field."""
     if unknown := changes.keys() - EDITABLE_FIELDS[type(item)]:
         raise ValueError(f"These fields cannot be edited: {', '.join(sorted(unknown))}")
-    with chain.writing():
+    with chain.write_transaction():
         item = _reload(item)
         for name, value in changes.items():
             setattr(item, name, value)
@@ -83,13 +84,13 @@ def edit_item(*, item: Item, changes: Mapping[str, Any], by: Actor) -> Item:
 
 def remove_item(*, item: Item, by: Actor) -> Item:
     """Remove an item, and the items under it, from the plan. They stay in the audit trail."""
-    with chain.writing():
+    with chain.write_transaction():
         item = _reload(item)
         raise_if_errors(validate_change(item=item, by=by))
         for child in _children(item):
             remove_item(item=child, by=by)
         item.is_removed = True
-        return chain.keep(item, action=f"{item._meta.model_name}.removed", by=by)
+        return chain.save_with_entry(item, action=f"{item._meta.model_name}.removed", by=by)
 
 
 def validate_change(*, item: PlanItem, by: Actor) -> list[str]:
@@ -97,7 +98,7 @@ def validate_change(*, item: PlanItem, by: Actor) -> list[str]:
     edition = Edition.objects.select_related("document__overseen_by").get(pk=year_of(item).edition_id)
     parent = parent_of(item)
     if item.is_removed or (not isinstance(parent, PlanYear) and parent.is_removed):
-        return ["This has been removed from the plan."]
+        return [ErrorDetail("This has been removed from the plan.", code="item_removed")]
     return validate_plan_editor(edition=edition, by=by)
 
 
@@ -131,9 +132,9 @@ def next_number(siblings: QuerySet[Priority] | QuerySet[PlanAction]) -> int:
 
 
 def _save(item: Item, event: str, by: Actor) -> Item:
-    with chain.writing():
+    with chain.write_transaction():
         raise_if_errors(validate_item(item=item, by=by))
-        return chain.keep(item, action=f"{item._meta.model_name}.{event}", by=by)
+        return chain.save_with_entry(item, action=f"{item._meta.model_name}.{event}", by=by)
 
 
 def _reload(item: Any) -> Any:

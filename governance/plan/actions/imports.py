@@ -13,7 +13,7 @@ from governance.plan.permissions import validate_plan_editor
 
 def import_actions(*, year: PlanYear, file: IO[bytes], by: Actor) -> importer.Preview:
     """Add and update actions in one transaction. Raises ActionError or UnreadableInputError, and then saves nothing."""
-    with chain.writing():
+    with chain.write_transaction():
         raise_if_errors(validate_import(year=year, by=by))
         preview = importer.read_actions(file, year)
         raise_if_errors(preview.errors)

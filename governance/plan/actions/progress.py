@@ -13,6 +13,7 @@ from governance.models import Milestone, Person, PlanAction, ProgressUpdate
 from governance.permissions import validate_partnership_officer
 from governance.plan import validators
 from governance.plan.permissions import validate_progress_reporter
+from signpost.errors import ErrorDetail
 
 
 def add_update(
@@ -28,7 +29,7 @@ def add_update(
 
     `completed_milestones`, if given, lists all of the action's milestones that are now complete. Any other is reopened.
     """
-    with chain.writing():
+    with chain.write_transaction():
         action = _reload(action)
         update = ProgressUpdate(action=action, dated=dated or timezone.localdate(), status=status, text=text.strip())
         raise_if_errors(
@@ -41,45 +42,45 @@ def add_update(
                 is_complete = milestone in completed_milestones
                 if is_complete != (milestone.completed_on is not None):
                     milestone.completed_on = update.dated if is_complete else None
-                    chain.keep(milestone, action="milestone.completed" if is_complete else "milestone.reopened", by=by)
-        return chain.keep(update, action="progressupdate.created", by=by)
+                    chain.save_with_entry(milestone, action="milestone.completed" if is_complete else "milestone.reopened", by=by)
+        return chain.save_with_entry(update, action="progressupdate.created", by=by)
 
 
 def remove_update(*, update: ProgressUpdate, by: Actor) -> ProgressUpdate:
     """Remove an update that was made in error. It stays in the audit trail."""
-    with chain.writing():
+    with chain.write_transaction():
         update = ProgressUpdate.objects.get(pk=update.pk)
         raise_if_errors(validate_update(action=update.action, by=by))
         update.is_removed = True
-        return chain.keep(update, action="progressupdate.removed", by=by)
+        return chain.save_with_entry(update, action="progressupdate.removed", by=by)
 
 
 def validate_update(*, action: PlanAction, by: Actor) -> list[str]:
     if errors := validate_progress_reporter(action=action, by=by):
         return errors
     if action.is_removed:
-        return ["This action has been removed from the plan."]
+        return [ErrorDetail("This action has been removed from the plan.", code="action_removed")]
     if action.priority.year.edition.state not in approval_status.BEGUN:
-        return ["Progress can be recorded once the plan has been approved."]
+        return [ErrorDetail("Progress can be recorded once the plan has been approved.", code="plan_not_approved")]
     return []
 
 
 def assign_owner(*, action: PlanAction, owner: Person | None, by: Actor) -> PlanAction:
     """Change who reports on an action. The boards approve the responsible post, not the person."""
-    with chain.writing():
+    with chain.write_transaction():
         raise_if_errors(validate_partnership_officer(by))
         action = _reload(action)
         action.owner, action.reminded_on = owner, None
-        return chain.keep(action, action="planaction.reassigned", by=by)
+        return chain.save_with_entry(action, action="planaction.reassigned", by=by)
 
 
 def link_listings(*, action: PlanAction, listing_ids: Iterable[str], by: Actor) -> PlanAction:
     """Replace the Local Offer listings that the action is shown to have produced."""
-    with chain.writing():
+    with chain.write_transaction():
         raise_if_errors(validate_partnership_officer(by))
         action = _reload(action)
         action.listing_ids = list(dict.fromkeys(listing_ids))
-        return chain.keep(action, action="planaction.listings_linked", by=by)
+        return chain.save_with_entry(action, action="planaction.listings_linked", by=by)
 
 
 def _reload(action: PlanAction) -> PlanAction:

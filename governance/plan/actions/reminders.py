@@ -11,6 +11,7 @@ from governance.ledger import chain
 from governance.ledger.actors import Actor
 from governance.models import Person, PlanAction
 from governance.plan import selectors
+from signpost.errors import ErrorDetail
 
 REMINDER_INTERVAL = timedelta(days=7)
 
@@ -18,13 +19,13 @@ REMINDER_INTERVAL = timedelta(days=7)
 def remind_owners(*, by: Actor) -> int:
     """Send each owner one email that lists their actions due an update. Returns the number of emails."""
     today = timezone.localdate()
-    with chain.writing():
+    with chain.write_transaction():
         by_owner: dict[Person, list[PlanAction]] = defaultdict(list)
         for progress in selectors.updates_due():
             action = progress.action
             if action.owner and not validate_reminder(action=action, on=today):
                 action.reminded_on = today
-                by_owner[action.owner].append(chain.keep(action, action="planaction.reminded", by=by))
+                by_owner[action.owner].append(chain.save_with_entry(action, action="planaction.reminded", by=by))
         for owner, actions in by_owner.items():
             emails.tell([owner], "Action plan: your progress update is due", _message(actions))
     return len(by_owner)
@@ -33,9 +34,9 @@ def remind_owners(*, by: Actor) -> int:
 def validate_reminder(*, action: PlanAction, on: date) -> list[str]:
     user = action.owner.user if action.owner else None
     if not (user and user.is_active and user.email):
-        return ["The owner has no active account."]
+        return [ErrorDetail("The owner has no active account.", code="no_active_account")]
     if action.reminded_on and on - action.reminded_on < REMINDER_INTERVAL:
-        return ["The owner was reminded in the last 7 days."]
+        return [ErrorDetail("The owner was reminded in the last 7 days.", code="recently_reminded")]
     return []
 
 

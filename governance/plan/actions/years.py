@@ -12,6 +12,7 @@ from governance.plan.actions import content
 from governance.plan.permissions import validate_plan_editor
 from governance.signals import priority_copied
 from governance.states import EditionState
+from signpost.errors import ErrorDetail
 
 ABANDONED = (EditionState.WITHDRAWN, EditionState.REJECTED)
 START_YEARS = range(2000, 2100)
@@ -23,13 +24,13 @@ def start_year(*, document: Document, start_year: int, by: Person, copy_previous
     Only an earlier plan of the same document is copied.
     If the year's earlier edition was withdrawn or rejected, its plan moves to the new edition and nothing is copied.
     """
-    with chain.writing():
+    with chain.write_transaction():
         raise_if_errors(validate_start_year(start_year))
         edition = _draft_edition(document, PlanYear(start_year=start_year), by)
         if abandoned := PlanYear.objects.filter(start_year=start_year).first():
             raise_if_errors(validate_year(edition=edition, start_year=start_year, by=by))
             abandoned.edition = edition
-            return chain.keep(abandoned, action="planyear.changed", by=by)
+            return chain.save_with_entry(abandoned, action="planyear.changed", by=by)
         year = create_year(edition=edition, start_year=start_year, by=by)
         earlier = PlanYear.objects.filter(start_year__lt=start_year).exclude(edition__state__in=ABANDONED)
         if copy_previous and (previous := earlier.filter(edition__document=document).first()):
@@ -39,35 +40,37 @@ def start_year(*, document: Document, start_year: int, by: Person, copy_previous
 
 def create_year(*, edition: Edition, start_year: int, by: Actor, summary: str = "") -> PlanYear:
     """Give an existing action plan edition an empty plan."""
-    with chain.writing():
+    with chain.write_transaction():
         edition = Edition.objects.get(pk=edition.pk)
         raise_if_errors(validate_year(edition=edition, start_year=start_year, by=by))
         year = PlanYear(edition=edition, start_year=start_year, summary=summary)
-        return chain.keep(year, action="planyear.created", by=by)
+        return chain.save_with_entry(year, action="planyear.created", by=by)
 
 
 def edit_year(*, year: PlanYear, summary: str, update_interval_days: int, by: Actor) -> PlanYear:
-    with chain.writing():
+    with chain.write_transaction():
         year = PlanYear.objects.get(pk=year.pk)
         raise_if_errors(validate_plan_editor(edition=year.edition, by=by))
         year.summary, year.update_interval_days = summary, update_interval_days
-        return chain.keep(year, action="planyear.changed", by=by)
+        return chain.save_with_entry(year, action="planyear.changed", by=by)
 
 
 def validate_year(*, edition: Edition, start_year: int, by: Actor) -> list[str]:
     errors = validate_plan_editor(edition=edition, by=by) + validate_start_year(start_year)
     if edition.document.kind != Document.Kind.ACTION_PLAN:
-        errors.append(f"{edition} is not an action plan.")
+        errors.append(ErrorDetail(f"{edition} is not an action plan.", code="not_action_plan"))
     if PlanYear.objects.filter(edition=edition).exists():
-        errors.append(f"{edition} already has a plan.")
+        errors.append(ErrorDetail(f"{edition} already has a plan.", code="edition_has_plan"))
     return errors
 
 
 def validate_start_year(start_year: int) -> list[str]:
     if start_year not in START_YEARS:
-        return [f"The year must be between {START_YEARS[0]} and {START_YEARS[-1]}."]
+        return [
+            ErrorDetail(f"The year must be between {START_YEARS[0]} and {START_YEARS[-1]}.", code="year_out_of_range")
+        ]
     existing = PlanYear.objects.filter(start_year=start_year).exclude(edition__state__in=ABANDONED).first()
-    return [f"There is already a plan for {existing.label}."] if existing else []
+    return [ErrorDetail(f"There is already a plan for {existing.label}.", code="year_taken")] if existing else []
 
 
 def _draft_edition(document: Document, year: PlanYear, by: Person) -> Edition:

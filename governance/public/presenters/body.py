@@ -59,7 +59,7 @@ def read(body: Body) -> BodyPage:
 def _quorum(in_force: Terms | None) -> str:
     match in_force.quorum if in_force else Terms.Quorum.NOT_RECORDED:
         case Terms.Quorum.RULE if in_force:
-            return quorum.rule_in_words(in_force.quorum_rule)
+            return quorum.describe_rule(in_force.quorum_rule)
         case Terms.Quorum.NONE:
             return "Its terms set no quorum."
     return "What its quorum is, is not recorded."

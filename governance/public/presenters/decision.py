@@ -13,7 +13,7 @@ from governance.documents.approval_status import PublicAccess
 from governance.documents.selectors import DocumentOverview
 from governance.documents.text_diff import Difference
 from governance.ledger import checkpoints, visibility
-from governance.ledger.serializers import exported
+from governance.ledger.serializers import serialize_entry
 from governance.meetings import papers
 from governance.models import Basis, Body, Decision, Edition, LegalKind, Paper, Pin, Rectification
 from governance.models.decisions import OUTSIDE_A_MEETING, DecisionQuerySet
@@ -105,7 +105,7 @@ class DecisionPage:
 
     @property
     def quorums(self) -> list[tuple[str, str]]:
-        return quorum.told(self.decision)
+        return quorum.describe_decision_quorum(self.decision)
 
     @property
     def shortfall_notice(self) -> list[str]:
@@ -143,8 +143,8 @@ def read(decision: Decision) -> DecisionPage:
         comparison=_compared(decision.pin, on_the_shelf) if decision.pin and on_the_shelf else None,
         aftermath=follow_up.for_decision(decision),
         reading=on_the_shelf.readings.get(edition.pk) if edition and on_the_shelf else None,
-        agreed=voting.in_words(decision),
-        interests=attendance.interests_in(decision),
+        agreed=voting.describe_vote(decision),
+        interests=attendance.describe_interests(decision),
         difference=_since_its_last(decision),
         on_a_later_text=_on_a_later_text(decision),
         papers=tuple(papers.for_decision(decision)),
@@ -176,14 +176,14 @@ def proven_record(decision: Decision, *, in_part: bool = False, by_checkpoint: i
     checkpoint over `by_checkpoint` entries for who holds an earlier one. The body has the name it had then, as in the
     entry."""
     entry = public_selectors.entry_of(decision)
-    carried = exported(entry, ground=visibility.Closed().ground_of(entry))
+    carried = serialize_entry(entry, ground=visibility.PayloadFilter().ground_of(entry))
     # Older entries do not say it.
     name = carried.get("payload", {}).get("reads", {}).get("body")
     told = public_selectors.public_part(decision) if in_part else public_selectors.public_record(decision)
     record = told | ({"body": name} if name else {}) | {"entry": carried}
     if name and decision.pin and snapshots.is_fully_readable(decision.pin):
         record["exact_text"] = snapshots.get_snapshot_data(decision.pin)
-    proof = checkpoints.proof(entry, size=by_checkpoint)
+    proof = checkpoints.inclusion_proof(entry, size=by_checkpoint)
     return record | ({"proof": proof} if proof else {})
 
 

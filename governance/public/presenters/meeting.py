@@ -123,8 +123,8 @@ def _item(
         title=exempt_information.title(item),
         purpose=item.get_purpose_display(),
         recommendation="" if private or item.is_withdrawn else item.recommendation,
-        why_urgent=exempt_information.why_urgent(item),
-        ground=exempt_information.sentence(item),
+        why_urgent=exempt_information.public_urgency_reason(item),
+        ground=exempt_information.describe_ground(item),
         summary=item.public_summary if private else "",
         papers=tuple(each for each in readable if each.agenda_item_id == item.pk),
         to_follow=() if private else tuple(to_follow),
@@ -143,7 +143,7 @@ def _attendance(meeting: Meeting) -> tuple[tuple[str, str], ...]:
     recorded = meeting.attendance.select_related("membership__person", "in_place_of__person").order_by(
         "membership__seat", "pk"
     )
-    return tuple((attendance_rules.named(each.membership), _how(each)) for each in recorded)
+    return tuple((attendance_rules.display_name(each.membership), _how(each)) for each in recorded)
 
 
 def _how(attendance: Attendance) -> str:

@@ -18,6 +18,6 @@ def record(request: HttpRequest, document: str, edition: str) -> HttpResponse:
     context = {
         "record": selectors.get_record(found),
         "responses": presenters.get_responses(found),
-        "document_is_public": visibility.documents().filter(pk=parent.pk).exists(),
+        "document_is_public": visibility.public_documents().filter(pk=parent.pk).exists(),
     }
     return render(request, "governance/coproduction/record.html", context)

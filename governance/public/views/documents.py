@@ -30,7 +30,7 @@ def documents(request: HttpRequest) -> HttpResponse:
 def document(request: HttpRequest, document: str) -> HttpResponse:
     """A document with the edition in force, those before it and those on their route; 404 while all that there is of it
     is a draft, or is before bodies in private."""
-    found = document_selectors.get_document_overview(standing_at(document, visibility.documents()))
+    found = document_selectors.get_document_overview(standing_at(document, visibility.public_documents()))
     routes = [
         (each, public_selectors.route_of(each), document_selectors.assumption(each)) for each in found.on_its_route
     ]

@@ -10,5 +10,5 @@ from governance.ledger import visibility
 
 @require_safe
 def workshop(request: HttpRequest, pk: int) -> HttpResponse:
-    public = selectors.public_workshops().filter(edition__document__in=visibility.documents())
+    public = selectors.public_workshops().filter(edition__document__in=visibility.public_documents())
     return render(request, "governance/workshops/workshop.html", {"workshop": get_object_or_404(public, pk=pk)})

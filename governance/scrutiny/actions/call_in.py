@@ -27,7 +27,7 @@ def receive_call_in(
 ) -> CallIn:
     """The clerk writes down a request on the day it comes. One that came in time suspends the decision until it is
     answered, valid or not."""
-    with chain.writing():
+    with chain.write_transaction():
         decision = Decision.objects.select_for_update().get(pk=decision.pk)
         raise_if_errors(refusals(decision=decision, by=by, received_at=received_at))
         call_in = CallIn(
@@ -42,7 +42,7 @@ def receive_call_in(
 def refusals(*, decision: Decision, by: Person, received_at: datetime | None = None) -> list[str]:
     """Why no request can be written down. Whether it is valid is judged apart."""
     found = permissions.lacks(by, post=Post.CLERK, body=decision.body, on=timezone.localdate())
-    found += effective_dates.why_not_called_in(decision)
+    found += effective_dates.validate_can_be_called_in(decision)
     if Decision.objects.filter(replaces=decision).exists():
         found.append(
             ErrorDetail(
@@ -70,7 +70,7 @@ def refusals(*, decision: Decision, by: Person, received_at: datetime | None = N
 
 def accept_call_in(*, call_in: CallIn, by: Person) -> CallIn:
     """The request is valid: the decision is called in."""
-    with chain.writing():
+    with chain.write_transaction():
         call_in = CallIn.objects.select_for_update().get(pk=call_in.pk)
         raise_if_errors(refusals_to_accept(call_in=call_in, by=by))
         call_in.state = CallInState.ACCEPTED
@@ -117,7 +117,7 @@ def refusals_to_refuse(*, call_in: CallIn, by: Person, reason: str | None = None
 def answer_call_in(*, call_in: CallIn, state: CallInState, heard_at: Meeting, answer: str, by: Person) -> CallIn:
     """What the meeting that heard it resolved: the decision stands (`UPHELD`), its decision-maker decides again
     (`REFERRED_BACK`), or it goes to full Council (`TO_COUNCIL`), which then answers the same way."""
-    with chain.writing():
+    with chain.write_transaction():
         call_in = CallIn.objects.select_for_update().get(pk=call_in.pk)
         raise_if_errors(refusals_to_answer(call_in=call_in, by=by, state=state, heard_at=heard_at, answer=answer))
         call_in.state, call_in.heard_at, call_in.answer = state, heard_at, answer
@@ -200,7 +200,7 @@ def _close(
     call_in: CallIn, state: CallInState, reason: str, refusals: Callable[..., list[str]], action: str, *, by: Person
 ) -> CallIn:
     """The clerk ends it without a meeting."""
-    with chain.writing():
+    with chain.write_transaction():
         call_in = CallIn.objects.select_for_update().get(pk=call_in.pk)
         raise_if_errors(refusals(call_in=call_in, by=by, reason=reason))
         call_in.state, call_in.answer = state, reason
@@ -209,7 +209,7 @@ def _close(
 
 def _enter(call_in: CallIn, action: str, *, by: Person) -> CallIn:
     """Writes the call-in; what waits for the decision follows it."""
-    chain.keep(call_in, action=action, by=by)
+    chain.save_with_entry(call_in, action=action, by=by)
     if call_in.decision.submission:
         edition = call_in.decision.submission.passage.edition
         if effective_dates.is_suspended(call_in.decision):

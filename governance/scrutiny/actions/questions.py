@@ -22,7 +22,7 @@ def record_question(
 
     A question answered at the meeting is closed at once. Any other stays in the board's action log until it closes it.
     """
-    with chain.writing():
+    with chain.write_transaction():
         meeting = agenda_item.meeting
         errors = validate_question(agenda_item=agenda_item, by=by)
         errors += validate_deadline(agenda_item=agenda_item, due_on=due_on, response=response)
@@ -35,9 +35,9 @@ def record_question(
         if response.strip():
             question.answer, question.answered_on = response, timezone.localdate(meeting.starts_at)
             question.state, question.closed_at_meeting = MeetingAction.State.DONE, meeting
-        raise_if_errors(double_submit.refusals(question))
-        chain.keep(question, action="action.asked", by=by)
-        chain.keep(ScrutinyDetail(meeting_action=question, is_question=True), action="scrutinydetail.created", by=by)
+        raise_if_errors(double_submit.validate_not_duplicate(question))
+        chain.save_with_entry(question, action="action.asked", by=by)
+        chain.save_with_entry(ScrutinyDetail(meeting_action=question, is_question=True), action="scrutinydetail.created", by=by)
         return question
 
 
@@ -46,7 +46,7 @@ def validate_question(*, agenda_item: AgendaItem, by: Person) -> list[str]:
     terms = terms_of_reference.in_force(meeting.body, timezone.localdate(meeting.starts_at))
     if terms is None or terms.legal_kind != LegalKind.SCRUTINY:
         return [ErrorDetail(f"The {meeting.body} is not a scrutiny board.", code="not_scrutiny")]
-    errors = _validate_board_officer(meeting.body, by) + agenda.refusals(agenda_item)
+    errors = _validate_board_officer(meeting.body, by) + agenda.validate_on_agenda(agenda_item)
     if meeting.state not in HAS_MET:
         errors.append(ErrorDetail("Mark the meeting as held before you record its questions.", code="meeting_not_held"))
     return errors
@@ -73,7 +73,7 @@ def validate_deadline(*, agenda_item: AgendaItem, due_on: date | None, response:
 
 def record_response(*, question: MeetingAction, answer: str, answered_on: date, by: Person) -> MeetingAction:
     """Record or correct the response to a question."""
-    with chain.writing():
+    with chain.write_transaction():
         question = MeetingAction.objects.get(pk=question.pk)
         raise_if_errors(
             validate_response(question=question, by=by)
@@ -81,7 +81,7 @@ def record_response(*, question: MeetingAction, answer: str, answered_on: date, 
             or ([] if answer.strip() else [ErrorDetail("Enter the response.", code="response_required")])
         )
         question.answer, question.answered_on = answer, answered_on
-        return chain.keep(question, action="action.answered", by=by)
+        return chain.save_with_entry(question, action="action.answered", by=by)
 
 
 def validate_response(*, question: MeetingAction, by: Person) -> list[str]:
@@ -99,14 +99,14 @@ def validate_response_date(*, question: MeetingAction, answered_on: date) -> lis
 
 def link_plan_action(*, action: MeetingAction, plan_action: PlanAction | None, by: Person) -> ScrutinyDetail:
     """Set or clear the plan action that followed from a question or recommendation."""
-    with chain.writing():
+    with chain.write_transaction():
         errors = validate_link(action=action, by=by)
         if plan_action and plan_action.is_removed:
             errors.append(ErrorDetail("That action has been removed from the plan.", code="action_removed"))
         raise_if_errors(errors)
         detail = ScrutinyDetail.objects.filter(meeting_action=action).first() or ScrutinyDetail(meeting_action=action)
         detail.plan_action = plan_action
-        return chain.keep(detail, action="scrutinydetail.linked", by=by)
+        return chain.save_with_entry(detail, action="scrutinydetail.linked", by=by)
 
 
 def validate_link(*, action: MeetingAction, by: Person) -> list[str]:

@@ -22,7 +22,7 @@ ANSWERING = frozenset({LegalKind.EXECUTIVE, LegalKind.INDIVIDUAL_MEMBER})
 
 def recommend(*, agenda_item: AgendaItem, to: Body, text: str, received_on: date, by: Person) -> MeetingAction:
     """At an item scrutiny recommends something to `to`, which has two months from `received_on` to answer."""
-    with chain.writing():
+    with chain.write_transaction():
         raise_if_errors(refusals(agenda_item=agenda_item, to=to, text=text, received_on=received_on, by=by))
         recommendation = MeetingAction(
             body=agenda_item.meeting.body,
@@ -33,8 +33,8 @@ def recommend(*, agenda_item: AgendaItem, to: Body, text: str, received_on: date
             received_on=received_on,
             due_on=notice_periods.response_due(received_on),
         )
-        raise_if_errors(double_submit.refusals(recommendation))
-        return chain.keep(recommendation, action="action.recommended", by=by)
+        raise_if_errors(double_submit.validate_not_duplicate(recommendation))
+        return chain.save_with_entry(recommendation, action="action.recommended", by=by)
 
 
 def refusals(
@@ -80,11 +80,11 @@ def refusals(
 def answer(*, action: MeetingAction, answer: str, answered_on: date, by: Person) -> MeetingAction:
     """What the executive answered, in its words: entered by who answers for it, by its clerk, or by that of the board
     that asked."""
-    with chain.writing():
+    with chain.write_transaction():
         action = MeetingAction.objects.select_for_update().get(pk=action.pk)
         raise_if_errors(refusals_to_answer(action=action, answer=answer, answered_on=answered_on, by=by))
         action.answer, action.answered_on = answer, answered_on
-        return chain.keep(action, action="action.answered", by=by)
+        return chain.save_with_entry(action, action="action.answered", by=by)
 
 
 def refusals_to_answer(

@@ -248,10 +248,10 @@ def _with_account(person: Person) -> Person:
 def test_a_body_before_which_the_text_was_put_reads_what_was_decided_on_it(item):
     other = making.board("Cabinet")
     passage = item.submission.passage
-    with chain.writing():
+    with chain.write_transaction():
         item.submission.pk, item.submission.stage, item.submission.body = None, 2, other.body
         item.submission._state.adding = True
-        chain.keep(item.submission, action="submission.proposed", by=making.BY)
+        chain.save_with_entry(item.submission, action="submission.proposed", by=making.BY)
 
     reading = OfficerReading(other.clerk.user)
 
@@ -272,7 +272,7 @@ def test_a_row_that_was_read_without_right_is_not_saved(item):
 def test_whoever_asks_the_ledger_is_checked_against_what_is_held(item):
     with as_officer(OfficerReading(officers.account("nobody"))):
         assert integrity.verify().is_whole
-        assert chain.agrees(Decision.objects.get())
+        assert chain.matches_ledger(Decision.objects.get())
     assert LedgerEntry.objects.exists()
 
 

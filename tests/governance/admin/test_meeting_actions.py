@@ -16,7 +16,7 @@ from governance.admin.views import agenda_item_panel
 from governance.bodies.actions import appointments, registers
 from governance.imports import moderngov
 from governance.imports.actions.meetings import import_meeting
-from governance.ledger.actors import acting
+from governance.ledger.actors import declare_actor
 from governance.meetings.actions import agenda, schedule
 from governance.meetings.actions import attendance as attendance_actions
 from governance.models import (
@@ -435,7 +435,7 @@ def test_the_minutes_are_written_on_from_what_is_recorded(clerk, item):
 def confirming_by(board: Body, manner: Terms.Confirming) -> None:
     held = board.terms.order_by("-valid_from").first()
     held.confirming = manner
-    with transaction.atomic(), acting("command:tests"):
+    with transaction.atomic(), declare_actor("command:tests"):
         held.save(update_fields=["confirming"])
 
 

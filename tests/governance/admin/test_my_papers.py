@@ -135,7 +135,7 @@ def test_an_answer_that_was_given_meanwhile_is_not_written_over_unread(db):
 def test_what_they_typed_of_an_action_that_was_closed_meanwhile_is_still_there(cast):
     action = action_items.assign_action(body=cast.board, text="Ask the schools", owner=cast.lead, by=cast.clerk)
     action.state = MeetingAction.State.DONE
-    chain.keep(action, action="action.done", by=cast.clerk)
+    chain.save_with_entry(action, action="action.done", by=cast.clerk)
 
     sent = officers.signed_in(cast.lead, role="Board member").post(
         ADDRESS, {"action": action.pk, "progress": "Two have answered."}

@@ -87,7 +87,7 @@ def test_the_register_of_reviews_says_how_each_edition_stands_the_next_due_first
             by=approval_rounds.BY,
         )
         edition.review_by = review_by
-        chain.keep(edition, action="edition.review_set", by=approval_rounds.BY)
+        chain.save_with_entry(edition, action="edition.review_set", by=approval_rounds.BY)
 
     read = officers.text(officers.of_role("Auditor").get(address("reviews")))
 
@@ -146,7 +146,7 @@ def test_a_row_of_any_kind_is_shown_with_its_history(cast, decision):
     work_programme.plan_item(body=cast.board, title="Transport", by=cast.clerk)
     auditor = officers.of_role("Auditor")
 
-    for model in ledger_registry.entered():
+    for model in ledger_registry.recorded_models():
         for row in model._base_manager.all()[:1]:
             shown = auditor.get(reverse("governance_admin:record", args=[model._meta.model_name, row.pk]))
             assert "Nothing is in the ledger" not in officers.text(shown), model

@@ -130,7 +130,7 @@ def test_a_workshop_must_come_first_and_be_followed_by_a_board(cast, default):
         registers.enter(row=RouteStage(route=cast.route, number=3, **stage), by=cast.clerk)
 
     alone = registers.enter_route(name="Workshop only", stages=[stage], by=making.BY)
-    assert error_codes(approval_routes.faults(alone)) == ["route_needs_board"]
+    assert error_codes(approval_routes.validate_route(alone)) == ["route_needs_board"]
 
 
 def test_the_default_route_is_created_once(cast):

@@ -130,7 +130,7 @@ def test_a_change_of_a_long_text_shows_its_words(send):
     long = "That the Board agrees the plan for short breaks as it was put before it"
     for when in ("today", "in May"):
         item.recommendation = f"{long} {when}."
-        chain.keep(item, action="item.amended", by=send.clerk)
+        chain.save_with_entry(item, action="item.amended", by=send.clerk)
 
     changed = timeline.of_record(item)[-1].changes[0]
     assert [(each.text, each.change.value) for each in changed.words if each.change.value != "same"] == [
@@ -215,7 +215,7 @@ def test_consecutive_draft_saves_are_folded_into_one_line(send):
 def test_every_ledgered_model_is_in_exactly_one_filter_category():
     categorised = [name for category in CATEGORIES.values() for name in category.model_names]
 
-    assert sorted(categorised) == sorted(model._meta.model_name for model in ledger_registry.entered())
+    assert sorted(categorised) == sorted(model._meta.model_name for model in ledger_registry.recorded_models())
 
 
 def test_entries_are_filtered_by_category_or_by_one_model(edition):

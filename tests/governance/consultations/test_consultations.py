@@ -226,7 +226,7 @@ def test_moderation_asks_for_themes_only_when_there_are_some(cast, edition, cons
 
 def test_an_invented_draft_is_marked_once(client, edition, consultation):
     edition.provenance, edition.source = Edition.Provenance.INVENTED, "Invented for the demonstration"
-    chain.keep(edition, action="edition.marked", by=approval_rounds.BY)
+    chain.save_with_entry(edition, action="edition.marked", by=approval_rounds.BY)
 
     page = officers.words(client.get(consultation.get_absolute_url()))
 

@@ -71,7 +71,7 @@ def minutes(decision):
     """Minutes that repeat what was decided."""
     meeting = decision.agenda_item.meeting
     written = Minutes(meeting=meeting, text=f"All agreed.\n{decision.wording}\nThanks.", written_at=timezone.now())
-    return chain.keep(written, action="minutes.written", by=BY)
+    return chain.save_with_entry(written, action="minutes.written", by=BY)
 
 
 def withheld(row, by, part=""):
@@ -136,7 +136,7 @@ def test_words_go_however_they_are_typed_where_they_are_repeated(monitoring, pro
     )
     for number, words in enumerate(typed, start=1):
         said = Minutes(meeting=meeting, version=number, text=f"Said: {words} Thanks.", written_at=timezone.now())
-        chain.keep(said, action="minutes.written", by=BY)
+        chain.save_with_entry(said, action="minutes.written", by=BY)
     withheld(decision, monitoring)
 
     erased(decision, monitoring, protection)
@@ -168,14 +168,14 @@ def test_a_payload_that_goes_after_the_erasure_is_noticed(monitoring, protection
         pytest.raises(DatabaseError, match="append-only"),
         transaction.atomic(),
         connection.cursor() as cursor,
-        erasure_triggers.declared(f"decision:{decision.pk}"),
+        erasure_triggers.declare_erasure(f"decision:{decision.pk}"),
     ):
         cursor.execute("DELETE FROM governance_ledgerpayload WHERE entry_id = %s", [last.pk])
 
 
 class TestTheDatabaseGuards:
     def tampered(self, statement, *parameters, subject="", words=""):
-        with transaction.atomic(), connection.cursor() as cursor, erasure_triggers.declared(subject, words):
+        with transaction.atomic(), connection.cursor() as cursor, erasure_triggers.declare_erasure(subject, words):
             cursor.execute(statement, parameters)
 
     def test_a_declaration_alone_opens_nothing(self, decision):
@@ -237,7 +237,7 @@ def test_an_erasure_that_nobody_entered_is_found(decision):
     with (
         transaction.atomic(),
         connection.cursor() as cursor,
-        erasure_triggers.declared(f"decision:{decision.pk}", SECRET),
+        erasure_triggers.declare_erasure(f"decision:{decision.pk}", SECRET),
     ):
         cursor.execute("UPDATE governance_decision SET wording = replace(wording, %s, %s)", [SECRET, ERASED])
 
@@ -266,7 +266,7 @@ def test_a_withdrawn_text_goes_with_its_pins_drafts_and_revisions(monitoring, pr
     edition.refresh_from_db()
     if edition.state == "drafting":
         edition.state = "withdrawn"
-        chain.keep(edition, action="edition.withdrawn", by=BY)
+        chain.save_with_entry(edition, action="edition.withdrawn", by=BY)
     pin = edition.pins.get()
     withheld(pin, monitoring)
 
@@ -491,7 +491,7 @@ class TestDisposal:
         making.attend(item, send.clerk, member)
         meeting = item.meeting
         meeting.starts_at = timezone.now() - timedelta(days=3000)
-        chain.keep(meeting, action="meeting.moved", by=BY)
+        chain.save_with_entry(meeting, action="meeting.moved", by=BY)
         row = meeting.attendance.get()
 
         requests = dispose.put_forward(rows=[row], reason="Over.", by=protection)

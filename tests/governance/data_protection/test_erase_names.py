@@ -49,7 +49,7 @@ def test_a_name_is_erased_from_people_history_and_texts(monitoring, protection, 
         valid_to=date(2021, 1, 1),
         by=BY,
     )
-    chain.keep(
+    chain.save_with_entry(
         Minutes(meeting=item.meeting, text="Nia Nurse spoke.", written_at=timezone.now()),
         action="minutes.written",
         by=BY,

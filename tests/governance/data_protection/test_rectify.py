@@ -68,8 +68,8 @@ def test_a_note_to_a_private_decision_is_in_no_export(send, protection, decision
     note = add(decision, protection)
     item = decision.agenda_item
     item.access = Access.EXEMPT
-    with chain.writing():
-        chain.keep(item, action="item.closed", by=send.clerk)
+    with chain.write_transaction():
+        chain.save_with_entry(item, action="item.closed", by=send.clerk)
 
     assert visibility.grounds()[f"rectification:{note.pk}"] == "Exempt (Schedule 12A)"
 

@@ -168,7 +168,7 @@ def test_a_pin_that_says_it_amends_another_stands_for_nothing_by_that(send, well
     claimed = snapshots.pin_edition(edition=edition, by=BY, amends=submission.pin, amended_under=None)
     asked = waiting(edition)
     asked.pin = claimed
-    chain.keep(asked, action="submission.forged", by=BY)
+    chain.save_with_entry(asked, action="submission.forged", by=BY)
 
     agenda_item = item(wellbeing, asked)
     decision = record(wellbeing, agenda_item)

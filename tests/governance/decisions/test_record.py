@@ -245,7 +245,7 @@ def test_what_was_rejected_is_headed_as_what_was_proposed(client, send):
 
 def test_a_replaced_attachment_in_the_store_stops_the_decision(send, item, submission):
     sha256 = storage.store(b"the plan")
-    chain.keep(
+    chain.save_with_entry(
         PinnedFile(pin=submission.pin, name="plan.txt", media_type="text/plain", size=8, sha256=sha256),
         action="pin.file",
         by=BY,
@@ -392,7 +392,7 @@ def test_what_the_chair_confirms_is_what_was_counted(send, item):
 
 def test_a_file_that_was_changed_since_it_was_recorded_stops_the_confirmation(send, item, submission):
     sha256 = storage.store(b"the plan of the day")
-    chain.keep(
+    chain.save_with_entry(
         PinnedFile(pin=submission.pin, name="plan.txt", media_type="text/plain", size=8, sha256=sha256),
         action="pin.file",
         by=BY,
@@ -451,7 +451,7 @@ def test_who_leaves_after_a_confirmed_item_is_still_written_down(send, submissio
     )
     attendance.take_item(agenda_item=after, taken_at=time(23, 55), by=send.clerk)
 
-    assert [each.pk for each in attendance_rules.entitled(after)] == [head.pk]
+    assert [each.pk for each in attendance_rules.entitled_members(after)] == [head.pk]
 
 
 @pytest.mark.slow

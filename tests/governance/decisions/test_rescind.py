@@ -166,8 +166,8 @@ def test_to_note_a_motion_to_rescind_takes_nothing_back(send):
 def test_what_was_recorded_without_a_quorum_before_that_was_refused_is_not_confirmed(three, quorate, monkeypatch):
     first = settle(three, record(three, quorate(three, 2)))
     with monkeypatch.context() as before:
-        before.setattr(record_actions, "refusals_without_quorum", lambda *_: [])
-        before.setattr(resolutions, "refusals_to_rescind", lambda *_: [])
+        before.setattr(record_actions, "validate_kind_quorum", lambda *_: [])
+        before.setattr(resolutions, "validate_rescission_outcome", lambda *_: [])
         old = record(three, quorate(three, 0), Outcome.NOTED, **about(first, RESCISSION))
 
     found = confirm.validate_confirmation(decision=old, by=three.chair)

@@ -416,11 +416,11 @@ class TestOnceItWasConfirmed:
         executive = cabinet()
         officer = {"basis": Basis.DELEGATED, "decided_by": executive.lead, "alternatives": "None."}
         decision = settle(executive, decided(executive, decided_on=timezone.localdate() - timedelta(days=3), **officer))
-        assert effective_dates.unpublished([executive.body]) == [decision]
+        assert effective_dates.unpublished_decisions([executive.body]) == [decision]
 
         correction = corrected(executive, decision)
 
-        assert effective_dates.unpublished([executive.body]) == []
+        assert effective_dates.unpublished_decisions([executive.body]) == []
         assert "effect" not in str(client.get(f"/decisions/{correction.pk}.json").json()["notice"])
 
     def test_what_hangs_on_a_decision_takes_it_along_from_no_list(self, send):

@@ -187,7 +187,7 @@ def test_minutes_written_from_the_record_keep_its_headings_and_lists(send, decid
 
 
 def test_the_minutes_hold_a_checkpoint_of_the_ledger(decided):
-    assert checkpoints.in_a_line() in said(export_registry.KINDS["minutes"].outline(decided.agenda_item.meeting))
+    assert checkpoints.one_line_summary() in said(export_registry.KINDS["minutes"].outline(decided.agenda_item.meeting))
 
 
 def test_members_appear_in_their_public_form(send, decided):
@@ -199,7 +199,7 @@ def test_members_appear_in_their_public_form(send, decided):
 def test_the_agenda_lists_the_papers_and_what_is_left_from_before(send, submission):
     meeting = schedule.schedule_meeting(body=send.body, starts_at=timezone.now() + timedelta(days=21), by=send.clerk)
     agenda_actions.list_item(meeting=meeting, submission=submission, recommendation="To approve it.", by=send.clerk)
-    chain.keep(MeetingAction(body=send.body, text="Ask the schools"), action="action.added", by=BY)
+    chain.save_with_entry(MeetingAction(body=send.body, text="Ask the schools"), action="action.added", by=BY)
 
     agenda = said(export_registry.KINDS["agenda"].outline(meeting))
 
@@ -220,7 +220,7 @@ def test_an_agenda_printed_after_its_meeting_lists_the_actions_that_stood_before
         MeetingAction(body=send.body, agenda_item=before, text="Call", state=closed, closed_at_meeting=before.meeting),
         MeetingAction(body=send.body, agenda_item=decided.agenda_item, text="Write to parents"),
     ):
-        chain.keep(action, action="action.added", by=BY)
+        chain.save_with_entry(action, action="action.added", by=BY)
 
     table = next(each for each in export_registry.KINDS["agenda"].outline(meeting).parts if isinstance(each, Table))
 
@@ -244,7 +244,7 @@ def test_a_body_reads_what_changed_since_it_decided_last(client, send, route, ed
 
 
 def test_the_notice_and_the_action_sheet_have_what_was_decided_and_what_is_to_do(send, decided):
-    chain.keep(
+    chain.save_with_entry(
         MeetingAction(body=send.body, text="Ask the schools", owner_title="Head of SEND"), action="action.added", by=BY
     )
     meeting = decided.agenda_item.meeting
@@ -360,7 +360,7 @@ def test_any_other_failure_to_load_a_format_is_raised(error, monkeypatch):
 def test_a_decision_in_private_prints_only_what_anyone_may_read(send, decided):
     item = decided.agenda_item
     item.access = "not_for_publication"
-    chain.keep(item, action="item.closed", by=BY)
+    chain.save_with_entry(item, action="item.closed", by=BY)
 
     for kind in ("minutes", "notice"):
         assert decided.wording not in said(export_registry.KINDS[kind].outline(item.meeting))

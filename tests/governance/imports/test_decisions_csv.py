@@ -96,8 +96,8 @@ def test_a_decision_on_a_day_to_come_is_refused(send, table):
 def test_a_decision_dated_before_its_meeting_is_refused_by_its_row(send, table):
     meeting = item(send, days_ago=30).meeting
     meeting.modern_gov_id = 345
-    with chain.writing():
-        chain.keep(meeting, action="meeting.imported", by=BY)
+    with chain.write_transaction():
+        chain.save_with_entry(meeting, action="meeting.imported", by=BY)
     text = (
         "body,title,outcome,decided_on,meeting_on,source\n"
         "SEND Board,Budget,Approved,2019-06-17,2019-06-18,paper\n"

@@ -16,9 +16,9 @@ from governance.audit import integrity, last_check
 from governance.documents.actions import snapshots
 from governance.files import storage
 from governance.ledger import chain, triggers
-from governance.ledger.actors import Command, Migration, System, acting
+from governance.ledger.actors import Command, Migration, System, declare_actor
 from governance.ledger.canonical_json import canonical, digest
-from governance.ledger.serializers import BEFORE_THE_FIRST, HASHED
+from governance.ledger.serializers import GENESIS_HASH, HASHED_FIELDS
 from governance.models import Appointment, LedgerEntry, Person, Pin, PinnedFile
 from tests import databases
 from tests.factories import governance as making
@@ -66,14 +66,14 @@ def test_the_first_entry_follows_on_nothing_and_each_on_the_one_before(send, ite
     entries = list(LedgerEntry.objects.order_by("seq"))
 
     assert [entry.seq for entry in entries] == list(range(1, len(entries) + 1))
-    assert [entry.previous for entry in entries] == [BEFORE_THE_FIRST, *(entry.hash for entry in entries[:-1])]
+    assert [entry.previous for entry in entries] == [GENESIS_HASH, *(entry.hash for entry in entries[:-1])]
 
 
 def test_a_hash_covers_the_eight_keys_and_the_payload_stands_beside_with_a_salt(send):
     entry = LedgerEntry.objects.order_by("seq").last()
     payload = json.loads(entry.payload.canonical)
 
-    assert entry.hash == digest({key: getattr(entry, key) for key in HASHED})
+    assert entry.hash == digest({key: getattr(entry, key) for key in HASHED_FIELDS})
     assert entry.payload_digest == digest(payload)
     assert len(payload["salt"]) == 32
     assert entry.at.endswith("Z")
@@ -115,8 +115,8 @@ class TestActor:
         ],
     )
     def test_commands_migrations_and_the_site_itself_are_actors_too(self, send, actor, named):
-        with chain.writing():
-            chain.keep(Appointment.objects.first(), action="appointment.checked", by=actor)
+        with chain.write_transaction():
+            chain.save_with_entry(Appointment.objects.first(), action="appointment.checked", by=actor)
 
         assert chain.head().actor == named
 
@@ -134,7 +134,7 @@ class TestActor:
         with (
             pytest.raises(DatabaseError, match="the actor that the transaction declared"),
             transaction.atomic(),
-            acting("command:tests"),
+            declare_actor("command:tests"),
         ):
             self.entry(actor="person:1").save(force_insert=True)
 
@@ -281,7 +281,7 @@ def test_an_entry_of_bytes_is_named_and_cannot_be_exported(send, tmp_path):
 def test_a_row_that_was_never_entered_is_named(send, item):
     record(send, item)
     columns = "decision_id, confirmed_at, confirmed_by_id"
-    with connection.cursor() as cursor, acting("command:tests"):
+    with connection.cursor() as cursor, declare_actor("command:tests"):
         cursor.execute(
             f"INSERT INTO governance_confirmation ({columns}, manner, sheet_sha256)"
             " SELECT id, recorded_at, recorded_by_id, 'chair', '' FROM governance_decision"
@@ -312,7 +312,7 @@ def test_a_missing_entry_is_named(send):
 def test_a_changed_pinned_file_is_named(send, submission):
     sha256 = storage.store(b"the plan")
     file = PinnedFile(pin=submission.pin, name="plan.txt", media_type="text/plain", size=8, sha256=sha256)
-    chain.keep(file, action="pin.file", by=BY)
+    chain.save_with_entry(file, action="pin.file", by=BY)
     assert integrity.verify().is_whole
 
     storage.path(sha256).chmod(0o644)
@@ -343,7 +343,7 @@ def test_the_export_is_what_interchange_says(send, item, tmp_path):
 
     entries = [json.loads(line) for line in lines]
     assert [canonical(entry) for entry in entries] == lines
-    assert all(set(entry) == {*HASHED, "hash", "payload"} for entry in entries)
+    assert all(set(entry) == {*HASHED_FIELDS, "hash", "payload"} for entry in entries)
     checkpoint = json.loads(last)
     assert checkpoint["checkpoint"]["head"] == entries[-1]["hash"] == chain.head().hash
     assert checkpoint["checkpoint"]["count"] == len(entries)
@@ -459,7 +459,7 @@ class TestCommand:
         status, lines = self.run(capsys, "tables")
 
         assert status == 0
-        assert [line.split()[0] for line in lines[:-1]] == [standing.table for standing in triggers.tables()]
+        assert [line.split()[0] for line in lines[:-1]] == [standing.table for standing in triggers.table_statuses()]
         assert all(line.endswith(" guarded") for line in lines[:-1])
 
     def test_tables_without_a_guard(self, db, capsys):

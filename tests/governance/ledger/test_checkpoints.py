@@ -91,8 +91,8 @@ class TestMaking:
         held = [verify.Checkpoint(each.text.encode()) for each in (earlier, later)]
         assert verify.check_extension(*held, data, [])[0] == []
         assert verify.check(data, held[0]).findings == []
-        checkpoints.note_mailed(earlier, to="clerk@icb.example")
-        ((_, proof),) = checkpoints.proofs(later, to="clerk@icb.example")
+        checkpoints.record_emailed(earlier, to="clerk@icb.example")
+        ((_, proof),) = checkpoints.consistency_proofs(later, to="clerk@icb.example")
         assert verify.check_extension(*held, proof.encode(), [])[0] == []
 
     def test_a_ledger_that_was_rewritten_gets_none_and_the_check_says_so(self, decision, capsys):
@@ -115,7 +115,7 @@ class TestMaking:
         )
         past_the_guards("governance_ledgerentry", "DELETE FROM governance_ledgerentry WHERE seq = %s", checkpoint.size)
 
-        with pytest.raises(checkpoints.Inconsistent, match="entries were cut off"):
+        with pytest.raises(checkpoints.InconsistentLedgerError, match="entries were cut off"):
             checkpoints.issue()
         assert any("entries were cut off" in problem for problem in integrity.verify().problems)
 
@@ -124,7 +124,7 @@ class TestMaking:
         past_the_guards("governance_ledgerpayload", "DELETE FROM governance_ledgerpayload WHERE entry_id = %s", cut)
         past_the_guards("governance_ledgerentry", "DELETE FROM governance_ledgerentry WHERE seq = %s", cut)
 
-        with pytest.raises(checkpoints.Inconsistent, match=f"Entry {cut} is missing"):
+        with pytest.raises(checkpoints.InconsistentLedgerError, match=f"Entry {cut} is missing"):
             checkpoints.issue()
 
     def test_a_damaged_file_is_named(self, decision):
@@ -228,7 +228,7 @@ class TestOneDecision:
 
     def test_what_is_withheld_is_not_in_its_entry(self, client, send, decision):
         checkpoints.issue()
-        with chain.writing():
+        with chain.write_transaction():
             withholding = Withholding(
                 subject=f"decision:{decision.pk}",
                 part="reasons",
@@ -236,7 +236,7 @@ class TestOneDecision:
                 withheld_at=decision.recorded_at,
                 withheld_by=send.clerk,
             )
-            chain.keep(withholding, action="withholding.made", by=BY)
+            chain.save_with_entry(withholding, action="withholding.made", by=BY)
 
         record = json.loads(downloaded(client, decision))
 
@@ -275,8 +275,8 @@ def test_what_was_taken_in_private_or_withheld_leaves_its_payload_behind_and_the
 ):
     closed = AgendaItem.objects.get(pk=item.pk)
     closed.access = Access.EXEMPT
-    with chain.writing():
-        chain.keep(closed, action="item.closed", by=BY)
+    with chain.write_transaction():
+        chain.save_with_entry(closed, action="item.closed", by=BY)
     data = exported(tmp_path)
 
     withheld = {
@@ -305,7 +305,7 @@ class TestKey:
 
     def test_it_signs_every_checkpoint_from_then_on(self, client, decision):
         unsigned, _ = checkpoints.issue()
-        key = verify.Key(signing_keys.make().public)
+        key = verify.Key(signing_keys.get_or_create_key().public)
         signed, is_new = checkpoints.issue()
 
         assert unsigned.signed_by == []
@@ -320,9 +320,9 @@ class TestKey:
         """The published example of golang.org/x/mod/sumdb/note."""
         settings.CHECKPOINT_KEY = "PRIVATE+KEY+PeterNeumann+c74f20a3+AYEKFALVFGyNhPJEMzD1QIDr+Y7hfZx09iUvxdXHKDFz"
 
-        assert signing_keys.own().public == "PeterNeumann+c74f20a3+ARpc2QcUPDhMQegwxbzhKqiBfsVkmqq/LDE4izWy10TW"
+        assert signing_keys.site_key().public == "PeterNeumann+c74f20a3+ARpc2QcUPDhMQegwxbzhKqiBfsVkmqq/LDE4izWy10TW"
         assert (
-            signing_keys.own().signature(
+            signing_keys.site_key().signature(
                 "If you think cryptography is the answer to your problem,\nthen you don't know what your problem is.\n"
             )
             == "— PeterNeumann x08go/ZJkuBS9UG/SffcvIAQxVBtiFupLLr8pAcElZInNIuGUgYN1FFYC2pZSNXgKvqfqdngotpRZb6KE6RyyBwJnAM=\n"
@@ -341,7 +341,7 @@ class TestKey:
         settings.CHECKPOINT_PARTNER_KEYS = ["nobody"]
 
         with pytest.raises(ImproperlyConfigured, match="CHECKPOINT_PARTNER_KEYS"):
-            signing_keys.partners()
+            signing_keys.partner_keys()
 
 
 class TestPartner:
@@ -349,14 +349,14 @@ class TestPartner:
     def icb(self, settings):
         """A partner's key, which the site knows."""
         private = Ed25519PrivateKey.from_private_bytes(b"\x07" * 32)
-        number = signing_keys._number("icb.example/witness", private.public_key().public_bytes_raw())
+        number = signing_keys._key_id("icb.example/witness", private.public_key().public_bytes_raw())
         key = signing_keys.SigningKey("icb.example/witness", private)
         assert key.number == number
         settings.CHECKPOINT_PARTNER_KEYS = [key.public]
         return key
 
     def test_a_signature_sent_back_is_kept(self, decision, icb, tmp_path, capsys):
-        signing_keys.make()
+        signing_keys.get_or_create_key()
         checkpoint, _ = checkpoints.issue()
         file = tmp_path / "signed.txt"
         file.write_text(checkpoint.text + icb.signature(verify.Checkpoint(checkpoint.text.encode()).body))

@@ -44,8 +44,8 @@ def test_a_migration_that_rebuilds_a_table_leaves_it_guarded(committed):
         longer.set_attributes_from_name("title")
         editor.alter_field(Decision, field, longer)
     if connection.vendor == "sqlite":
-        assert triggers.missing() == ["governance_decision"]
+        assert triggers.unprotected_tables() == ["governance_decision"]
 
     call_command("migrate", verbosity=0, interactive=False)
 
-    assert triggers.missing() == []
+    assert triggers.unprotected_tables() == []

@@ -3,14 +3,14 @@
 from governance import verify
 from governance.audit import integrity
 from governance.ledger import checkpoints
-from governance.ledger.serializers import BEFORE_THE_FIRST
+from governance.ledger.serializers import GENESIS_HASH
 from governance.models import LedgerPayload
 from tests.governance.ledger.test_chain import exported
 
 
 def test_nothing_is_in_an_empty_ledger(db, tmp_path):
     assert not LedgerPayload.objects.exists()
-    assert integrity.verify().head == BEFORE_THE_FIRST
+    assert integrity.verify().head == GENESIS_HASH
     assert verify.check(exported(tmp_path)).findings == []
 
 

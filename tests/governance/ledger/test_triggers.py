@@ -37,7 +37,7 @@ def sql(statement, *parameters):
 
 def filled_tables():
     with connection.cursor() as cursor:
-        for table in (model._meta.db_table for model in ledger_registry.append_only()):
+        for table in (model._meta.db_table for model in ledger_registry.append_only_models()):
             cursor.execute(f'SELECT count(*) FROM "{table}"')
             if cursor.fetchone()[0]:
                 yield table
@@ -74,7 +74,7 @@ def test_truncate_is_refused(filled):
 def test_a_row_cannot_be_replaced_by_inserting_over_it(filled):
     for table in filled_tables():
         listed = ", ".join(f'"{column}"' for column in columns_of(table))
-        with pytest.raises(DatabaseError, match="append-only"), actors.acting("person:1"):
+        with pytest.raises(DatabaseError, match="append-only"), actors.declare_actor("person:1"):
             sql(f'INSERT OR REPLACE INTO "{table}" ({listed}) SELECT {listed} FROM "{table}" LIMIT 1')
 
 
@@ -159,8 +159,8 @@ class TestPinnedRevisions:
 
 class TestStanding:
     def test_every_guard_stands_after_migrate(self, db):
-        assert all(standing.stands for standing in triggers.tables())
-        assert triggers.revisions_stand()
+        assert all(standing.stands for standing in triggers.table_statuses())
+        assert triggers.are_revisions_protected()
         assert run_checks(databases=["default"], tags=["database"]) == []
 
     def test_a_guard_taken_away_is_noticed_and_put_back(self, db):
@@ -168,12 +168,12 @@ class TestStanding:
         name = "governance_append_only" if connection.vendor == "postgresql" else "governance_decision_no_delete"
         sql(f'DROP TRIGGER "{name}"{on_table}')
 
-        assert [standing.table for standing in triggers.tables() if not standing.stands] == ["governance_decision"]
+        assert [standing.table for standing in triggers.table_statuses() if not standing.stands] == ["governance_decision"]
         assert [warning.id for warning in run_checks(databases=["default"], tags=["database"])] == ["governance.W001"]
 
         triggers.install()
 
-        assert triggers.missing() == []
+        assert triggers.unprotected_tables() == []
 
     def test_a_guard_of_the_right_name_that_guards_nothing_is_noticed(self, db):
         if connection.vendor == "postgresql":
@@ -185,14 +185,14 @@ class TestStanding:
             sql('DROP TRIGGER "governance_pin_no_update"')
             sql('CREATE TRIGGER "governance_pin_no_update" BEFORE UPDATE ON governance_pin BEGIN SELECT 1; END')
 
-        assert "governance_pin" in triggers.missing()
+        assert "governance_pin" in triggers.unprotected_tables()
 
     @pytest.mark.only_on("postgresql", reason="only PostgreSQL disables triggers")
     def test_a_disabled_guard_is_noticed(self, db):
         sql("SET CONSTRAINTS ALL IMMEDIATE")
         sql("ALTER TABLE governance_pin DISABLE TRIGGER governance_append_only")
 
-        assert triggers.missing() == ["governance_pin"]
+        assert triggers.unprotected_tables() == ["governance_pin"]
 
 
 class TestDeclared:
@@ -226,19 +226,19 @@ class TestDeclared:
     @pytest.mark.slow
     def test_nothing_of_it_is_deleted_whoever_acts(self, send):
         marked_text.everything(send)
-        filled = [model for model in ledger_registry.declared() if model._base_manager.exists()]
+        filled = [model for model in ledger_registry.mutable_models() if model._base_manager.exists()]
 
         assert len(filled) > 15
         for model in filled:
             refused = pytest.raises(DatabaseError, match="is part of the record: DELETE refused")
-            with refused, transaction.atomic(), actors.acting("person:1"):
+            with refused, transaction.atomic(), actors.declare_actor("person:1"):
                 sql(f'DELETE FROM "{model._meta.db_table}"')
 
     @pytest.mark.slow
     def test_nobody_adds_to_what_is_written_once(self, send):
         decision = marked_text.everything(send)[0]
 
-        for model in (each for each in ledger_registry.written_once() if each._base_manager.exists()):
+        for model in (each for each in ledger_registry.write_once_models() if each._base_manager.exists()):
             columns = [name for name in columns_of(model._meta.db_table) if name != model._meta.pk.column]
             listed = ", ".join(f'"{name}"' for name in columns)
             with pytest.raises(DatabaseError, match="is part of the record"), transaction.atomic():
@@ -297,7 +297,7 @@ class TestInPython:
         lines = Person.history.filter(id=send.clerk.pk).order_by("history_id")
         before = list(lines.values())
 
-        with pytest.raises(DatabaseError, match="append-only"), transaction.atomic(), actors.acting("person:1"):
+        with pytest.raises(DatabaseError, match="append-only"), transaction.atomic(), actors.declare_actor("person:1"):
             write(lines)
 
         assert list(lines.values()) == before
@@ -313,8 +313,8 @@ class TestInPython:
         assert Meeting.history.filter(history_user_id=number).exists()
 
     def test_what_the_database_guards_is_what_the_table_of_classes_says(self, db):
-        assert {standing.table for standing in triggers.tables()} == {
-            model._meta.db_table for model in (*ledger_registry.append_only(), *ledger_registry.declared())
+        assert {standing.table for standing in triggers.table_statuses()} == {
+            model._meta.db_table for model in (*ledger_registry.append_only_models(), *ledger_registry.mutable_models())
         }
 
 

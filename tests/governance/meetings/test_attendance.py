@@ -15,7 +15,7 @@ from governance.meetings.actions import minutes as minutes_actions
 from governance.models import AgendaItem, Attendance, Interest, LedgerEntry, LegalKind, Membership, Post, Seat, Terms
 from governance.rules import attendance as attendance_rules
 from governance.rules import quorum
-from governance.rules.attendance import Stretch
+from governance.rules.attendance import AttendancePeriod
 from tests.errors import raises_code
 from tests.factories.governance import BY, LONG_AGO, attend, board, clock, item, member, person
 
@@ -103,7 +103,7 @@ def test_who_left_and_came_back_counts_while_they_were_there(send, agenda_item, 
         membership=nurse,
         state=Attendance.State.PRESENT,
         left_at=time(14, 20),
-        came_back=[Stretch(time(14, 50), time(15))],
+        came_back=[AttendancePeriod(time(14, 50), time(15))],
         by=send.clerk,
     )
 
@@ -111,7 +111,7 @@ def test_who_left_and_came_back_counts_while_they_were_there(send, agenda_item, 
     agenda_item.refresh_from_db()
 
     found = quorum.for_item(agenda_item)
-    assert (found.met, nurse in attendance_rules.entitled(agenda_item)) == (counts, counts)
+    assert (found.met, nurse in attendance_rules.entitled_members(agenda_item)) == (counts, counts)
     assert ("No NHS representative was present." in found.sentences) is not counts
 
 
@@ -138,7 +138,7 @@ def test_an_interest_of_the_wrong_member_is_taken_back_and_counts_for_nothing(se
 
     attendance.take_back_interest(interest=entered, reason="Entered for the wrong member.", by=send.clerk)
 
-    assert send.members[0] in attendance_rules.entitled(agenda_item)
+    assert send.members[0] in attendance_rules.entitled_members(agenda_item)
     assert not agenda_item.interests.standing().exists()
     entry = LedgerEntry.objects.latest("seq")
     assert entry.action == "interest.taken_back"
@@ -146,14 +146,14 @@ def test_an_interest_of_the_wrong_member_is_taken_back_and_counts_for_nothing(se
         attendance.take_back_interest(interest=entered, reason="Again.", by=send.clerk)
 
     attendance.declare_interest(agenda_item=agenda_item, membership=send.members[0], by=send.clerk)
-    assert send.members[0] not in attendance_rules.entitled(agenda_item)
+    assert send.members[0] not in attendance_rules.entitled_members(agenda_item)
 
 
 @pytest.mark.parametrize(
     ("stretches", "said"),
     [
-        ([Stretch(time(14, 10))], "return_times_incomplete"),
-        ([Stretch(time(14, 10), time(14))], "left_before_arrival"),
+        ([AttendancePeriod(time(14, 10))], "return_times_incomplete"),
+        ([AttendancePeriod(time(14, 10), time(14))], "left_before_arrival"),
     ],
 )
 def test_stretches_are_in_order(send, agenda_item, stretches, said):
@@ -174,7 +174,7 @@ def test_who_comes_back_comes_after_they_left(send, agenda_item):
             membership=send.members[0],
             state=Attendance.State.PRESENT,
             left_at=time(15),
-            came_back=[Stretch(time(14, 30))],
+            came_back=[AttendancePeriod(time(14, 30))],
             by=send.clerk,
         )
 
@@ -189,7 +189,7 @@ def test_a_substitute_counts_in_the_place_and_the_seat_of_a_member_who_is_not_th
     found = quorum.for_item(agenda_item)
     assert (found.present, found.members, found.met) == (2, 3, True)
     assert "One of them attended as a substitute." in found.sentences
-    assert attendance_rules.entitled(agenda_item) == [head, deputy]
+    assert attendance_rules.entitled_members(agenda_item) == [head, deputy]
 
 
 def test_a_substitute_beside_the_member_does_not_count(send, agenda_item):
@@ -202,7 +202,7 @@ def test_a_substitute_beside_the_member_does_not_count(send, agenda_item):
     found = quorum.for_item(agenda_item)
     assert found.present == 2
     assert "One substitute does not count, because the member they substitute for was present." in found.sentences
-    assert deputy not in attendance_rules.entitled(agenda_item)
+    assert deputy not in attendance_rules.entitled_members(agenda_item)
 
 
 def test_a_substitute_takes_over_from_a_member_who_leaves(send, agenda_item):
@@ -215,7 +215,7 @@ def test_a_substitute_takes_over_from_a_member_who_leaves(send, agenda_item):
     attendance.take_item(agenda_item=agenda_item, taken_at=TAKEN_AT, by=send.clerk)
     agenda_item.refresh_from_db()
 
-    assert attendance_rules.entitled(agenda_item) == [head, deputy]
+    assert attendance_rules.entitled_members(agenda_item) == [head, deputy]
 
 
 def test_a_substitute_who_came_says_for_whom(send, agenda_item):
@@ -273,7 +273,7 @@ def test_a_pecuniary_interest_without_a_dispensation_bars_a_councillor_who_stays
         "One member stayed with a disclosable pecuniary interest and no dispensation, and does not count."
         in found.sentences
     )
-    assert attendance_rules.entitled(agenda_item) == [council.members[1]]
+    assert attendance_rules.entitled_members(agenda_item) == [council.members[1]]
 
 
 @pytest.mark.django_db
@@ -369,7 +369,7 @@ def test_a_membership_is_counted_by_its_person(send, agenda_item):
     )
     attend(agenda_item, send.clerk, nurse, twice)
 
-    assert len(attendance_rules.entitled(agenda_item)) == 1
+    assert len(attendance_rules.entitled_members(agenda_item)) == 1
 
 
 def test_nobody_declares_an_interest_at_a_meeting_that_was_cancelled(send):
@@ -397,8 +397,8 @@ def test_the_words_of_a_dispensation_are_told_of_those_shown_by_name_only(send, 
         agenda_item=agenda_item, membership=seat, left_room=False, dispensation="For Sam of Elm Street", nature="A shop"
     )
 
-    assert says in attendance_rules.declared(told)
-    assert ("Elm Street" in attendance_rules.declared(told)) == (form == Membership.PublicForm.NAME)
+    assert says in attendance_rules.describe_interest(told)
+    assert ("Elm Street" in attendance_rules.describe_interest(told)) == (form == Membership.PublicForm.NAME)
 
 
 def of_an_evening(send, *, begins=time(19)):
@@ -438,14 +438,14 @@ def test_a_meeting_goes_on_past_midnight(send):
         membership=nurse,
         state=Attendance.State.PRESENT,
         left_at=time(23, 40),
-        came_back=[Stretch(time(0, 25), time(1))],
+        came_back=[AttendancePeriod(time(0, 25), time(1))],
         by=send.clerk,
     )
 
     def counted(taken_at):
         attendance.take_item(agenda_item=item, taken_at=taken_at, by=send.clerk)
         item.refresh_from_db()
-        return {each.pk for each in attendance_rules.entitled(item)}
+        return {each.pk for each in attendance_rules.entitled_members(item)}
 
     assert counted(time(19, 5)) == {nurse.pk, school.pk, parent.pk}
     assert counted(time(23, 50)) == counted(time(0, 10)) == {school.pk, parent.pk}
@@ -466,7 +466,7 @@ def test_the_form_reads_times_past_midnight_in_the_same_order(send, arrived, lef
     [
         ({"left_at": time(18)}, "left_before_start"),
         ({"arrived_at": time(0, 30), "left_at": time(23)}, "left_before_arrival"),
-        ({"left_at": time(0, 30), "came_back": [Stretch(time(23))]}, "returned_before_leaving"),
+        ({"left_at": time(0, 30), "came_back": [AttendancePeriod(time(23))]}, "returned_before_leaving"),
     ],
 )
 def test_times_past_midnight_are_in_order(send, told, because):
@@ -498,8 +498,8 @@ def test_a_text_pinned_before_midnight_was_there_for_an_item_taken_after_it(send
     item.refresh_from_db()
     midnight = item.meeting.starts_at + timedelta(hours=5)
 
-    assert not attendance_rules.comes_after(midnight + timedelta(minutes=29), item)
-    assert attendance_rules.comes_after(midnight + timedelta(minutes=31), item)
+    assert not attendance_rules.is_after_item(midnight + timedelta(minutes=29), item)
+    assert attendance_rules.is_after_item(midnight + timedelta(minutes=31), item)
 
 
 def test_nothing_of_a_meeting_is_written_down_before_it_happened(send):
@@ -528,4 +528,4 @@ def test_who_arrives_as_the_meeting_begins_is_there_from_the_start(send, arrived
 
     attend(item, send.clerk, send.members[0], arrived_at=arrived)
 
-    assert [each.pk for each in attendance_rules.entitled(item)] == [send.members[0].pk] * counts
+    assert [each.pk for each in attendance_rules.entitled_members(item)] == [send.members[0].pk] * counts

@@ -56,7 +56,7 @@ def test_nobody_outside_reads_a_draft_before_it_is_published(client, send, meeti
     minutes_actions.publish_minutes(minutes=draft, by=send.clerk)
 
     assert "The strategy was discussed." in client.get(f"{page}minutes/").content.decode()
-    assert visibility.Closed().ground_of(written) == "Not published"
+    assert visibility.PayloadFilter().ground_of(written) == "Not published"
     with raises_code(ActionError, "minutes_already_published"):
         minutes_actions.publish_minutes(minutes=draft, by=send.clerk)
 

@@ -229,7 +229,7 @@ def test_what_was_decided_in_private_is_corrected_again_on_a_private_item_alone(
 @pytest.mark.slow
 def test_that_a_condition_is_met_is_private_when_it_was_written_into_private_minutes(client, committee, secret):
     """The correction stands on an open item, “Minutes of the last meeting”."""
-    chain.keep(secret, action="item.named", by=making.BY)
+    chain.save_with_entry(secret, action="item.named", by=making.BY)
     close(committee, secret)
     first = making.settle(committee, making.record(committee, secret, wording=SECRET))
     owed = making.condition(text=f"That {SECRET} is signed.", discharging=Condition.Discharging.CHAIR)
@@ -260,7 +260,7 @@ def test_what_came_off_an_agenda_in_private_stays_private_in_the_work_programme(
 
     assert f"workitem:{planned.pk}" in visibility.grounds()
     again = work_programme.list_planned(work_item=planned, meeting=meeting, by=committee.clerk)
-    assert exempt_information.columns(again) == EXEMPT
+    assert exempt_information.privacy_fields(again) == EXEMPT
 
 
 def test_what_is_referred_from_a_private_item_is_listed_in_private_on_a_ground_of_the_other_body(committee, send):
@@ -309,7 +309,7 @@ def test_a_partnership_has_no_exempt_items_but_its_own_reasons(send):
         close(send, item)
     closed = close(send, item, access=Access.NOT_FOR_PUBLICATION, exempt_paragraph=None, closed_reason="One child.")
 
-    assert exempt_information.sentence(closed) == "Not for publication. One child."
+    assert exempt_information.describe_ground(closed) == "Not for publication. One child."
 
 
 @pytest.mark.parametrize("became_public", ["confirmed", "published"])
@@ -377,7 +377,7 @@ def test_nothing_is_decided_in_public_on_a_private_text(committee):
     item = making.item(committee, submission)
     submission.refresh_from_db()
     submission.access = Access.EXEMPT
-    chain.keep(submission, action="submission.closed", by=making.BY)
+    chain.save_with_entry(submission, action="submission.closed", by=making.BY)
 
     found = making.why_not_recorded(agenda_item=AgendaItem.objects.get(pk=item.pk), by=committee.clerk)
 
@@ -568,7 +568,7 @@ def test_what_one_body_took_in_private_stays_private_before_the_next(client, com
     assert (following.body, following.access) == (wellbeing.body, Access.EXEMPT)
     assert listed.access == Access.EXEMPT
     assert f"pin:{decision.pin_id}" in visibility.grounds()
-    assert exempt_information.columns(listed) == EXEMPT
+    assert exempt_information.privacy_fields(listed) == EXEMPT
     with raises_code(ActionError, "wrong_ground"):
         paper_actions.publish_papers(meeting=listed.meeting, short_notice_reason="Urgent.", by=wellbeing.clerk)
 
@@ -733,7 +733,7 @@ def test_an_item_about_no_edition_is_opened_with_the_papers_closed_on_its_ground
 
     opened = private_session.open_item(agenda_item=item, reason="It is in the newspaper.", by=committee.clerk)
 
-    assert exempt_information.sentence(opened) == ""
+    assert exempt_information.describe_ground(opened) == ""
     for paper in papers:
         paper.refresh_from_db()
     assert [each.access for each in papers] == [Access.OPEN, Access.CONFIDENTIAL]

@@ -164,7 +164,7 @@ def test_an_exempt_decision_and_its_text_are_nowhere(client, cast):
 def test_an_invented_edition_is_marked(client, cast):
     edition = draft(cast, WORDS)
     edition.provenance = Edition.Provenance.INVENTED
-    chain.keep(edition, action="edition.marked", by=BY)
+    chain.save_with_entry(edition, action="edition.marked", by=BY)
     adopt(cast, edition)
 
     assert "Invented" in text_at(client, "/strategies/send-strategy/2026/")

@@ -50,14 +50,14 @@ def test_the_boards_are_reached_from_strategies_and_decisions(client, ahead):
 def test_every_meeting_of_a_board_is_found_by_its_year_however_many_came_after_it(client, send, wellbeing):
     first = datetime(2020, 1, 15, 10, tzinfo=UTC)
     held = [
-        chain.keep(
+        chain.save_with_entry(
             Meeting(body=send.body, starts_at=first + timedelta(days=30 * month), state=MeetingState.HELD),
             action="meeting.held",
             by=BY,
         )
         for month in range(meeting_list.PAGE_SIZE + 1)
     ]
-    of_another = chain.keep(
+    of_another = chain.save_with_entry(
         Meeting(body=wellbeing.body, starts_at=first, state=MeetingState.HELD), action="meeting.held", by=BY
     )
     oldest = f"/meetings/{held[0].pk}/"
@@ -102,7 +102,7 @@ def test_the_public_reads_a_draft_before_it_is_decided(client, ahead, send):
 
 def test_what_is_off_its_route_is_said_to_be_withdrawn_on_the_agenda_that_is_out(client, ahead, send, submission):
     published(ahead, send.clerk)
-    with chain.writing():
+    with chain.write_transaction():
         advance.close_passage(passage=submission.passage, by=send.clerk, why="Rescinded by the body before.")
 
     assert "not before this meeting any more" in text_at(client, f"/meetings/{ahead.pk}/")
@@ -146,11 +146,11 @@ def test_a_paper_that_is_a_file_is_served_byte_for_byte(client, ahead, send):
 @pytest.mark.parametrize("kind", ["agenda", "pack", "minutes", "notice"])
 def test_nothing_private_is_on_any_page_or_print(client, send, kind):
     item = making.item(send, held=False)
-    chain.keep(_closed(item), action="item.closed", by=BY)
+    chain.save_with_entry(_closed(item), action="item.closed", by=BY)
     Meeting.objects.get()
     meeting = Meeting.objects.get()
     meeting.papers_published_at, meeting.state = timezone.now(), MeetingState.HELD
-    chain.keep(meeting, action="meeting.held", by=BY)
+    chain.save_with_entry(meeting, action="meeting.held", by=BY)
 
     page = text_at(client, f"/meetings/{meeting.pk}/")
     printed = client.get(f"/meetings/{meeting.pk}/{kind}/").content.decode()
@@ -172,7 +172,7 @@ def test_a_private_paper_is_at_no_address(client, ahead, send):
     published(ahead, send.clerk)
     paper = Paper.objects.get()
     paper.access = Access.NOT_FOR_PUBLICATION
-    chain.keep(paper, action="paper.closed", by=BY)
+    chain.save_with_entry(paper, action="paper.closed", by=BY)
 
     assert client.get(f"/meetings/{ahead.pk}/papers/1/").status_code == 404
     assert WORDS not in client.get(f"/meetings/{ahead.pk}/pack/").content.decode()
@@ -222,7 +222,7 @@ def test_the_forward_plan_shows_what_notice_was_given_of(client, send):
         decide_from=timezone.localdate() + timedelta(days=40),
         noticed_at=timezone.now(),
     )
-    chain.keep(planned, action="decision.planned", by=BY)
+    chain.save_with_entry(planned, action="decision.planned", by=BY)
 
     text = text_at(client, "/forward-plan/")
 

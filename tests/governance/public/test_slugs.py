@@ -28,7 +28,7 @@ def edition(send) -> Edition:
     adopted = making.adopted(send, slug="2027")
     document = adopted.document
     document.title, document.slug = TITLE, NAMED
-    chain.keep(document, action="document.named", by=BY)
+    chain.save_with_entry(document, action="document.named", by=BY)
     return Edition.objects.get(pk=adopted.pk)
 
 
@@ -119,7 +119,7 @@ def test_erasing_a_title_leaves_its_address_nowhere(client, monitoring, protecti
     page.save_revision(user=send.lead.user)
     document = edition.document
     document.title, document.slug = TITLE, NAMED
-    chain.keep(document, action="document.named", by=BY)
+    chain.save_with_entry(document, action="document.named", by=BY)
     making.submit(edition, making.route(send), send)
     edition.refresh_from_db()
     submit.withdraw_edition(edition=edition, reason="It is not needed.", by=send.lead)

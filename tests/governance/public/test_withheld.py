@@ -43,7 +43,7 @@ PERSONAL = Withholding.Ground.PERSONAL
 @pytest.fixture
 def officer(db):
     person = making.person("Monitoring officer", signs_in=True)
-    chain.keep(
+    chain.save_with_entry(
         Appointment(person=person, post=Post.MONITORING_OFFICER, valid_from=LONG_AGO), action="appointment.made", by=BY
     )
     return person
@@ -123,7 +123,7 @@ def test_words_that_the_minutes_repeat_are_not_read_there_either(client, officer
     wording = "That Sam Jones of Elm Street be placed."
     decision = making.settle(send, making.record(send, item, wording=wording))
     minutes = Minutes(meeting=item.meeting, text=f"All agreed.\n{wording}\nThanks.", written_at=timezone.now())
-    chain.keep(minutes, action="minutes.written", by=BY)
+    chain.save_with_entry(minutes, action="minutes.written", by=BY)
 
     redaction_actions.withhold(subject=decision, part="wording", ground=PERSONAL, by=officer)
 
@@ -145,7 +145,7 @@ def test_the_same_words_in_another_meeting_stay(client, officer, send):
 
 def test_a_withheld_name_is_read_as_the_seat_in_texts_and_at_every_board(client, officer, send, wellbeing, item):
     seat = making.member(send.body, Seat.COUNCILLOR, "Ann Lee-Smith")
-    other = chain.keep(
+    other = chain.save_with_entry(
         Membership(
             person=seat.person, body=wellbeing.body, seat=Seat.COUNCILLOR, public_form="name", valid_from=LONG_AGO
         ),
@@ -155,7 +155,7 @@ def test_a_withheld_name_is_read_as_the_seat_in_texts_and_at_every_board(client,
     minutes = Minutes(
         meeting=item.meeting, text="Ann Lee-Smith spoke.\nANN\u00a0 Lee‑Smith agreed.", written_at=timezone.now()
     )
-    chain.keep(minutes, action="minutes.written", by=BY)
+    chain.save_with_entry(minutes, action="minutes.written", by=BY)
     assert "Ann Lee-Smith" in client.get(f"/bodies/{other.body.slug}/").content.decode()
 
     redaction_actions.withhold(subject=seat, ground=PERSONAL, by=officer)
@@ -215,7 +215,7 @@ def test_the_same_file_under_another_paper_is_withheld_with_it(client, officer, 
     meeting = paper.meeting
     address = f"/meetings/{meeting.pk}/papers/2/again.txt"
     item = paper.agenda_item
-    chain.keep(
+    chain.save_with_entry(
         Paper(meeting=meeting, number=2, agenda_item=item, title="Again", file=again, published_at=timezone.now()),
         action="paper.attached",
         by=BY,
@@ -230,7 +230,7 @@ def test_the_same_file_under_another_paper_is_withheld_with_it(client, officer, 
 def test_the_download_of_a_decision_and_the_export_hold_nothing_that_is_withheld(client, officer, send, tmp_path):
     item = making.item(send)
     item.title = "Sam Jones of Elm Street"
-    chain.keep(item, action="item.named", by=BY)
+    chain.save_with_entry(item, action="item.named", by=BY)
     decision = making.record(send, item)
 
     redaction_actions.withhold(subject=item, ground=PERSONAL, by=officer)

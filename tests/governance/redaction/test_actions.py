@@ -98,7 +98,7 @@ def test_withheld_words_are_known_again_as_html_writes_them(client, officer, sen
     """Also in the record that is downloaded."""
     adopted = making.adopted(send, slug="2027", text="Sam &amp; Kim Jones of Elm Street")
     adopted.excerpt = "Sam & Kim Jones of Elm Street"
-    chain.keep(adopted, action="edition.described", by=BY)
+    chain.save_with_entry(adopted, action="edition.described", by=BY)
     decided = f"/decisions/{adopted.pins.get().decisions.get().pk}"
     assert "Elm Street" in client.get(f"{decided}/text/").content.decode()
 
@@ -119,7 +119,7 @@ def test_an_edition_that_is_withheld_whole_takes_its_text_with_it(client, office
     pages = ("/strategies/send-strategy/2027/", decided)
     assert [address for address in pages if SECRET in client.get(address).content.decode()] == []
     pinned = LedgerEntry.objects.get(subject=f"pin:{adopted.pins.get().pk}", action="pin.made")
-    assert visibility.Closed().ground_of(pinned)
+    assert visibility.PayloadFilter().ground_of(pinned)
     assert not integrity.verify().problems
 
     redaction_actions.lift(withholding=withheld, why="Nobody is named.", by=officer)
@@ -147,7 +147,7 @@ def test_the_title_of_a_withheld_edition_is_gone_from_what_its_body_wrote(client
 
     assert [page for page in pages if "Sam Jones" in client.get(page).content.decode()] == []
     written = LedgerEntry.objects.filter(action="minutes.written")
-    assert all(visibility.Closed().ground_of(each) for each in written)
+    assert all(visibility.PayloadFilter().ground_of(each) for each in written)
     assert not integrity.verify().problems
 
 
@@ -212,7 +212,7 @@ def test_a_withheld_file_is_at_no_address_and_nobody_reads_its_name(client, offi
     item = making.item(send, held=False)
     meeting = item.meeting
     meeting.starts_at = timezone.now() + timedelta(days=30)
-    chain.keep(meeting, action="meeting.moved", by=BY)
+    chain.save_with_entry(meeting, action="meeting.moved", by=BY)
     kept = file_actions.keep_file(name="letter.txt", data=SECRET.encode(), by=send.clerk)
     papers.attach_paper(agenda_item=item, file=kept, title="A letter", by=send.clerk)
     papers.publish_papers(meeting=meeting, by=send.clerk)
@@ -231,7 +231,7 @@ def test_a_withheld_file_is_at_no_address_and_nobody_reads_its_name(client, offi
 def test_a_withheld_name_is_read_as_the_seat_alone(client, officer, send):
     member = making.member(send.body, Seat.COUNCILLOR, "Ann Lee")
     member.public_form = Membership.PublicForm.NAME
-    chain.keep(member, action="membership.named", by=BY)
+    chain.save_with_entry(member, action="membership.named", by=BY)
     assert "Ann Lee" in client.get("/bodies/send-board/").content.decode()
 
     redaction_actions.withhold(subject=member, ground=PERSONAL, by=officer)
@@ -308,7 +308,7 @@ def test_a_reference_that_is_not_there_is_refused(db):
 
 
 def test_an_action_withheld_is_gone_from_the_action_sheet(client, officer, send, decision):
-    action = chain.keep(MeetingAction(body=send.body, text=f"Ring {SECRET}"), action="action.added", by=BY)
+    action = chain.save_with_entry(MeetingAction(body=send.body, text=f"Ring {SECRET}"), action="action.added", by=BY)
     address = f"/meetings/{decision.agenda_item.meeting_id}/actions/"
     assert SECRET in client.get(address).content.decode()
 

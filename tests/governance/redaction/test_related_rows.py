@@ -93,7 +93,7 @@ def corrected(send):
     """A later meeting puts the minutes right, on an item of its own."""
     first = making.item(send, days_ago=40)
     first.title = SECRET
-    decision = making.settle(send, making.record(send, chain.keep(first, action="item.named", by=making.BY)))
+    decision = making.settle(send, making.record(send, chain.save_with_entry(first, action="item.named", by=making.BY)))
     later = making.item(send)
     correction = {"kind": Decision.Kind.CORRECTION, "concerns": decision, "reasons": f"{SECRET}: the day was wrong."}
     making.settle(send, making.record(send, later, **correction))
@@ -231,7 +231,7 @@ def test_what_others_say_in_the_same_common_words_stays_to_the_letter(
     assert "Approved." in page
     assert "None were considered." in page
     entry = LedgerEntry.objects.get(subject=f"decision:{other.pk}", action="decision.recorded")
-    assert visibility.Closed().ground_of(entry) is None
+    assert visibility.PayloadFilter().ground_of(entry) is None
 
 
 @pytest.mark.parametrize("hidden", [withheld, erased])
@@ -250,7 +250,7 @@ def test_a_text_keeps_its_title_when_what_was_decided_on_it_is_hidden(
     assert edition.title in said[edition.get_absolute_url()]
     assert edition.title in said[f"/decisions/{other.pk}/text/"]
     entry = LedgerEntry.objects.get(subject=f"pin:{submission.pin_id}", action="pin.made")
-    assert visibility.Closed().ground_of(entry) is None
+    assert visibility.PayloadFilter().ground_of(entry) is None
 
 
 @pytest.mark.parametrize("hidden", [withheld, erased])

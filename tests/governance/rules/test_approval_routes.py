@@ -37,12 +37,12 @@ def stage(*accepts, number=1, effective_after_days=0):
     ],
 )
 def test_only_an_accepted_outcome_of_a_quorate_body_lets_it_go_on(accepts, outcome, quorum_met, goes_on):
-    assert approval_routes.lets_go_on(stage(*accepts), outcome=outcome, quorum_met=quorum_met) is goes_on
+    assert approval_routes.can_advance(stage(*accepts), outcome=outcome, quorum_met=quorum_met) is goes_on
 
 
 @pytest.mark.parametrize("quorum_met", [True, None])
 def test_a_stage_offers_what_it_accepts_and_what_is_always_possible(quorum_met):
-    assert set(approval_routes.outcomes(stage(Outcome.APPROVED), quorum_met=quorum_met)) == {
+    assert set(approval_routes.allowed_outcomes(stage(Outcome.APPROVED), quorum_met=quorum_met)) == {
         Outcome.APPROVED,
         Outcome.APPROVED_WITH_CONDITIONS,
         Outcome.AGREED_IN_PRINCIPLE,
@@ -56,11 +56,11 @@ def test_a_stage_offers_what_it_accepts_and_what_is_always_possible(quorum_met):
 
 
 def test_without_a_quorum_only_noting_and_deferring_are_left():
-    assert approval_routes.outcomes(stage(Outcome.APPROVED), quorum_met=False) == [Outcome.NOTED, Outcome.DEFERRED]
+    assert approval_routes.allowed_outcomes(stage(Outcome.APPROVED), quorum_met=False) == [Outcome.NOTED, Outcome.DEFERRED]
 
 
 def test_an_item_without_an_edition_takes_any_outcome():
-    assert approval_routes.outcomes(None, quorum_met=True) == list(RESOLVABLE)
+    assert approval_routes.allowed_outcomes(None, quorum_met=True) == list(RESOLVABLE)
 
 
 def test_the_last_stage_says_when_it_takes_effect():
@@ -73,8 +73,8 @@ def test_a_passage_knows_its_stages_in_order(send, wellbeing, submission):
     passage = submission.passage
 
     assert [each.body_name for each in approval_routes.stages(passage)] == ["SEND Board", "Health and Wellbeing Board"]
-    assert approval_routes.following(passage, 1) == approval_routes.stage(passage, 2)
-    assert approval_routes.following(passage, 2) is None
+    assert approval_routes.next_stage(passage, 1) == approval_routes.stage(passage, 2)
+    assert approval_routes.next_stage(passage, 2) is None
     with pytest.raises(LookupError):
         approval_routes.stage(passage, 3)
 
@@ -141,7 +141,7 @@ def test_a_route_that_comes_back_to_where_it_was_is_refused(send, wellbeing, rou
         put_on(route, send, 4)
     with raises_code(ActionError, "stage_repeated"):
         put_on(route, third, 4, RouteStage.Purpose.NOTE)
-    assert approval_routes.faults(route) == []
+    assert approval_routes.validate_route(route) == []
 
 
 def test_a_body_may_come_again_for_something_else(send, wellbeing):
@@ -153,4 +153,4 @@ def test_a_body_may_come_again_for_something_else(send, wellbeing):
     put_on(along, send, 3)
 
     assert [each["purpose"] for each in approval_routes.snapshot(along)] == ["endorse", "decide", "decide"]
-    assert approval_routes.faults(along) == []
+    assert approval_routes.validate_route(along) == []

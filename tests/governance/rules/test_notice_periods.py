@@ -7,7 +7,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from governance.lib.dates import ENGLAND, EVERY_DAY
-from governance.rules.notice_periods import LONDON, ClearDays, Publicity, refusals_of_key_decision
+from governance.rules.notice_periods import LONDON, ClearDays, Publicity, validate_key_decision_notice
 from signpost.errors import error_codes
 
 CLOSING = time(16, 30)
@@ -114,8 +114,8 @@ def test_publishing_later_never_gives_more_notice(way, published_at, later, days
 def test_a_key_decision_needs_twenty_eight_clear_days():
     publicity = Publicity(document_at=at("2026-11-02 10:00"))
 
-    assert refusals_of_key_decision(publicity, decided_on=date(2026, 12, 1)) == []
-    assert refusals_of_key_decision(publicity, decided_on=date(2026, 11, 30)) == [
+    assert validate_key_decision_notice(publicity, decided_on=date(2026, 12, 1)) == []
+    assert validate_key_decision_notice(publicity, decided_on=date(2026, 11, 30)) == [
         "Only 27 clear days’ notice was given and 28 are needed. The earliest date is 1 December 2026."
     ]
 
@@ -124,23 +124,23 @@ def test_the_general_exception_needs_five_clear_days_and_a_word_to_the_chair_of_
     told = Publicity(exception_at=at("2026-11-16 10:00"), chair_informed=True)
     untold = Publicity(exception_at=at("2026-11-16 10:00"))
 
-    assert refusals_of_key_decision(told, decided_on=date(2026, 11, 24)) == []
-    assert "4 clear days" in refusals_of_key_decision(told, decided_on=date(2026, 11, 23))[0]
-    assert "chair of scrutiny" in refusals_of_key_decision(untold, decided_on=date(2026, 11, 24))[0]
+    assert validate_key_decision_notice(told, decided_on=date(2026, 11, 24)) == []
+    assert "4 clear days" in validate_key_decision_notice(told, decided_on=date(2026, 11, 23))[0]
+    assert "chair of scrutiny" in validate_key_decision_notice(untold, decided_on=date(2026, 11, 24))[0]
 
 
 def test_an_exception_does_not_matter_when_notice_was_long_enough():
     publicity = Publicity(document_at=at("2026-10-01 10:00"), exception_at=at("2026-11-23 10:00"))
 
-    assert refusals_of_key_decision(publicity, decided_on=date(2026, 11, 24)) == []
+    assert validate_key_decision_notice(publicity, decided_on=date(2026, 11, 24)) == []
 
 
 @pytest.mark.parametrize(("agreed_by", "allowed"), [("Chair of scrutiny", True), ("", False), ("  ", False)])
 def test_special_urgency_needs_someones_agreement(agreed_by, allowed):
-    reasons = refusals_of_key_decision(Publicity(urgency_agreed_by=agreed_by), decided_on=date(2026, 11, 24))
+    reasons = validate_key_decision_notice(Publicity(urgency_agreed_by=agreed_by), decided_on=date(2026, 11, 24))
 
     assert (reasons == []) is allowed
 
 
 def test_a_key_decision_nobody_was_told_of_is_refused():
-    assert error_codes(refusals_of_key_decision(Publicity(), decided_on=date(2026, 11, 24))) == ["no_notice"]
+    assert error_codes(validate_key_decision_notice(Publicity(), decided_on=date(2026, 11, 24))) == ["no_notice"]

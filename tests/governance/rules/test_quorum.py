@@ -11,8 +11,8 @@ from governance.bodies.actions import appointments
 from governance.meetings.actions import attendance
 from governance.models import Attendance, Body, LegalKind, Seat, Terms
 from governance.rules import quorum
-from governance.rules.attendance import Presence, Stretch
-from governance.rules.quorum import reckoned
+from governance.rules.attendance import Presence, AttendancePeriod
+from governance.rules.quorum import calculate_quorum
 from tests.factories.governance import BY, LONG_AGO, attend, board, item, member, slip_in
 
 RULE = {
@@ -28,7 +28,7 @@ def presences(*seats, **told):
 
 
 def of(present, *, rule=RULE, taken_at=HALF_PAST_TWO, in_the_room_only=False, setting=Terms.Quorum.RULE, **told):
-    return reckoned(
+    return calculate_quorum(
         setting=setting,
         rule=rule,
         members=4,
@@ -86,7 +86,7 @@ def test_it_says_how_many_of_a_seat_were_missing():
     ],
 )
 def test_only_who_was_there_when_the_item_was_taken_counts(arrived, left, taken_at, counts):
-    found = of(presences(Seat.NHS, stretches=(Stretch(arrived, left),)), rule={"at_least": 1}, taken_at=taken_at)
+    found = of(presences(Seat.NHS, stretches=(AttendancePeriod(arrived, left),)), rule={"at_least": 1}, taken_at=taken_at)
 
     assert found.met is counts
 
@@ -101,7 +101,7 @@ def test_a_member_who_left_for_an_interest_does_not_count():
 @pytest.mark.parametrize(("in_the_room_only", "met"), [(True, False), (False, True)])
 def test_members_online_count_at_a_partnership_and_not_at_a_council_committee(in_the_room_only, met):
     found = of(
-        [*presences(Seat.COUNCILLOR, Seat.NHS), Presence(7, Seat.SCHOOL, (Stretch(online=True),))],
+        [*presences(Seat.COUNCILLOR, Seat.NHS), Presence(7, Seat.SCHOOL, (AttendancePeriod(online=True),))],
         in_the_room_only=in_the_room_only,
     )
 
@@ -112,7 +112,7 @@ def test_members_online_count_at_a_partnership_and_not_at_a_council_committee(in
 
 @pytest.mark.parametrize("in_the_room_only", [True, False])
 def test_a_member_online_and_the_substitute_in_the_room_are_one_either_way(in_the_room_only):
-    ill, deputy = Presence(1, Seat.NHS, (Stretch(online=True),)), Presence(2, Seat.NHS, stands_for=1)
+    ill, deputy = Presence(1, Seat.NHS, (AttendancePeriod(online=True),)), Presence(2, Seat.NHS, stands_for=1)
     rule = {"at_least": 1, "among_them": [{"seat": Seat.NHS, "at_least": 1}]}
 
     found = of([ill, deputy], rule=rule, in_the_room_only=in_the_room_only)
@@ -144,7 +144,7 @@ def test_a_person_in_two_seats_counts_once_and_fills_both():
     assert (found.present, found.met) == (2, True)
 
 
-stretches = st.builds(Stretch, arrived=st.none() | st.times(), left=st.none() | st.times(), online=st.booleans())
+stretches = st.builds(AttendancePeriod, arrived=st.none() | st.times(), left=st.none() | st.times(), online=st.booleans())
 people = st.builds(
     Presence,
     person=st.integers(0, 6),
@@ -177,7 +177,7 @@ def test_one_more_member_without_an_interest_never_breaks_a_quorum(present, anot
     ],
 )
 def test_only_a_rule_that_can_be_computed_is_well_formed(rule, is_well_formed):
-    assert (quorum.faults(rule) == []) is is_well_formed
+    assert (quorum.validate_rule(rule) == []) is is_well_formed
 
 
 @pytest.mark.django_db

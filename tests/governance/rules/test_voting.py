@@ -38,7 +38,7 @@ def agree(body, **terms):
 
 
 def test_a_partnership_needs_neither_votes_nor_movers(agenda_item):
-    assert voting.refusals(item=agenda_item, votes=Votes()) == []
+    assert voting.validate_votes(item=agenda_item, votes=Votes()) == []
 
 
 @pytest.mark.parametrize(
@@ -61,7 +61,7 @@ def test_a_partnership_needs_neither_votes_nor_movers(agenda_item):
     ],
 )
 def test_votes_are_possible_and_carried_what_is_recorded(agenda_item, votes, outcome, said):
-    reasons = voting.refusals(item=agenda_item, votes=votes, outcome=outcome)
+    reasons = voting.validate_votes(item=agenda_item, votes=votes, outcome=outcome)
 
     assert error_codes(reasons) == ([said] if said else [])
 
@@ -71,21 +71,21 @@ def test_a_casting_vote_decides_a_tie_where_the_terms_give_one(send, agenda_item
     agree(send.body, casting_vote=True)
     votes = Votes(votes_for=votes_for, votes_against=4 - votes_for, casting_vote=True)
 
-    assert said in " ".join(voting.refusals(item=agenda_item, votes=votes, outcome=Outcome.APPROVED))
-    assert bool(voting.refusals(item=agenda_item, votes=votes, outcome=Outcome.APPROVED)) is bool(said)
+    assert said in " ".join(voting.validate_votes(item=agenda_item, votes=votes, outcome=Outcome.APPROVED))
+    assert bool(voting.validate_votes(item=agenda_item, votes=votes, outcome=Outcome.APPROVED)) is bool(said)
 
 
 def test_by_law_whoever_presides_over_a_committee_has_a_casting_vote(db):
     committee = board("Health Board", kind=LegalKind.COUNCIL_COMMITTEE)
     tie = Votes(votes_for=2, votes_against=2, casting_vote=True)
 
-    assert voting.refusals_of_form(tie, terms_in_force=committee.body.terms.get()) == []
+    assert voting.validate_vote_fields(tie, terms_in_force=committee.body.terms.get()) == []
 
 
 def test_a_body_that_decides_by_consensus_counts_no_votes(send, agenda_item):
     agree(send.body, deciding=Terms.Deciding.CONSENSUS)
 
-    reasons = voting.refusals(item=agenda_item, votes=Votes(votes_for=4, votes_against=0))
+    reasons = voting.validate_votes(item=agenda_item, votes=Votes(votes_for=4, votes_against=0))
 
     assert error_codes(reasons) == ["consensus_only"]
 
@@ -93,11 +93,11 @@ def test_a_body_that_decides_by_consensus_counts_no_votes(send, agenda_item):
 def test_who_left_for_an_interest_neither_votes_nor_moves(send, agenda_item):
     mover, seconder, *_ = send.members
     moved = Votes(votes_for=4, votes_against=0, mover=mover, seconder=seconder)
-    assert voting.refusals(item=agenda_item, votes=moved) == []
+    assert voting.validate_votes(item=agenda_item, votes=moved) == []
 
     attendance.declare_interest(agenda_item=agenda_item, membership=mover, by=send.clerk)
 
-    reasons = " ".join(voting.refusals(item=agenda_item, votes=moved))
+    reasons = " ".join(voting.validate_votes(item=agenda_item, votes=moved))
     assert "4 votes are recorded, but only 3 members were present and entitled to vote" in reasons
     assert "The mover must be a member who was present" in reasons
     assert "The seconder" not in reasons
@@ -107,13 +107,13 @@ def test_nobody_seconds_what_they_moved(send, agenda_item):
     mover = send.members[0]
 
     assert "seconder must be different" in " ".join(
-        voting.refusals(item=agenda_item, votes=Votes(mover=mover, seconder=mover))
+        voting.validate_votes(item=agenda_item, votes=Votes(mover=mover, seconder=mover))
     )
-    assert "mover_required" in error_codes(voting.refusals(item=agenda_item, votes=Votes(seconder=mover)))
+    assert "mover_required" in error_codes(voting.validate_votes(item=agenda_item, votes=Votes(seconder=mover)))
 
 
 @pytest.mark.django_db
 def test_where_the_signed_minutes_are_elsewhere_votes_are_taken_as_told():
     health = board("Health Board", seats=SEATS, official_record=Body.OfficialRecord.ELSEWHERE)
 
-    assert voting.refusals(item=item(health), votes=Votes(votes_for=9, votes_against=1)) == []
+    assert voting.validate_votes(item=item(health), votes=Votes(votes_for=9, votes_against=1)) == []

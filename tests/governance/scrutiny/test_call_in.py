@@ -171,7 +171,7 @@ class TestBeforeAnyCallIn:
         with clock(THURSDAY):
             urgent = settle(executive, record(executive, another_edition(executive), formalities=URGENT, **WHY))
 
-        assert effective_dates.why_not_called_in(urgent) == [
+        assert effective_dates.validate_can_be_called_in(urgent) == [
             "This decision is exempt from call-in: The chair of scrutiny agreed that it was urgent."
         ]
         assert edition_of(urgent).state == EditionState.IN_FORCE
@@ -179,20 +179,20 @@ class TestBeforeAnyCallIn:
     def test_a_partnership_is_never_called_in(self, send):
         decided = record(send, item(send))
 
-        assert effective_dates.why_not_called_in(decided) == ["Decisions of the SEND Board cannot be called in."]
+        assert effective_dates.validate_can_be_called_in(decided) == ["Decisions of the SEND Board cannot be called in."]
 
     def test_a_report_that_was_only_noted_is_neither_to_be_published_nor_called_in(self, executive):
         noted = settle(executive, record(executive, item(executive), Outcome.NOTED, **WHY))
 
-        assert "nothing_to_call_in" in error_codes(effective_dates.why_not_called_in(noted))
-        assert effective_dates.unpublished([executive.body]) == []
+        assert "nothing_to_call_in" in error_codes(effective_dates.validate_can_be_called_in(noted))
+        assert effective_dates.unpublished_decisions([executive.body]) == []
 
     def test_what_should_have_read_approved_is_published_and_can_be_called_in(self, executive):
         noted = settle(executive, record(executive, item(executive, days_ago=7), Outcome.NOTED, **WHY))
         correcting = {"kind": Decision.Kind.CORRECTION, "concerns": noted}
         approved = settle(executive, record(executive, item(executive), **correcting, **WHY))
 
-        assert effective_dates.unpublished([executive.body]) == [approved]
+        assert effective_dates.unpublished_decisions([executive.body]) == [approved]
         publish.publish_notice(decision=approved, by=executive.clerk)
 
         assert effective_dates.starts_on(approved) > timezone.localdate()
@@ -334,7 +334,7 @@ class TestARequest:
             refused("call_in_would_be_late", appointments.amend_terms, agreed=less, **amending)
         appointments.amend_terms(agreed={"call_in_days": 10}, **amending)
 
-        assert effective_dates.came_in_time(call_in)
+        assert effective_dates.was_received_in_time(call_in)
         assert effective_dates.is_suspended(draft_of_it)
 
     @pytest.mark.slow
@@ -409,7 +409,7 @@ class TestTheAnswer:
         answer(scrutiny, call_in, CallInState.REFERRED_BACK, may(18, 14))
         with clock(may(20, 14)):
             again = settle(executive, record(executive, item(executive, waiting(edition_of(published))), **WHY))
-            assert effective_dates.why_not_called_in(again) == [
+            assert effective_dates.validate_can_be_called_in(again) == [
                 "This decision was reconsidered after a call-in and cannot be called in again."
             ]
 
@@ -447,7 +447,7 @@ class TestTheAnswer:
             anew = decide(executive, edition, **WHY)
 
             assert anew.concerns is None
-            assert effective_dates.why_not_called_in(anew) == []
+            assert effective_dates.validate_can_be_called_in(anew) == []
         assert (edition.state, edition.effective_on) == (EditionState.ADOPTED, None)
 
     @pytest.mark.slow
@@ -473,7 +473,7 @@ class TestTheAnswer:
             at_the_end = decide(executive, edition, **WHY)
 
             assert (again.concerns, at_the_end.concerns) == (endorsed, None)
-            assert effective_dates.why_not_called_in(at_the_end) == []
+            assert effective_dates.validate_can_be_called_in(at_the_end) == []
         assert edition.state == EditionState.ADOPTED
 
     @pytest.mark.slow
@@ -493,7 +493,7 @@ class TestTheAnswer:
             refused("already_reconsidered", another)
             again = settle(executive, record(executive, agenda_item, concerns=lease, replaces=drafted, **WHY))
 
-            assert error_codes(effective_dates.why_not_called_in(again)) == ["already_reconsidered"]
+            assert error_codes(effective_dates.validate_can_be_called_in(again)) == ["already_reconsidered"]
             assert follow_up.for_decision(lease).decided_again_by == again
             refused("already_reconsidered", another)
 
@@ -698,8 +698,8 @@ def test_called_in_once_its_text_is_in_force_it_brings_back_no_edition_of_anothe
     told = {"slug": "2019", "title": "2019", "source": "A paper", "by": BY}
     with clock(may(9, 1)):
         ended = historic.import_edition(document=other, state=EditionState.SUPERSEDED, **told)
-        with chain.writing():
-            chain.keep(ended, action="edition.superseded", by=BY)
+        with chain.write_transaction():
+            chain.save_with_entry(ended, action="edition.superseded", by=BY)
         adopt.bring_due_into_force(by=BY)
     with clock(may(11, 9)):
         call_in_actions.receive_call_in(
@@ -782,7 +782,7 @@ class TestWhatHappenedMeanwhile:
             publish.publish_notice(decision=said, by=executive.clerk)
         correction = self.corrected(executive, said, may(5, 14))
         assert edition_of(correction).effective_on is None
-        assert effective_dates.unpublished([executive.body]) == [correction]
+        assert effective_dates.unpublished_decisions([executive.body]) == [correction]
 
         with clock(may(6, 9)):
             publish.publish_notice(decision=correction, by=executive.clerk)
@@ -816,13 +816,13 @@ class TestWhatHappenedMeanwhile:
     def test_what_was_corrected_before_it_was_published_is_still_to_be_published(self, executive, decision):
         self.corrected(executive, decision, may(5, 14))
         assert edition_of(decision).effective_on is None
-        assert effective_dates.unpublished([executive.body]) == [decision]
+        assert effective_dates.unpublished_decisions([executive.body]) == [decision]
 
         with clock(may(6, 9)):
             publish.publish_notice(decision=decision, by=executive.clerk)
 
         assert edition_of(decision).effective_on == may(14).date()
-        assert effective_dates.unpublished([executive.body]) == []
+        assert effective_dates.unpublished_decisions([executive.body]) == []
 
 
 def test_clocks_going_forward_move_no_hour(executive):

@@ -37,7 +37,7 @@ def planted(row, *, action="planted", leave=()):
     for column in WORDS[kind]:
         if column not in leave:
             setattr(row, column, secret(kind, column))
-    return chain.keep(row, action=f"{kind}.{action}", by=BY)
+    return chain.save_with_entry(row, action=f"{kind}.{action}", by=BY)
 
 
 def everything(send) -> list:
@@ -70,7 +70,7 @@ def everything(send) -> list:
     rows += [planted(meeting)]
     seat = making.member(send.body, Seat.COUNCILLOR, "Ann Lee-Smith")
     seat.public_form = Membership.PublicForm.NAME
-    chain.keep(seat, action="membership.named", by=BY)
+    chain.save_with_entry(seat, action="membership.named", by=BY)
     rows += [
         planted(Interest(agenda_item=item, membership=seat)),
         planted(Condition(decision=decision, number=1)),
@@ -90,7 +90,7 @@ def to_come(send) -> list:
     item = making.item(send, held=False)
     meeting = item.meeting
     meeting.starts_at = timezone.now() + timedelta(days=30)
-    chain.keep(meeting, action="meeting.moved", by=BY)
+    chain.save_with_entry(meeting, action="meeting.moved", by=BY)
     kept = file_actions.keep_file(name=f"{secret('keptfile', 'name')}.txt", data=b"Sam Jones in bytes", by=send.clerk)
     paper = papers.attach_paper(
         agenda_item=AgendaItem.objects.get(pk=item.pk), file=kept, title=secret("paper", "title"), by=send.clerk

@@ -20,7 +20,7 @@ from governance.states import MeetingState
 
 
 def _validate_add_to_programme(*, agenda_item: AgendaItem, by: Person) -> list[str]:
-    return [*agenda.refusals(agenda_item), *work_programme.refusals(body=agenda_item.meeting.body, by=by)]
+    return [*agenda.validate_on_agenda(agenda_item), *work_programme.refusals(body=agenda_item.meeting.body, by=by)]
 
 
 def _add_to_programme(*, agenda_item: AgendaItem, by: Person, **values: Any) -> WorkItem:
@@ -35,7 +35,7 @@ def _validate_assign(*, agenda_item: AgendaItem, by: Person) -> list[str]:
 def _validate_make_exempt(*, agenda_item: AgendaItem, by: Person) -> list[str]:
     clerk = base.refusals(body=agenda_item.meeting.body, by=by)
     return [
-        *agenda.refusals(agenda_item),
+        *agenda.validate_on_agenda(agenda_item),
         *clerk,
         *private_session.refusals_of_what_is_public(agenda_item=agenda_item),
     ]
@@ -43,7 +43,7 @@ def _validate_make_exempt(*, agenda_item: AgendaItem, by: Person) -> list[str]:
 
 def _validate_summarise(*, agenda_item: AgendaItem, by: Person) -> list[str]:
     errors = (
-        agenda.refusals(agenda_item)
+        agenda.validate_on_agenda(agenda_item)
         if exempt_information.is_private(agenda_item)
         else ["This item is public, so it does not need a public summary."]
     )

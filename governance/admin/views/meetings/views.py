@@ -279,7 +279,7 @@ def confirm(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
 def _describe_sign_off(item: AgendaItem) -> str:
     """Return a sentence on how the decision is confirmed under the body's terms of reference."""
     body = item.meeting.body
-    manner = terms_of_reference.manner_of_confirming(body, attendance_rules.day_of(item.meeting))
+    manner = terms_of_reference.confirmation_method(body, attendance_rules.day_of(item.meeting))
     if manner == Terms.Confirming.SHEET:
         return "Another officer can confirm it from the signed sheet now."
     if missing := confirm_actions.validate_chair_available(body):
@@ -352,6 +352,6 @@ def _presence(row: AttendanceForm) -> attendance_rules.Presence:
     return attendance_rules.Presence(
         person=row.membership.person_id,
         seat=place.seat if place else row.membership.seat,
-        stretches=(attendance_rules.Stretch(online=row.cleaned_data["mode"] == Attendance.Mode.ONLINE),),
+        stretches=(attendance_rules.AttendancePeriod(online=row.cleaned_data["mode"] == Attendance.Mode.ONLINE),),
         stands_for=place.person_id if place else None,
     )
