@@ -29,6 +29,7 @@ from governance.models import Edition
 from governance.models.redaction import columns, reader
 from governance.redaction import permissions as redaction_permissions
 from governance.states import EditionState
+from signpost.errors import ErrorDetail
 
 logger = logging.getLogger(__name__)
 
@@ -200,10 +201,13 @@ class GovernedPage(Page):
             return errors
         text = strip_tags(self.readable_html())
         if not text.strip():
-            return ["There is no text yet."]
+            return [ErrorDetail("There is no text yet.", code="no_text")]
         if columns.ERASED in f"{self.title} {text}":
             return [
-                f"Words were erased where “{columns.ERASED}” stands. Write that part anew, so that it can be read without them."
+                ErrorDetail(
+                    f"Words were erased where “{columns.ERASED}” stands. Write that part anew, so that it can be read without them.",
+                    code="contains_erased_text",
+                )
             ]
         return []
 
@@ -212,7 +216,9 @@ class GovernedPage(Page):
             self.clean_fields(exclude={field.name for field in self._meta.fields} - set(self.pinned_fields))
         except ValidationError as error:
             return [
-                f"{str(self._meta.get_field(name).verbose_name).capitalize()}: {message}"
+                ErrorDetail(
+                    f"{str(self._meta.get_field(name).verbose_name).capitalize()}: {message}", code="invalid_field"
+                )
                 for name, messages in error.message_dict.items()
                 for message in messages
             ]
@@ -251,7 +257,7 @@ class GovernedPage(Page):
     def unpublish(self, *args: Any, **kwargs: Any) -> None:
         """Raise PermissionDenied if the page has an edition, which only a decision can withdraw or replace."""
         if Edition.objects.filter(page_id=self.pk).exists():
-            raise PermissionDenied("An edition is withdrawn or replaced through the record, never unpublished.")
+            raise PermissionDenied("An edition cannot be unpublished. Withdraw or replace it instead.")
         super().unpublish(*args, **kwargs)
 
     def get_lock(self) -> BaseLock | None:
@@ -310,7 +316,7 @@ class GovernedPage(Page):
 def _pinned_field_errors(page_class: type[GovernedPage]) -> list[checks.CheckMessage]:
     errors = []
     if "title" not in page_class.pinned_fields or page_class.pinned_schema < 1:
-        errors.append("A governed page names its pinned fields, the title among them, and their schema's version.")
+        errors.append("A governed page must include 'title' in pinned_fields and set pinned_schema to 1 or more.")
     for name in page_class.pinned_fields:
         try:
             page_class._meta.get_field(name)

@@ -24,6 +24,7 @@ from wagtail.images.blocks import ImageChooserBlock
 from wagtail.images.models import AbstractImage
 
 from governance.files import images
+from signpost.errors import ErrorDetail
 
 
 @dataclass(frozen=True)
@@ -55,11 +56,13 @@ def validate_stream(stream: StreamValue) -> list[str]:
     try:
         stream.stream_block.clean(stream)
     except StreamBlockValidationError as stream_error:
-        stream_errors = (
-            [] if stream_error.non_block_errors is None else [str(message) for message in stream_error.non_block_errors]
+        stream_errors: list[str] = (
+            []
+            if stream_error.non_block_errors is None
+            else [ErrorDetail(str(message), code="invalid_block") for message in stream_error.non_block_errors]
         )
         return stream_errors + [
-            f"{', '.join([_describe_location(stream, index), *parts])}: {message}"
+            ErrorDetail(f"{', '.join([_describe_location(stream, index), *parts])}: {message}", code="invalid_block")
             for index, error in sorted(stream_error.block_errors.items())
             for parts, message in dict.fromkeys(_flatten_errors(stream[index].block, error))
         ]

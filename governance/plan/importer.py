@@ -11,6 +11,7 @@ from django.utils.text import Truncator
 
 from governance.models import Person, PlanAction, PlanYear, Priority
 from governance.plan import selectors, validators
+from signpost.errors import ErrorDetail
 from signpost.inputs import limits
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.tables.dates import parse_uk_date
@@ -143,22 +144,30 @@ class _RowReader:
         self.first_lines: dict[tuple[int, str], int] = {}
 
     def read(self, row: Row) -> None:
-        values, errors = {}, []
+        values = {}
+        errors: list[str] = []
         for name, position in self.positions.items():
             try:
                 if (value := self._parse(name, row.cells[position], row.line)) is not None:
                     values[name] = value
             except ValueError as error:
-                errors.append(f"Line {row.line}, {HEADINGS[name][0]}: {error}")
+                errors.append(ErrorDetail(f"Line {row.line}, {HEADINGS[name][0]}: {error}", code="invalid_cell"))
         if errors:
             self.preview.errors += errors
             return
         priority = values.pop("priority")
         key = priority.pk, _match_key(values["title"])
         if (first := self.first_lines.setdefault(key, row.line)) != row.line:
-            self.preview.errors.append(f"Line {row.line} repeats the action on line {first}.")
+            self.preview.errors.append(
+                ErrorDetail(f"Line {row.line} repeats the action on line {first}.", code="duplicate_row")
+            )
         elif len(self.existing[key]) > 1:
-            self.preview.errors.append(f"Line {row.line} matches more than one action in the plan. Rename one of them.")
+            self.preview.errors.append(
+                ErrorDetail(
+                    f"Line {row.line} matches more than one action in the plan. Rename one of them.",
+                    code="ambiguous_row",
+                )
+            )
         else:
             existing = next(iter(self.existing[key]), None)
             self.preview.actions.append(ImportedAction(row.line, priority, values, existing))

@@ -6,6 +6,7 @@ from governance import permissions
 from governance.ledger.actors import Actor
 from governance.models import Edition, Person, PlanAction, Post
 from governance.states import EditionState
+from signpost.errors import ErrorDetail
 
 
 def validate_plan_editor(*, edition: Edition, by: Actor) -> list[str]:
@@ -16,7 +17,7 @@ def validate_plan_editor(*, edition: Edition, by: Actor) -> list[str]:
     if isinstance(by, Person):
         body = edition.document.overseen_by
         if not permissions.holds(by, post=Post.LEAD_OFFICER, body=body, on=timezone.localdate()):
-            return [f"Only the lead officer of the {body} can change this plan."]
+            return [ErrorDetail(f"Only the lead officer of the {body} can change this plan.", code="not_lead_officer")]
     elif edition.page_id is None:
         return []
     return validate_unlocked(edition)
@@ -27,17 +28,36 @@ def validate_unlocked(edition: Edition) -> list[str]:
         case EditionState.DRAFTING:
             return []
         case EditionState.IN_GOVERNANCE:
-            return ["This plan has been submitted for approval. Return it to draft to change it."]
+            return [
+                ErrorDetail(
+                    "This plan has been submitted for approval. Return it to draft to change it.", code="plan_submitted"
+                )
+            ]
         case EditionState.WITHDRAWN | EditionState.REJECTED:
-            return [f"This plan was {edition.state}. Start the same year again to continue with it in a new edition."]
-    return ["This plan has been approved, so its priorities, actions and targets cannot be changed."]
+            return [
+                ErrorDetail(
+                    f"This plan was {edition.state}. Start the same year again to continue with it in a new edition.",
+                    code="plan_abandoned",
+                )
+            ]
+    return [
+        ErrorDetail(
+            "This plan has been approved, so its priorities, actions and targets cannot be changed.",
+            code="plan_approved",
+        )
+    ]
 
 
 def validate_progress_reporter(*, action: PlanAction, by: Actor) -> list[str]:
     is_owner = isinstance(by, Person) and action.owner_id == by.pk
     if is_owner or not permissions.validate_partnership_officer(by):
         return []
-    return ["Only the action’s owner, a lead officer, a clerk or a scrutiny officer can update its progress."]
+    return [
+        ErrorDetail(
+            "Only the action’s owner, a lead officer, a clerk or a scrutiny officer can update its progress.",
+            code="cannot_update_progress",
+        )
+    ]
 
 
 def has_active_account(person: Person) -> bool:

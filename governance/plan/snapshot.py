@@ -13,6 +13,7 @@ from django.utils.safestring import SafeString, mark_safe
 
 from governance.models import Ambition, Measure, Milestone, PlanAction, PlanYear, Priority
 from governance.plan.measures import format_figure
+from signpost.errors import ErrorDetail
 
 Row = dict[str, Any]
 
@@ -31,7 +32,9 @@ def validate_plan(page_id: int | None) -> list[str]:
     """Check that the edition's plan, if it has one, is ready to submit."""
     year = PlanYear.objects.filter(edition__page=page_id).first() if page_id else None
     if year and not year.priorities.filter(is_removed=False).exists():
-        return ["The plan has no priorities. Add them under Delivery, then Action plan."]
+        return [
+            ErrorDetail("The plan has no priorities. Add them under Delivery, then Action plan.", code="no_priorities")
+        ]
     return []
 
 

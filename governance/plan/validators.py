@@ -11,12 +11,18 @@ from django.utils.text import capfirst
 from governance.indicators.values import MAX_VALUE, validate_value
 from governance.models import Indicator, PlanYear
 from signpost.dates import format_date
+from signpost.errors import ErrorDetail
 
 
 def validate_due_date(due_on: date, year: PlanYear) -> list[str]:
     if year.starts_on <= due_on <= year.ends_on:
         return []
-    return [f"The due date must be between {format_date(year.starts_on)} and {format_date(year.ends_on)}."]
+    return [
+        ErrorDetail(
+            f"The due date must be between {format_date(year.starts_on)} and {format_date(year.ends_on)}.",
+            code="due_date_outside_year",
+        )
+    ]
 
 
 def validate_update_date(dated: date, year: PlanYear) -> list[str]:
@@ -24,21 +30,25 @@ def validate_update_date(dated: date, year: PlanYear) -> list[str]:
     # A plan can be approved, and work can start, before its year begins.
     earliest = min(year.starts_on, year.edition.effective_on or today, today)
     if dated > today:
-        return ["The date must be today or in the past."]
-    return [f"The date must be on or after {format_date(earliest)}."] if dated < earliest else []
+        return [ErrorDetail("The date must be today or in the past.", code="date_in_future")]
+    return (
+        [ErrorDetail(f"The date must be on or after {format_date(earliest)}.", code="date_too_early")]
+        if dated < earliest
+        else []
+    )
 
 
 def validate_measure_value(value: float, indicator: Indicator) -> list[str]:
     if not abs(value) < MAX_VALUE:
-        return ["This number is too large."]
+        return [ErrorDetail("This number is too large.", code="number_too_large")]
     return validate_value(Decimal(str(value)), indicator.unit)
 
 
 def validate_priority_number(number: int, year: PlanYear, *, exclude_pk: int | None = None) -> list[str]:
     if number < 1:
-        return ["The number must be 1 or more."]
+        return [ErrorDetail("The number must be 1 or more.", code="number_too_small")]
     taken = year.priorities.filter(number=number, is_removed=False).exclude(pk=exclude_pk or 0).exists()
-    return [f"This plan already has a priority {number}."] if taken else []
+    return [ErrorDetail(f"This plan already has a priority {number}.", code="number_taken")] if taken else []
 
 
 def validate_fields(row: Model) -> list[str]:
@@ -47,5 +57,8 @@ def validate_fields(row: Model) -> list[str]:
         row.clean_fields(exclude=[field.name for field in row._meta.fields if field.is_relation])
     except ValidationError as error:
         labels = {field.name: capfirst(field.verbose_name) for field in row._meta.fields}
-        return [f"{labels[name]}: {' '.join(messages)}" for name, messages in error.message_dict.items()]
+        return [
+            ErrorDetail(f"{labels[name]}: {' '.join(messages)}", code="invalid_field")
+            for name, messages in error.message_dict.items()
+        ]
     return []
