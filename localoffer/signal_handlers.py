@@ -33,11 +33,11 @@ from localoffer.models import (
 )
 from localoffer.models.base import pre_batch_delete
 from localoffer.privacy.actions import (
-    keep_comments_masked,
-    keep_former_address_secret,
-    keep_people_out_of_words,
-    keep_place_out_of_words,
-    keep_what_is_left_secret,
+    redact_comments,
+    retain_former_address,
+    redact_former_contacts,
+    redact_location,
+    retain_vacated_location,
 )
 from localoffer.search.documents import GUIDE
 from search.indexing import outbox
@@ -90,27 +90,27 @@ def _service(instance: Service, **kwargs: Any) -> None:
 
 
 def _services_left(keys: set[Any], **kwargs: Any) -> None:
-    keep_comments_masked(keys)
+    redact_comments(keys)
     of_them = Q(service__in=keys) | Q(service_at_location__service__in=keys)
-    keep_people_out_of_words(Contact.objects.filter(of_them), leaving=keys)
+    redact_former_contacts(Contact.objects.filter(of_them), leaving=keys)
 
 
 def _contacts_left(keys: set[Any], **kwargs: Any) -> None:
-    keep_people_out_of_words(Contact.objects.filter(pk__in=keys))
+    redact_former_contacts(Contact.objects.filter(pk__in=keys))
 
 
 def _contact_changed(instance: Contact, **kwargs: Any) -> None:
-    keep_people_out_of_words(Contact.objects.filter(pk=instance.pk), now={instance.pk: instance})
+    redact_former_contacts(Contact.objects.filter(pk=instance.pk), now={instance.pk: instance})
 
 
 def _locations_left(keys: set[Any], **kwargs: Any) -> None:
     for place in Location.objects.secret().filter(pk__in=keys).select_related("organization"):
-        keep_place_out_of_words(place)
+        redact_location(place)
 
 
 def _location_changed(instance: Location, **kwargs: Any) -> None:
     for before in Location.objects.secret().filter(pk=instance.pk):
-        keep_former_address_secret(before, instance)
+        retain_former_address(before, instance)
 
 
 def _of_a_service(instance: Any, **kwargs: Any) -> None:
@@ -124,7 +124,7 @@ def _place(instance: ServiceAtLocation, **kwargs: Any) -> None:
 
 def _contact_left(instance: Contact, origin: Any, **kwargs: Any) -> None:
     if not _deletes(origin, Service, Contact):
-        keep_people_out_of_words([instance])
+        redact_former_contacts([instance])
 
 
 def _deletes(origin: Any, *among: type[Model]) -> bool:
@@ -136,12 +136,12 @@ def _place_left(instance: ServiceAtLocation, origin: Any, **kwargs: Any) -> None
     for left in _at_secret_places().filter(pk=instance.pk):
         # Where there is no organisation, no words stay that could tell.
         if left.service.organization_id or not _deletes(origin, Service):
-            keep_what_is_left_secret(left.location, left_by=left.service)
+            retain_vacated_location(left.location, left_by=left.service)
 
 
 def _place_changed(instance: ServiceAtLocation, **kwargs: Any) -> None:
     for left in _at_secret_places().filter(pk=instance.pk).exclude(location=instance.location_id):
-        keep_what_is_left_secret(left.location, left_by=left.service)
+        retain_vacated_location(left.location, left_by=left.service)
 
 
 def _at_secret_places() -> QuerySet[ServiceAtLocation]:

@@ -13,8 +13,8 @@ from wagtail.images.blocks import ImageChooserBlock
 from localoffer.guides.files import UnreadableFileError, import_document, import_image
 from localoffer.imports.formats.row import InvalidRowError
 from localoffer.lib.markdown_blocks import MarkdownConverter, RawBlock
-from localoffer.lib.safe_markdown import refusals, to_html
-from localoffer.lib.text import legible
+from localoffer.lib.safe_markdown import validate_markdown, to_html
+from localoffer.lib.text import strip_control_characters
 from localoffer.models import GuidePage
 from signpost.inputs import bounded_readers
 from signpost.inputs.limits import LimitError
@@ -72,15 +72,15 @@ class BodyReader(MarkdownConverter):
             case blocks.ChooserBlock(), str():
                 return block.model_class._meta.pk.clean(data, None)
             case blocks.FieldBlock(), str():
-                return block.field.to_python(legible(data))
+                return block.field.to_python(strip_control_characters(data))
         raise ValueError(f"“{block.name or block.label}” has the wrong structure")
 
     def _nested_text(self, text: str) -> str:
-        if refused := refusals(text):
+        if refused := validate_markdown(text):
             raise ValueError(f"the text {refused[0]}")
         if "<img" in to_html(text):
             self.problems.append(f"the image in “{text[:40]}” cannot go inside another block")
-        return self.rich_text(legible(text))
+        return self.rich_text(strip_control_characters(text))
 
     def _table(self, block: TypedTableBlock, data: dict[str, Any]) -> dict[str, Any]:
         text, columns, cells = block.child_blocks["text"], [], []

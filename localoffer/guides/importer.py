@@ -17,8 +17,8 @@ from localoffer.guides.files import fingerprint
 from localoffer.imports.actions.run import ImportCounts
 from localoffer.imports.formats.row import InvalidRowError, collapse_whitespace
 from localoffer.imports.term_mapping import Terms, vocabularies_for
-from localoffer.lib.safe_markdown import refusals
-from localoffer.lib.text import legible
+from localoffer.lib.safe_markdown import validate_markdown
+from localoffer.lib.text import strip_control_characters
 from localoffer.models import GuideIndexPage, GuideKind, GuidePage, GuideTerm
 from signpost.inputs import bounded_readers, limits
 from signpost.inputs.limits import LimitError
@@ -146,7 +146,7 @@ def parse_guide(slug: str, text: str, terms: Terms) -> Guide:
             raise InvalidRowError(name, "is missing")
     if not guide.values["body"].strip():
         raise InvalidRowError("body", "is empty")
-    if errors := refusals(guide.values["body"]):
+    if errors := validate_markdown(guide.values["body"]):
         raise InvalidRowError("body", errors[0])
     return guide
 
@@ -175,7 +175,7 @@ def _text(front: dict[Any, Any], name: str, max_length: int = 10_000) -> str:
         value = str(value)
     if not isinstance(value, str):
         raise InvalidRowError(name, "must be text")
-    value = collapse_whitespace(legible(value))
+    value = collapse_whitespace(strip_control_characters(value))
     if len(value) > max_length:
         raise InvalidRowError(name, f"is longer than {max_length} characters")
     return value
@@ -196,7 +196,7 @@ def _texts(front: dict[Any, Any], name: str) -> list[str]:
         value = [value]
     if not isinstance(value, list) or not all(isinstance(item, str | int) for item in value):
         raise InvalidRowError(name, "must be a list of texts, such as [one, two]")
-    return [text for item in value if (text := collapse_whitespace(legible(str(item))))]
+    return [text for item in value if (text := collapse_whitespace(strip_control_characters(str(item))))]
 
 
 def _age(front: dict[Any, Any], name: str) -> float | None:

@@ -223,7 +223,7 @@ def _fetch(url: str) -> bytes:
         response = safe_http.get(
             url, headers=headers, most=limits.MAX_FEED_PAGE_BYTES + 1, patience=PAGE_TIMEOUT_SECONDS
         )
-    except safe_http.NotReachedError as error:
+    except safe_http.RequestError as error:
         raise UnreadableInputError(f"{url} cannot be read: {_describe_error(error)}") from None
     if response.status >= 300:
         raise _HTTPStatusError(url, response.status)

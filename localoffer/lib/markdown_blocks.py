@@ -9,7 +9,7 @@ from typing import Any
 
 from bs4 import BeautifulSoup, Tag
 
-from localoffer.lib.safe_markdown import refusals, to_html
+from localoffer.lib.safe_markdown import validate_markdown, to_html
 
 RawBlock = dict[str, Any]
 
@@ -30,7 +30,7 @@ class MarkdownConverter:
         return None
 
     def blocks(self, text: str) -> list[RawBlock]:
-        if refusals(text):
+        if validate_markdown(text):
             lines = "<br/>".join(escape(line) for line in text.splitlines())
             return _with_ids([{"type": "paragraph", "value": f"<p>{lines}</p>"}])
         result: list[RawBlock] = []

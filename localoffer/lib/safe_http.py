@@ -1,6 +1,8 @@
-"""Requests to addresses that somebody else gave us. They never reach a machine of our own network: the name is looked
-up once, every address it has must be a public one, and the connection goes to that very address (so that a name that
-changes its mind in between leads nowhere). Each redirect is looked at in the same way."""
+"""HTTP requests to untrusted URLs, with protection against server-side request forgery (SSRF).
+
+The host is resolved once and all its IP addresses must be public. The connection is made to the resolved address,
+which defeats DNS rebinding. Each redirect is checked in the same way.
+"""
 
 import io
 import ipaddress
@@ -13,30 +15,30 @@ from http.client import HTTPConnection, HTTPException, HTTPResponse, HTTPSConnec
 from typing import Any
 from urllib.parse import urljoin, urlsplit
 
-SECONDS = 10
-PATIENCE = 60.0
-BIGGEST = 256_000
-MOST_REDIRECTS = 5
-LEADING_ON = frozenset({301, 302, 303, 307, 308})
+SOCKET_TIMEOUT = 10
+TOTAL_TIMEOUT = 60.0
+MAX_BODY_BYTES = 256_000
+MAX_REDIRECTS = 5
+REDIRECT_STATUSES = frozenset({301, 302, 303, 307, 308})
 PORTS = {"http": 80, "https": 443}
 _NAT64 = ipaddress.ip_network("64:ff9b::/96")
 
 
-class NotReachedError(Exception):
-    """There was no answer; its text says why."""
+class RequestError(Exception):
+    """The request got no response."""
 
 
-class NotAllowedError(NotReachedError):
-    """The address is none that we ask."""
+class ForbiddenURLError(RequestError):
+    """The URL is invalid or points to a private network."""
 
 
-class AstrayError(NotReachedError):
-    """The address leads on and on, or to what is no address."""
+class RedirectError(RequestError):
+    """The URL redirects too many times, or to an invalid URL."""
 
 
 @dataclass(frozen=True, slots=True)
-class Answered:
-    """What a server answered: its status, headers by lower-case name, and the beginning of its body."""
+class Response:
+    """An HTTP response, with lower-case header names and a body that may be truncated."""
 
     status: int
     headers: Mapping[str, str] = field(default_factory=dict)
@@ -44,19 +46,19 @@ class Answered:
 
 
 def is_public(address: str) -> bool:
-    """Whether an IP address belongs to the open internet: not to this machine, its network, or what leads there."""
-    found = ipaddress.ip_address(address)
-    if isinstance(found, ipaddress.IPv6Address):
-        inner = found.ipv4_mapped or found.sixtofour or (found.teredo and found.teredo[1])
-        if found in _NAT64:
-            inner = ipaddress.IPv4Address(int(found) & 0xFFFFFFFF)
+    """Return whether an IP address is public. IPv6 addresses that embed an IPv4 address are judged by that address."""
+    ip = ipaddress.ip_address(address)
+    if isinstance(ip, ipaddress.IPv6Address):
+        inner = ip.ipv4_mapped or ip.sixtofour or (ip.teredo and ip.teredo[1])
+        if ip in _NAT64:
+            inner = ipaddress.IPv4Address(int(ip) & 0xFFFFFFFF)
         if inner:
             return is_public(str(inner))
-    return found.is_global and not found.is_multicast
+    return ip.is_global and not ip.is_multicast
 
 
-def is_inside(host: str) -> bool:
-    """Whether a host is this machine or one of its network by its very name, without looking it up."""
+def is_private_host(host: str) -> bool:
+    """Return whether a host name or IP address is evidently private, without a DNS lookup."""
     try:
         ipaddress.ip_address(host)
     except ValueError:
@@ -64,70 +66,75 @@ def is_inside(host: str) -> bool:
     return not is_public(host)
 
 
-def ask(
+def send_request(
     method: str,
     address: str,
     *,
     headers: Mapping[str, str],
     body: bytes | None = None,
-    most: int = BIGGEST,
-    patience: float = PATIENCE,
-) -> Answered:
-    """One request, without following redirects: at most so many bytes of the body, in so many seconds however slowly it
-    drips. Raises NotReachedError."""
+    most: int = MAX_BODY_BYTES,
+    patience: float = TOTAL_TIMEOUT,
+) -> Response:
+    """Send one request without following redirects. Raises RequestError.
+
+    At most `most` bytes of the body are read, and the whole response must arrive within `patience` seconds.
+    """
     parts = urlsplit(address)
     try:
         port = parts.port or PORTS.get(parts.scheme, 0)
     except ValueError:
         port = 0
     if parts.scheme not in PORTS or not parts.hostname or not port or parts.username is not None:
-        raise NotAllowedError("it is not a web address")
-    reached = _lookup(parts.hostname, port)
+        raise ForbiddenURLError("it is not a web address")
+    ip = _resolve_public_ip(parts.hostname, port)
     target = (parts.path or "/") + (f"?{parts.query}" if parts.query else "")
-    connection = _connection(parts.scheme, parts.hostname, port, reached)
-    until = time.monotonic() + patience
-    connection.response_class = lambda *given, **more: _in_time(HTTPResponse(*given, **more), until)  # type: ignore[assignment]
+    connection = _connection(parts.scheme, parts.hostname, port, ip)
+    deadline = time.monotonic() + patience
+    connection.response_class = lambda *args, **kwargs: _with_deadline(HTTPResponse(*args, **kwargs), deadline)  # type: ignore[assignment]
     try:
         connection.request(method, target, body=body, headers=dict(headers))
         response = connection.getresponse()
-        said = _beginning(response, most) if method != "HEAD" else b""
-        return Answered(response.status, {name.lower(): value for name, value in response.getheaders()}, said)
+        content = _read_body(response, most) if method != "HEAD" else b""
+        return Response(response.status, {name.lower(): value for name, value in response.getheaders()}, content)
     except ssl.SSLError as error:
-        raise NotReachedError(f"its certificate is not valid: {error.reason or error}"[:200]) from None
+        raise RequestError(f"its certificate is not valid: {error.reason or error}"[:200]) from None
     except (OSError, HTTPException, ValueError) as error:
-        raise NotReachedError(str(error)[:200] or type(error).__name__) from None
+        raise RequestError(str(error)[:200] or type(error).__name__) from None
     finally:
         connection.close()
 
 
-def get(address: str, *, headers: Mapping[str, str], most: int = BIGGEST, patience: float = PATIENCE) -> Answered:
-    """What stands at an address, also where that leads on to another, each asked for as carefully. Raises
-    NotReachedError."""
-    return follow(address, lambda each: ask("GET", each, headers=headers, most=most, patience=patience))[1]
+def get(
+    address: str, *, headers: Mapping[str, str], most: int = MAX_BODY_BYTES, patience: float = TOTAL_TIMEOUT
+) -> Response:
+    """Send a GET request, following and checking redirects. Raises RequestError."""
+    return follow_redirects(
+        address, lambda url: send_request("GET", url, headers=headers, most=most, patience=patience)
+    )[1]
 
 
-def follow(address: str, asked: Callable[[str], Answered]) -> tuple[str, Answered]:
-    """Where an address leads in the end, and what `asked` says of that. Raises NotReachedError."""
-    for _ in range(MOST_REDIRECTS + 1):
-        said = asked(address)
-        if said.status not in LEADING_ON or "location" not in said.headers:
-            return address, said
+def follow_redirects(address: str, asked: Callable[[str], Response]) -> tuple[str, Response]:
+    """Call `asked` with each URL in a redirect chain, and return the final URL and response. Raises RequestError."""
+    for _ in range(MAX_REDIRECTS + 1):
+        response = asked(address)
+        if response.status not in REDIRECT_STATUSES or "location" not in response.headers:
+            return address, response
         try:
-            address = urljoin(address, said.headers["location"])
+            address = urljoin(address, response.headers["location"])
         except ValueError:
-            raise AstrayError("it redirects to an invalid URL") from None
-    raise AstrayError(f"it redirects more than {MOST_REDIRECTS} times")
+            raise RedirectError("it redirects to an invalid URL") from None
+    raise RedirectError(f"it redirects more than {MAX_REDIRECTS} times")
 
 
-def _beginning(response: HTTPResponse, most: int) -> bytes:
-    said = bytearray()
-    while len(said) < most and (piece := response.read1(min(65_536, most - len(said)))):
-        said += piece
-    return bytes(said)
+def _read_body(response: HTTPResponse, max_bytes: int) -> bytes:
+    content = bytearray()
+    while len(content) < max_bytes and (chunk := response.read1(min(65_536, max_bytes - len(content)))):
+        content += chunk
+    return bytes(content)
 
 
-class _InTime(io.RawIOBase):
-    """What comes from a socket, until a moment: a server may drip its headers as well as its body."""
+class _DeadlineReader(io.RawIOBase):
+    """A socket reader with an overall deadline, because a server can trickle its headers as well as its body."""
 
     def __init__(self, raw: io.RawIOBase, until: float) -> None:
         self._raw, self._until = raw, until
@@ -145,29 +152,29 @@ class _InTime(io.RawIOBase):
         super().close()
 
 
-def _in_time(response: HTTPResponse, until: float) -> HTTPResponse:
-    response.fp = io.BufferedReader(_InTime(response.fp.detach(), until))
+def _with_deadline(response: HTTPResponse, deadline: float) -> HTTPResponse:
+    response.fp = io.BufferedReader(_DeadlineReader(response.fp.detach(), deadline))
     return response
 
 
-def _lookup(host: str, port: int) -> str:
-    """The address to connect to. Raises NotReachedError."""
+def _resolve_public_ip(host: str, port: int) -> str:
+    """Return the IP address to connect to. Raises RequestError."""
     try:
-        found = [str(each[4][0]) for each in socket.getaddrinfo(host, port, type=socket.SOCK_STREAM)]
+        addresses = [str(entry[4][0]) for entry in socket.getaddrinfo(host, port, type=socket.SOCK_STREAM)]
     except (OSError, UnicodeError):
-        raise NotReachedError(f"the host {host} was not found"[:200]) from None
-    if not found or not all(is_public(each) for each in found):
-        raise NotAllowedError("it points to a private network")
-    return found[0]
+        raise RequestError(f"the host {host} was not found"[:200]) from None
+    if not addresses or not all(is_public(entry) for entry in addresses):
+        raise ForbiddenURLError("it points to a private network")
+    return addresses[0]
 
 
-def _connection(scheme: str, host: str, port: int, reached: str) -> HTTPConnection:
-    """A connection to `reached` that asks for `host` and, with https, checks that it is it."""
-    made: HTTPConnection
+def _connection(scheme: str, host: str, port: int, ip: str) -> HTTPConnection:
+    """Return a connection to `ip` that uses `host` for the Host header and certificate check."""
+    connection: HTTPConnection
     if scheme == "https":
-        made = HTTPSConnection(host, port, timeout=SECONDS, context=ssl.create_default_context())
+        connection = HTTPSConnection(host, port, timeout=SOCKET_TIMEOUT, context=ssl.create_default_context())
     else:
-        made = HTTPConnection(host, port, timeout=SECONDS)
-    # The one place where the standard library opens the socket: the name was looked up before.
-    made._create_connection = lambda _address, *rest: socket.create_connection((reached, port), *rest)  # type: ignore[attr-defined]
-    return made
+        connection = HTTPConnection(host, port, timeout=SOCKET_TIMEOUT)
+    # http.client opens its socket only through this attribute, so overriding it avoids a second DNS lookup.
+    connection._create_connection = lambda _address, *rest: socket.create_connection((ip, port), *rest)  # type: ignore[attr-defined]
+    return connection

@@ -19,7 +19,7 @@ MAX_LIST_DEPTH = 40
 MAX_HTML_DEPTH = 120
 _TAG = re.compile(r"<(/?)(\w+)")
 
-# The parser drops anything nested deeper than `maxNesting`, so it must be above what `refusals()` allows.
+# The parser drops anything nested deeper than `maxNesting`, so it must be above what `validate_markdown()` allows.
 PARSER = MarkdownIt("commonmark", {"maxNesting": 2 * MAX_LIST_DEPTH + MAX_QUOTE_DEPTH + 5}).enable("table")
 
 
@@ -28,7 +28,7 @@ def to_html(text: str) -> str:
     return nh3.clean(PARSER.render(text), tags=TAGS, attributes=ATTRIBUTES, url_schemes=SCHEMES, link_rel=None)
 
 
-def refusals(text: str) -> list[str]:
+def validate_markdown(text: str) -> list[str]:
     """Return the limits that `text` exceeds, as messages."""
     if "`" * (MAX_BACKTICKS + 1) in text:
         return [f"has more than {MAX_BACKTICKS} backticks in a row"]

@@ -9,7 +9,7 @@ from django.utils.crypto import salted_hmac
 
 
 class SignedKeys:
-    """The keys of one kind of link; `salt` keeps one kind from passing for another."""
+    """Sign and verify the keys for one kind of link. `salt` stops a token being reused for another kind."""
 
     def __init__(self, salt: str) -> None:
         self._signer = Signer(salt=salt, sep=".")
@@ -18,14 +18,16 @@ class SignedKeys:
         return self._signer.sign(key.hex)
 
     def key(self, token: str) -> UUID | None:
-        """The key in `token`; None where we never signed it."""
+        """Return the key in `token`, or None if the signature is invalid."""
         try:
             return UUID(self._signer.unsign(token))
         except (BadSignature, ValueError):
             return None
 
 
-def unguessable(known: object, *, of: str) -> UUID:
-    """The id of what others could find out by `known`, such as an id made of an address: the same each time, and made with
-    the secret of this site. `of` says what it is the id of, so that the same words give another id elsewhere."""
+def opaque_id(known: object, *, of: str) -> UUID:
+    """Return a stable UUID for `known`, keyed with SECRET_KEY so that it cannot be guessed from, say, an address.
+
+    `of` is a namespace, so the same value gives different IDs for different uses.
+    """
     return UUID(bytes=salted_hmac(f"localoffer.{of}", str(known)).digest()[:16], version=4)

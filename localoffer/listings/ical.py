@@ -11,7 +11,7 @@ from uuid import NAMESPACE_URL, uuid5
 
 from icalendar import Calendar, Event, vText
 
-from localoffer.lib.text import legible
+from localoffer.lib.text import strip_control_characters
 from localoffer.listings.sessions import ListingSession
 
 MAX_EVENTS = 1000
@@ -36,7 +36,7 @@ def build_calendar(name: str, sessions: Iterable[ListingSession], *, site: str, 
 
 def _single_line(text: str) -> vText:
     """Return text as an escaped value on one line. icalendar does not escape properties it has no type for."""
-    return vText(legible(" ".join(text.split())))
+    return vText(strip_control_characters(" ".join(text.split())))
 
 
 def _make_uid(session: ListingSession, site: str) -> str:
@@ -59,7 +59,7 @@ def _build_event(uid: str, session: ListingSession, *, site: str, now: datetime)
     event.add("summary", _single_line(f"Cancelled: {session.title}" if session.is_cancelled else session.title))
     if session.place:
         event.add("location", _single_line(session.place))
-    event.add("description", legible(_build_description(session)))
+    event.add("description", strip_control_characters(_build_description(session)))
     event.add("url", site + session.href)
     return event
 

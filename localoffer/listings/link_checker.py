@@ -156,15 +156,15 @@ class _Checker:
 
     def check_link(self, link: WebLink) -> _Result:
         try:
-            final_url, response = safe_http.follow(link.address, lambda address: self._fetch(address, link))
+            final_url, response = safe_http.follow_redirects(link.address, lambda address: self._fetch(address, link))
         except _RobotsDisallowedError:
             return _Result(None, "Not checked: blocked by robots.txt")
-        except safe_http.NotReachedError as error:
+        except safe_http.RequestError as error:
             return _Result(False, f"No response: {error}")
         works = response.status < 400 or response.status in _EXISTS_STATUSES
         return _Result(works, f"HTTP {response.status}", response.headers if final_url == link.address else {})
 
-    def _fetch(self, url: str, link: WebLink) -> safe_http.Answered:
+    def _fetch(self, url: str, link: WebLink) -> safe_http.Response:
         """Request one URL in the redirect chain of `link`. Raises an error if it is disallowed or unreachable."""
         host = self._host(url)
         if not host.robots.can_fetch(AGENT, url):
@@ -174,7 +174,7 @@ class _Checker:
             response = self._ask(host, "GET", url, link)
         return response
 
-    def _ask(self, host: _Host, method: str, address: str, link: WebLink) -> safe_http.Answered:
+    def _ask(self, host: _Host, method: str, address: str, link: WebLink) -> safe_http.Response:
         wait = host.asked_at + host.pause - time.monotonic()
         if wait > 0:
             self.sleep(wait)
@@ -184,7 +184,7 @@ class _Checker:
         elif address == link.address and link.last_modified:
             headers["If-Modified-Since"] = link.last_modified
         try:
-            return safe_http.ask(method, address, headers=headers, most=1)
+            return safe_http.send_request(method, address, headers=headers, most=1)
         finally:
             host.asked_at = time.monotonic()
 
@@ -204,7 +204,7 @@ class _Checker:
         """
         try:
             response = safe_http.get(url, headers={"User-Agent": AGENT})
-        except safe_http.AstrayError:
+        except safe_http.RedirectError:
             return []
         if response.status >= 500:
             return ["User-agent: *", "Disallow: /"]

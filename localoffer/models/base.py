@@ -11,7 +11,7 @@ from modelcluster.fields import ParentalKey
 from simple_history.manager import HistoryManager
 from simple_history.models import HistoricalRecords
 
-from localoffer.lib.text import legible
+from localoffer.lib.text import strip_control_characters
 
 
 class CachedHistoryManager(HistoryManager):
@@ -76,7 +76,7 @@ class Tracked(models.Model):
         """Also strip control characters, which are invisible and invalid in feeds and spreadsheets."""
         for field in self._meta.concrete_fields:
             if isinstance(text := getattr(self, field.attname, None), str):
-                setattr(self, field.attname, legible(text))
+                setattr(self, field.attname, strip_control_characters(text))
         super().clean_fields(exclude)
 
 

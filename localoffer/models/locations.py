@@ -9,7 +9,7 @@ from django.db import models
 from modelcluster.fields import ParentalKey
 from modelcluster.models import ClusterableModel
 
-from localoffer.lib.tokens import unguessable
+from localoffer.lib.tokens import opaque_id
 from localoffer.models.base import History, PreDeleteMixin, PreDeleteQuerySet, Tracked
 from localoffer.models.organisations import Organization
 from localoffer.models.taxonomy import Term
@@ -120,7 +120,7 @@ class Location(PreDeleteMixin, Tracked, ClusterableModel):
         The real ID may be derived from the address (CSV imports) or be listed in another feed, so it could reveal
         the address.
         """
-        return unguessable(self.id, of="secret-place") if self.mask_exact_address else self.id
+        return opaque_id(self.id, of="secret-place") if self.mask_exact_address else self.id
 
     @property
     def public_name(self) -> str:

@@ -1,7 +1,8 @@
-"""The lists of the feed, filtered as the standard says: every filter that is given must hold.
+"""Queries behind the API's endpoints. Filters are combined with AND, as the standard requires.
 
-The ids of what matches are read first and once, so that counts and pages are of one moment; a page then
-takes the same number of queries whatever stands on it."""
+The matching IDs are read once, so that counts and pages are consistent. Each page then takes a fixed number of
+queries.
+"""
 
 from collections.abc import Iterable, Sequence
 from typing import Any
@@ -12,15 +13,15 @@ from django.db.models import Q, QuerySet
 from localoffer.models import Organization, Service, ServiceAtLocation
 from localoffer.models.services import get_organization_masking_prefetches
 from localoffer.oruk.last_modified import changed_since, in_utc, last_changes
-from localoffer.oruk.pagination import Listed, of
+from localoffer.oruk.pagination import ResultSet, from_sequence
 from localoffer.oruk.parameters import Parameters
 from localoffer.oruk.selectors import (
     at_times,
-    holding_words,
+    matching_only_masked_text,
+    matching_text,
     of_organization,
-    only_in_secret,
     organizations,
-    organizations_only_in_secret,
+    organizations_matching_only_masked_text,
     places,
     places_at_times,
     places_within,
@@ -29,164 +30,178 @@ from localoffer.oruk.selectors import (
     with_terms,
     without_organization,
 )
-from localoffer.oruk.serializers import Shaper, organization, public_parents, stand_in, taken_down
+from localoffer.oruk.serializers import (
+    ServiceSerializer,
+    organization,
+    placeholder_organization,
+    public_parents,
+    suspended_stub,
+)
 from localoffer.taxonomy.identifiers import Taxonomies
 from search.documents import Point
 
 Values = dict[str, Any]
 
 
-def services(asked: Parameters) -> Listed:
-    found = Service.objects.published().filter(_of_listings(asked))
+def services(asked: Parameters) -> ResultSet:
+    queryset = Service.objects.published().filter(_listing_filter(asked))
     if asked.day or asked.start_time or asked.end_time:
-        found = found.filter(at_times(_times(asked)))
+        queryset = queryset.filter(at_times(_times(asked)))
     if asked.near:
-        found = found.filter(_near_listings(asked))
-    keys = sorted({*found.values_list("pk", flat=True), *_taken_down(asked)})
+        queryset = queryset.filter(_near_listings(asked))
+    keys = sorted({*queryset.values_list("pk", flat=True), *_suspended_ids(asked)})
 
     def between(first: int, end: int) -> Sequence[Values]:
         if asked.minimal:
             return _minimal(keys[first:end])
-        held = _in_order(Service.objects.with_parts(), keys[first:end])
-        shaper = Shaper(held)
-        shape = shaper.summary if asked.full is False else shaper.service
-        return [taken_down(each, shaper.changes) if each.suspended_on else shape(each) for each in held]
+        listings = _in_order(Service.objects.with_parts(), keys[first:end])
+        serializer = ServiceSerializer(listings)
+        serialize = serializer.summary if asked.full is False else serializer.service
+        return [
+            suspended_stub(listing, serializer.changes) if listing.suspended_on else serialize(listing)
+            for listing in listings
+        ]
 
-    return Listed(len(keys), between)
+    return ResultSet(len(keys), between)
 
 
 def service(key: UUID) -> Values | None:
-    """One listing, full; only that it is inactive where it is suspended; None where there is none that is public."""
+    """Return a listing in full, an inactive stub if it is suspended, or None if it is not public."""
     if suspended := Service.objects.taken_down().filter(pk=key).with_secrets().prefetch_related("places").first():
-        return taken_down(suspended, last_changes([suspended]))
-    held = Service.objects.published().with_parts().filter(pk=key).first()
-    return held and Shaper([held]).service(held)
+        return suspended_stub(suspended, last_changes([suspended]))
+    listing = Service.objects.published().with_parts().filter(pk=key).first()
+    return listing and ServiceSerializer([listing]).service(listing)
 
 
-def _taken_down(asked: Parameters) -> Iterable[UUID]:
-    """Those suspended since the moment a reader asks about: it must drop them. No other filter narrows them, for what
-    matched would tell what a suspended listing says."""
-    if not asked.modified_after:
+def _suspended_ids(params: Parameters) -> Iterable[UUID]:
+    """Return the IDs of listings suspended since `modified_after`, so that clients can drop them.
+
+    Other filters are ignored, because a match would reveal the listing's content.
+    """
+    if not params.modified_after:
         return ()
-    return Service.objects.taken_down().filter(changed_since(asked.modified_after)).values_list("pk", flat=True)
+    return Service.objects.taken_down().filter(changed_since(params.modified_after)).values_list("pk", flat=True)
 
 
-def service_at_locations(asked: Parameters) -> Listed:
-    found = places().filter(service__in=Service.objects.published().filter(_of_listings(asked)).values("pk"))
+def service_at_locations(asked: Parameters) -> ResultSet:
+    queryset = places().filter(service__in=Service.objects.published().filter(_listing_filter(asked)).values("pk"))
     if asked.day or asked.start_time or asked.end_time:
-        found = found.filter(places_at_times(_times(asked)))
+        queryset = queryset.filter(places_at_times(_times(asked)))
     if asked.near and asked.near.metres is not None:
-        found = found.filter(pk__in=_within(asked))
+        queryset = queryset.filter(pk__in=_within(asked))
     elif asked.near:
-        found = found.filter(service__in=Service.objects.filter(serving(asked.near.postcode)).values("pk"))
-    keys = list(found.order_by("pk").values_list("pk", flat=True))
+        queryset = queryset.filter(service__in=Service.objects.filter(serving(asked.near.postcode)).values("pk"))
+    keys = list(queryset.order_by("pk").values_list("pk", flat=True))
 
     def between(first: int, end: int) -> Sequence[Values]:
         return _at_locations(keys[first:end], full=bool(asked.full))
 
-    return Listed(len(keys), between)
+    return ResultSet(len(keys), between)
 
 
 def service_at_location(key: UUID) -> Values | None:
-    held = places().filter(oruk_id=key).order_by("pk").values_list("pk", flat=True)[:1]
-    return next(iter(_at_locations(list(held), full=True)), None)
+    keys = places().filter(oruk_id=key).order_by("pk").values_list("pk", flat=True)[:1]
+    return next(iter(_at_locations(list(keys), full=True)), None)
 
 
-def organization_list(asked: Parameters) -> Listed:
-    """Organisations with public listings, and those that stand for a listing's own."""
-    held, standing_in = organizations(), without_organization()
+def organization_list(asked: Parameters) -> ResultSet:
+    """List organisations with public listings, and placeholders for listings that have no organisation."""
+    queryset, placeholders = organizations(), without_organization()
     if asked.search:
         for word in asked.search.split():
-            held = held.filter(Q(name__icontains=word) | Q(description__icontains=word))
-            standing_in = standing_in.filter(name__icontains=word)
-        held = held.exclude(pk__in=organizations_only_in_secret(asked.search))
-        standing_in = standing_in.exclude(pk__in=only_in_secret(asked.search))
+            queryset = queryset.filter(Q(name__icontains=word) | Q(description__icontains=word))
+            placeholders = placeholders.filter(name__icontains=word)
+        queryset = queryset.exclude(pk__in=organizations_matching_only_masked_text(asked.search))
+        placeholders = placeholders.exclude(pk__in=matching_only_masked_text(asked.search))
     if asked.modified_after:
         changed = Service.objects.published().filter(changed_since(asked.modified_after))
-        held = held.filter(pk__in=changed.exclude(organization=None).values("organization"))
-        standing_in = standing_in.filter(pk__in=changed.values("pk"))
-    keys = sorted({*held.values_list("pk", flat=True), *standing_in.values_list("pk", flat=True)})
+        queryset = queryset.filter(pk__in=changed.exclude(organization=None).values("organization"))
+        placeholders = placeholders.filter(pk__in=changed.values("pk"))
+    keys = sorted({*queryset.values_list("pk", flat=True), *placeholders.values_list("pk", flat=True)})
 
     def between(first: int, end: int) -> Sequence[Values]:
         return _organizations(keys[first:end], services=bool(asked.full), full=asked.full_service)
 
-    return Listed(len(keys), between)
+    return ResultSet(len(keys), between)
 
 
 def one_organization(key: UUID) -> Values | None:
-    """One organisation with its public listings."""
+    """Return an organisation with its public listings."""
     return next(iter(_organizations([key], services=True, full=True)), None)
 
 
-def taxonomies(asked: Parameters) -> Listed:
-    return of([each for each in Taxonomies.read().taxonomies if _says(each, asked.search)])
+def taxonomies(asked: Parameters) -> ResultSet:
+    return from_sequence(
+        [taxonomy for taxonomy in Taxonomies.read().taxonomies if _matches_search(taxonomy, asked.search)]
+    )
 
 
-def taxonomy_terms(asked: Parameters) -> Listed:
-    return of(
+def taxonomy_terms(asked: Parameters) -> ResultSet:
+    return from_sequence(
         [
-            each
-            for each in Taxonomies.read().terms
-            if _says(each, asked.search)
-            and (not asked.taxonomy_id or each["taxonomy_id"] == str(asked.taxonomy_id))
-            and (not asked.parent_id or each.get("parent_id") == str(asked.parent_id))
-            and not (asked.top_only and "parent_id" in each)
+            term
+            for term in Taxonomies.read().terms
+            if _matches_search(term, asked.search)
+            and (not asked.taxonomy_id or term["taxonomy_id"] == str(asked.taxonomy_id))
+            and (not asked.parent_id or term.get("parent_id") == str(asked.parent_id))
+            and not (asked.top_only and "parent_id" in term)
         ]
     )
 
 
-def _says(values: Values, search: str) -> bool:
+def _matches_search(values: Values, search: str) -> bool:
     text = f"{values['name']} {values['description']}".casefold()
     return all(word in text for word in search.casefold().split())
 
 
-def _of_listings(asked: Parameters) -> Q:
-    """The filters that are about a listing as a whole."""
-    found = holding_words(asked.search)
-    if asked.search:
-        found &= ~Q(pk__in=only_in_secret(asked.search))
-    if asked.taxonomy_term_id or asked.taxonomy_id:
-        known = Taxonomies.read()
-        if asked.taxonomy_term_id:
-            term = known.keys.get(asked.taxonomy_term_id)
-            found &= with_terms([term] if term else [])
-        if asked.taxonomy_id:
-            found &= with_terms(known.keys_of(asked.taxonomy_id))
-    if asked.organization_id:
-        found &= of_organization(asked.organization_id)
-    if asked.minimum_age is not None:
-        found &= Q(minimum_age__gte=asked.minimum_age)
-    if asked.maximum_age is not None:
-        found &= Q(maximum_age__lte=asked.maximum_age)
-    if asked.modified_after:
-        found &= changed_since(asked.modified_after)
-    return found
+def _listing_filter(params: Parameters) -> Q:
+    condition = matching_text(params.search)
+    if params.search:
+        condition &= ~Q(pk__in=matching_only_masked_text(params.search))
+    if params.taxonomy_term_id or params.taxonomy_id:
+        taxonomy_index = Taxonomies.read()
+        if params.taxonomy_term_id:
+            term = taxonomy_index.keys.get(params.taxonomy_term_id)
+            condition &= with_terms([term] if term else [])
+        if params.taxonomy_id:
+            condition &= with_terms(taxonomy_index.keys_of(params.taxonomy_id))
+    if params.organization_id:
+        condition &= of_organization(params.organization_id)
+    if params.minimum_age is not None:
+        condition &= Q(minimum_age__gte=params.minimum_age)
+    if params.maximum_age is not None:
+        condition &= Q(maximum_age__lte=params.maximum_age)
+    if params.modified_after:
+        condition &= changed_since(params.modified_after)
+    return condition
 
 
-def _times(asked: Parameters) -> Any:
-    return schedules(day=asked.day, starts=asked.start_time, ends=asked.end_time)
+def _times(params: Parameters) -> Any:
+    return schedules(day=params.day, starts=params.start_time, ends=params.end_time)
 
 
-def _within(asked: Parameters) -> list[int]:
-    assert asked.near is not None
-    assert asked.near.metres is not None
-    postcode = asked.near.postcode
-    return places_within(Point(postcode.latitude, postcode.longitude), asked.near.metres)
+def _within(params: Parameters) -> list[int]:
+    assert params.near is not None
+    assert params.near.metres is not None
+    postcode = params.near.postcode
+    return places_within(Point(postcode.latitude, postcode.longitude), params.near.metres)
 
 
-def _near_listings(asked: Parameters) -> Q:
-    assert asked.near is not None
-    if asked.near.metres is None:
-        return serving(asked.near.postcode)
-    return Q(pk__in=ServiceAtLocation.objects.filter(pk__in=_within(asked)).values("service"))
+def _near_listings(params: Parameters) -> Q:
+    assert params.near is not None
+    if params.near.metres is None:
+        return serving(params.near.postcode)
+    return Q(pk__in=ServiceAtLocation.objects.filter(pk__in=_within(params)).values("service"))
 
 
 def _minimal(keys: Sequence[UUID]) -> list[Values]:
-    """Ids and when each changed last, under the name of the standard's words and that of its field."""
-    held = list(
+    """Return IDs and modification times. The standard's prose calls the field `modified_date` and its schema
+    `last_modified`.
+    """
+    listings = list(
         Service.objects.filter(pk__in=keys).only("pk", "organization").order_by("pk").prefetch_related("places")
     )
-    changes = last_changes(held)
+    changes = last_changes(listings)
     moments = {key: in_utc(moment) for key, moment in changes.items()}
     return [
         {"id": str(key)} | ({"modified_date": moments[key], "last_modified": moments[key]} if key in moments else {})
@@ -196,39 +211,41 @@ def _minimal(keys: Sequence[UUID]) -> list[Values]:
 
 def _at_locations(keys: Sequence[int], *, full: bool) -> list[Values]:
     rows = dict(ServiceAtLocation.objects.filter(pk__in=keys).values_list("pk", "service"))
-    listings = {each.pk: each for each in Service.objects.with_parts().filter(pk__in=set(rows.values()))}
-    shaper = Shaper(list(listings.values()))
-    at = {each.pk: (each, listing) for listing in listings.values() for each in listing.places.all()}
-    return [shaper.at_location(*at[key], full=full) for key in keys if key in at]
+    listings = {item.pk: item for item in Service.objects.with_parts().filter(pk__in=set(rows.values()))}
+    serializer = ServiceSerializer(list(listings.values()))
+    at = {item.pk: (item, listing) for listing in listings.values() for item in listing.places.all()}
+    return [serializer.at_location(*at[key], full=full) for key in keys if key in at]
 
 
 def _organizations(keys: Sequence[UUID], *, services: bool, full: bool) -> list[Values]:
-    held: dict[UUID, Organization] = {
-        each.pk: each
-        for each in organizations().filter(pk__in=keys).prefetch_related("identifiers", *get_organization_masking_prefetches())
+    by_id: dict[UUID, Organization] = {
+        item.pk: item
+        for item in organizations()
+        .filter(pk__in=keys)
+        .prefetch_related("identifiers", *get_organization_masking_prefetches())
     }
-    standing_in = {each.pk: each for each in without_organization().with_secrets().filter(pk__in=keys)}
-    parents = public_parents({each.parent_organization_id for each in held.values()})
-    shapes = [
-        organization(held[key], parents) if key in held else stand_in(standing_in[key])
+    placeholders = {item.pk: item for item in without_organization().with_secrets().filter(pk__in=keys)}
+    parents = public_parents({item.parent_organization_id for item in by_id.values()})
+    serialized = [
+        organization(by_id[key], parents) if key in by_id else placeholder_organization(placeholders[key])
         for key in keys
-        if key in held or key in standing_in
+        if key in by_id or key in placeholders
     ]
-    return _with_services(shapes, keys, full=full) if services or full else shapes
+    return _with_services(serialized, keys, full=full) if services or full else serialized
 
 
-def _with_services(shapes: list[Values], keys: Sequence[UUID], *, full: bool) -> list[Values]:
-    theirs = Q(organization__in=keys) | Q(organization__isnull=True, pk__in=keys)
-    listings = list(Service.objects.published().with_parts().filter(theirs).order_by("pk"))
-    shaper = Shaper(listings)
+def _with_services(serialized: list[Values], keys: Sequence[UUID], *, full: bool) -> list[Values]:
+    condition = Q(organization__in=keys) | Q(organization__isnull=True, pk__in=keys)
+    listings = list(Service.objects.published().with_parts().filter(condition).order_by("pk"))
+    serializer = ServiceSerializer(listings)
     by_organization: dict[str, list[Values]] = {}
-    for each in listings:
-        shape = shaper.service(each) if full else shaper.summary(each)
-        shape.pop("organization")
-        by_organization.setdefault(shape["organization_id"], []).append(shape)
-    return [shape | {"services": by_organization.get(shape["id"], [])} for shape in shapes]
+    for listing in listings:
+        data = serializer.service(listing) if full else serializer.summary(listing)
+        data.pop("organization")
+        by_organization.setdefault(data["organization_id"], []).append(data)
+    return [data | {"services": by_organization.get(data["id"], [])} for data in serialized]
 
 
-def _in_order(found: QuerySet[Service], keys: Sequence[UUID]) -> list[Service]:
-    held = {each.pk: each for each in found.filter(pk__in=keys)}
-    return [held[key] for key in keys if key in held]
+def _in_order(queryset: QuerySet[Service], keys: Sequence[UUID]) -> list[Service]:
+    by_id = {listing.pk: listing for listing in queryset.filter(pk__in=keys)}
+    return [by_id[key] for key in keys if key in by_id]

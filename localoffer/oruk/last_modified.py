@@ -1,4 +1,4 @@
-"""When a listing last changed, by the history of all its parts: also of those that are gone."""
+"""Find when a listing last changed, from the history of the listing and its related rows, including deleted ones."""
 
 from collections.abc import Collection, Iterable, Mapping
 from datetime import UTC, datetime
@@ -37,38 +37,40 @@ OF_SERVICE: tuple[Any, ...] = (
     Phone,
 )
 OF_PLACE: tuple[Any, ...] = (Schedule, CostOption, Contact, Phone)
-# From a place to the organisations whose listings are all masked by it while its address is secret.
+# Lookups from a confidential location to the organisations whose listings it masks.
 TO_ORGANIZATION = ("organization", "services__service__organization")
 ALL: tuple[Any, ...] = (Service, *OF_SERVICE, Organization, OrganizationIdentifier, Location, AccessFact, Term)
 
 
-def last_of_all() -> datetime | None:
-    """The last change of anything in the directory."""
+def latest_change() -> datetime | None:
+    """Return the time of the latest change anywhere in the directory."""
     moments = (_history(model).aggregate(last=Max("history_date"))["last"] for model in ALL)
     return max((moment for moment in moments if moment), default=None)
 
 
 def last_changes(services: Collection[Service], *, but: str = "") -> dict[UUID, datetime]:
-    """When each of `services` (fetched with their places) last changed, but for changes made for the reason `but`. As many
-    queries for one as for many."""
-    at_place = {at.pk: each.pk for each in services for at in each.places.all()}
+    """Return when each listing last changed, ignoring changes with the reason `but`.
+
+    `services` must have their places prefetched. The number of queries is constant.
+    """
+    at_place = {at.pk: listing.pk for listing in services for at in listing.places.all()}
     at_location: dict[UUID, set[UUID]] = {}
     of_organization: dict[UUID, set[UUID]] = {}
-    for each in services:
-        for at in each.places.all():
-            at_location.setdefault(at.location_id, set()).add(each.pk)
-        if each.organization_id:
-            of_organization.setdefault(each.organization_id, set()).add(each.pk)
-    ids = {each.pk: {each.pk} for each in services}
-    about: dict[int, set[UUID]] = {}  # a listing says the names of its terms, and of the points of access at its places
+    for listing in services:
+        for at in listing.places.all():
+            at_location.setdefault(at.location_id, set()).add(listing.pk)
+        if listing.organization_id:
+            of_organization.setdefault(listing.organization_id, set()).add(listing.pk)
+    ids = {listing.pk: {listing.pk} for listing in services}
+    services_by_term: dict[int, set[UUID]] = {}  # a listing includes the names of its terms and access points
     for term, service in ServiceTerm.objects.filter(service__in=list(ids)).order_by().values_list("term", "service"):
-        about.setdefault(term, set()).add(service)
+        services_by_term.setdefault(term, set()).add(service)
     points = AccessFact.objects.filter(location__in=list(at_location)).exclude(point=None).order_by()
     for term, location in points.values_list("point", "location").distinct():
-        about.setdefault(term, set()).update(at_location[location])
+        services_by_term.setdefault(term, set()).update(at_location[location])
     places = {key: {service} for key, service in at_place.items()}
     changes: dict[UUID, datetime] = {}
-    looked_up: list[tuple[Any, str, dict[Any, set[UUID]]]] = [
+    lookups: list[tuple[Any, str, dict[Any, set[UUID]]]] = [
         (Service, "id", ids),
         *((model, "service_id", ids) for model in OF_SERVICE),
         *((model, "service_at_location_id", places) for model in OF_PLACE),
@@ -77,9 +79,9 @@ def last_changes(services: Collection[Service], *, but: str = "") -> dict[UUID, 
         (AccessFact, "location_id", at_location),
         (Organization, "id", of_organization),
         (OrganizationIdentifier, "organization_id", of_organization),
-        (Term, "id", about),
+        (Term, "id", services_by_term),
     ]
-    for model, field, owners in looked_up:
+    for model, field, owners in lookups:
         for key, moment in _last(model, field, owners, but):
             for service in owners[key]:
                 changes[service] = max(changes.get(service, moment), moment)
@@ -87,17 +89,17 @@ def last_changes(services: Collection[Service], *, but: str = "") -> dict[UUID, 
 
 
 def _masked_by(of_organization: Mapping[UUID, set[UUID]]) -> dict[UUID, set[UUID]]:
-    """The secret places of these organisations, each with the listings whose words it masks."""
-    found: dict[UUID, set[UUID]] = {}
-    for way in TO_ORGANIZATION:
-        secret = Location.objects.secret().filter(**{f"{way}__in": list(of_organization)}).order_by()
-        for location, organization in secret.values_list("pk", way):
-            found.setdefault(location, set()).update(of_organization[organization])
-    return found
+    """Map each confidential location of these organisations to the listings whose text it masks."""
+    services_by_location: dict[UUID, set[UUID]] = {}
+    for lookup in TO_ORGANIZATION:
+        secret = Location.objects.secret().filter(**{f"{lookup}__in": list(of_organization)}).order_by()
+        for location, organization in secret.values_list("pk", lookup):
+            services_by_location.setdefault(location, set()).update(of_organization[organization])
+    return services_by_location
 
 
 def changed_since(moment: datetime) -> Q:
-    """Listings of which something changed at `moment` or later."""
+    """Return a filter for listings changed at or after `moment`."""
 
     def since(model: Any, field: str) -> Any:
         return _history(model).filter(history_date__gte=moment).values(field)
@@ -116,20 +118,20 @@ def changed_since(moment: datetime) -> Q:
         changed |= Q(organization__in=since(model, field))
     changed |= Q(pk__in=ServiceTerm.objects.filter(term__in=since(Term, "id")).values("service"))
     secret = Location.objects.secret().filter(pk__in=since(Location, "id")).order_by()
-    for way in TO_ORGANIZATION:
-        changed |= Q(organization__in=secret.filter(**{f"{way}__isnull": False}).values(way))
+    for lookup in TO_ORGANIZATION:
+        changed |= Q(organization__in=secret.filter(**{f"{lookup}__isnull": False}).values(lookup))
     return changed | Q(pk__in=ServiceAtLocation.objects.filter(places).values("service"))
 
 
 def in_utc(moment: datetime) -> str:
-    """`2026-11-24T10:30:45.123456Z` (RFC 3339), exact: it may come back as `modified_after`."""
+    """Format as RFC 3339 with microseconds, because clients may send the value back as `modified_after`."""
     return moment.astimezone(UTC).isoformat().replace("+00:00", "Z")
 
 
-def _last(model: Any, field: str, keys: Iterable[Any], but: str) -> Iterable[tuple[Any, datetime]]:
+def _last(model: Any, field: str, keys: Iterable[Any], ignored_reason: str) -> Iterable[tuple[Any, datetime]]:
     rows = _history(model).filter(**{f"{field}__in": list(keys)}).order_by()
-    if but:
-        rows = rows.exclude(history_change_reason=but)
+    if ignored_reason:
+        rows = rows.exclude(history_change_reason=ignored_reason)
     return rows.values_list(field).annotate(last=Max("history_date"))
 
 

@@ -1,9 +1,9 @@
-"""What the feed says of itself: its version, and a description that programs read (OpenAPI 3.0)."""
+"""The API's root document and OpenAPI 3.0 description."""
 
 from dataclasses import dataclass
 from typing import Any
 
-from localoffer.oruk.parameters import MOST_PER_PAGE, PER_PAGE
+from localoffer.oruk.parameters import MAX_PER_PAGE, PER_PAGE
 
 Values = dict[str, Any]
 VERSION = "HSDS-UK-3.0"
@@ -11,21 +11,21 @@ PROFILE = "https://docs.openreferraluk.org/en/v3.0/"
 SCHEMAS = "https://raw.githubusercontent.com/openreferral/uk-profile/main/schema/compiled/"
 LICENCE = "https://www.nationalarchives.gov.uk/doc/open-government-licence/version/3/"
 
-TEXT, NUMBER, WHOLE, YES_OR_NO = ({"type": kind} for kind in ("string", "number", "integer", "boolean"))
+TEXT, NUMBER, INTEGER, BOOLEAN = ({"type": kind} for kind in ("string", "number", "integer", "boolean"))
 UUID = {"type": "string", "format": "uuid"}
 PARAMETERS: dict[str, tuple[Values, str]] = {
     "search": (TEXT, "Every word stands in its name, other name, description or organisation's name."),
-    "page": (WHOLE | {"minimum": 1, "default": 1}, "A page beyond the end is empty."),
-    "per_page": (WHOLE | {"minimum": 1, "maximum": MOST_PER_PAGE, "default": PER_PAGE}, "How many on a page."),
+    "page": (INTEGER | {"minimum": 1, "default": 1}, "A page beyond the end is empty."),
+    "per_page": (INTEGER | {"minimum": 1, "maximum": MAX_PER_PAGE, "default": PER_PAGE}, "How many on a page."),
     "format": (TEXT | {"enum": ["json", "ndjson"]}, "ndjson gives everything, one object a line, without pages."),
-    "full": (YES_OR_NO, "Services are full unless this is false; other lists are full if it is true."),
-    "full_service": (YES_OR_NO, "Organisations with their services in full."),
-    "minimal": (YES_OR_NO, "Only ids and when each last changed, all in one page."),
+    "full": (BOOLEAN, "Services are full unless this is false; other lists are full if it is true."),
+    "full_service": (BOOLEAN, "Organisations with their services in full."),
+    "minimal": (BOOLEAN, "Only ids and when each last changed, all in one page."),
     "modified_after": (TEXT | {"format": "date-time"}, "Changed then or later, in any of its parts."),
     "taxonomy_term_id": (UUID, "Has this very term."),
     "taxonomy_id": (UUID, "Has any term of this taxonomy."),
     "parent_id": (UUID, "Terms directly below this one."),
-    "top_only": (YES_OR_NO, "Terms that are below no other."),
+    "top_only": (BOOLEAN, "Terms that are below no other."),
     "organization_id": (UUID, "Is given by this organisation."),
     "minimum_age": (NUMBER, "Its own minimum age is this or higher."),
     "maximum_age": (NUMBER, "Its own maximum age is this or lower."),
@@ -43,25 +43,25 @@ LISTING = (
 
 
 @dataclass(frozen=True, slots=True)
-class Kind:
-    """A kind of object: its path, the parameters of its list, and the standard's schema of one."""
+class Resource:
+    """A resource type: its path, its list parameters and the standard's schema file."""
 
     path: str
     parameters: tuple[str, ...]
     schema: str
 
 
-KINDS = (
-    Kind("services", (*LISTING, "minimal"), "service.json"),
-    Kind("service_at_locations", LISTING, "service_at_location.json"),
-    Kind("organizations", (*PAGING, "full", "full_service", "modified_after"), "organization.json"),
-    Kind("taxonomies", PAGING, "taxonomy.json"),
-    Kind("taxonomy_terms", (*PAGING, "taxonomy_id", "parent_id", "top_only"), "taxonomy_term.json"),
+RESOURCES = (
+    Resource("services", (*LISTING, "minimal"), "service.json"),
+    Resource("service_at_locations", LISTING, "service_at_location.json"),
+    Resource("organizations", (*PAGING, "full", "full_service", "modified_after"), "organization.json"),
+    Resource("taxonomies", PAGING, "taxonomy.json"),
+    Resource("taxonomy_terms", (*PAGING, "taxonomy_id", "parent_id", "top_only"), "taxonomy_term.json"),
 )
 
 
 def about(openapi_url: str, send_schema_url: str) -> Values:
-    """What stands at the root."""
+    """Return the root document."""
     return {
         "version": VERSION,
         "profile": PROFILE,
@@ -73,7 +73,7 @@ def about(openapi_url: str, send_schema_url: str) -> Values:
 
 def description(server: str) -> Values:
     paths: Values = {"/": {"get": _operation("What this feed is", [], {"type": "object"})}}
-    for kind in KINDS:
+    for kind in RESOURCES:
         one = {"$ref": SCHEMAS + kind.schema if kind.schema.startswith(("serv", "org")) else _plain(kind.schema)}
         parameters = [{"$ref": f"#/components/parameters/{name}"} for name in kind.parameters]
         page = {
@@ -92,7 +92,7 @@ def description(server: str) -> Values:
             "version": "3.0",
             "license": {"name": "Open Government Licence v3.0", "url": LICENCE},
         },
-        # As OpenAPI 3.1 has it; programs of 3.0 pass over what begins with x-.
+        # OpenAPI 3.1's `webhooks`, as an extension that 3.0 clients ignore.
         "x-webhooks": {
             f"service.{kind}": {
                 "post": {
@@ -107,10 +107,10 @@ def description(server: str) -> Values:
         "paths": paths,
         "components": {
             "parameters": {
-                name: {"name": name, "in": "query", "required": False, "schema": schema, "description": words}
-                for name, (schema, words) in PARAMETERS.items()
+                name: {"name": name, "in": "query", "required": False, "schema": schema, "description": help_text}
+                for name, (schema, help_text) in PARAMETERS.items()
             },
-            "schemas": {"Page": PAGE, "Refusal": REFUSAL},
+            "schemas": {"Page": PAGE, "Refusal": ERROR},
         },
     }
 
@@ -119,8 +119,8 @@ PAGE: Values = {
     "type": "object",
     "required": ["total_items", "total_pages", "page_number", "size", "first_page", "last_page", "empty", "contents"],
     "properties": {
-        **dict.fromkeys(("total_items", "total_pages", "page_number", "size"), WHOLE),
-        **dict.fromkeys(("first_page", "last_page", "empty"), YES_OR_NO),
+        **dict.fromkeys(("total_items", "total_pages", "page_number", "size"), INTEGER),
+        **dict.fromkeys(("first_page", "last_page", "empty"), BOOLEAN),
         "contents": {"type": "array"},
     },
 }
@@ -133,7 +133,7 @@ MESSAGE: Values = {
         "data": {"type": "object", "properties": {"id": UUID, "url": TEXT | {"format": "uri"}}},
     },
 }
-REFUSAL: Values = {
+ERROR: Values = {
     "type": "object",
     "required": ["error"],
     "properties": {"error": TEXT, "parameter": TEXT},
@@ -147,10 +147,10 @@ def _plain(schema: str) -> str:
 def _operation(
     summary: str, parameters: list[Values], schema: Values, *, bad: bool = False, missing: bool = False
 ) -> Values:
-    refused = {"content": {"application/json": {"schema": {"$ref": "#/components/schemas/Refusal"}}}}
+    error_response = {"content": {"application/json": {"schema": {"$ref": "#/components/schemas/Refusal"}}}}
     responses: Values = {"200": {"description": summary, "content": {"application/json": {"schema": schema}}}}
     if bad:
-        responses["400"] = refused | {"description": "A parameter that cannot be used, and what to write"}
+        responses["400"] = error_response | {"description": "A parameter that cannot be used, and what to write"}
     if missing:
-        responses["404"] = refused | {"description": "There is none with this id"}
+        responses["404"] = error_response | {"description": "There is none with this id"}
     return {"summary": summary, "parameters": parameters, "responses": responses}

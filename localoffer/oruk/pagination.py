@@ -1,4 +1,4 @@
-"""One page of a list, in the standard's envelope; or all of it, a line each."""
+"""Paginate results in the standard's envelope, or stream them as NDJSON."""
 
 import json
 from collections.abc import Callable, Iterator, Sequence
@@ -9,24 +9,23 @@ from typing import Any
 from localoffer.oruk.parameters import Parameters
 
 Values = dict[str, Any]
-AT_ONCE = 100  # how many are in memory while a whole list is written
+STREAM_BATCH_SIZE = 100  # items held in memory while streaming
 
 
 @dataclass(frozen=True, slots=True)
-class Listed:
-    """A list: how many there are, and a function that gives those from one position to another."""
+class ResultSet:
+    """Lazy results: a total, and a function that returns the items between two offsets."""
 
     total: int
     between: Callable[[int, int], Sequence[Values]]
 
 
-def of(values: Sequence[Values]) -> Listed:
-    """A list that is in memory."""
-    return Listed(len(values), lambda first, end: values[first:end])
+def from_sequence(values: Sequence[Values]) -> ResultSet:
+    return ResultSet(len(values), lambda first, end: values[first:end])
 
 
-def envelope(listed: Listed, parameters: Parameters) -> Values:
-    """The page asked for. One beyond the end is empty, and its counts are as true as any other's."""
+def envelope(listed: ResultSet, parameters: Parameters) -> Values:
+    """Return the requested page. A page past the end is empty but has correct totals."""
     everything = parameters.minimal and not parameters.is_paged
     per_page = max(listed.total, 1) if everything else parameters.per_page
     pages = max(-(-listed.total // per_page), 1)
@@ -44,10 +43,9 @@ def envelope(listed: Listed, parameters: Parameters) -> Values:
     }
 
 
-def lines(listed: Listed) -> Iterator[str]:
-    """Every item as JSON on a line of its own, read a few at a time."""
-    for first in count(0, AT_ONCE):
+def stream_ndjson(listed: ResultSet) -> Iterator[str]:
+    for first in count(0, STREAM_BATCH_SIZE):
         if first >= listed.total:
             return
-        for value in listed.between(first, first + AT_ONCE):
+        for value in listed.between(first, first + STREAM_BATCH_SIZE):
             yield json.dumps(value, ensure_ascii=False) + "\n"

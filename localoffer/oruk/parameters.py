@@ -1,4 +1,4 @@
-"""What a request asks for, read strictly: what cannot be meant is refused with words that say what to write."""
+"""Parse and validate the API's query parameters."""
 
 import re
 from collections.abc import Callable
@@ -15,16 +15,16 @@ from localoffer.schedules.occurrences import DAYS
 from search.models import Postcode
 
 PER_PAGE = 50
-MOST_PER_PAGE = 500
-LARGEST = 10**9
-LONGEST_SEARCH = 200
+MAX_PER_PAGE = 500
+MAX_PAGE = 10**9
+MAX_SEARCH_LENGTH = 200
 JSON, NDJSON = "json", "ndjson"
 NDJSON_TYPES = ("application/x-ndjson", "application/ndjson", "application/jsonl")
 TIME = re.compile(r"([01]?\d|2[0-3]):([0-5]\d)(?::[0-5]\d)?")
 
 
-class BadParameter(Exception):
-    """A parameter that cannot be used: its name, and what to write instead."""
+class InvalidParameterError(Exception):
+    """An invalid query parameter, with advice for the client."""
 
     def __init__(self, name: str, advice: str) -> None:
         super().__init__(f"{name}: {advice}")
@@ -34,7 +34,7 @@ class BadParameter(Exception):
 
 @dataclass(frozen=True, slots=True)
 class Near:
-    """A postcode, and how far from it (in metres), if that was said."""
+    """A postcode and an optional radius in metres."""
 
     postcode: Postcode
     metres: float | None
@@ -42,12 +42,12 @@ class Near:
 
 @dataclass(frozen=True, slots=True)
 class Parameters:
-    """All parameters of the standard. An endpoint uses those it has; others mean nothing to it."""
+    """All of the standard's parameters. Each endpoint ignores those that it does not support."""
 
     search: str
     page: int
     per_page: int
-    is_paged: bool  # whether a page was asked for
+    is_paged: bool  # whether the request named a page or page size
     format: str
     full: bool | None
     full_service: bool
@@ -66,8 +66,8 @@ class Parameters:
     near: Near | None
 
 
-def read(query: QueryDict, *, accept: str = "") -> Parameters:
-    """Raises BadParameter. An empty parameter is one that is not there; unknown ones are nobody's business."""
+def parse_parameters(query: QueryDict, *, accept: str = "") -> Parameters:
+    """Parse a query string, ignoring empty and unknown parameters. Raises InvalidParameterError."""
 
     def one(name: str, reader: Callable[[str, str], Any], otherwise: Any = None) -> Any:
         text = query.get(name, "").strip()
@@ -75,8 +75,8 @@ def read(query: QueryDict, *, accept: str = "") -> Parameters:
 
     return Parameters(
         search=one("search", _text, ""),
-        page=one("page", _whole(LARGEST), 1),
-        per_page=one("per_page", _whole(MOST_PER_PAGE), PER_PAGE),
+        page=one("page", _integer_parser(MAX_PAGE), 1),
+        per_page=one("per_page", _integer_parser(MAX_PER_PAGE), PER_PAGE),
         is_paged=bool(query.get("page") or query.get("per_page")),
         format=one("format", _format) or (NDJSON if any(kind in accept for kind in NDJSON_TYPES) else JSON),
         full=one("full", _boolean),
@@ -98,15 +98,15 @@ def read(query: QueryDict, *, accept: str = "") -> Parameters:
 
 
 def _text(name: str, text: str) -> str:
-    if len(text) > LONGEST_SEARCH or "\x00" in text:
-        raise BadParameter(name, f"Write at most {LONGEST_SEARCH} characters.")
+    if len(text) > MAX_SEARCH_LENGTH or "\x00" in text:
+        raise InvalidParameterError(name, f"Write at most {MAX_SEARCH_LENGTH} characters.")
     return text
 
 
-def _whole(most: int) -> Callable[[str, str], int]:
+def _integer_parser(maximum: int) -> Callable[[str, str], int]:
     def read_whole(name: str, text: str) -> int:
-        if not re.fullmatch(r"[0-9]{1,10}", text) or not 1 <= int(text) <= most:
-            raise BadParameter(name, f"Write a whole number from 1 to {most}.")
+        if not re.fullmatch(r"[0-9]{1,10}", text) or not 1 <= int(text) <= maximum:
+            raise InvalidParameterError(name, f"Write a whole number from 1 to {maximum}.")
         return int(text)
 
     return read_whole
@@ -114,13 +114,13 @@ def _whole(most: int) -> Callable[[str, str], int]:
 
 def _number(name: str, text: str) -> float:
     if not re.fullmatch(r"[0-9]{1,7}(\.[0-9]{1,6})?", text):
-        raise BadParameter(name, "Write a number, such as 5 or 2.5.")
+        raise InvalidParameterError(name, "Write a number, such as 5 or 2.5.")
     return float(text)
 
 
 def _boolean(name: str, text: str) -> bool:
     if text.lower() not in ("true", "false", "1", "0"):
-        raise BadParameter(name, "Write true or false.")
+        raise InvalidParameterError(name, "Write true or false.")
     return text.lower() in ("true", "1")
 
 
@@ -130,18 +130,20 @@ def _uuid(name: str, text: str) -> UUID:
             return UUID(text)
     except ValueError:
         pass
-    raise BadParameter(name, "Write an id as this service gives it, such as 3f7b145d-84af-42d7-8fae-eaca714b02b2.")
+    raise InvalidParameterError(
+        name, "Write an id as this service gives it, such as 3f7b145d-84af-42d7-8fae-eaca714b02b2."
+    )
 
 
 def _format(name: str, text: str) -> str:
     if text.lower() not in (JSON, NDJSON):
-        raise BadParameter(name, "Write json or ndjson.")
+        raise InvalidParameterError(name, "Write json or ndjson.")
     return text.lower()
 
 
 def _moment(name: str, text: str) -> datetime:
-    """A moment of ISO 8601, or a day, which means its first moment; without a zone it is UTC."""
-    text = text.replace(" ", "T" if re.fullmatch(r"\S{10} \S+", text) else "+")  # a plus that was not escaped
+    """Parse an ISO 8601 datetime, or a date as midnight. The default time zone is UTC."""
+    text = text.replace(" ", "T" if re.fullmatch(r"\S{10} \S+", text) else "+")  # an unescaped "+" arrives as a space
     try:
         day = parse_date(text)
         moment = datetime(day.year, day.month, day.day) if day else parse_datetime(text)  # noqa: DTZ001 (its zone comes next)
@@ -149,12 +151,14 @@ def _moment(name: str, text: str) -> datetime:
             return (moment if moment.tzinfo else moment.replace(tzinfo=UTC)).astimezone(UTC)
     except (ValueError, OverflowError):
         pass
-    raise BadParameter(name, "Write a date and time, such as 2026-11-24T10:30:00Z, or a date, such as 2026-11-24.")
+    raise InvalidParameterError(
+        name, "Write a date and time, such as 2026-11-24T10:30:00Z, or a date, such as 2026-11-24."
+    )
 
 
 def _time(name: str, text: str) -> time:
     if not (parts := TIME.fullmatch(text)):
-        raise BadParameter(name, "Write a time of day, such as 09:30.")
+        raise InvalidParameterError(name, "Write a time of day, such as 09:30.")
     return time(int(parts[1]), int(parts[2]))
 
 
@@ -163,17 +167,19 @@ def _day(name: str, text: str) -> str:
     for code, day in zip(DAYS, DAY_NAMES, strict=True):
         if wanted in (code, day[:3].upper(), day.upper()):
             return code
-    raise BadParameter(name, "Write a day of the week: MO, TU, WE, TH, FR, SA or SU.")
+    raise InvalidParameterError(name, "Write a day of the week: MO, TU, WE, TH, FR, SA or SU.")
 
 
 def _postcode(name: str, text: str) -> Postcode:
-    found = Postcode.objects.filter(code="".join(text.upper().split())[:10]).first()
-    if found is None:
-        raise BadParameter(name, "Write a full postcode in this area. We could not find this one.")
-    return found
+    postcode = Postcode.objects.filter(code="".join(text.upper().split())[:10]).first()
+    if postcode is None:
+        raise InvalidParameterError(name, "Write a full postcode in this area. We could not find this one.")
+    return postcode
 
 
 def _near(postcode: Postcode | None, metres: float | None) -> Near | None:
     if metres is not None and postcode is None:
-        raise BadParameter("proximity", "Write postcode as well: the distance is measured from there, in metres.")
+        raise InvalidParameterError(
+            "proximity", "Write postcode as well: the distance is measured from there, in metres."
+        )
     return Near(postcode, metres) if postcode else None

@@ -1,5 +1,4 @@
-"""How the feed answers: JSON that any web page may read, that a reader may keep and ask about again, and
-refusals in words."""
+"""JSON responses for the API, with CORS, conditional requests and error messages."""
 
 from collections.abc import Callable
 from functools import wraps
@@ -11,15 +10,15 @@ from django.utils.http import http_date
 from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import conditional_page
 
-from localoffer.oruk.last_modified import last_of_all
-from localoffer.oruk.pagination import Listed, envelope, lines
-from localoffer.oruk.parameters import NDJSON, BadParameter, Parameters, read
+from localoffer.oruk.last_modified import latest_change
+from localoffer.oruk.pagination import ResultSet, envelope, stream_ndjson
+from localoffer.oruk.parameters import NDJSON, InvalidParameterError, Parameters, parse_parameters
 
 Values = dict[str, Any]
 View = Callable[..., HttpResponseBase]
 METHODS = ("GET", "HEAD", "OPTIONS")
-OPEN = {"Access-Control-Allow-Origin": "*", "Access-Control-Expose-Headers": "ETag, Last-Modified"}
-# What a browser asks before it sends a header that is not a plain one, such as If-None-Match.
+CORS_HEADERS = {"Access-Control-Allow-Origin": "*", "Access-Control-Expose-Headers": "ETag, Last-Modified"}
+# Browsers send a preflight request before using a header such as If-None-Match.
 PREFLIGHT = {
     "Access-Control-Allow-Methods": ", ".join(METHODS),
     "Access-Control-Allow-Headers": "Accept, Cache-Control, If-Modified-Since, If-None-Match",
@@ -28,58 +27,62 @@ PREFLIGHT = {
 
 
 def endpoint(view: View) -> View:
-    """Wraps a view: open to every origin, GET only, with ETag and 304; a bad parameter is a 400 in words."""
-    kept = conditional_page(view)
+    """Decorate a read-only API view with CORS, ETag handling and a 400 response for invalid parameters."""
+    conditional_view = conditional_page(view)
 
     @wraps(view)
-    def answered(request: HttpRequest, **named: Any) -> HttpResponseBase:
+    def wrapper(request: HttpRequest, **named: Any) -> HttpResponseBase:
         if request.method == "OPTIONS":
             response: HttpResponseBase = HttpResponse(status=204, headers=PREFLIGHT)
         elif request.method not in METHODS:
-            response = refusal(
+            response = error_response(
                 "This address can only be read. Use GET.", status=405, headers={"Allow": ", ".join(METHODS)}
             )
         else:
             try:
-                response = kept(request, **named)
-            except BadParameter as bad:
-                response = refusal(bad.advice, status=400, parameter=bad.name)
-        for name, value in OPEN.items():
+                response = conditional_view(request, **named)
+            except InvalidParameterError as error:
+                response = error_response(error.advice, status=400, parameter=error.name)
+        for name, value in CORS_HEADERS.items():
             response.headers[name] = value
         return response
 
-    # Nothing can be changed here, and a program that tries is told so in its own terms, not asked for a form's token.
-    return csrf_exempt(answered)
+    # The API is read-only, so a POST should get a JSON 405 rather than a CSRF failure page.
+    return csrf_exempt(wrapper)
 
 
-def refusal(words: str, *, status: int, headers: dict[str, str] | None = None, **more: str) -> JsonResponse:
+def error_response(words: str, *, status: int, headers: dict[str, str] | None = None, **more: str) -> JsonResponse:
     return JsonResponse({"error": words} | more, status=status, headers=headers)
 
 
-def a_list(request: HttpRequest, listed: Callable[[Parameters], Listed]) -> HttpResponseBase:
-    """A page of a list, or all of it as lines."""
-    asked = read(request.GET, accept=request.headers.get("Accept", ""))
-    if asked.format == NDJSON:
-        headers = _kept_until_changed(is_stream=True)
-        return StreamingHttpResponse(lines(listed(asked)), content_type="application/x-ndjson", headers=headers)
-    return document(envelope(listed(asked), asked), headers=_kept_until_changed())
+def list_response(request: HttpRequest, listed: Callable[[Parameters], ResultSet]) -> HttpResponseBase:
+    """Return one page of results, or all of them as NDJSON."""
+    params = parse_parameters(request.GET, accept=request.headers.get("Accept", ""))
+    if params.format == NDJSON:
+        headers = _cache_headers(is_stream=True)
+        return StreamingHttpResponse(
+            stream_ndjson(listed(params)), content_type="application/x-ndjson", headers=headers
+        )
+    return document(envelope(listed(params), params), headers=_cache_headers())
 
 
-def an_object(found: Values | None, *, what: str) -> HttpResponse:
-    """One object; None is a 404, whether it never was or may not be seen."""
+def object_response(found: Values | None, *, what: str) -> HttpResponse:
+    """Return one object, or the same 404 whether it is missing or not public."""
     if found is None:
-        return refusal(f"There is no {what} with this id here.", status=404)
-    return document(found, headers=_kept_until_changed())
+        return error_response(f"There is no {what} with this id here.", status=404)
+    return document(found, headers=_cache_headers())
 
 
 def document(values: Values, *, headers: dict[str, str] | None = None) -> JsonResponse:
     return JsonResponse(values, json_dumps_params={"ensure_ascii": False}, headers=headers)
 
 
-def _kept_until_changed(*, is_stream: bool = False) -> dict[str, str]:
-    """A copy may be kept, but must be asked about each time: a listing can be taken down at any moment. A stream has no hash
-    before its end, so it is known by the exact moment of the last change, as a weak tag (RFC 9110, 8.8.3)."""
-    moment = last_of_all()
+def _cache_headers(*, is_stream: bool = False) -> dict[str, str]:
+    """Allow caching but require revalidation, because a listing can be taken down at any time.
+
+    A stream cannot be hashed in advance, so its ETag is weak (RFC 9110, 8.8.3) and based on the latest change.
+    """
+    moment = latest_change()
     headers = {"Cache-Control": "public, no-cache", "Vary": "Accept"}
     if moment:
         headers["Last-Modified"] = http_date(moment.timestamp())

@@ -1,5 +1,4 @@
-"""Which records the public may have, and which of them a request asks for. What is not public is nowhere:
-not in a list, not by its id, not inside another record."""
+"""Querysets and filters for the API. A non-public record never appears in a list, by ID or nested in another record."""
 
 import re
 from collections.abc import Callable, Collection, Iterable
@@ -20,17 +19,17 @@ from search.documents import Point
 from search.models import Postcode
 from signpost.geo import METRES_PER_MILE, miles_between
 
-METRES_A_DEGREE = 111_000.0
+METRES_PER_DEGREE = 111_000.0
 OUTCODE = re.compile(r"[0-9][A-Z]{2}$")
 
 
 def organizations() -> QuerySet[Organization]:
-    """Those with a listing that is public."""
+    """Return organisations that have a public listing."""
     return Organization.objects.filter(pk__in=_of_public("organization_id"))
 
 
 def without_organization() -> ServiceQuerySet:
-    """Public listings that no organisation is known of; each stands for its own (interchange 1)."""
+    """Return public listings with no organisation. The API gives each a placeholder organisation."""
     return Service.objects.published().filter(organization__isnull=True)
 
 
@@ -39,58 +38,69 @@ def _of_public(field: str) -> QuerySet[Service, UUID]:
 
 
 def places() -> QuerySet[ServiceAtLocation]:
-    """Public listings at their places."""
+    """Return the venues of public listings."""
     return ServiceAtLocation.objects.filter(service__in=Service.objects.published())
 
 
-# Filters: each gives a condition on a listing.
+# Filters
 
 
-def holding_words(text: str) -> Q:
-    """Every word stands somewhere in the listing's own words or its organisation's name."""
-    found = Q()
+def matching_text(text: str) -> Q:
+    """Match listings with every word of `text` in their name, alternative name, description or organisation name."""
+    condition = Q()
     for word in text.split():
-        found &= (
+        condition &= (
             Q(name__icontains=word)
             | Q(alternate_name__icontains=word)
             | Q(description__icontains=word)
             | Q(organization__name__icontains=word)
         )
-    return found
+    return condition
 
 
-def only_in_secret(text: str) -> list[UUID]:
-    """Listings that hold a word of `text` only in what the public does not read of them: finding one by its secret
-    street would tell the street."""
-    held = Service.objects.published().needing_masking().with_secrets().filter(holding_words(text))
-    return [each.pk for each in held if not _still_says(text, _words_searched(each), said_of(each))]
+def matching_only_masked_text(text: str) -> list[UUID]:
+    """Return the listings that match `text` only through masked text. Finding one by its street would reveal the
+    street.
+    """
+    listings = Service.objects.published().needing_masking().with_secrets().filter(matching_text(text))
+    return [
+        listing.pk
+        for listing in listings
+        if not _matches_after_masking(text, _searchable_text(listing), said_of(listing))
+    ]
 
 
-def organizations_only_in_secret(text: str) -> list[UUID]:
-    """The same of organisations."""
-    found = Q()
+def organizations_matching_only_masked_text(text: str) -> list[UUID]:
+    """Like `matching_only_masked_text()`, for organisations."""
+    condition = Q()
     for word in text.split():
-        found &= Q(name__icontains=word) | Q(description__icontains=word)
+        condition &= Q(name__icontains=word) | Q(description__icontains=word)
     secret = Service.objects.needing_masking().exclude(organization=None).values("organization")
-    held = organizations().filter(found, pk__in=secret).prefetch_related(*get_organization_masking_prefetches())
-    said = ((each.pk, masked_organization(each)) for each in held)
-    return [key for key, each in said if not _still_says(text, f"{each.name} {each.description}", str)]
+    candidates = (
+        organizations().filter(condition, pk__in=secret).prefetch_related(*get_organization_masking_prefetches())
+    )
+    masked_pairs = ((organization.pk, masked_organization(organization)) for organization in candidates)
+    return [
+        key
+        for key, organization in masked_pairs
+        if not _matches_after_masking(text, f"{organization.name} {organization.description}", str)
+    ]
 
 
-def _words_searched(service: Service) -> str:
+def _searchable_text(service: Service) -> str:
     organization = service.organization.name if service.organization else ""
     return " ".join((service.name, service.alternate_name, service.description, organization))
 
 
-def _still_says(text: str, words: str, said: Callable[[str], str]) -> bool:
-    read = said(words).casefold()
-    return all(word.casefold() in read for word in text.split())
+def _matches_after_masking(text: str, content: str, mask: Callable[[str], str]) -> bool:
+    public_text = mask(content).casefold()
+    return all(word.casefold() in public_text for word in text.split())
 
 
 def published_names(keys: Collection[UUID]) -> dict[UUID, tuple[str, str]]:
-    """The name and address of those of `keys` that are public, as the public may read them."""
-    held = Service.objects.published().with_secrets().filter(pk__in=keys)
-    return {each.pk: (said_of(each)(each.name), each.get_absolute_url()) for each in held}
+    """Return the masked name and URL of each public listing in `keys`."""
+    listings = Service.objects.published().with_secrets().filter(pk__in=keys)
+    return {listing.pk: (said_of(listing)(listing.name), listing.get_absolute_url()) for listing in listings}
 
 
 def with_terms(terms: Collection[int]) -> Q:
@@ -102,39 +112,39 @@ def of_organization(key: UUID) -> Q:
 
 
 def schedules(*, day: str, starts: time | None, ends: time | None) -> QuerySet[Schedule]:
-    """Times that are on that day (MO to SU), start no earlier and end no later: one of them does all of it."""
-    found = Schedule.objects.all()
+    """Return schedules that fall on `day` (MO to SU) and within `starts` and `ends`."""
+    queryset = Schedule.objects.all()
     if day:
         anchor = Coalesce("dtstart", "valid_from")
-        found = found.annotate(anchor=anchor)
+        queryset = queryset.annotate(anchor=anchor)
         by_anchor = Q(byday="", anchor__iso_week_day=DAYS.index(day) + 1)
-        found = found.filter(
+        queryset = queryset.filter(
             Q(byday__icontains=day) | by_anchor & (Q(freq="WEEKLY") | Q(freq="", valid_from=F("valid_to")))
         )
     if starts:
-        found = found.filter(opens_at__gte=starts)
-    return found.filter(closes_at__lte=ends) if ends else found
+        queryset = queryset.filter(opens_at__gte=starts)
+    return queryset.filter(closes_at__lte=ends) if ends else queryset
 
 
 def at_times(times: QuerySet[Schedule]) -> Q:
-    """Listings with one of these times, everywhere or at a place."""
+    """Match listings that have one of these schedules, on the listing or at a venue."""
     return Q(pk__in=times.exclude(service=None).values("service")) | Q(
         pk__in=times.exclude(service_at_location=None).values("service_at_location__service")
     )
 
 
 def places_at_times(times: QuerySet[Schedule]) -> Q:
-    """Places with one of these times, or whose listing has it everywhere."""
+    """Match venues that have one of these schedules, or whose listing does."""
     return Q(pk__in=times.exclude(service_at_location=None).values("service_at_location")) | Q(
         service__in=times.exclude(service=None).values("service")
     )
 
 
 def places_within(centre: Point, metres: float) -> list[int]:
-    """Keys of the public places at most so far away. A masked one is nowhere, so it is never among them."""
-    height = metres / METRES_A_DEGREE
+    """Return the IDs of public venues within `metres` of `centre`. Confidential addresses never match."""
+    height = metres / METRES_PER_DEGREE
     width = height / max(cos(radians(centre.latitude)), 0.01)
-    rows: Iterable[Any] = (  # the ranges leave no point without a number
+    rows: Iterable[Any] = (  # the range filters exclude null coordinates
         places()
         .filter(
             location__mask_exact_address=False,
@@ -149,8 +159,11 @@ def places_within(centre: Point, metres: float) -> list[int]:
 
 
 def serving(postcode: Postcode) -> Q:
-    """Listings for who lives at that postcode: those that name no area, reach the whole country, or name
-    the postcode, its district, or (where it lies there) the council's area."""
+    """Match listings that serve a postcode.
+
+    These have no service area, are national, or name the postcode district or (if the postcode is in it) the
+    council's area.
+    """
     outcode = OUTCODE.sub("", postcode.code)
     named = Q(service_areas__name__iregex=rf"(^|[^a-z0-9]){outcode}([^a-z0-9]|$)")
     if area().name and postcode.council in ("", *area().codes):

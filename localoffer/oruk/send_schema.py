@@ -1,4 +1,4 @@
-"""The JSON Schema of the object `send`, made from the same choices and terms the records are checked by."""
+"""The JSON Schema for the `send` extension, generated from the models' choices and terms."""
 
 from typing import Any
 
@@ -22,11 +22,11 @@ from localoffer.models import (
 Schema = dict[str, Any]
 TEXT: Schema = {"type": "string"}
 DAY: Schema = {"type": "string", "format": "date"}
-YES_OR_NO: Schema = {"type": "boolean"}
+BOOLEAN: Schema = {"type": "boolean"}
 
 
 def send_schema(address: str) -> Schema:
-    """A schema for a whole service, that says of its `send` objects what they may hold."""
+    """Return a schema for a service that constrains only its `send` objects. `address` is the schema's URL."""
     parts = {
         "schedules": _list_of({"send": _ref("schedule")}),
         "cost_options": _list_of({"send": _ref("cost_option")}),
@@ -51,7 +51,7 @@ def send_schema(address: str) -> Schema:
                     "kind": _one_of(Kind) | {"description": "How results are grouped.", "default": "service"},
                     "also_called": _list(TEXT) | {"description": "Other names families use."},
                     "tier": _one_of(Tier) | {"description": "Who may come: anyone; some; after an assessment."},
-                    "short_break": YES_OR_NO | {"description": "Counts as a short break (2011 Regulations)."},
+                    "short_break": BOOLEAN | {"description": "Counts as a short break (2011 Regulations)."},
                     "short_break_kinds": _list(_one_of(ShortBreakKind))
                     | {"description": "When or what. Without it, it follows from the times."},
                     "diagnosis": _one_of(Diagnosis),
@@ -61,7 +61,7 @@ def send_schema(address: str) -> Schema:
                     "referral": _list(_one_of(Referral)) | {"description": "Who can ask."},
                     "waiting": _object(
                         {
-                            "open": YES_OR_NO,
+                            "open": BOOLEAN,
                             "weeks": {"type": "integer", "minimum": 0},
                             "as_of": DAY,
                             "meanwhile": TEXT | {"description": "What to do meanwhile."},
@@ -87,7 +87,7 @@ def send_schema(address: str) -> Schema:
             "accessibility": _object({"point": _term_of("access"), "answer": _one_of(Answer), "checked_on": DAY}),
             "location": _object(
                 {
-                    "mask_exact_address": YES_OR_NO
+                    "mask_exact_address": BOOLEAN
                     | {"description": "The address is secret: only the town and the postcode district are given."}
                 }
             ),
@@ -112,7 +112,7 @@ def _list_of(properties: Schema) -> Schema:
 
 
 def _object(properties: Schema, required: tuple[str, ...] = ()) -> Schema:
-    """Closed: a key that is none of ours is a mistake, and a null is one too."""
+    """Return a closed object schema, which rejects unknown keys and nulls."""
     return {"type": "object", "additionalProperties": False, "properties": properties, "required": list(required)}
 
 

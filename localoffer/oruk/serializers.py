@@ -1,7 +1,8 @@
-"""Records as Open Referral UK 3.0 objects, with what only we have in `send` (interchange 1).
+"""Serialise records as Open Referral UK 3.0 objects. Fields outside the standard go in `send`.
 
-Whatever has no value is left out, never null; what the standard requires and we lack gets the nearest true
-text. A masked place gives its town and postcode district, and nothing else that says where it is."""
+Empty values are omitted rather than null, and missing required fields get the closest accurate text. A confidential
+address shows only its town and postcode district.
+"""
 
 from collections.abc import Collection, Mapping
 from datetime import date, datetime, time
@@ -24,7 +25,7 @@ from localoffer.models import (
 )
 from localoffer.oruk.last_modified import in_utc, last_changes
 from localoffer.oruk.selectors import organizations
-from localoffer.oruk.send_text import of_access, of_time, with_words
+from localoffer.oruk.send_text import append_generated_text, describe_access, describe_schedule
 from localoffer.privacy.masking import masked, masked_organization, said_of
 from localoffer.taxonomy.identifiers import EXPORTED, term_id, term_shape
 from search.areas.current import area
@@ -34,47 +35,47 @@ Part = Service | ServiceAtLocation
 COUNTRY = "GB"
 
 
-class Shaper:
-    """Shapes a page of listings. Reads for all of them together what each needs besides its own parts."""
+class ServiceSerializer:
+    """Serialise a page of listings, loading their shared data in bulk."""
 
     def __init__(self, services: Collection[Service]) -> None:
         self.changes = last_changes(services)
-        for each in services:
-            masked(each)
-        parents = {each.organization.parent_organization_id for each in services if each.organization}
+        for service in services:
+            masked(service)
+        parents = {service.organization.parent_organization_id for service in services if service.organization}
         self.parents = public_parents(parents)
 
     def service(self, service: Service) -> Values:
-        """A listing with everything that hangs from it."""
-        return _given(
+        """Return a listing with all its nested objects."""
+        return _to_json(
             self.summary(service)
             | parts(service)
             | {
                 "languages": [
-                    {"id": each.oruk_id, "service_id": service.pk, "code": each.code, "name": each.name}
-                    for each in service.languages.all()
+                    {"id": item.oruk_id, "service_id": service.pk, "code": item.code, "name": item.name}
+                    for item in service.languages.all()
                 ],
                 "service_areas": [
                     {
-                        "id": each.oruk_id,
+                        "id": item.oruk_id,
                         "service_id": service.pk,
-                        "name": each.name,
-                        "extent": each.extent,
-                        "extent_type": each.extent_type,
-                        "uri": each.uri,
+                        "name": item.name,
+                        "extent": item.extent,
+                        "extent_type": item.extent_type,
+                        "uri": item.uri,
                     }
-                    for each in service.service_areas.all()
+                    for item in service.service_areas.all()
                 ],
                 "attributes": attributes(service),
-                "service_at_locations": [at_location(each) for each in service.places.all()],
+                "service_at_locations": [at_location(item) for item in service.places.all()],
             }
         )
 
     def summary(self, service: Service) -> Values:
-        """A listing without its lists: what the standard calls one-to-one fields."""
+        """Return a listing without its lists (the standard's one-to-one fields)."""
         changed = self.changes.get(service.pk)
         organization = self.organization_of(service)
-        return _given(
+        return _to_json(
             {
                 "id": service.pk,
                 "organization_id": organization["id"],
@@ -91,7 +92,7 @@ class Shaper:
                 "eligibility_description": service.eligibility_description,
                 "application_process": service.application_process,
                 "interpretation_services": service.interpretation_services,
-                "wait_time": with_words(
+                "wait_time": append_generated_text(
                     service.wait_time, waiting(service.waiting_open, service.waiting_weeks, service.waiting_as_of)
                 ),
                 **assured(service),
@@ -104,20 +105,20 @@ class Shaper:
 
     def organization_of(self, service: Service) -> Values:
         if service.organization is None:
-            return stand_in(service)
+            return placeholder_organization(service)
         return organization(service.organization, self.parents)
 
     def at_location(self, at: ServiceAtLocation, service: Service, *, full: bool) -> Values:
-        """A listing at one place, with the listing."""
+        """Return a service_at_location with its service nested."""
         listing = self.service(service) if full else self.summary(service)
         listing.pop("service_at_locations", None)
         return at_location(at) | {"service": listing}
 
 
-def taken_down(service: Service, changes: Mapping[UUID, datetime]) -> Values:
-    """All that a reader of the feed gets of a suspended listing (fetched `with_secrets`): that it must drop it, never why."""
+def suspended_stub(service: Service, changes: Mapping[UUID, datetime]) -> Values:
+    """Return the stub that tells clients to drop a suspended listing, without the reason. Load it `with_secrets()`."""
     changed = changes.get(service.pk)
-    return _given(
+    return _to_json(
         {
             "id": service.pk,
             "name": said_of(service)(service.name),
@@ -128,14 +129,14 @@ def taken_down(service: Service, changes: Mapping[UUID, datetime]) -> Values:
 
 
 def public_parents(keys: Collection[UUID | None]) -> set[UUID]:
-    """Those of `keys` that lead to an organisation one can follow."""
+    """Return the `keys` of organisations that the API exposes."""
     return set(organizations().filter(pk__in=[key for key in keys if key]).values_list("pk", flat=True))
 
 
 def organization(held: Organization, parents: Collection[UUID]) -> Values:
-    """An organisation (fetched with its secrets)."""
+    """Serialise an organisation, which must have `secrets_of_organization()` prefetched."""
     held = masked_organization(held)
-    return _given(
+    return _to_json(
         {
             "id": held.pk,
             "name": held.name,
@@ -147,27 +148,27 @@ def organization(held: Organization, parents: Collection[UUID]) -> Values:
             "parent_organization_id": held.parent_organization_id if held.parent_organization_id in parents else None,
             "organization_identifiers": [
                 {
-                    "id": each.oruk_id,
+                    "id": identifier.oruk_id,
                     "organization_id": held.pk,
-                    "identifier_scheme": each.identifier_scheme,
-                    "identifier_type": each.identifier_type or each.identifier_scheme or "other",
-                    "identifier": each.identifier,
+                    "identifier_scheme": identifier.identifier_scheme,
+                    "identifier_type": identifier.identifier_type or identifier.identifier_scheme or "other",
+                    "identifier": identifier.identifier,
                 }
-                for each in held.identifiers.all()
+                for identifier in held.identifiers.all()
             ],
         }
     )
 
 
-def stand_in(service: Service) -> Values:
-    """The organisation of a listing that none is known of: it is called as the listing is, and has its id."""
+def placeholder_organization(service: Service) -> Values:
+    """Return an organisation with the listing's own name and ID, for a listing that has none."""
     name = said_of(service)(service.name)
-    return _given({"id": service.pk, "name": name, "description": name})
+    return _to_json({"id": service.pk, "name": name, "description": name})
 
 
 def send(service: Service) -> Values:
-    """What neither ORUK nor HSDS has a field for. Its JSON Schema is `send_schema`."""
-    return _given(
+    """Return the fields that neither ORUK nor HSDS has. See `send_schema` for the schema."""
+    return _to_json(
         {
             "kind": service.kind,
             "also_called": service.also_called,
@@ -190,30 +191,32 @@ def send(service: Service) -> Values:
             "delivery": service.delivery,
             "reach": service.reach,
             "statutory": service.statutory,
-            "answers": [{"question": each.question, "answer": each.answer} for each in service.answers.all()],
+            "answers": [{"question": answer.question, "answer": answer.answer} for answer in service.answers.all()],
             "checked": {"on": service.checked_on, "by": service.checked_by, "role": service.checked_role},
         }
     )
 
 
 def assured(service: Service) -> Values:
-    """When somebody last said that it is right, and the address of whoever did: that of a source's assurer, unless
-    somebody said so later. It may be a person's own, so it is told only where families write to it anyway. We publish no
-    address of our own people or of a provider's."""
+    """Return the latest confirmation date and, if that came from a source, its assurer's email.
+
+    The email may be personal, so it is included only if it is already the listing's or organisation's public email.
+    Staff and provider emails are never published.
+    """
     if service.assured_date is None or (service.checked_on and service.checked_on > service.assured_date):
         return {"assured_date": service.checked_on}
-    written_to = {service.email, service.organization.email if service.organization else ""}
-    by = {"assurer_email": service.assurer_email} if service.assurer_email in written_to else {}
+    public_emails = {service.email, service.organization.email if service.organization else ""}
+    by = {"assurer_email": service.assurer_email} if service.assurer_email in public_emails else {}
     return {"assured_date": service.assured_date, **by}
 
 
 def attributes(service: Service) -> list[Values]:
-    found = []
+    results = []
     for link in service.terms.all():
         vocabulary = link.term.vocabulary.code
         if vocabulary in EXPORTED:
             key = term_id(vocabulary, link.term.code)
-            found.append(
+            results.append(
                 {
                     "id": uuid5(service.pk, str(key)),
                     "link_id": service.pk,
@@ -222,17 +225,17 @@ def attributes(service: Service) -> list[Values]:
                     "taxonomy_term": term_shape(link.term),
                 }
             )
-    return found
+    return results
 
 
 def parts(of: Part) -> Values:
-    """Times, prices, contacts and phones of a listing, or of it at a place."""
+    """Serialise the schedules, costs, contacts and phones of a listing or venue."""
     owner = {"service_id": of.pk} if isinstance(of, Service) else {"service_at_location_id": of.oruk_id}
     return {
-        "schedules": [owner | schedule(each) for each in of.schedules.all()],
-        "cost_options": [owner | cost_option(each) for each in of.cost_options.all()],
-        "contacts": [owner | contact(each) for each in of.contacts.all()],
-        "phones": [owner | phone(each) for each in of.phones.all()],
+        "schedules": [owner | schedule(item) for item in of.schedules.all()],
+        "cost_options": [owner | cost_option(item) for item in of.cost_options.all()],
+        "contacts": [owner | contact(item) for item in of.contacts.all()],
+        "phones": [owner | phone(item) for item in of.phones.all()],
     }
 
 
@@ -251,7 +254,7 @@ def schedule(each: Schedule) -> Values:
         "description": each.description,
         "schedule_link": each.schedule_link,
         "attending_type": each.attending_type,
-        "notes": with_words(each.notes, of_time(each.season, each.except_dates or ())),
+        "notes": append_generated_text(each.notes, describe_schedule(each.season, each.except_dates or ())),
         "send": {"season": each.season, "except": each.except_dates},
     }
 
@@ -284,7 +287,7 @@ def phone(each: Phone) -> Values:
 
 
 def at_location(at: ServiceAtLocation) -> Values:
-    return _given(
+    return _to_json(
         {
             "id": at.oruk_id,
             "service_id": at.service_id,
@@ -315,11 +318,11 @@ def location(place: Location) -> Values:
 
 
 def addresses(place: Location) -> list[Values]:
-    """Its one address, if anything is known of it."""
+    """Return a list of the location's one address, or an empty list."""
     if not place.public_address:
         return []
     secret = place.mask_exact_address
-    # An id of another feed could be looked up there.
+    # An ID from another feed could be used to look the address up there.
     key = None if secret else place.address_id
     return [
         {
@@ -330,7 +333,7 @@ def addresses(place: Location) -> list[Values]:
             "address_type": place.location_type,
             "country": place.country or COUNTRY,
             "city": Required(place.city or area().name),
-            # Required by the standard, so they stand even where there is nothing to say.
+            # The standard requires these, even when empty.
             "address_1": Required("" if secret else place.address_1),
             "state_province": Required("" if secret else place.state_province),
             "postal_code": Required(place.outcode if secret else place.postal_code),
@@ -344,28 +347,28 @@ def access(fact: AccessFact, place: Location) -> Values:
         "id": fact.oruk_id,
         "location_id": place.public_id,
         "description": fact.description,
-        "details": with_words(fact.details, of_access(name, fact.answer)),
+        "details": append_generated_text(fact.details, describe_access(name, fact.answer)),
         "url": fact.url,
         "send": {"point": code, "answer": fact.answer, "checked_on": fact.checked_on},
     }
 
 
 class Required(str):
-    """A text that is kept even when it is empty."""
+    """A string that is output even when empty."""
 
 
-def _given(value: Any) -> Any:
-    """`value` as JSON has it, without what has no value: keys of nothing are left out, at every depth."""
+def _to_json(value: Any) -> Any:
+    """Convert `value` to JSON types, omitting empty values at every depth."""
     match value:
         case dict():
-            shaped = {key: _given(inner) for key, inner in value.items()}
+            converted = {key: _to_json(inner) for key, inner in value.items()}
             return {
                 key: inner
-                for key, inner in shaped.items()
+                for key, inner in converted.items()
                 if inner not in (None, "", [], {}) or isinstance(value[key], Required)
             }
         case list() | tuple():
-            return [_given(inner) for inner in value]
+            return [_to_json(inner) for inner in value]
         case time():
             return value.strftime("%H:%M")
         case date():

@@ -1,5 +1,4 @@
-"""The addresses of the feed. The root stands with and without its slash, every other without, as the standard's
-validator asks for them."""
+"""API URLs. The standard's validator requests the root with and without a trailing slash, and the rest without."""
 
 from django.urls import path, re_path
 
@@ -21,5 +20,5 @@ urlpatterns = [
     path("v3/taxonomies/<uuid:key>", views.taxonomy, name="taxonomy"),
     path("v3/taxonomy_terms", views.taxonomy_terms, name="taxonomy-terms"),
     path("v3/taxonomy_terms/<uuid:key>", views.taxonomy_term, name="taxonomy-term"),
-    re_path(r"^v3/(?P<rest>.*)$", views.nothing),
+    re_path(r"^v3/(?P<rest>.*)$", views.not_found),
 ]

@@ -1,5 +1,8 @@
-"""What is kept secret stays so once the record that says what it is changes or goes: nothing would tell then what must be
-masked (`masking`). Words that go on standing are masked by what was, as long as that is known here, or lose it for good."""
+"""Keep confidential addresses and contacts out of public text after their record is edited or deleted.
+
+`masking` finds them from that record, so remaining text is masked with the old values while we still have them, or
+has them removed permanently.
+"""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping
@@ -25,92 +28,104 @@ from localoffer.privacy.masking import (
 )
 
 
-def keep_comments_masked(services: Collection[Any]) -> None:
-    """Writes down what the public reads of the comments on `services` (their keys), which are about to be deleted."""
+def redact_comments(services: Collection[Any]) -> None:
+    """Permanently mask the comments on listings that are about to be deleted. `services` are primary keys."""
     for comment in Comment.objects.filter(service__in=services).with_secrets():
         masked_comment(comment).save(update_fields=[*OF_A_COMMENT, "changed_address"])
 
 
-def keep_people_out_of_words(
+def redact_former_contacts(
     contacts: Iterable[Contact], *, now: Mapping[Any, Contact] | None = None, leaving: Collection[Any] = ()
 ) -> None:
-    """Takes the number and e-mail of people who did not agree, and who are no contacts any more or about to be none, out
-    of the sentences of their listings and of others of the organisation. A number on its own is the listing's, and stays;
-    so does one that a listing that runs there gives openly. `now` are the rows, by key, of those who are written over and
-    not deleted: what a row still says stays. `leaving` are the keys of listings that are deleted with them."""
+    """Remove former private contacts' phone numbers and emails from the text of their organisation's listings.
+
+    A value in a field of its own belongs to the listing and is left, as is one that a running listing there
+    publishes. `now` maps the keys of overwritten contacts to their new rows, whose remaining values are left.
+    `leaving` holds the keys of listings that are being deleted too.
+    """
     people = [contact for contact in contacts if not contact.is_public]
     prefetch_related_objects(people, "service", "service_at_location__service")
-    known: dict[Any, list[Secret]] = defaultdict(list)
+    secrets_by_owner: dict[Any, list[Secret]] = defaultdict(list)
     for person in people:
-        said = set(of_person(now[person.pk])) if now and person.pk in now else ()
-        known[_whose(_listing_of(person))] += [secret for secret in of_person(person) if secret not in said]
-    if not any(known.values()):
+        current = set(of_person(now[person.pk])) if now and person.pk in now else ()
+        secrets_by_owner[_owner_key(_listing_of(person))] += [
+            secret for secret in of_person(person) if secret not in current
+        ]
+    if not any(secrets_by_owner.values()):
         return
-    services = _listings(known)
+    services = _listings(secrets_by_owner)
     for service in services:
         if service.runs and service.pk not in leaving:
-            whose, given = _whose(service), " \n ".join(given_openly(service))
-            known[whose] = [secret for secret in known[whose] if not secret.pattern.search(given)]
+            owner, public_details = _owner_key(service), " \n ".join(given_openly(service))
+            secrets_by_owner[owner] = [
+                secret for secret in secrets_by_owner[owner] if not secret.pattern.search(public_details)
+            ]
     for service in services:
         stays = service.pk not in leaving
         for record in records(service):
             if stays or isinstance(record, Organization | Location | AccessFact):
-                _take_out(record, known[_whose(service)])
+                _redact(record, secrets_by_owner[_owner_key(service)])
 
 
 def _listing_of(contact: Contact) -> Service:
     return contact.service or contact.service_at_location.service
 
 
-def _whose(service: Service) -> Any:
-    """The key of its organisation, whose listings share their secrets; its own where it has none."""
+def _owner_key(service: Service) -> Any:
+    """Return the key of the listing's organisation, whose listings share masking, or its own key if it has none."""
     return service.organization_id or service.pk
 
 
-def _listings(whose: Collection[Any]) -> ServiceQuerySet:
-    return Service.objects.filter(Q(pk__in=whose) | Q(organization__in=whose)).with_parts()
+def _listings(owner_keys: Collection[Any]) -> ServiceQuerySet:
+    return Service.objects.filter(Q(pk__in=owner_keys) | Q(organization__in=owner_keys)).with_parts()
 
 
-def take_back_agreement(contact: Contact) -> None:
-    """Of somebody who agreed to be named, and is about to be taken away: keeps private from now on what is theirs alone. What
-    a listing of the organisation that runs, or somebody else there, gives too is not, and leaves the row, unless a number that
-    is theirs alone stands beside it."""
-    read = _listings([_whose(_listing_of(contact))]).shown_or_hidden()
-    others = (each for service in read for each in records(service))
-    given = " \n ".join(text for each in others if each != contact for text in whole_texts(each))
+def withdraw_consent(contact: Contact) -> None:
+    """Make a contact private before it is deleted, so that their own details are redacted.
+
+    A phone or email that a running listing of the organisation, or another contact there, also gives is not
+    personal. It is cleared from the row first, unless the same field also holds a number that is only theirs.
+    """
+    listings = _listings([_owner_key(_listing_of(contact))]).shown_or_hidden()
+    others = (record for service in listings for record in records(service))
+    published = " \n ".join(text for record in others if record != contact for text in whole_texts(record))
     for name in ("phone", "email"):
-        ways = list(of_person(Contact(**{name: getattr(contact, name)})))
-        if ways and all(way.pattern.search(given) for way in ways):
+        details = list(of_person(Contact(**{name: getattr(contact, name)})))
+        if details and all(detail.pattern.search(published) for detail in details):
             setattr(contact, name, "")
     contact.agreed_on, contact.agreed_with = None, ""
     changed = ("phone", "email", "agreed_on", "agreed_with")
     Contact.objects.filter(pk=contact.pk).update(**{name: getattr(contact, name) for name in changed})
 
 
-def keep_place_out_of_words(place: Location) -> None:
-    """Takes the address of a secret place, which is about to be deleted, out of all words that are masked by it."""
-    theirs = Q(left_places=place)
+def redact_location(place: Location) -> None:
+    """Permanently remove a confidential address from the text that it masks, before the location is deleted."""
+    condition = Q(left_places=place)
     if place.organization:
-        theirs |= Q(organization=place.organization)
-        _take_out(place.organization, tuple(of_place(place, ())), also_whole=True)
-    for service in Service.objects.filter(theirs).distinct().with_parts():
+        condition |= Q(organization=place.organization)
+        _redact(place.organization, tuple(of_place(place, ())), also_whole=True)
+    for service in Service.objects.filter(condition).distinct().with_parts():
         for record in records(service):
-            _take_out(record, tuple(of_place(place, [service.name])), also_whole=True)
+            _redact(record, tuple(of_place(place, [service.name])), also_whole=True)
 
 
-def gives_away(*, now: Iterable[Any], then: Iterable[Any]) -> bool:
-    """Whether a listing that is at the places `now` (their keys) would leave a secret one for an open one, were it at those of
-    `then` again: an address that came to be kept secret often stands at both."""
-    left, taken = set(now) - set(then), set(then) - set(now)
-    opened = Location.objects.filter(pk__in=taken, mask_exact_address=False)
-    return opened.exists() and Location.objects.secret().filter(pk__in=left).exists()
+def would_reveal_address(*, now: Iterable[Any], then: Iterable[Any]) -> bool:
+    """Return whether reverting from the locations `now` to `then` swaps a confidential one for a public one.
+
+    Both are often the same address, from before and after it was made confidential.
+    """
+    vacated, restored = set(now) - set(then), set(then) - set(now)
+    public = Location.objects.filter(pk__in=restored, mask_exact_address=False)
+    return public.exists() and Location.objects.secret().filter(pk__in=vacated).exists()
 
 
-def _take_out(record: Model, known: Collection[Secret], *, also_whole: bool = False) -> None:
-    """For good. A text that must be whole, such as a web address, goes as such, or stays."""
+def _redact(record: Model, secrets: Collection[Secret], *, also_whole: bool = False) -> None:
+    """Permanently mask `record`. Fields that cannot be partly masked, such as URLs, are blanked if `also_whole`, or
+    else left.
+    """
     safe = {
         field.attname: "" if must_be_whole(field) else text
-        for field, text in safe_texts(record, known)
+        for field, text in safe_texts(record, secrets)
         if also_whole or not must_be_whole(field)
     }
     for name, text in safe.items():
@@ -119,9 +134,11 @@ def _take_out(record: Model, known: Collection[Secret], *, also_whole: bool = Fa
         record.save(update_fields=[*safe])
 
 
-def keep_what_is_left_secret(place: Location, *, left_by: Service) -> None:
-    """Remembers a secret `place` that a listing has left, or is about to, so that words go on being masked by it: with the
-    organisation, or with the listing where there is none or the place is another's."""
+def retain_vacated_location(place: Location, *, left_by: Service) -> None:
+    """Link a confidential location that a listing is leaving to its organisation, so that it goes on masking text.
+
+    It is linked to the listing instead if there is no organisation, or if the location belongs to another.
+    """
     if left_by.organization_id and place.organization_id is None:
         place.organization_id = left_by.organization_id
         Location.objects.filter(pk=place.pk).update(organization=place.organization_id)
@@ -129,8 +146,8 @@ def keep_what_is_left_secret(place: Location, *, left_by: Service) -> None:
         left_by.left_places.add(place)
 
 
-def keep_former_address_secret(before: Location, now: Location) -> None:
-    """Remembers a secret place as it was `before`, as a place of its own, where it has another address `now`."""
+def retain_former_address(before: Location, now: Location) -> None:
+    """Save the old address of a confidential location as a separate location, so that it goes on masking text."""
     if not before.mask_exact_address or set(of_place(before, ())) <= set(of_place(now, ())):
         return
     former = copy(before)
@@ -138,4 +155,4 @@ def keep_former_address_secret(before: Location, now: Location) -> None:
     former.description = "Previous address. It is kept so that it can be hidden wherever older text mentions it."
     former.save()
     for service in Service.objects.filter(places__location=before.pk).distinct():
-        keep_what_is_left_secret(former, left_by=service)
+        retain_vacated_location(former, left_by=service)

@@ -7,7 +7,7 @@ from typing import Any
 from django.db.models import Min
 from django.utils.feedgenerator import Atom1Feed, get_tag_uri
 
-from localoffer.lib.text import legible
+from localoffer.lib.text import strip_control_characters
 from localoffer.models import GuidePage, Kind, Service
 from localoffer.search.query_string import Question, without_postcodes
 from search.crisis.detection import Urgent
@@ -25,7 +25,7 @@ class Feed(Atom1Feed):
     """An Atom feed without the characters that XML cannot hold: they come along with what is copied from a PDF."""
 
     def add_item(self, title: str, link: str, description: str, *more: Any, **named: Any) -> None:
-        super().add_item(legible(title), link, legible(description), *more, **named)
+        super().add_item(strip_control_characters(title), link, strip_control_characters(description), *more, **named)
 
     def add_item_elements(self, handler: Any, item: dict[str, Any]) -> None:
         # Django marks every summary as HTML, which a feed reader would render. Ours are plain text.
@@ -37,7 +37,7 @@ def feed(asked: Asked, answer: Answer, *, site: str, today: date) -> str:
     """All that fits a search, what was added last first. What to do in danger stands before them, unaltered, as on the page."""
     question = Question.of(asked).shared
     made = Feed(
-        title=legible(f"Local Offer: {_heading(asked, answer)}"),
+        title=strip_control_characters(f"Local Offer: {_heading(asked, answer)}"),
         link=site + question.href,
         feed_url=site + question.feed,
         description="",

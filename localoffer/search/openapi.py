@@ -3,7 +3,7 @@ OpenAPI 3.1 has it. Codes are those that this directory has now."""
 
 from django.urls import reverse
 
-from localoffer.oruk.openapi import LICENCE, NUMBER, TEXT, WHOLE, Values
+from localoffer.oruk.openapi import LICENCE, NUMBER, TEXT, INTEGER, Values
 from search import registry
 from search.documents import FACETS, FACETS_THAT_ADD_UP
 from search.parser import NAMES_OF_OURS, REFUSED
@@ -64,7 +64,7 @@ def _parameters() -> dict[str, Values]:
         "literal": (TEXT | {"enum": ["1"]}, "Take q word for word: no understanding, no spelling."),
         "sort": (TEXT | {"enum": [*SORTS], "default": SORTS[0]}, "near needs a place."),
         "page": (
-            WHOLE | {"minimum": 1, "maximum": LAST_PAGE, "default": 1},
+            INTEGER | {"minimum": 1, "maximum": LAST_PAGE, "default": 1},
             f"{PAGE_SIZE} results a page. An urgent query adds support services to page 1.",
         ),
         HELP_NOW[0]: (TEXT | {"enum": [HELP_NOW[1]]}, "Somebody is in danger: `urgent` comes whatever q says."),
@@ -119,12 +119,12 @@ SCHEMAS: dict[str, Values] = {
     "Answer": _object(
         {
             "query": TEXT,
-            "total": WHOLE | {"description": "How many fit all that was asked; results may go on with what comes close."},
-            "page": WHOLE,
-            "pages": WHOLE,
+            "total": INTEGER | {"description": "How many fit all that was asked; results may go on with what comes close."},
+            "page": INTEGER,
+            "pages": INTEGER,
             "results": _RESULTS,
             "facets": _object(
-                {}, **{facet: _list(_object({"value": TEXT, "name": TEXT, "count": WHOLE})) for facet in FACETS}
+                {}, **{facet: _list(_object({"value": TEXT, "name": TEXT, "count": INTEGER})) for facet in FACETS}
             ),
         },
         understood=_list(_object({"filter": TEXT, "value": TEXT, "text": TEXT, "without": ADDRESS})),
@@ -134,7 +134,7 @@ SCHEMAS: dict[str, Values] = {
         ),
         problems=_list(TEXT),
         decisions=_RESULTS,
-        relaxations=_list(_object({"without": TEXT, "total": WHOLE, "url": ADDRESS})),
+        relaxations=_list(_object({"without": TEXT, "total": INTEGER, "url": ADDRESS})),
     ),
     "Result": _object(
         {"kind": TEXT, "id": TEXT, "title": TEXT, "url": ADDRESS, "reach": TEXT | {"enum": ["place", "city", "national"]}},

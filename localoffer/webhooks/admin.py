@@ -34,7 +34,7 @@ class WebhookForm(WagtailAdminModelForm):
         address: str = self.cleaned_data["address"]
         if urlsplit(address).scheme != "https":
             raise ValidationError("Enter a URL that starts with https://.")
-        if safe_http.is_inside(urlsplit(address).hostname or ""):
+        if safe_http.is_private_host(urlsplit(address).hostname or ""):
             raise ValidationError("This URL points to a private network. Enter a public URL.")
         return address
 

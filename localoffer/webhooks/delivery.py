@@ -85,9 +85,9 @@ def send(message: WebhookMessage) -> None:
     signed = headers(message.webhook.secret, key=f"msg_{message.key.hex}", timestamp=int(now.timestamp()), body=body)
     status = 0
     try:
-        status = safe_http.ask("POST", message.webhook.address, headers=signed, body=body).status
+        status = safe_http.send_request("POST", message.webhook.address, headers=signed, body=body).status
         answered = f"HTTP {status}"
-    except safe_http.NotReachedError as error:
+    except safe_http.RequestError as error:
         answered = f"No response: {error}"
     _keep(message, status, answered, now)
 

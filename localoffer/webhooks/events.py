@@ -18,7 +18,7 @@ from localoffer.models import (
     Webhook,
     WebhookMessage,
 )
-from localoffer.oruk.serializers import Shaper
+from localoffer.oruk.serializers import ServiceSerializer
 from signpost.transactions import batch_transaction, delete_in_batches
 
 BATCH = 50
@@ -73,7 +73,7 @@ def _take_batch() -> tuple[int, int]:
 def _digests(keys: Iterable[UUID]) -> dict[UUID, str]:
     """Of those that are public."""
     services = list(Service.objects.published().with_parts().filter(pk__in=keys))
-    shaper = Shaper(services)
+    shaper = ServiceSerializer(services)
     return {each.pk: _digest(shaper.service(each)) for each in services}
 
 

@@ -79,7 +79,7 @@ def test_an_ndjson_line_over_a_limit_is_one_rejected_row(tmp_path, line, message
 
 
 def test_a_feed_page_that_is_too_deep_rejects_the_feed(monkeypatch):
-    monkeypatch.setattr(safe_http, "get", lambda *args, **kwargs: safe_http.Answered(200, body=DEEP_JSON))
+    monkeypatch.setattr(safe_http, "get", lambda *args, **kwargs: safe_http.Response(200, body=DEEP_JSON))
 
     with pytest.raises(UnreadableInputError, match="page=1 is nested more than"):
         next(sources.rows("https://feed.example/services"))
@@ -87,7 +87,7 @@ def test_a_feed_page_that_is_too_deep_rejects_the_feed(monkeypatch):
 
 def test_the_total_size_of_a_feed_or_file_is_limited(monkeypatch, tmp_path):
     body = json.dumps({"contents": [a_service()]}).encode()
-    monkeypatch.setattr(safe_http, "get", lambda *args, **kwargs: safe_http.Answered(200, body=body))
+    monkeypatch.setattr(safe_http, "get", lambda *args, **kwargs: safe_http.Response(200, body=body))
     monkeypatch.setattr(limits, "MAX_SERVICES_BYTES", 50)
 
     for place in ("https://feed.example/services", str(write(tmp_path / "feed.json", body))):
@@ -159,9 +159,9 @@ def test_front_matter_over_a_limit_is_rejected(front, message):
 
 
 def test_markdown_that_cannot_be_rendered_quickly_is_rejected():
-    assert "nested more than 40" in safe_markdown.refusals("- " * 2_000 + "item")[0]
-    assert "backticks" in safe_markdown.refusals("`" * 20_000)[0]
-    assert not safe_markdown.refusals("- " * 60 + "\n\n- one\n    - two\n\n```\ncode\n```")
+    assert "nested more than 40" in safe_markdown.validate_markdown("- " * 2_000 + "item")[0]
+    assert "backticks" in safe_markdown.validate_markdown("`" * 20_000)[0]
+    assert not safe_markdown.validate_markdown("- " * 60 + "\n\n- one\n    - two\n\n```\ncode\n```")
 
 
 @pytest.mark.django_db

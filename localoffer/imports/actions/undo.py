@@ -39,7 +39,7 @@ from localoffer.models import (
     Suspension,
     Way,
 )
-from localoffer.privacy.actions import gives_away
+from localoffer.privacy.actions import would_reveal_address
 from localoffer.taxonomy.actions import MERGED, dropped_since, of_now, points_of_now
 from signpost.transactions import batch_transaction, batched, update_in_batches
 
@@ -291,7 +291,7 @@ def _check_confidential_addresses(
     """Raise ConfidentialAddressError if reverting these venue changes would reveal an address."""
     before = {key: old["location_id"] for key, old in changed.items() if "location_id" in old}
     now = ServiceAtLocation.objects.filter(pk__in=[*created, *before]).values_list("location_id", flat=True)
-    if gives_away(now=now, then=[*before.values(), *(at.location_id for at in removed)]):
+    if would_reveal_address(now=now, then=[*before.values(), *(at.location_id for at in removed)]):
         raise ConfidentialAddressError
 
 

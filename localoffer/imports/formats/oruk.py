@@ -12,7 +12,7 @@ from localoffer.imports.types import Listing, OrganisationRow, PlaceRow, Values
 from localoffer.lib.contacts import is_a_person
 from localoffer.lib.formatting import waiting
 from localoffer.lib.phone_numbers import normalize_numbers
-from localoffer.lib.tokens import unguessable
+from localoffer.lib.tokens import opaque_id
 from localoffer.models import (
     Answer,
     Carer,
@@ -31,7 +31,7 @@ from localoffer.models import (
     Status,
     Tier,
 )
-from localoffer.oruk.send_text import of_access, of_time, without_words
+from localoffer.oruk.send_text import describe_access, describe_schedule, strip_generated_text
 
 # Fields found only on organisations, taxonomies and terms.
 NON_SERVICE_FIELDS = ("website", "organization_identifiers", "parent_organization_id", "services", "taxonomy", "term_uri", "version")  # fmt: skip
@@ -50,7 +50,7 @@ def listing(value: dict[str, Any], *, terms: Terms, source: str) -> Listing:
         raise InvalidRowError("status", "is missing: this looks like an organisation or a term, not a service")
     if SOURCE_ID_KEY in value and not value[SOURCE_ID_KEY]:
         # For a CSV row with no ID, `key` is derived from the name and postcode, which may be confidential.
-        opaque_key = unguessable(key, of="listing-of-a-table")
+        opaque_key = opaque_id(key, of="listing-of-a-table")
         return replace(_Mapper(row, opaque_key, terms).listing(), source_id=str(key))
     return _Mapper(row, key, terms).listing()
 
@@ -251,7 +251,7 @@ class _Mapper(Mapper):
             "description": row.text("description") or "",
             "schedule_link": row.url("schedule_link") or "",
             "attending_type": row.text("attending_type", 255) or "",
-            "notes": without_words(row.text("notes") or "", of_time(season, cancelled)),
+            "notes": strip_generated_text(row.text("notes") or "", describe_schedule(season, cancelled)),
         }
         self.note(send)
         self.note_part(row)
@@ -472,7 +472,7 @@ class _Mapper(Mapper):
             "point": point or "",
             "answer": answer or Answer.NOT_ASKED.value,
             "description": description,
-            "details": without_words(row.text("details") or "", of_access(name, answer or Answer.NOT_ASKED)),
+            "details": strip_generated_text(row.text("details") or "", describe_access(name, answer or Answer.NOT_ASKED)),
             "url": row.url("url") or "",
             "checked_on": send.day("checked_on"),
         }
@@ -500,7 +500,7 @@ def _with_extension(phone: Values) -> str:
 def _strip_generated_wait(values: Values) -> Values:
     """Remove the text that a Signpost feed generates from `send.waiting` from `wait_time`."""
     generated = waiting(*(values.get(f"waiting_{name}") for name in ("open", "weeks", "as_of")))
-    own = without_words(values.pop("wait_time", ""), generated)
+    own = strip_generated_text(values.pop("wait_time", ""), generated)
     return values | ({"wait_time": own} if own else {})
 
 

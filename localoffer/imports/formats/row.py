@@ -15,7 +15,7 @@ from django.core.exceptions import ValidationError
 from django.core.validators import validate_email
 from django.db.models import TextChoices
 
-from localoffer.lib.text import legible
+from localoffer.lib.text import strip_control_characters
 
 # Real services are nested only a few levels deep.
 MAX_DEPTH = 40
@@ -47,14 +47,14 @@ def strip_markup(text: str) -> str:
     """Convert HTML to plain text, with paragraphs and list items as lines. Scripts and styles are dropped."""
     if text.isprintable() and "<" not in text and "&" not in text:
         return text.strip()
-    text = legible(text.replace("\r\n", "\n").replace("\r", "\n"))
+    text = strip_control_characters(text.replace("\r\n", "\n").replace("\r", "\n"))
     text = text.encode("utf-8", "replace").decode("utf-8")
     if "<" in text:
         text = nh3.clean(ITEMS.sub("\n- ", BLOCKS.sub("\n", text)), tags=set())
         text = re.sub(r"[ \t]*\n(?:[ \t]*\n)+", "\n\n", html.unescape(text))
     elif "&" in text:
         text = html.unescape(text)
-    return legible(text).strip()
+    return strip_control_characters(text).strip()
 
 
 def collapse_whitespace(text: str) -> str:
@@ -96,7 +96,7 @@ def _sanitize(value: Any, field: str, depth: int, budget: list[int]) -> Any:
 def _text(value: str) -> str:
     if value.isprintable():  # fast path
         return value
-    return legible(value).encode("utf-8", "replace").decode("utf-8")
+    return strip_control_characters(value).encode("utf-8", "replace").decode("utf-8")
 
 
 @cache

@@ -32,7 +32,7 @@ from localoffer.models import (
     SourceRecord,
     Status,
 )
-from localoffer.privacy.actions import keep_former_address_secret, keep_people_out_of_words, keep_what_is_left_secret
+from localoffer.privacy.actions import retain_former_address, redact_former_contacts, retain_vacated_location
 
 # Listings written in one transaction, which holds SQLite's write lock.
 LISTINGS_PER_TRANSACTION = 50
@@ -120,7 +120,7 @@ class Batch:
         vacated = self._vacated_confidential_venues()
         people = list(Contact.objects.filter(pk__in=self.changes.altered[Contact]))
         for before in Location.objects.secret().filter(pk__in=self.changes.altered[Location]):
-            keep_former_address_secret(before, self.stored.locations[before.pk])
+            retain_former_address(before, self.stored.locations[before.pk])
         for model in ORDER:
             if rows := self.changes.new[model]:
                 create_with_history(rows, **self.how)
@@ -130,9 +130,9 @@ class Batch:
         # Delete after writing, or the writes would restore text that deletion redacts.
         for gone, rows in _by_model(self.changes.leaving).items():
             gone._default_manager.filter(pk__in=[row.pk for row in rows]).delete()
-        keep_people_out_of_words(people, now=self.changes.altered[Contact])  # type: ignore[arg-type]  # they are such
+        redact_former_contacts(people, now=self.changes.altered[Contact])  # type: ignore[arg-type]  # they are such
         for at in vacated:
-            keep_what_is_left_secret(at.location, left_by=self.stored.services[at.service_id])
+            retain_vacated_location(at.location, left_by=self.stored.services[at.service_id])
         Confirmation.objects.bulk_create(self.changes.confirmations, batch_size=500)
         self.touched.update(result.listing.id for result in self.news if result.outcome != UNCHANGED)
         places = self.changes.touched_places | set(self.changes.altered[Location])

@@ -34,7 +34,7 @@ from localoffer.models import (
     ServiceTerm,
     Term,
 )
-from localoffer.privacy.actions import gives_away, keep_people_out_of_words
+from localoffer.privacy.actions import would_reveal_address, redact_former_contacts
 from localoffer.taxonomy.actions import of_now, points_of_now
 
 UNVERSIONED_FIELDS = {
@@ -144,7 +144,7 @@ def restore(*, service: Service, at: datetime, by: AbstractBaseUser) -> None:
     _preserve_cancellations(version)
     reason = f"{RESTORED}{timezone.localtime(at):%-d %B %Y, %H:%M}"
     current_places = ServiceAtLocation.objects.filter(service=locked)
-    if gives_away(now=[at.location_id for at in current_places], then=[at.location_id for at in version.places]):
+    if would_reveal_address(now=[at.location_id for at in current_places], then=[at.location_id for at in version.places]):
         raise ActionError(
             "The address is now confidential, and restoring this version would reveal it. Edit the listing instead.",
             code="confidential_address",
@@ -162,7 +162,7 @@ def restore(*, service: Service, at: datetime, by: AbstractBaseUser) -> None:
     locked._history_user, locked._change_reason = by, reason
     locked.save()
     people = list(_get_past_private_contacts(locked))
-    keep_people_out_of_words(people, now=Contact.objects.in_bulk([contact.pk for contact in people]))
+    redact_former_contacts(people, now=Contact.objects.in_bulk([contact.pk for contact in people]))
 
 
 def _get_past_private_contacts(service: Service) -> Iterable[Contact]:

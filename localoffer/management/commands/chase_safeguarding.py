@@ -1,4 +1,4 @@
-"""Sees to it that somebody reads what may speak of danger."""
+"""Chase unread safeguarding comments."""
 
 from typing import Any
 

@@ -1,4 +1,4 @@
-"""Looks whether the links of listings and guides still lead anywhere."""
+"""Check listings and guides for broken links."""
 
 from typing import Any
 

@@ -1,4 +1,4 @@
-"""Take in guides from a folder of Markdown files."""
+"""Import guides from a folder of Markdown files."""
 
 from pathlib import Path
 from typing import Any

@@ -1,4 +1,4 @@
-"""Take in services from a file or a feed."""
+"""Import services from a file or feed."""
 
 from pathlib import Path
 from typing import Any
@@ -31,9 +31,9 @@ class Command(BaseCommand):
         columns = Source.objects.filter(name=source).values_list("columns", flat=True).first()
         try:
             mapping = load_mapping(options["mapping"]) if options["mapping"] else {}
-            read = rows(place, source=source, columns=columns)
+            source_rows = rows(place, source=source, columns=columns)
             outcome = import_services(
-                tqdm(read, unit=" services", delay=1, disable=None, leave=False),
+                tqdm(source_rows, unit=" services", delay=1, disable=None, leave=False),
                 source=source,
                 terms=Terms(mapping, source=source),
                 dry_run=options["dry_run"],

@@ -1,11 +1,11 @@
-"""What the directory does by itself once a day."""
+"""Daily maintenance for the directory."""
 
 from typing import Any
 
 from django.core.management.base import BaseCommand
 
 from localoffer.feedback.actions.respond import erase_expired_contacts
-from localoffer.imports.actions.plan import purge_old_import_data, plan_scheduled_imports
+from localoffer.imports.actions.plan import plan_scheduled_imports, purge_old_import_data
 from localoffer.print_packs.selectors import forget_addresses
 from localoffer.providers.actions.claims import forget_claims, forget_providers
 from localoffer.providers.auth import forget_links
@@ -34,10 +34,10 @@ class Command(BaseCommand):
         self.stdout.write(f"{erased} contacts erased")
         self.stdout.write(f"{forget_links()} links to sign in deleted, {forget_claims(today=today)} old claims erased")
         self.stdout.write(f"{forget_providers(today=today)} addresses of former providers erased")
-        read = plan_scheduled_imports(today=today)
-        for plan in read:
+        plans = plan_scheduled_imports(today=today)
+        for plan in plans:
             self.stdout.write(f"{plan.source}: {plan.get_state_display()} {plan.trouble}".strip())
-        self.stdout.write(f"{len(read)} imports to look at, {purge_old_import_data(today=today)} old imports erased")
-        for refusal in crisis_checks.refusals(CrisisContact.objects.all(), on=today + crisis_checks.NOTICE):
-            self.stdout.write(f"To put right within a month, for people in danger: {refusal}")
+        self.stdout.write(f"{len(plans)} imports to look at, {purge_old_import_data(today=today)} old imports erased")
+        for problem in crisis_checks.refusals(CrisisContact.objects.all(), on=today + crisis_checks.NOTICE):
+            self.stdout.write(f"To put right within a month, for people in danger: {problem}")
         self.stdout.write(f"{indexing_actions.sync().done} entries of the search index renewed")

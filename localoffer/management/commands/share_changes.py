@@ -1,4 +1,4 @@
-"""Tells other programs what changed."""
+"""Record listing changes and deliver webhooks."""
 
 from typing import Any
 
@@ -15,6 +15,6 @@ class Command(BaseCommand):
 
     def handle(self, *args: Any, **options: Any) -> None:
         changes = take_up()
-        done = deliver(now=timezone.now())
+        counts = deliver(now=timezone.now())
         forget(today=dates.today())
-        self.stdout.write(f"{changes} changes, {done}")
+        self.stdout.write(f"{changes} changes, {counts}")

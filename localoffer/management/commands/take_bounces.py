@@ -1,4 +1,4 @@
-"""Mail to providers that came back."""
+"""Process bounced emails to providers."""
 
 import sys
 from pathlib import Path

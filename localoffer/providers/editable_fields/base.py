@@ -6,7 +6,7 @@ from typing import Any
 
 from django import forms
 
-from localoffer.lib.text import legible
+from localoffer.lib.text import strip_control_characters
 from localoffer.models import Location, Service
 
 LONGEST = 5_000
@@ -122,4 +122,4 @@ def same(one: Value, other: Value) -> bool:
 
 
 def clean_text(text: str) -> str:
-    return legible(text.replace("\r\n", "\n").replace("\r", "\n")).strip()
+    return strip_control_characters(text.replace("\r\n", "\n").replace("\r", "\n")).strip()

@@ -10,7 +10,7 @@ from django.core.exceptions import ValidationError
 
 from localoffer.lib.contacts import is_a_person
 from localoffer.models import Contact, Language, Phone, Service, Term
-from localoffer.privacy.actions import take_back_agreement
+from localoffer.privacy.actions import withdraw_consent
 from localoffer.providers.editable_fields.base import Input, Value, clean_text
 from localoffer.providers.editable_fields.parts import Part
 from search.lib import dates
@@ -64,14 +64,14 @@ class People(Part):
 
     def take_away(self, part: Contact) -> None:
         """Words that repeat what is theirs alone lose it, as they do of who never agreed."""
-        take_back_agreement(part)
+        withdraw_consent(part)
         super().take_away(part)
 
     def keep(self, service: Service, key: str, value: Value, *, by: Any, reason: str) -> None:
         """Who is written over with somebody else is gone like who is taken away."""
         before = self._found(service, key)
         if before and value and value["name"] != before.name:
-            take_back_agreement(copy(before))  # or nobody would stand here to write over
+            withdraw_consent(copy(before))  # or nobody would stand here to write over
         super().keep(service, key, value, by=by, reason=reason)
 
     def of(self, part: Contact) -> dict[str, Any]:

@@ -68,10 +68,10 @@ def test_a_webhook_is_made_told_of_a_change_and_its_answer_is_read_in_the_log(
     service = Service.objects.get(name__startswith="Quiet swim")
     service.alert = "Bring a towel"
     service.save()
-    ask = safe_http.ask
+    ask = safe_http.send_request
     with serving() as receiver:  # it stands on this machine, which no address outside the tests may do
         monkeypatch.setattr(safe_http, "is_public", lambda address: address == "127.0.0.1")
-        monkeypatch.setattr(safe_http, "ask", lambda method, address, **more: ask(method, receiver.address, **more))
+        monkeypatch.setattr(safe_http, "send_request", lambda method, address, **more: ask(method, receiver.address, **more))
         call_command("share_changes")
     assert json.loads(receiver.asked[-1].body)["data"]["id"] == str(service.pk)
     assert receiver.asked[-1].headers["webhook-signature"].startswith("v1,")

@@ -12,7 +12,7 @@ from wagtail.models import Revision
 from localoffer.guides.importer import import_guides, parse_guide
 from localoffer.imports.formats.row import InvalidRowError
 from localoffer.imports.term_mapping import Terms
-from localoffer.lib.safe_markdown import refusals
+from localoffer.lib.safe_markdown import validate_markdown
 from localoffer.models import GuidePage, Term, TermMapping
 from localoffer.search import documents
 from search.models import Note
@@ -187,7 +187,7 @@ def test_a_text_that_would_take_minutes_to_show_is_refused_in_words(tmp_path: Pa
 
 
 def test_a_guide_full_of_links_is_no_slow_one() -> None:
-    assert refusals("[a link](https://example.org/)\n" * 500) == []
+    assert validate_markdown("[a link](https://example.org/)\n" * 500) == []
 
 
 @settings(max_examples=examples(100), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])

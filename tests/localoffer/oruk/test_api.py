@@ -13,7 +13,7 @@ from localoffer.imports.actions.run import import_services
 from localoffer.imports.formats.oruk import listing as read_listing
 from localoffer.imports.term_mapping import Terms
 from localoffer.models import AccessFact, Location, Schedule, Service
-from localoffer.oruk.last_modified import last_of_all
+from localoffer.oruk.last_modified import latest_change
 from localoffer.taxonomy.identifiers import taxonomy_id, term_id
 from search.models import Postcode
 from tests.localoffer.support.council import at, key, needs, topics, way_in
@@ -191,7 +191,7 @@ def test_who_knows_the_standard_alone_reads_when_it_is_not_on_and_what_an_access
 def test_modified_after_tells_of_a_change_in_any_part(client):
     listing = Service.objects.get(name="Saturday swimming")
     last = max(each["last_modified"] for each in everything(client, "/services"))
-    later = last_of_all() + timedelta(microseconds=1)
+    later = latest_change() + timedelta(microseconds=1)
     assert names(client, modified_after=later.isoformat()) == set()
 
     location = listing.places.get().location
@@ -214,7 +214,7 @@ def test_modified_after_tells_of_words_that_are_masked_since_another_listing_has
     Service.objects.create(
         name="Lessons", organization=listing.organization, description=f"Start at {location.postal_code}"
     )
-    later = last_of_all() + timedelta(microseconds=1)
+    later = latest_change() + timedelta(microseconds=1)
 
     location.mask_exact_address = True
     location.save()
@@ -228,7 +228,7 @@ def test_modified_after_tells_of_words_that_are_masked_since_another_listing_has
 @pytest.mark.usefixtures("feed")
 def test_modified_after_tells_of_a_need_that_is_called_otherwise_now(client):
     term = Service.objects.get(name="Saturday swimming").terms.first().term
-    later = last_of_all() + timedelta(microseconds=1)
+    later = latest_change() + timedelta(microseconds=1)
 
     term.name = "Another name"
     term.save()

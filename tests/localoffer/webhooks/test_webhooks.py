@@ -229,8 +229,8 @@ def test_a_server_that_drips_its_headers_is_not_waited_for(monkeypatch: pytest.M
 
         dripping = threading.Thread(target=drip)
         dripping.start()
-        with pytest.raises(safe_http.NotReachedError, match="timed out"):
-            safe_http.ask("GET", f"http://127.0.0.1:{listening.getsockname()[1]}/", headers={}, patience=0.3)
+        with pytest.raises(safe_http.RequestError, match="timed out"):
+            safe_http.send_request("GET", f"http://127.0.0.1:{listening.getsockname()[1]}/", headers={}, patience=0.3)
         dripping.join()
 
 
@@ -258,13 +258,13 @@ def test_who_wants_no_more_is_told_no_more_and_its_owner_reads_of_it(
     ["http://127.0.0.1:9/", "http://[::1]/", "http://169.254.169.254/latest/", "http://10.0.0.1/", "http://[::ffff:10.0.0.1]/", "http://[64:ff9b::a00:1]/", "http://localhost/", "file:///etc/passwd", "http://a@1.1.1.1/"],
 )  # fmt: skip
 def test_no_private_address_is_ever_asked(address: str) -> None:
-    with pytest.raises(safe_http.NotAllowedError):
-        safe_http.ask("POST", address, headers={}, body=b"x")
+    with pytest.raises(safe_http.ForbiddenURLError):
+        safe_http.send_request("POST", address, headers={}, body=b"x")
 
 
 def test_a_redirect_is_not_followed(server: Server) -> None:
     server.answers["/"] = (302, {"Location": "/elsewhere"})
-    assert safe_http.ask("POST", server.address, headers={}, body=b"x").status == 302
+    assert safe_http.send_request("POST", server.address, headers={}, body=b"x").status == 302
     assert [each.path for each in server.asked] == ["/"]
 
 
