@@ -1,5 +1,7 @@
-"""How many wrong codes came from where, kept in memory only. A connection from which too many came rests for a while: that
-connection and no other, so that nobody elsewhere keeps a chair from confirming by typing wrong codes."""
+"""Rate-limit incorrect confirmation codes by IP address, in the cache only.
+
+Only the offending address is locked out, so nobody elsewhere can block a chair by entering wrong codes.
+"""
 
 from datetime import datetime, timedelta
 
@@ -9,12 +11,11 @@ from django.utils import timezone
 from signpost.errors import ErrorDetail
 from signpost.throttling import cache_key, increment, network_of
 
-MOST = 5
-REST = timedelta(minutes=15)
+MAX_ATTEMPTS = 5
+LOCKOUT_DURATION = timedelta(minutes=15)
 
 
-def refusals(address: str) -> list[str]:
-    """Why no code is looked at now that comes from the internet address."""
+def validate_not_locked_out(address: str) -> list[str]:
     until: datetime | None = cache.get(_key("rests", address))
     if until is None or until <= timezone.now():
         return []
@@ -28,18 +29,17 @@ def refusals(address: str) -> list[str]:
     ]
 
 
-def count_wrong(address: str) -> None:
-    """One more wrong code; after the last that is let through, the connection rests."""
-    counted = _key("wrong", address)
-    if increment(counted, seconds=REST.total_seconds()) >= MOST:
-        cache.set(_key("rests", address), timezone.now() + REST, timeout=REST.total_seconds())
-        cache.delete(counted)
+def record_failure(address: str) -> None:
+    """Count an incorrect code, and lock the IP address out after `MAX_ATTEMPTS`."""
+    key = _key("wrong", address)
+    if increment(key, seconds=LOCKOUT_DURATION.total_seconds()) >= MAX_ATTEMPTS:
+        cache.set(_key("rests", address), timezone.now() + LOCKOUT_DURATION, timeout=LOCKOUT_DURATION.total_seconds())
+        cache.delete(key)
 
 
-def forget(address: str) -> None:
-    """A right code came, so those before it were slips."""
+def reset_failures(address: str) -> None:
     cache.delete(_key("wrong", address))
 
 
-def _key(what: str, address: str) -> str:
-    return cache_key(f"governance.attempts.{what}", network_of(address, ipv4_prefix=32))
+def _key(name: str, address: str) -> str:
+    return cache_key(f"governance.attempts.{name}", network_of(address, ipv4_prefix=32))

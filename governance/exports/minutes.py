@@ -26,7 +26,7 @@ def minutes(meeting: Meeting, *, with_checkpoint: bool = True) -> Outline:
     """The minutes as they stand: what the clerk wrote, or else what the record says; so also as long as what was written says
     all of an item that was taken in private since."""
     written = meeting.minutes.order_by("-version").for_the_public().first()
-    said = None if written and minutes_actions.closed_since(written) else written
+    said = None if written and minutes_actions.describe_newly_private(written) else written
     parts = (*_heading(meeting), *_body(meeting, said), *(_closing() if with_checkpoint else ()))
     return Outline("Minutes", formatting.heading(meeting), parts, _standing(written))
 

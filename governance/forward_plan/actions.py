@@ -1,4 +1,4 @@
-"""The forward plan: notice that an executive decision is to be taken (SI 2012/2089, regulations 5 and 9 to 11)."""
+"""Forward plan actions: giving notice of executive decisions (SI 2012/2089, regulations 5 and 9 to 11)."""
 
 from collections.abc import Iterable
 from datetime import date
@@ -30,7 +30,7 @@ def plan_decision(
     consulted: str = "",
     contact: str = "",
 ) -> PlannedDecision:
-    """An entry of the forward plan. Its notice is given apart (`give_notice`)."""
+    """Create a forward plan entry. It is published separately, by `give_notice()`."""
     with chain.write_transaction():
         planned = PlannedDecision(
             body=body,
@@ -45,33 +45,34 @@ def plan_decision(
             consulted=consulted,
             contact=contact,
         )
-        raise_if_errors(refusals(body=body, by=by, planned=planned) + double_submit.validate_not_duplicate(planned))
+        raise_if_errors(
+            validate_plan_entry(body=body, by=by, planned=planned) + double_submit.validate_not_duplicate(planned)
+        )
         return chain.save_with_entry(planned, action="plan.entered", by=by)
 
 
-def refusals(*, body: Body, by: Person, planned: PlannedDecision | None = None) -> list[str]:
-    """Why there can be no such entry."""
-    found = permissions.lacks(by, post=Post.CLERK, body=body, on=timezone.localdate())
+def validate_plan_entry(*, body: Body, by: Person, planned: PlannedDecision | None = None) -> list[str]:
+    errors = permissions.lacks(by, post=Post.CLERK, body=body, on=timezone.localdate())
     if not resolutions.is_executive(body, timezone.localdate()):
-        found.append(
+        errors.append(
             ErrorDetail(
                 f"The forward plan is for executive decisions, and the {body} is not an executive body.",
                 code="not_executive",
             )
         )
     if planned is None:
-        return found
+        return errors
     if not planned.title.strip():
-        found.append(ErrorDetail("Enter what is to be decided.", code="title_required"))
+        errors.append(ErrorDetail("Enter what is to be decided.", code="title_required"))
     if planned.decide_from < timezone.localdate():
-        found.append(ErrorDetail("The decision date cannot be in the past.", code="date_in_past"))
+        errors.append(ErrorDetail("The decision date cannot be in the past.", code="date_in_past"))
     if planned.decide_to and planned.decide_to < planned.decide_from:
-        found.append(ErrorDetail("The end date cannot be before the start date.", code="dates_reversed"))
+        errors.append(ErrorDetail("The end date cannot be before the start date.", code="dates_reversed"))
     if planned.in_private and not planned.private_reason.strip():
-        found.append(
+        errors.append(
             ErrorDetail("Enter the reason for deciding it in private (regulation 5).", code="private_reason_required")
         )
-    return found
+    return errors
 
 
 def give_notice(
@@ -82,12 +83,11 @@ def give_notice(
     urgency_reason: str = "",
     urgency_agreed_by: str = "",
 ) -> PlannedDecision:
-    """Publishes the entry now: from today the clear days run. With too few of them, says under which exception and
-    who was told of it or agreed."""
+    """Publish the entry, starting the clear days. Short notice needs an urgency procedure and who agreed to it."""
     with chain.write_transaction():
         planned = PlannedDecision.objects.select_for_update().get(pk=planned.pk)
         raise_if_errors(
-            refusals_of_notice(
+            validate_notice(
                 planned=planned,
                 by=by,
                 urgency=urgency,
@@ -101,7 +101,7 @@ def give_notice(
         return chain.save_with_entry(planned, action="plan.noticed", by=by)
 
 
-def refusals_of_notice(
+def validate_notice(
     *,
     planned: PlannedDecision,
     by: Person,
@@ -109,32 +109,30 @@ def refusals_of_notice(
     urgency_reason: str | None = None,
     urgency_agreed_by: str | None = None,
 ) -> list[str]:
-    """Why no notice is given of the entry."""
-    found = _stands(planned, by)
+    errors = _validate_editable(planned, by)
     if planned.noticed_at:
-        found.append(
+        errors.append(
             ErrorDetail(
                 f"Notice was given on {format_date(timezone.localdate(planned.noticed_at))}.",
                 code="notice_already_given",
             )
         )
     if urgency is not None:
-        found += _too_late(planned, urgency)
+        errors += _validate_notice_period(planned, urgency)
     if urgency and urgency_reason is not None and not urgency_reason.strip():
-        found.append(ErrorDetail("Enter the reason for urgency.", code="urgency_reason_required"))
+        errors.append(ErrorDetail("Enter the reason for urgency.", code="urgency_reason_required"))
     if urgency and urgency_agreed_by is not None and not urgency_agreed_by.strip():
-        found.append(
+        errors.append(
             ErrorDetail(
                 "Enter who agreed to the urgency or was informed of it (regulations 5, 10 and 11).",
                 code="urgency_agreement_required",
             )
         )
-    return found
+    return errors
 
 
-def plan_again(*, taken_by: Iterable[Decision], by: Actor, but: PlannedDecision | None = None) -> None:
-    """What these were said to have taken, all `but` one, is still to be decided, and its notice stands. Inside a
-    transaction."""
+def reopen_entries(*, taken_by: Iterable[Decision], by: Actor, but: PlannedDecision | None = None) -> None:
+    """Reopen the entries linked to these decisions, except `but`. Their notice stays valid. Call in a transaction."""
     for planned in PlannedDecision.objects.filter(decision__in=taken_by):
         if planned != but:
             planned.state, planned.decision = PlannedDecision.State.PLANNED, None
@@ -142,7 +140,7 @@ def plan_again(*, taken_by: Iterable[Decision], by: Actor, but: PlannedDecision 
 
 
 def notice_due(planned: PlannedDecision) -> date:
-    """The last day on which notice of it is in time."""
+    """Return the last day on which notice can be given in time."""
     needs_notice = planned.is_key or planned.in_private
     days = notice_periods.DAYS_FOR_A_KEY_DECISION if needs_notice else 0
     return notice_periods.FOR_KEY_DECISIONS.latest(planned.decide_from, days)
@@ -155,7 +153,7 @@ def second_notice_due(planned: PlannedDecision) -> date | None:
     return notice_periods.ClearDays().latest(planned.decide_from, notice_periods.DAYS_FOR_A_SECOND_NOTICE)
 
 
-def _too_late(planned: PlannedDecision, urgency: Decision.Urgency | str) -> list[str]:
+def _validate_notice_period(planned: PlannedDecision, urgency: Decision.Urgency | str) -> list[str]:
     """Check that notice given today leaves enough clear days (regulations 5, 9 and 10).
 
     The general exception applies only to key decisions. Only agreed urgency shortens the notice of a private meeting.
@@ -188,56 +186,54 @@ def _too_late(planned: PlannedDecision, urgency: Decision.Urgency | str) -> list
 def move_decision(
     *, planned: PlannedDecision, decide_from: date, by: Person, decide_to: date | None = None
 ) -> PlannedDecision:
-    """The decision is to be taken on other days. The notice given stands: it says from which day at the earliest."""
+    """Change the decision dates. Notice already given remains valid, because it states the earliest date."""
     with chain.write_transaction():
         planned = PlannedDecision.objects.select_for_update().get(pk=planned.pk)
-        raise_if_errors(refusals_to_move(planned=planned, by=by, decide_from=decide_from, decide_to=decide_to))
+        raise_if_errors(validate_move(planned=planned, by=by, decide_from=decide_from, decide_to=decide_to))
         planned.decide_from, planned.decide_to = decide_from, decide_to
         return chain.save_with_entry(planned, action="plan.moved", by=by)
 
 
-def refusals_to_move(
+def validate_move(
     *, planned: PlannedDecision, by: Person, decide_from: date | None = None, decide_to: date | None = None
 ) -> list[str]:
-    """Why it is not decided then."""
-    found = _stands(planned, by)
+    errors = _validate_editable(planned, by)
     if decide_from is None:
-        return found
+        return errors
     if decide_to and decide_to < decide_from:
-        found.append(ErrorDetail("The end date cannot be before the start date.", code="dates_reversed"))
+        errors.append(ErrorDetail("The end date cannot be before the start date.", code="dates_reversed"))
     if decide_from < timezone.localdate():
-        found.append(ErrorDetail("The decision date cannot be in the past.", code="date_in_past"))
+        errors.append(ErrorDetail("The decision date cannot be in the past.", code="date_in_past"))
     if planned.noticed_at and decide_from < planned.decide_from:
-        found.append(
+        errors.append(
             ErrorDetail(
                 "Notice was given for a later date. Withdraw this entry and give notice of the earlier date.",
                 code="earlier_than_notice",
             )
         )
-    return found
+    return errors
 
 
 def withdraw_plan(*, planned: PlannedDecision, reason: str, by: Person) -> PlannedDecision:
-    """The decision is not to be taken. The entry stays in the record."""
+    """Mark the entry as withdrawn, without deleting it."""
     with chain.write_transaction():
         planned = PlannedDecision.objects.select_for_update().get(pk=planned.pk)
-        raise_if_errors(refusals_to_withdraw(planned=planned, by=by, reason=reason))
+        raise_if_errors(validate_withdrawal(planned=planned, by=by, reason=reason))
         planned.state = PlannedDecision.State.WITHDRAWN
         return chain.save_with_entry(planned, action="plan.withdrawn", by=by, why=reason)
 
 
-def refusals_to_withdraw(*, planned: PlannedDecision, by: Person, reason: str | None = None) -> list[str]:
-    """Why the entry stays."""
-    found = _stands(planned, by)
+def validate_withdrawal(*, planned: PlannedDecision, by: Person, reason: str | None = None) -> list[str]:
+    errors = _validate_editable(planned, by)
     if reason is not None and not reason.strip():
-        found.append(ErrorDetail("Enter the reason for withdrawing it.", code="reason_required"))
-    return found
+        errors.append(ErrorDetail("Enter the reason for withdrawing it.", code="reason_required"))
+    return errors
 
 
-def _stands(planned: PlannedDecision, by: Person) -> list[str]:
-    found = permissions.lacks(by, post=Post.CLERK, body=planned.body, on=timezone.localdate())
+def _validate_editable(planned: PlannedDecision, by: Person) -> list[str]:
+    errors = permissions.lacks(by, post=Post.CLERK, body=planned.body, on=timezone.localdate())
     if planned.state != PlannedDecision.State.PLANNED:
-        found.append(
+        errors.append(
             ErrorDetail(f"This entry has already been {planned.get_state_display().lower()}.", code="entry_closed")
         )
-    return found
+    return errors

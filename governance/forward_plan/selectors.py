@@ -1,5 +1,4 @@
-"""The forward plan: the executive decisions that are to come, with the notice given of each (SI 2012/2089,
-regulations 9 to 11), and what became of those that were announced."""
+"""Query the published forward plan of executive decisions (SI 2012/2089, regulations 9 to 11)."""
 
 from dataclasses import dataclass
 
@@ -14,14 +13,14 @@ _State = PlannedDecision.State
 @dataclass(frozen=True, slots=True)
 class ForwardPlan:
     to_come: tuple[PlannedDecision, ...]
-    # Their last day has passed, and nobody has recorded yet what was decided.
+    # Past their last day, with no decision recorded yet.
     unrecorded: tuple[PlannedDecision, ...]
     taken: tuple[PlannedDecision, ...]
     withdrawn: tuple[PlannedDecision, ...]
 
 
-def read() -> ForwardPlan:
-    """What notice was given of: what is planned by date, and what was taken or withdrawn in the last twelve months."""
+def get_forward_plan() -> ForwardPlan:
+    """Return published entries: planned ones by date, and those taken or withdrawn in the last twelve months."""
     noticed = PlannedDecision.objects.filter(noticed_at__isnull=False).select_related(
         "body", "document", "decision__body"
     )
@@ -30,12 +29,12 @@ def read() -> ForwardPlan:
     planned = noticed.filter(state=_State.PLANNED).order_by("decide_from", "pk")
     taken = noticed.filter(state=_State.TAKEN, decision__decided_on__gte=year_ago)
     withdrawn = {
-        subject_of(each): each for each in noticed.filter(state=_State.WITHDRAWN).order_by("decide_from", "pk")
+        subject_of(entry): entry for entry in noticed.filter(state=_State.WITHDRAWN).order_by("decide_from", "pk")
     }
     entries = LedgerEntry.objects.filter(subject__in=withdrawn, action="plan.withdrawn", at__gte=year_ago.isoformat())
     return ForwardPlan(
-        to_come=tuple(each for each in planned if each.last_day >= today),
-        unrecorded=tuple(each for each in planned if each.last_day < today),
+        to_come=tuple(entry for entry in planned if entry.last_day >= today),
+        unrecorded=tuple(entry for entry in planned if entry.last_day < today),
         taken=tuple(taken.order_by("-decision__decided_on", "pk")),
         withdrawn=tuple(withdrawn[subject] for subject in entries.order_by("-seq").values_list("subject", flat=True)),
     )

@@ -401,8 +401,8 @@ def test_scenario_19_nothing_is_reassigned_in_bulk_without_a_trace(send):
     with pytest.raises(UngovernedWrite):
         MeetingAction.objects.filter(body=send.body).update(owner=staying)
     with raises_code(ActionError, "reason_required"):
-        action_items.hand_over(body=send.body, owner=leaving, to=staying, reason=" ", by=send.clerk)
-    action_items.hand_over(body=send.body, owner=leaving, to=staying, reason="They left.", by=send.clerk)
+        action_items.reassign_actions(body=send.body, owner=leaving, to=staying, reason=" ", by=send.clerk)
+    action_items.reassign_actions(body=send.body, owner=leaving, to=staying, reason="They left.", by=send.clerk)
 
     for action in theirs:
         told = timeline.of_record(action)[-1]

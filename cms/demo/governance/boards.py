@@ -579,7 +579,7 @@ def _decide(
                 arrived_at=time(14, 25) if late_member and number == 2 else None,
                 by=clerk,
             )
-        attendance.take_item(agenda_item=item, taken_at=time(14, 40), by=clerk)
+        attendance.record_item_time(agenda_item=item, taken_at=time(14, 40), by=clerk)
         if interest:
             voluntary = next(member for member in members if member.seat == Seat.VOLUNTARY)
             attendance.declare_interest(

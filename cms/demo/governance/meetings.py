@@ -175,7 +175,7 @@ def _submit_in_private(board: Body, health: Body, lead: Person) -> None:
 def _publish_papers(meeting: Meeting, clerk: Person) -> None:
     """Publish the Health and Wellbeing Board's papers, with one exempt item and one item withdrawn beforehand."""
     mistake = agenda.list_item(meeting=meeting, title="School bus times", by=clerk)
-    agenda.take_off_item(agenda_item=mistake, reason="It is for the Schools Forum, not for this board.", by=clerk)
+    agenda.remove_item(agenda_item=mistake, reason="It is for the Schools Forum, not for this board.", by=clerk)
     private = agenda.list_item(
         meeting=meeting,
         title="Fees of one provider of short breaks",

@@ -142,7 +142,7 @@ def _meeting_tasks(bodies: list[Body]) -> Iterator[Task]:
             yield Task(day, f"Record whether this meeting was held: {meeting}", "Open", meeting)
         elif meeting.state == MeetingState.SCHEDULED and meeting.agenda.exists():
             yield Task(meeting_papers.notice(meeting).due_on, f"Publish the papers: {meeting}", "Publish", meeting)
-        elif meeting.state == MeetingState.PUBLISHED and papers.has_news(meeting):
+        elif meeting.state == MeetingState.PUBLISHED and papers.has_unpublished(meeting):
             yield Task(day, f"Publish the supplementary papers: {meeting}", "Publish", meeting)
         else:
             yield Task(day, f"Upcoming meeting: {meeting}", "Prepare", meeting)
@@ -177,7 +177,7 @@ def _tabled_paper_tasks(bodies: list[Body]) -> Iterator[Task]:
     published = Meeting.objects.filter(body__in=bodies, state__in=HAS_MET, papers_published_at__isnull=False)
     recent = published.filter(papers__in=Paper.objects.unpublished(), starts_at__gte=timezone.now() - LOOK_BACK)
     for meeting in recent.distinct().select_related("body").order_by("starts_at"):
-        if papers.has_news(meeting):
+        if papers.has_unpublished(meeting):
             day = timezone.localdate(meeting.starts_at)
             yield Task(day, f"Publish the tabled papers: {meeting}", "Publish", meeting)
 
@@ -211,7 +211,7 @@ def _minutes_tasks(bodies: list[Body]) -> Iterator[Task]:
         yield Task(timezone.localdate(meeting.starts_at), f"Write the minutes: {meeting}", "Write", meeting)
     drafts = Minutes.objects.filter(meeting__body__in=bodies, state=Minutes.State.DRAFT)
     for minutes in drafts.select_related("meeting__body").order_by("meeting__starts_at"):
-        if behind := minutes_actions.behind(minutes):
+        if behind := minutes_actions.describe_stale_draft(minutes):
             yield Task(
                 timezone.localdate(minutes.written_at), f"{behind}: {minutes.meeting}", "Update", minutes.meeting
             )
@@ -229,7 +229,7 @@ def _minutes_tasks(bodies: list[Body]) -> Iterator[Task]:
         meeting__starts_at__gte=timezone.now() - LOOK_BACK,
     )
     for minutes in recorded_since.select_related("meeting__body").order_by("meeting__starts_at").distinct():
-        if lacking := minutes_actions.missing(minutes):
+        if lacking := minutes_actions.describe_missing_resolutions(minutes):
             yield Task(
                 timezone.localdate(minutes.written_at), f"{lacking}: {minutes.meeting}", "Correct", minutes.meeting
             )

@@ -30,7 +30,7 @@ from governance.exports.minutes import begun
 from governance.files.actions import ACCEPTED
 from governance.meetings.actions import minutes as minutes_actions
 from governance.meetings.actions import private_session
-from governance.meetings.actions.action_items import CLOSED_AS
+from governance.meetings.actions.action_items import CLOSED_STATES
 from governance.models import Access, AgendaItem, Body, Edition, Meeting, MeetingAction, Minutes, Person, Route, Terms
 from governance.rules import exempt_information
 from governance.scrutiny.actions import recommendations
@@ -277,7 +277,7 @@ class MinutesForm(OptimisticLockForm):
             if is_public
             else "Only officers can see the draft minutes until you publish them."
         )
-        if written and (private := minutes_actions.closed_since(written)):
+        if written and (private := minutes_actions.describe_newly_private(written)):
             self.says += f" These minutes were written before {private}. Remove any exempt information."
 
     def standing(self) -> str:
@@ -331,7 +331,7 @@ class CloseActionForm(LaterMeetingForm):
 
     def choose(self, about: Any) -> None:
         super().choose(about)
-        set_choices(self, "state", [(each.value, each.label) for each in MeetingAction.State if each in CLOSED_AS])
+        set_choices(self, "state", [(each.value, each.label) for each in MeetingAction.State if each in CLOSED_STATES])
 
     def clean_state(self) -> MeetingAction.State:
         return MeetingAction.State(self.cleaned_data["state"])

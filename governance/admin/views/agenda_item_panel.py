@@ -177,7 +177,7 @@ def save_presence(item_forms: ItemForms, by: Person) -> None:
         raise ActionError(["Correct the errors marked below."])
     with transaction.atomic():
         if item_forms.taken.has_changed() and item_forms.taken.cleaned_data["taken_at"]:
-            attendance.take_item(agenda_item=item_forms.item, by=by, **item_forms.taken.cleaned_data)
+            attendance.record_item_time(agenda_item=item_forms.item, by=by, **item_forms.taken.cleaned_data)
         for interest in item_forms.changed_interests():
             attendance.declare_interest(agenda_item=item_forms.item, by=by, **interest)
 
@@ -240,7 +240,7 @@ def build_panel(
         quorum=quorum.for_item(item),
         decision=decision,
         replaces=replaceable,
-        to_write_up=get_blocking_errors(attendance.refusals_to_write_up, agenda_item=item, by=by),
+        to_write_up=get_blocking_errors(attendance.validate_item_editable, agenda_item=item, by=by),
         to_record=get_blocking_errors(validate_recording, agenda_item=item, by=by, replaces=replaceable),
         to_confirm=get_blocking_errors(confirm.validate_confirmation, decision=decision, by=by) if decision else [],
         refused=list(refused) if is_sent_back else [],

@@ -145,7 +145,7 @@ def add_to_existing_meeting(submission: Submission) -> AvailableAction | None:
 
 def _put_on_agenda(submission: Submission, by: Person | None) -> Iterator[AvailableAction]:
     note = f"Waiting for a meeting of the {submission.body}."
-    if errors := get_blocking_errors(base.refusals, body=submission.body, by=by):
+    if errors := get_blocking_errors(base.validate_clerk, body=submission.body, by=by):
         yield AvailableAction("Add to agenda", errors, note=note)
         return
     if existing := add_to_existing_meeting(submission):

@@ -52,7 +52,7 @@ def _update_forward_plan(decision: Decision, planned: PlannedDecision | None, *,
     if approval_routes.is_undecided(decision):
         planned = None
     if decision.replaces:
-        forward_plan_actions.plan_again(taken_by=[decision.replaces], but=planned, by=by)
+        forward_plan_actions.reopen_entries(taken_by=[decision.replaces], but=planned, by=by)
     if planned:
         planned.state, planned.decision = PlannedDecision.State.TAKEN, decision
         chain.save_with_entry(planned, action="plan.taken", by=by)

@@ -9,7 +9,7 @@ from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.meetings import papers as meeting_papers
 from governance.meetings.actions import papers
-from governance.meetings.actions.base import refusals, release_submission
+from governance.meetings.actions.base import release_submission, validate_clerk
 from governance.models import (
     CLOSED,
     Access,
@@ -49,11 +49,12 @@ def list_item(
     edition: Edition | None = None,
     came_from: AgendaItem | None = None,
 ) -> AgendaItem:
-    """Puts an item on the agenda, next in number unless told, with or without an edition to decide on;
-    the text that the body decides on is its paper. `urgent_reason`: why the chair takes it without
-    notice, once the papers are out. `edition`: what it is about, when nothing is decided on that edition. A text
-    that a body before took in private is listed as it was taken there, also when `access` says it is open; and so is
-    what `came_from` an item that is private."""
+    """Add an item to the agenda, at the end unless `number` is given. A submission's text becomes its paper.
+
+    `urgent_reason` is the chair's reason for adding it without notice after the papers are published. `edition`
+    links an edition that is discussed but not decided on. The item inherits the privacy of its submission or of
+    `came_from`, even if `access` is open.
+    """
     with chain.write_transaction():
         meeting = Meeting.objects.select_for_update().get(pk=meeting.pk)
         if submission:
@@ -67,7 +68,7 @@ def list_item(
         if submission is None or access != submission.access:
             raise_if_errors(exempt_information.validate_access(meeting.body, access, on=day))
         raise_if_errors(
-            refusals_to_list(
+            validate_new_item(
                 meeting=meeting, by=by, title=title, submission=submission, number=number, urgent_reason=urgent_reason
             )
         )
@@ -95,7 +96,7 @@ def list_item(
         return item
 
 
-def refusals_to_list(
+def validate_new_item(
     *,
     meeting: Meeting,
     by: Person,
@@ -104,34 +105,34 @@ def refusals_to_list(
     number: int | None = None,
     urgent_reason: str | None = None,
 ) -> list[str]:
-    """Why the item may not go on the agenda; as long as `urgent_reason` is not asked for, none is missing."""
-    reasons = refusals(body=meeting.body, by=by)
-    reasons += _agenda_stands(meeting, urgent_reason)
+    """Validate a new item. An `urgent_reason` of None skips the check for one."""
+    errors = validate_clerk(body=meeting.body, by=by)
+    errors += _validate_agenda_open(meeting, urgent_reason)
     if title is not None and not title.strip():
-        reasons.append(ErrorDetail("Enter a title for the item.", code="title_required"))
-    if title and number is None and submission is None and (there := meeting.agenda.filter(title=title).first()):
-        reasons.append(
+        errors.append(ErrorDetail("Enter a title for the item.", code="title_required"))
+    if title and number is None and submission is None and (existing := meeting.agenda.filter(title=title).first()):
+        errors.append(
             ErrorDetail(
-                f"“{title}” is already on this agenda as item {there.number}. If this is a separate item, give it a "
+                f"“{title}” is already on this agenda as item {existing.number}. If this is a separate item, give it a "
                 "different title.",
                 code="duplicate_item_title",
             )
         )
-    if number is not None and (there := meeting.agenda.filter(number=number).first()):
-        reasons.append(
+    if number is not None and (existing := meeting.agenda.filter(number=number).first()):
+        errors.append(
             ErrorDetail(
-                f"Item {number} is already used for “{there.title}”. Choose a different number.",
+                f"Item {number} is already used for “{existing.title}”. Choose a different number.",
                 code="item_number_taken",
             )
         )
     if submission and submission.body_id != meeting.body_id:
-        reasons.append(
+        errors.append(
             ErrorDetail(
                 f"This was submitted to the {submission.body}, not the {meeting.body}.", code="submitted_to_other_body"
             )
         )
     if submission and Decision.objects.unconfirmed().filter(submission=submission).exists():
-        reasons.append(
+        errors.append(
             ErrorDetail(
                 "The last decision on this submission has not been confirmed. If it was deferred, add it to the "
                 "agenda once the decision is confirmed.",
@@ -139,7 +140,7 @@ def refusals_to_list(
             )
         )
     elif submission and submission.state != SubmissionState.PROPOSED:
-        reasons.append(
+        errors.append(
             ErrorDetail(
                 "This submission cannot be added to an agenda because its status is "
                 f"“{submission.get_state_display()}”.",
@@ -147,10 +148,10 @@ def refusals_to_list(
             )
         )
     if submission and meeting.state == MeetingState.REPORTED:
-        reasons.append(
+        errors.append(
             ErrorDetail("A submission cannot be added to a historic meeting record.", code="historic_meeting")
         )
-    return reasons
+    return errors
 
 
 def amend_item(
@@ -163,11 +164,10 @@ def amend_item(
     presented_by: str = "",
     number: int | None = None,
 ) -> AgendaItem:
-    """Puts right how an item stands on an agenda that nobody has read yet; its history keeps what stood there. `number`:
-    its place, for which the others make room."""
+    """Edit an item on an unpublished agenda. Changing `number` renumbers the other items."""
     with chain.write_transaction():
         item = AgendaItem.objects.select_for_update().get(pk=agenda_item.pk)
-        raise_if_errors(refusals_to_amend(agenda_item=item, by=by, title=title, number=number))
+        raise_if_errors(validate_item_amendment(agenda_item=item, by=by, title=title, number=number))
         if number and number != item.number:
             _move_to(item, number, by=by)
         item.title, item.recommendation = title, recommendation
@@ -176,9 +176,9 @@ def amend_item(
 
 
 def _move_to(item: AgendaItem, number: int, *, by: Person) -> None:
-    """Those between its place and the new one move by one. No two have the same number at any moment, so it steps aside."""
+    """Shift the items in between by one. The item is parked at 0 meanwhile, because numbers must be unique."""
     step = 1 if number > item.number else -1
-    between = list(_between(item, number).order_by("number" if step > 0 else "-number"))
+    between = list(_items_between(item, number).order_by("number" if step > 0 else "-number"))
     item.number = 0
     chain.save_with_entry(item, action="item.renumbered", by=by)
     for moved in between:
@@ -187,105 +187,103 @@ def _move_to(item: AgendaItem, number: int, *, by: Person) -> None:
     item.number = number
 
 
-def _between(item: AgendaItem, number: int) -> QuerySet[AgendaItem]:
-    """The others from its place to that one. The numbers may have gaps, where they were typed or read from elsewhere."""
+def _items_between(item: AgendaItem, number: int) -> QuerySet[AgendaItem]:
+    """Return the other items from this one's position to `number`. Entered or imported numbers may have gaps."""
     first, last = sorted((item.number, number))
     return item.meeting.agenda.filter(number__gte=first, number__lte=last).exclude(pk=item.pk)
 
 
-def refusals_to_amend(
+def validate_item_amendment(
     *, agenda_item: AgendaItem, by: Person, title: str | None = None, number: int | None = None
 ) -> list[str]:
-    """Why the item stays as it was listed."""
     meeting = agenda_item.meeting
-    reasons = refusals(body=meeting.body, by=by) + agenda_rules.validate_on_agenda(agenda_item)
-    reasons += _is_decided(agenda_item)
-    if not _is_being_written(meeting):
-        reasons.append(
+    errors = validate_clerk(body=meeting.body, by=by) + agenda_rules.validate_on_agenda(agenda_item)
+    errors += _validate_undecided(agenda_item)
+    if not _is_agenda_editable(meeting):
+        errors.append(
             ErrorDetail(
                 "The agenda has been published and cannot be changed. Record the change in a paper or in the minutes.",
                 code="agenda_published",
             )
         )
     if title is not None and not title.strip():
-        reasons.append(ErrorDetail("Enter a title for the item.", code="title_required"))
+        errors.append(ErrorDetail("Enter a title for the item.", code="title_required"))
     if number is not None and not meeting.agenda.filter(number=number).exists():
-        reasons.append(
+        errors.append(
             ErrorDetail(
                 f"Enter an item number between 1 and {meeting.agenda.count()}.", code="item_number_out_of_range"
             )
         )
-    if number is not None and (decided := _between(agenda_item, number).filter(decisions__isnull=False).first()):
-        reasons.append(
+    if number is not None and (decided := _items_between(agenda_item, number).filter(decisions__isnull=False).first()):
+        errors.append(
             ErrorDetail(
                 f"This move would renumber item {decided.number}, which already has a recorded decision.",
                 code="decided_item_renumbered",
             )
         )
-    return reasons
+    return errors
 
 
-def take_off_item(*, agenda_item: AgendaItem, reason: str, by: Person) -> AgendaItem:
-    """An item that should not be there goes off an agenda that nobody has read yet; those after it move up, unless one of
-    them is decided on and known by its number. The edition
-    that was to be decided on waits for another agenda, and its lead officer may take it back; what came from the work
-    programme stands there again."""
+def remove_item(*, agenda_item: AgendaItem, reason: str, by: Person) -> AgendaItem:
+    """Remove an item from an unpublished agenda.
+
+    Later items move up, unless one has a decision, which refers to its number. A submission goes back to awaiting a
+    meeting, and a work programme item goes back to the programme.
+    """
     with chain.write_transaction():
         item = AgendaItem.objects.select_for_update().get(pk=agenda_item.pk)
-        raise_if_errors(refusals_to_take_off(agenda_item=item, reason=reason, by=by))
+        raise_if_errors(validate_item_removal(agenda_item=item, reason=reason, by=by))
         item.state = ItemState.TAKEN_OFF
         chain.save_with_entry(item, action="item.taken_off", by=by, why=reason)
         later = item.meeting.agenda.filter(number__gt=item.number).order_by("number")
-        for each in () if later.filter(decisions__isnull=False).exists() else later:
-            each.number -= 1
-            chain.save_with_entry(each, action="item.renumbered", by=by)
+        for later_item in () if later.filter(decisions__isnull=False).exists() else later:
+            later_item.number -= 1
+            chain.save_with_entry(later_item, action="item.renumbered", by=by)
         if work_item := WorkItem.objects.filter(agenda_item=item).first():
-            # The item that it was stays with it: what was private there is so in the programme too.
+            # Keep the link to the agenda item, so that a private item stays private in the programme.
             work_item.meeting = None
             work_item.state = WorkItem.State.DROPPED if item.is_of_a_mistake else WorkItem.State.PLANNED
             chain.save_with_entry(work_item, action="work.freed", by=by, why=reason)
-        # It may have been decided on at a meeting that broke off, and was written up since.
+        # It may since have been decided, when an adjourned meeting was written up.
         if item.submission and item.submission.state in ON_AN_AGENDA:
             release_submission(submission=item.submission, reason=reason, by=by)
             emails.is_taken_off(item.submission)
         return item
 
 
-def refusals_to_take_off(*, agenda_item: AgendaItem, by: Person, reason: str | None = None) -> list[str]:
-    """Why the item stays on the agenda."""
+def validate_item_removal(*, agenda_item: AgendaItem, by: Person, reason: str | None = None) -> list[str]:
     meeting = agenda_item.meeting
-    reasons = refusals(body=meeting.body, by=by) + agenda_rules.validate_on_agenda(agenda_item)
-    reasons += _is_decided(agenda_item)
-    is_settled = not _is_being_written(meeting)
-    if is_settled and meeting.state in {MeetingState.PUBLISHED, *HAS_MET}:
-        reasons.append(
+    errors = validate_clerk(body=meeting.body, by=by) + agenda_rules.validate_on_agenda(agenda_item)
+    errors += _validate_undecided(agenda_item)
+    is_locked = not _is_agenda_editable(meeting)
+    if is_locked and meeting.state in {MeetingState.PUBLISHED, *HAS_MET}:
+        errors.append(
             ErrorDetail(
                 "The agenda has been published, so this item cannot be removed. If it is not considered, record it "
                 "as withdrawn at the meeting and give the reason.",
                 code="agenda_published",
             )
         )
-    elif is_settled:
-        reasons.append(
+    elif is_locked:
+        errors.append(
             ErrorDetail(
                 f"The agenda cannot be changed because the meeting’s status is “{meeting.get_state_display()}”.",
                 code="agenda_locked",
             )
         )
     if reason is not None and not reason.strip():
-        reasons.append(ErrorDetail("Enter a reason for removing the item.", code="reason_required"))
-    return reasons
+        errors.append(ErrorDetail("Enter a reason for removing the item.", code="reason_required"))
+    return errors
 
 
-def _is_being_written(meeting: Meeting) -> bool:
-    """Whether nobody goes by its agenda yet. That of a meeting entered afterwards never came out here: it is written down
-    until the minutes are confirmed."""
+def _is_agenda_editable(meeting: Meeting) -> bool:
+    """Return whether the agenda is unpublished. One entered after its meeting locks when the minutes are confirmed."""
     if meeting.state == MeetingState.HELD and meeting.papers_published_at is None:
         return not meeting.minutes.exclude(state=Minutes.State.DRAFT).exists()
     return meeting.state == MeetingState.SCHEDULED
 
 
-def _is_decided(item: AgendaItem) -> list[str]:
+def _validate_undecided(item: AgendaItem) -> list[str]:
     if not item.decisions.exists():
         return []
     return [
@@ -295,10 +293,13 @@ def _is_decided(item: AgendaItem) -> list[str]:
     ]
 
 
-def _agenda_stands(meeting: Meeting, urgent_reason: str | None) -> list[str]:
-    """Once its papers are out, an item needs as many clear days as they did, or the chair's reason
-    (section 100B(4) of the Local Government Act 1972). Of a meeting that is entered afterwards none were published here, so
-    its agenda is written down as it was."""
+def _validate_agenda_open(meeting: Meeting, urgent_reason: str | None) -> list[str]:
+    """Check that an item can be added.
+
+    Once the papers are published, it needs the full clear days or the chair's reason for urgency (Local Government
+    Act 1972, section 100B(4)). This does not apply to a meeting entered afterwards, whose papers were never
+    published here.
+    """
     has_reason = urgent_reason is None or bool(urgent_reason.strip())
     match meeting.state:
         case MeetingState.SCHEDULED | MeetingState.REPORTED:

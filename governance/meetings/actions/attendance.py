@@ -1,6 +1,7 @@
-"""Who came to a meeting and from when to when, when each item was taken, and who declared an interest in
-it: what the quorum of an item is computed from. Only the body's clerk writes this, once the meeting has
-begun, and it stands once something that rests on it is confirmed."""
+"""Record attendance, item times and declarations of interest, which determine each item's quorum.
+
+Only the clerk can do this, after the meeting starts. The data is locked once something based on it is confirmed.
+"""
 
 from collections.abc import Callable, Iterable, Sequence
 from datetime import time, timedelta
@@ -19,7 +20,6 @@ from governance.rules.attendance import AttendancePeriod
 from governance.states import MeetingState
 from signpost.errors import ErrorDetail
 
-# A meeting at which nobody was: there is no attendance to record.
 DID_NOT_MEET = frozenset({MeetingState.CANCELLED, MeetingState.POSTPONED, MeetingState.REPORTED})
 
 
@@ -35,12 +35,14 @@ def record_attendance(
     came_back: Sequence[AttendancePeriod] = (),
     in_place_of: Membership | None = None,
 ) -> Attendance:
-    """Whether a member came, how, and from when to when (`came_back`: the later stretches of who left in
-    between); for a substitute, in whose place. Said again, it replaces what was said."""
+    """Create or replace a member's attendance record.
+
+    `came_back` lists further periods after the member left. `in_place_of` is the member a substitute attended for.
+    """
     with chain.write_transaction():
         meeting = Meeting.objects.select_for_update().get(pk=meeting.pk)
         raise_if_errors(
-            refusals(
+            validate_attendance(
                 meeting=meeting,
                 membership=membership,
                 state=state,
@@ -49,27 +51,30 @@ def record_attendance(
                 in_place_of=in_place_of,
             )
         )
-        confirmed = _confirmed(meeting)
+        confirmed = _confirmed_attendees(meeting)
         attendance = (
             Attendance.objects.select_for_update().filter(meeting=meeting, membership=membership).first()
         ) or Attendance(meeting=meeting, membership=membership)
         attendance.state, attendance.mode = state, mode
         attendance.arrived_at, attendance.left_at = arrived_at, left_at
-        attendance.came_back = [_kept(each) for each in came_back]
+        attendance.came_back = [_serialize_stretch(stretch) for stretch in came_back]
         attendance.in_place_of = in_place_of
-        kept = chain.save_with_entry(attendance, action="attendance.recorded", by=by)
-        raise_if_errors(_count_otherwise(meeting, confirmed))
-        return kept
+        saved = chain.save_with_entry(attendance, action="attendance.recorded", by=by)
+        raise_if_errors(_validate_confirmed_unchanged(meeting, confirmed))
+        return saved
 
 
 def record_all(*, meeting: Meeting, said: Callable[[], Iterable[dict[str, Any]]], by: Person) -> list[Attendance]:
-    """Records several members, or none of them. What is `said` of each is asked for while nobody else writes, so that it
-    can be compared with what is recorded. Raises ActionError."""
+    """Record attendance for several members atomically.
+
+    `said` returns the arguments for each member. It is called under the write lock, so it can check for concurrent
+    edits.
+    """
     with chain.write_transaction():
-        return [record_attendance(meeting=meeting, by=by, **each) for each in said()]
+        return [record_attendance(meeting=meeting, by=by, **kwargs) for kwargs in said()]
 
 
-def refusals(
+def validate_attendance(
     *,
     meeting: Meeting,
     by: Person,
@@ -78,47 +83,46 @@ def refusals(
     stretches: Sequence[AttendancePeriod] = (),
     in_place_of: Membership | None = None,
 ) -> list[str]:
-    """Why the attendance may not be recorded so; without a membership, why nobody's may."""
-    reasons = _lacks(meeting, by) + _stands(meeting)
+    """Validate an attendance record. Without `membership`, run only the checks on the meeting."""
+    errors = _validate_clerk(meeting, by) + _validate_minutes_unconfirmed(meeting)
     if meeting.state in DID_NOT_MEET:
-        reasons.append(
+        errors.append(
             ErrorDetail(
                 f"Attendance cannot be recorded because the meeting’s status is “{meeting.get_state_display()}”.",
                 code="meeting_called_off",
             )
         )
     elif meeting.starts_at > timezone.now():
-        reasons.append(
+        errors.append(
             ErrorDetail("Attendance cannot be recorded until the meeting has started.", code="meeting_not_started")
         )
     if membership:
-        reasons += _not_of_the_day(meeting, membership)
-        reasons += _refusals_of_place(meeting, membership, state, in_place_of)
-    reasons += _to_come(meeting, *(at for each in stretches for at in (each.arrived, each.left)))
-    return reasons + _out_of_order(stretches, attendance_rules.begins_at(meeting))
+        errors += _validate_member_on_date(meeting, membership)
+        errors += _validate_substitute(meeting, membership, state, in_place_of)
+    errors += _validate_not_in_future(meeting, *(at for stretch in stretches for at in (stretch.arrived, stretch.left)))
+    return errors + _validate_time_order(stretches, attendance_rules.begins_at(meeting))
 
 
-def take_item(*, agenda_item: AgendaItem, taken_at: time, by: Person) -> AgendaItem:
-    """When the item was taken; with the times of attendance it says who was there for it."""
+def record_item_time(*, agenda_item: AgendaItem, taken_at: time, by: Person) -> AgendaItem:
+    """Record when the item was taken, which determines who was present for it."""
     with chain.write_transaction():
         item = AgendaItem.objects.select_for_update().get(pk=agenda_item.pk)
-        raise_if_errors(refusals_to_take(agenda_item=item, taken_at=taken_at, by=by))
+        raise_if_errors(validate_item_time(agenda_item=item, taken_at=taken_at, by=by))
         item.taken_at = taken_at
         return chain.save_with_entry(item, action="item.taken", by=by)
 
 
-def refusals_to_take(*, agenda_item: AgendaItem, by: Person, taken_at: time | None = None) -> list[str]:
-    """Why the item was not taken then: a meeting takes nothing before it begins."""
-    reasons = refusals_to_write_up(agenda_item=agenda_item, by=by)
+def validate_item_time(*, agenda_item: AgendaItem, by: Person, taken_at: time | None = None) -> list[str]:
+    errors = validate_item_editable(agenda_item=agenda_item, by=by)
     if agenda_item.meeting.starts_at > timezone.now():
-        reasons.append(
+        errors.append(
             ErrorDetail(
                 "The time of an item cannot be recorded until the meeting has started.", code="meeting_not_started"
             )
         )
     begins = attendance_rules.begins_at(agenda_item.meeting)
     if taken_at is not None and attendance_rules.since_start(taken_at, begins) < timedelta():
-        reasons.append(
+        errors.append(
             ErrorDetail(
                 f"The meeting started at {begins:%H:%M}, so the item cannot have been taken at {taken_at:%H:%M}. "
                 "Check the time. If a meeting starts at noon or later, a time before 06:00 is treated as the next "
@@ -126,7 +130,7 @@ def refusals_to_take(*, agenda_item: AgendaItem, by: Person, taken_at: time | No
                 code="taken_before_start",
             )
         )
-    return reasons + _to_come(agenda_item.meeting, taken_at)
+    return errors + _validate_not_in_future(agenda_item.meeting, taken_at)
 
 
 def declare_interest(
@@ -140,12 +144,11 @@ def declare_interest(
     dispensation: str = "",
     dispensation_by: Person | None = None,
 ) -> Interest:
-    """A member's interest in an item, whether they left for it, and the dispensation if they had one; said
-    again, it replaces what was said."""
+    """Create or replace a member's declaration of interest, with any dispensation."""
     with chain.write_transaction():
         agenda_item = AgendaItem.objects.select_for_update().get(pk=agenda_item.pk)
         raise_if_errors(
-            refusals_of_interest(
+            validate_interest(
                 agenda_item=agenda_item,
                 membership=membership,
                 by=by,
@@ -162,7 +165,7 @@ def declare_interest(
         return chain.save_with_entry(interest, action="interest.declared", by=by)
 
 
-def refusals_of_interest(
+def validate_interest(
     *,
     agenda_item: AgendaItem,
     membership: Membership,
@@ -170,74 +173,76 @@ def refusals_of_interest(
     dispensation: str = "",
     dispensation_by: Person | None = None,
 ) -> list[str]:
-    """Why the interest may not be recorded. Dispensations are the monitoring officer's (section 33 of the
-    Localism Act 2011, as councils delegate it)."""
-    reasons = refusals_to_write_up(agenda_item=agenda_item, by=by)
+    """Validate a declaration of interest.
+
+    The monitoring officer grants dispensations (Localism Act 2011, section 33, as councils delegate it).
+    """
+    errors = validate_item_editable(agenda_item=agenda_item, by=by)
     meeting = agenda_item.meeting
     if membership.body_id != meeting.body_id:
-        reasons.append(ErrorDetail(f"{membership.person} is not a member of the {meeting.body}.", code="not_a_member"))
+        errors.append(ErrorDetail(f"{membership.person} is not a member of the {meeting.body}.", code="not_a_member"))
     else:
-        reasons += _not_of_the_day(meeting, membership)
+        errors += _validate_member_on_date(meeting, membership)
     if dispensation.strip() and dispensation_by is None:
-        reasons.append(ErrorDetail("Select who granted the dispensation.", code="dispensation_grantor_required"))
+        errors.append(ErrorDetail("Select who granted the dispensation.", code="dispensation_grantor_required"))
     if dispensation_by and not dispensation.strip():
-        reasons.append(
+        errors.append(
             ErrorDetail("Enter what the dispensation covers and when it expires.", code="dispensation_details_required")
         )
     if dispensation_by and not permissions.has_held(
         dispensation_by, post=Post.MONITORING_OFFICER, body=meeting.body, until=attendance_rules.day_of(meeting)
     ):
-        reasons.append(
+        errors.append(
             ErrorDetail(
                 f"Dispensations are granted by the monitoring officer. {dispensation_by} had not been appointed to "
                 "that post by the date of the meeting.",
                 code="grantor_not_monitoring_officer",
             )
         )
-    return reasons
+    return errors
 
 
-def take_back_interest(*, interest: Interest, reason: str, by: Person) -> Interest:
-    """The member declared no such interest: it was entered by mistake. It counts for nothing from now on and nobody
-    outside reads of it; what was entered and why it was taken back stay in the record. Once a decision on the item is
-    confirmed, only where the same members count for it then."""
+def withdraw_interest(*, interest: Interest, reason: str, by: Person) -> Interest:
+    """Withdraw a declaration that was recorded in error. It is hidden from the public but stays in the audit trail.
+
+    This fails if it would change who counts as present for a confirmed decision.
+    """
     with chain.write_transaction():
         interest = Interest.objects.select_for_update(of=("self",)).get(pk=interest.pk)
-        raise_if_errors(refusals_to_take_back(interest=interest, reason=reason, by=by))
+        raise_if_errors(validate_interest_withdrawal(interest=interest, reason=reason, by=by))
         meeting = interest.agenda_item.meeting
-        confirmed = _confirmed(meeting)
+        confirmed = _confirmed_attendees(meeting)
         interest.taken_back_on = timezone.localdate()
-        kept = chain.save_with_entry(interest, action="interest.taken_back", by=by, why=reason)
-        raise_if_errors(_count_otherwise(meeting, confirmed))
-        return kept
+        saved = chain.save_with_entry(interest, action="interest.taken_back", by=by, why=reason)
+        raise_if_errors(_validate_confirmed_unchanged(meeting, confirmed))
+        return saved
 
 
-def refusals_to_take_back(*, interest: Interest, by: Person, reason: str | None = None) -> list[str]:
-    """Why the interest stays as it was entered."""
-    found = _lacks(interest.agenda_item.meeting, by)
+def validate_interest_withdrawal(*, interest: Interest, by: Person, reason: str | None = None) -> list[str]:
+    errors = _validate_clerk(interest.agenda_item.meeting, by)
     if interest.taken_back_on:
-        found.append(
+        errors.append(
             ErrorDetail(
                 "This declaration has already been withdrawn. If the member did declare the interest, record it again.",
                 code="interest_already_withdrawn",
             )
         )
     if reason is not None and not reason.strip():
-        found.append(
+        errors.append(
             ErrorDetail(
                 "Enter a reason for withdrawing the declaration, such as “recorded for the wrong member”.",
                 code="reason_required",
             )
         )
-    return found
+    return errors
 
 
-def refusals_to_write_up(*, agenda_item: AgendaItem, by: Person) -> list[str]:
-    """Why `by` may not write down what happened at an item. It stands once the chair has confirmed it."""
+def validate_item_editable(*, agenda_item: AgendaItem, by: Person) -> list[str]:
+    """Check that `by` can record what happened at an item. It is locked once its decision is confirmed."""
     meeting = agenda_item.meeting
-    reasons = _lacks(meeting, by) + agenda.validate_on_agenda(agenda_item)
+    errors = _validate_clerk(meeting, by) + agenda.validate_on_agenda(agenda_item)
     if meeting.state in DID_NOT_MEET:
-        reasons.append(
+        errors.append(
             ErrorDetail(
                 "Nothing can be recorded for this item because the meeting’s status is "
                 f"“{meeting.get_state_display()}”.",
@@ -245,20 +250,20 @@ def refusals_to_write_up(*, agenda_item: AgendaItem, by: Person) -> list[str]:
             )
         )
     if Confirmation.objects.filter(decision__agenda_item=agenda_item).exists():
-        reasons.append(
+        errors.append(
             ErrorDetail(
                 "This item’s record cannot be changed because the chair has confirmed the decision.",
                 code="decision_confirmed",
             )
         )
-    return reasons
+    return errors
 
 
-def _lacks(meeting: Meeting, by: Person) -> list[str]:
+def _validate_clerk(meeting: Meeting, by: Person) -> list[str]:
     return permissions.lacks(by, post=Post.CLERK, body=meeting.body, on=timezone.localdate())
 
 
-def _stands(meeting: Meeting) -> list[str]:
+def _validate_minutes_unconfirmed(meeting: Meeting) -> list[str]:
     if meeting.minutes.exclude(state=Minutes.State.DRAFT).exists():
         return [
             ErrorDetail(
@@ -269,36 +274,38 @@ def _stands(meeting: Meeting) -> list[str]:
     return []
 
 
-def _confirmed(meeting: Meeting) -> dict[AgendaItem, set[int]]:
-    """Each item whose decision is confirmed, with the persons who count for it."""
+def _confirmed_attendees(meeting: Meeting) -> dict[AgendaItem, set[int]]:
+    """Map each item with a confirmed decision to the IDs of the people who count as present."""
     items = meeting.agenda.filter(decisions__confirmation__isnull=False).distinct()
-    return {item: _counting(item) for item in items}
+    return {item: _attendee_ids(item) for item in items}
 
 
-def _counting(item: AgendaItem) -> set[int]:
-    return {each.person_id for each in attendance_rules.entitled_members(item)}
+def _attendee_ids(item: AgendaItem) -> set[int]:
+    return {membership.person_id for membership in attendance_rules.entitled_members(item)}
 
 
-def _count_otherwise(meeting: Meeting, confirmed: dict[AgendaItem, set[int]]) -> list[str]:
-    """For which confirmed decisions somebody else would count now. While the meeting goes on members come and leave;
-    where no time is written down for an item, whoever counted for it may have left since."""
-    came = {each.person for each in attendance_rules.of_meeting(meeting)}
-    found: list[str] = []
+def _validate_confirmed_unchanged(meeting: Meeting, confirmed: dict[AgendaItem, set[int]]) -> list[str]:
+    """Reject a change to who counts as present for a confirmed decision.
+
+    If an item has no recorded time, a member who counted for it may have left since, so that is allowed.
+    """
+    attendees = {entry.person for entry in attendance_rules.of_meeting(meeting)}
+    errors: list[str] = []
     for item, then in confirmed.items():
-        now = _counting(item)
-        gone = then - now if item.taken_at else then - came
+        now = _attendee_ids(item)
+        gone = then - now if item.taken_at else then - attendees
         if gone or now - then:
-            found.append(
+            errors.append(
                 ErrorDetail(
                     f"This would change who was present for item {item.number}. The chair has confirmed that decision, "
                     "so its attendance cannot be changed.",
                     code="attendance_affects_confirmed_decision",
                 )
             )
-    return found
+    return errors
 
 
-def _not_of_the_day(meeting: Meeting, membership: Membership) -> list[str]:
+def _validate_member_on_date(meeting: Meeting, membership: Membership) -> list[str]:
     if attendance_rules.members(meeting).filter(pk=membership.pk).exists():
         return []
     return [
@@ -309,10 +316,10 @@ def _not_of_the_day(meeting: Meeting, membership: Membership) -> list[str]:
     ]
 
 
-def _refusals_of_place(
+def _validate_substitute(
     meeting: Meeting, membership: Membership, state: Attendance.State | None, in_place_of: Membership | None
 ) -> list[str]:
-    """Who is a substitute says for whom, and each member has one at most."""
+    """Check that a substitute names the member they replace, and that no member has two."""
     if not membership.substitute:
         return (
             [
@@ -326,8 +333,8 @@ def _refusals_of_place(
         )
     if state != Attendance.State.PRESENT:
         return []
-    allowed = terms_of_reference.in_force(meeting.body, attendance_rules.day_of(meeting))
-    if allowed is None or not allowed.substitutes:
+    terms = terms_of_reference.in_force(meeting.body, attendance_rules.day_of(meeting))
+    if terms is None or not terms.substitutes:
         return [
             ErrorDetail(
                 f"The terms of reference of the {meeting.body} do not allow substitutes.",
@@ -359,26 +366,25 @@ def _refusals_of_place(
     return []
 
 
-def _to_come(meeting: Meeting, *times: time | None) -> list[str]:
-    """What is written down of a meeting has happened."""
+def _validate_not_in_future(meeting: Meeting, *times: time | None) -> list[str]:
     if meeting.starts_at > timezone.now():
-        return []  # which is said already
-    ahead = next((at for at in times if at is not None and attendance_rules.is_in_future(at, meeting)), None)
-    if ahead is None:
+        return []  # The caller already reports this.
+    future_time = next((at for at in times if at is not None and attendance_rules.is_in_future(at, meeting)), None)
+    if future_time is None:
         return []
     return [
         ErrorDetail(
-            f"{ahead:%H:%M} is in the future (it is now {timezone.localtime():%H:%M}). Check the time.",
+            f"{future_time:%H:%M} is in the future (it is now {timezone.localtime():%H:%M}). Check the time.",
             code="time_in_future",
         )
     ]
 
 
-def _out_of_order(stretches: Sequence[AttendancePeriod], begins: time) -> list[str]:
-    """Times follow each other from the beginning of the meeting on, past midnight too."""
+def _validate_time_order(stretches: Sequence[AttendancePeriod], begins: time) -> list[str]:
+    """Check that the times are in order from the start of the meeting, which may run past midnight."""
     times = [
-        [None if at is None else attendance_rules.since_start(at, begins) for at in (each.arrived, each.left)]
-        for each in stretches
+        [None if at is None else attendance_rules.since_start(at, begins) for at in (stretch.arrived, stretch.left)]
+        for stretch in stretches
     ]
     if any(left is not None and left <= timedelta() for _, left in times):
         return [
@@ -401,7 +407,7 @@ def _out_of_order(stretches: Sequence[AttendancePeriod], begins: time) -> list[s
     return []
 
 
-def _kept(stretch: AttendancePeriod) -> dict[str, Any]:
+def _serialize_stretch(stretch: AttendancePeriod) -> dict[str, Any]:
     return {
         "arrived": f"{stretch.arrived:%H:%M}" if stretch.arrived else None,
         "left": f"{stretch.left:%H:%M}" if stretch.left else None,

@@ -16,13 +16,12 @@ from governance.states import (
 )
 
 
-def refusals(*, body: Body, by: Person) -> list[str]:
-    """Why `by` may not convene the body: only its clerk does."""
+def validate_clerk(*, body: Body, by: Person) -> list[str]:
     return permissions.lacks(by, post=Post.CLERK, body=body, on=timezone.localdate())
 
 
 def release_submission(*, submission: Submission, reason: str, by: Person) -> None:
-    """It waits for another meeting."""
+    """Return the submission to awaiting a meeting."""
     submission.state = SubmissionState.PROPOSED
     chain.save_with_entry(submission, action="submission.relisted", by=by, why=reason)
     workflow.sync_workflow(submission.passage.edition)

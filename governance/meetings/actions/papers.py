@@ -1,5 +1,7 @@
-"""Papers: what is attached to an item, corrected, promised, and made public before the meeting, or, where it was tabled
-there, after it (sections 100B to 100D of the Local Government Act 1972). The body's clerk writes this."""
+"""Attach, correct and publish agenda papers (Local Government Act 1972, sections 100B to 100D).
+
+Papers tabled at a meeting are published afterwards. Only the body's clerk can do this.
+"""
 
 from django.db.models import Max
 from django.utils import timezone
@@ -40,12 +42,11 @@ def attach_paper(
     access: Access | None = None,
     is_background: bool = False,
 ) -> Paper:
-    """A paper for an item: a pinned edition, a file, or, with neither, one that is to follow. Private when
-    its item is, unless told."""
+    """Attach a snapshot, a file or, with neither, a paper "to follow". `access` defaults to the item's."""
     with chain.write_transaction():
         meeting = Meeting.objects.select_for_update().get(pk=agenda_item.meeting_id)
         title = title or (pin.title if pin else file.name if file else "")
-        raise_if_errors(refusals(agenda_item=agenda_item, by=by, title=title, file=file, pin=pin))
+        raise_if_errors(validate_paper(agenda_item=agenda_item, by=by, title=title, file=file, pin=pin))
         paper = Paper(
             meeting=meeting,
             number=_next_number(meeting),
@@ -60,7 +61,7 @@ def attach_paper(
         return chain.save_with_entry(paper, action="paper.attached", by=by)
 
 
-def refusals(
+def validate_paper(
     *,
     agenda_item: AgendaItem,
     by: Person,
@@ -68,61 +69,57 @@ def refusals(
     file: KeptFile | None = None,
     pin: Pin | None = None,
 ) -> list[str]:
-    """Why the paper is not attached."""
     meeting = agenda_item.meeting
-    reasons = _lacks(meeting, by) + agenda.validate_on_agenda(agenda_item) + _takes_none(meeting)
+    errors = _validate_clerk(meeting, by) + agenda.validate_on_agenda(agenda_item) + _validate_meeting_state(meeting)
     if Decision.objects.settled().filter(agenda_item=agenda_item).exists():
-        reasons.append(
+        errors.append(
             ErrorDetail(
                 f"The papers for item {agenda_item.number} cannot be changed because its decision has been confirmed.",
                 code="decision_confirmed",
             )
         )
     if title is not None and not title.strip():
-        reasons.append(ErrorDetail("Enter a title for the paper.", code="title_required"))
+        errors.append(ErrorDetail("Enter a title for the paper.", code="title_required"))
     if file and pin:
-        reasons.append(
+        errors.append(
             ErrorDetail(
                 "A paper can be either a submitted version or an uploaded file, but not both.", code="file_and_snapshot"
             )
         )
     if pin and (agenda_item.submission is None or agenda_item.submission.pin_id != pin.pk):
-        reasons.append(
-            ErrorDetail("That version is not the one submitted for this item.", code="snapshot_not_for_item")
-        )
+        errors.append(ErrorDetail("That version is not the one submitted for this item.", code="snapshot_not_for_item"))
     if file:
-        reasons += _twice(agenda_item, file)
-    return reasons
+        errors += _validate_not_duplicate(agenda_item, file)
+    return errors
 
 
 def supply_paper(*, paper: Paper, file: KeptFile, by: Person) -> Paper:
-    """The file of a paper that was to follow. It is public from the next publication on."""
+    """Add the file for a paper that was "to follow". It becomes public when the papers are next published."""
     with chain.write_transaction():
         paper = Paper.objects.select_for_update().get(pk=paper.pk)
-        raise_if_errors(refusals_to_supply(paper=paper, file=file, by=by))
+        raise_if_errors(validate_supply(paper=paper, file=file, by=by))
         paper.file = file
         paper.is_supplementary = paper.meeting.papers_published_at is not None
         return chain.save_with_entry(paper, action="paper.supplied", by=by)
 
 
-def refusals_to_supply(*, paper: Paper, by: Person, file: KeptFile | None = None) -> list[str]:
-    """Why the paper does not get its file now."""
-    reasons = refusals(agenda_item=paper.agenda_item, by=by, file=file)
+def validate_supply(*, paper: Paper, by: Person, file: KeptFile | None = None) -> list[str]:
+    errors = validate_paper(agenda_item=paper.agenda_item, by=by, file=file)
     if not papers.is_to_follow(paper):
-        reasons.append(
+        errors.append(
             ErrorDetail(
                 f"Paper {paper.number} has already been uploaded. Issue a correction instead.",
                 code="paper_already_supplied",
             )
         )
-    return reasons
+    return errors
 
 
 def correct_paper(*, paper: Paper, file: KeptFile, why: str, by: Person) -> Paper:
-    """Another paper in the place of one that was wrong; the old one is kept and stays readable."""
+    """Replace a paper with a corrected one. The old paper stays readable."""
     with chain.write_transaction():
         paper = Paper.objects.select_for_update().get(pk=paper.pk)
-        raise_if_errors(refusals_to_correct(paper=paper, file=file, why=why, by=by))
+        raise_if_errors(validate_correction(paper=paper, file=file, why=why, by=by))
         corrected = Paper(
             meeting=paper.meeting,
             number=_next_number(paper.meeting),
@@ -137,44 +134,43 @@ def correct_paper(*, paper: Paper, file: KeptFile, why: str, by: Person) -> Pape
         return chain.save_with_entry(corrected, action="paper.corrected", by=by, why=why)
 
 
-def refusals_to_correct(*, paper: Paper, by: Person, file: KeptFile | None = None, why: str | None = None) -> list[str]:
-    """Why the paper is not replaced. The pinned text is what the body decides on: another text is another
-    submission."""
-    reasons = refusals(agenda_item=paper.agenda_item, by=by, file=file)
+def validate_correction(*, paper: Paper, by: Person, file: KeptFile | None = None, why: str | None = None) -> list[str]:
+    """Validate a correction. A submitted snapshot can only be changed by resubmitting the edition."""
+    errors = validate_paper(agenda_item=paper.agenda_item, by=by, file=file)
     if paper.pin_id:
-        reasons.append(
+        errors.append(
             ErrorDetail(
                 "This paper is the version submitted for decision. To change it, withdraw the edition and resubmit it.",
                 code="paper_is_submitted_version",
             )
         )
     if Paper.objects.filter(replaces=paper).exists():
-        reasons.append(
+        errors.append(
             ErrorDetail(
                 f"Paper {paper.number} has already been corrected. Correct the latest version instead.",
                 code="paper_superseded",
             )
         )
     if papers.is_to_follow(paper):
-        reasons.append(
+        errors.append(
             ErrorDetail(
                 f"Paper {paper.number} is marked “to follow”, so there is nothing to correct yet.",
                 code="paper_to_follow",
             )
         )
     if why is not None and not why.strip():
-        reasons.append(ErrorDetail("Enter a reason for the correction.", code="reason_required"))
-    return reasons
+        errors.append(ErrorDetail("Enter a reason for the correction.", code="reason_required"))
+    return errors
 
 
 def carry_papers(*, item: AgendaItem, onto: AgendaItem, by: Person) -> list[Paper]:
-    """The papers of an item, for the meeting it was put off to; not yet public there."""
+    """Copy an item's papers, unpublished, to the item that carries it forward."""
     with chain.write_transaction():
-        there = {paper.pin_id for paper in onto.papers.all() if paper.pin_id}
-        carried = [each for each in papers.standing(item.meeting) if each.agenda_item_id == item.pk]
-        again = []
+        existing_pins = {paper.pin_id for paper in onto.papers.all() if paper.pin_id}
+        carried = [candidate for candidate in papers.standing(item.meeting) if candidate.agenda_item_id == item.pk]
+        copies = []
         for paper in carried:
-            if paper.pin_id is None or paper.pin_id not in there:
+            if paper.pin_id is None or paper.pin_id not in existing_pins:
                 attached = attach_paper(
                     agenda_item=onto,
                     title=paper.title,
@@ -185,18 +181,19 @@ def carry_papers(*, item: AgendaItem, onto: AgendaItem, by: Person) -> list[Pape
                     by=by,
                 )
                 redaction_actions.carry(came_from=paper, onto=attached, by=by)
-                again.append(attached)
-        return again
+                copies.append(attached)
+        return copies
 
 
 def publish_papers(*, meeting: Meeting, by: Person, short_notice_reason: str = "") -> Meeting:
-    """From now on anyone may read the agenda and its papers, as drafts to be decided on. Done again, it
-    makes public what was added since, also what was tabled at the meeting. `short_notice_reason`: why they come late, as
-    the chair agreed."""
+    """Publish the agenda and papers. Calling it again publishes those added or tabled since.
+
+    `short_notice_reason` is the reason for late publication that the chair agreed.
+    """
     with chain.write_transaction():
         meeting = Meeting.objects.select_for_update().get(pk=meeting.pk)
         reason = short_notice_reason.strip()
-        raise_if_errors(refusals_to_publish(meeting=meeting, by=by, short_notice_reason=reason))
+        raise_if_errors(validate_publication(meeting=meeting, by=by, short_notice_reason=reason))
         now = timezone.now()
         for paper in papers.standing(meeting).unpublished():
             paper.published_at = now
@@ -217,46 +214,45 @@ def publish_papers(*, meeting: Meeting, by: Person, short_notice_reason: str = "
         return meeting
 
 
-def refusals_to_publish(*, meeting: Meeting, by: Person, short_notice_reason: str | None = None) -> list[str]:
-    """Why the papers do not go out now."""
-    reasons = _lacks(meeting, by) + _takes_none(meeting)
+def validate_publication(*, meeting: Meeting, by: Person, short_notice_reason: str | None = None) -> list[str]:
+    errors = _validate_clerk(meeting, by) + _validate_meeting_state(meeting)
     if not meeting.agenda.exists():
-        reasons.append(ErrorDetail("The agenda is empty. Add items before publishing it.", code="agenda_empty"))
-    if meeting.papers_published_at and not has_news(meeting):
-        reasons.append(
+        errors.append(ErrorDetail("The agenda is empty. Add items before publishing it.", code="agenda_empty"))
+    if meeting.papers_published_at and not has_unpublished(meeting):
+        errors.append(
             ErrorDetail("All the papers for this meeting have already been published.", code="papers_already_published")
         )
     for paper in papers.standing(meeting):
-        reasons += papers.faults(paper)
+        errors += papers.faults(paper)
     for item in meeting.agenda.filter(access__in=CLOSED).order_by("number"):
-        reasons += exempt_information.validate_private_item(item)
-    reasons += implications.validate_meeting_implications(meeting)
-    reasons += _decided_before(meeting)
-    late = papers.notice(meeting, at=timezone.now())
+        errors += exempt_information.validate_private_item(item)
+    errors += implications.validate_meeting_implications(meeting)
+    errors += _validate_not_already_decided(meeting)
+    notice = papers.notice(meeting, at=timezone.now())
     reason = None if _has_begun(meeting) else short_notice_reason
-    if reason is not None and not reason.strip() and late.is_late:
-        reasons.append(
-            ErrorDetail(f"{late.sentence} Enter the reason agreed by the chair.", code="late_reason_required")
+    if reason is not None and not reason.strip() and notice.is_late:
+        errors.append(
+            ErrorDetail(f"{notice.sentence} Enter the reason agreed by the chair.", code="late_reason_required")
         )
-    return reasons
+    return errors
 
 
-def _decided_before(meeting: Meeting) -> list[str]:
-    """What was decided at the meeting that this one goes on from, and written up when it stood on this agenda already."""
-    before = Decision.objects.standing().filter(agenda_item__meeting__continued_as=meeting)
-    decided = before.exclude(outcome__in=OUTCOMES_WITHOUT_QUORUM).values("agenda_item__title")
-    again = meeting.agenda.filter(title__in=decided, decisions=None).order_by("number")
+def _validate_not_already_decided(meeting: Meeting) -> list[str]:
+    """Reject items that were carried forward from an adjourned meeting but turn out to have been decided there."""
+    earlier_decisions = Decision.objects.standing().filter(agenda_item__meeting__continued_as=meeting)
+    decided = earlier_decisions.exclude(outcome__in=OUTCOMES_WITHOUT_QUORUM).values("agenda_item__title")
+    repeated = meeting.agenda.filter(title__in=decided, decisions=None).order_by("number")
     return [
         ErrorDetail(
-            f"Item {each.number} was decided before the meeting was adjourned. Remove it from the agenda.",
+            f"Item {item.number} was decided before the meeting was adjourned. Remove it from the agenda.",
             code="item_decided_before_adjournment",
         )
-        for each in again
+        for item in repeated
     ]
 
 
-def _takes_none(meeting: Meeting) -> list[str]:
-    """Why no paper of it is attached or made public. What was tabled at a meeting is, once somebody is back at a desk."""
+def _validate_meeting_state(meeting: Meeting) -> list[str]:
+    """Allow papers for upcoming meetings and, because papers can be tabled, for held ones."""
     if meeting.state in TO_COME | HAS_MET:
         return []
     return [
@@ -271,7 +267,7 @@ def _has_begun(meeting: Meeting) -> bool:
     return meeting.starts_at <= timezone.now()
 
 
-def _lacks(meeting: Meeting, by: Person) -> list[str]:
+def _validate_clerk(meeting: Meeting, by: Person) -> list[str]:
     return permissions.lacks(by, post=Post.CLERK, body=meeting.body, on=timezone.localdate())
 
 
@@ -279,7 +275,7 @@ def _next_number(meeting: Meeting) -> int:
     return (meeting.papers.aggregate(last=Max("number"))["last"] or 0) + 1
 
 
-def _twice(item: AgendaItem, file: KeptFile) -> list[str]:
+def _validate_not_duplicate(item: AgendaItem, file: KeptFile) -> list[str]:
     for paper in papers.standing(item.meeting):
         if paper.agenda_item_id == item.pk and paper.file and paper.file.sha256 == file.sha256:
             return [
@@ -291,8 +287,7 @@ def _twice(item: AgendaItem, file: KeptFile) -> list[str]:
     return []
 
 
-def has_news(meeting: Meeting) -> bool:
-    """Whether something is on the agenda that nobody outside can read until the papers are published, once more if need
-    be."""
+def has_unpublished(meeting: Meeting) -> bool:
+    """Return whether the agenda has papers or submissions that are not yet published."""
     waiting = Submission.objects.filter(agenda_items__in=meeting.agenda, state=SubmissionState.SCHEDULED)
     return papers.standing(meeting).unpublished().exists() or waiting.exists()

@@ -12,7 +12,7 @@ from governance.ledger import chain
 from governance.lib import dates
 from governance.meetings.actions import papers
 from governance.meetings.actions.agenda import list_item
-from governance.meetings.actions.base import refusals, release_submission
+from governance.meetings.actions.base import validate_clerk, release_submission
 from governance.models import (
     CLOSED,
     AgendaItem,
@@ -55,7 +55,7 @@ def schedule_meeting(
 
 def refusals_to_schedule(*, body: Body, starts_at: datetime, by: Person, in_the_past: bool = False) -> list[str]:
     """Why the body does not meet then."""
-    reasons = refusals(body=body, by=by)
+    reasons = validate_clerk(body=body, by=by)
     day = timezone.localdate(starts_at)
     if day < timezone.localdate() and not in_the_past:
         reasons.append(
@@ -92,7 +92,7 @@ def amend_meeting(*, meeting: Meeting, starts_at: datetime, place: str, by: Pers
 
 def refusals_to_amend_meeting(*, meeting: Meeting, by: Person, starts_at: datetime | None = None) -> list[str]:
     """Why the meeting is where and when it was said to be."""
-    reasons = refusals(body=meeting.body, by=by)
+    reasons = validate_clerk(body=meeting.body, by=by)
     if meeting.state not in TO_COME:
         reasons.append(
             ErrorDetail(
@@ -148,7 +148,7 @@ def report_meeting(
 
 def refusals_to_report(*, body: Body, starts_at: datetime, source: str, by: Person) -> list[str]:
     """Why the meeting is not entered from a paper."""
-    reasons = refusals(body=body, by=by) + _meets_then(body, starts_at)
+    reasons = validate_clerk(body=body, by=by) + _meets_then(body, starts_at)
     if not source.strip():
         reasons.append(ErrorDetail("Enter the source document for this meeting.", code="source_required"))
     if starts_at > timezone.now():
@@ -172,7 +172,7 @@ def hold_meeting(*, meeting: Meeting, by: Person) -> Meeting:
 
 def refusals_to_hold(*, meeting: Meeting, by: Person) -> list[str]:
     """Why `by` may not say that the meeting took place."""
-    reasons = refusals(body=meeting.body, by=by) + _may_become(meeting, MeetingState.HELD)
+    reasons = validate_clerk(body=meeting.body, by=by) + _may_become(meeting, MeetingState.HELD)
     if meeting.starts_at > timezone.now():
         reasons.append(ErrorDetail("The meeting has not started yet.", code="meeting_not_started"))
     for item in (
@@ -193,7 +193,7 @@ def take_back_held(*, meeting: Meeting, reason: str, by: Person) -> Meeting:
 
 def refusals_to_take_back_held(*, meeting: Meeting, by: Person, reason: str | None = None) -> list[str]:
     """Why it stays said that the meeting was held: what was done at it is recorded."""
-    reasons = refusals(body=meeting.body, by=by)
+    reasons = validate_clerk(body=meeting.body, by=by)
     if meeting.state != MeetingState.HELD:
         reasons.append(
             ErrorDetail(
@@ -233,7 +233,7 @@ def find_inquorate(*, meeting: Meeting, reason: str, by: Person) -> Meeting:
 
 def refusals_to_call_off(*, meeting: Meeting, state: MeetingState, by: Person, reason: str | None = None) -> list[str]:
     """Why `by` may not cancel or postpone the meeting, or call it inquorate."""
-    reasons = refusals(body=meeting.body, by=by) + _may_become(meeting, state)
+    reasons = validate_clerk(body=meeting.body, by=by) + _may_become(meeting, state)
     if state == MeetingState.INQUORATE and meeting.starts_at > timezone.now():
         reasons.append(
             ErrorDetail(
@@ -279,7 +279,7 @@ def refusals_to_adjourn(
     *, meeting: Meeting, by: Person, starts_at: datetime | None = None, reason: str | None = None
 ) -> list[str]:
     """Why the meeting does not go on another day."""
-    reasons = refusals(body=meeting.body, by=by)
+    reasons = validate_clerk(body=meeting.body, by=by)
     if meeting.state in TO_COME:
         reasons.append(ErrorDetail("Mark the meeting as held before adjourning it.", code="meeting_not_held"))
     else:
@@ -309,7 +309,7 @@ def relist(*, meeting: Meeting, onto: Meeting, by: Person) -> list[AgendaItem]:
 
 def refusals_to_relist(*, meeting: Meeting, by: Person, onto: Meeting | None = None) -> list[str]:
     """Why its items do not go onto that agenda."""
-    reasons = refusals(body=meeting.body, by=by)
+    reasons = validate_clerk(body=meeting.body, by=by)
     if meeting.state not in {*CALLED_OFF, MeetingState.ADJOURNED}:
         reasons.append(
             ErrorDetail(

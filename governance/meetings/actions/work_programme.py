@@ -138,7 +138,7 @@ def refusals_to_list(*, work_item: WorkItem, by: Person, meeting: Meeting | None
                 code="work_item_of_other_body",
             )
         )
-    return reasons + agenda_actions.refusals_to_list(meeting=meeting, by=by, urgent_reason="")
+    return reasons + agenda_actions.validate_new_item(meeting=meeting, by=by, urgent_reason="")
 
 
 def draft_agenda(*, meeting: Meeting, work_items: Iterable[WorkItem], by: Person) -> list[AgendaItem]:
@@ -149,7 +149,7 @@ def draft_agenda(*, meeting: Meeting, work_items: Iterable[WorkItem], by: Person
 
 def refusals_to_draft(*, meeting: Meeting, by: Person) -> list[str]:
     """Why nothing that was planned goes on the agenda."""
-    reasons = agenda_actions.refusals_to_list(meeting=meeting, by=by, urgent_reason="")
+    reasons = agenda_actions.validate_new_item(meeting=meeting, by=by, urgent_reason="")
     if not work_programme.planned_for(meeting).exists():
         reasons.append(ErrorDetail("The work programme has no items for this meeting.", code="nothing_planned"))
     return reasons
@@ -177,7 +177,7 @@ def _take_again(before: AgendaItem, meeting: Meeting, by: Person) -> AgendaItem:
 
 def refusals_to_take_again(*, meeting: Meeting, by: Person) -> list[str]:
     """Why nothing of an earlier meeting goes on the agenda."""
-    reasons = agenda_actions.refusals_to_list(meeting=meeting, by=by, urgent_reason="")
+    reasons = agenda_actions.validate_new_item(meeting=meeting, by=by, urgent_reason="")
     if not work_programme.taken_before(meeting).items:
         reasons.append(ErrorDetail("There are no items to copy from an earlier meeting.", code="nothing_to_copy"))
     return reasons

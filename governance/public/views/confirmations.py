@@ -29,17 +29,17 @@ def confirm(request: HttpRequest, number: int) -> HttpResponse:
     if request.method != "POST":
         return _page(request, "governance/decisions/confirm_code.html", {"refusals": []})
     code, address = request.POST.get("code", ""), request.META.get("REMOTE_ADDR", "")
-    if rests := throttling.refusals(address):
+    if rests := throttling.validate_not_locked_out(address):
         return _page(
             request, "governance/decisions/confirm_code.html", {"refusals": rests}, HTTPStatus.TOO_MANY_REQUESTS
         )
     link = confirm_actions.find_link(number, code)
     if link is None:
-        throttling.count_wrong(address)
+        throttling.record_failure(address)
         return _page(
             request, "governance/decisions/confirm_code.html", {"refusals": [NO_SUCH_CODE]}, HTTPStatus.FORBIDDEN
         )
-    throttling.forget(address)
+    throttling.reset_failures(address)
     if "confirms" not in request.POST:
         return _shown(request, link, code, confirm_actions.validate_link_confirmation(link=link, by=link.person))
     try:

@@ -74,7 +74,7 @@ def paper_file(request: HttpRequest, pk: int, number: int, name: str) -> FileRes
 
 @require_safe
 def plan(request: HttpRequest) -> HttpResponse:
-    return render(request, "governance/forward_plan/index.html", {"plan": forward_plan_selectors.read()})
+    return render(request, "governance/forward_plan/index.html", {"plan": forward_plan_selectors.get_forward_plan()})
 
 
 def _public(meeting: int, number: int) -> Paper:

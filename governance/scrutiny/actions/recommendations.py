@@ -48,7 +48,7 @@ def refusals(
     """Why nothing is recommended."""
     scrutiny = agenda_item.meeting.body
     met_on = timezone.localdate(agenda_item.meeting.starts_at)
-    found = action_items.refusals(by=by, body=scrutiny, agenda_item=agenda_item)
+    found = action_items.validate_action(by=by, body=scrutiny, agenda_item=agenda_item)
     if _kind(scrutiny, met_on) != LegalKind.SCRUTINY:
         found.append(
             ErrorDetail(
@@ -99,7 +99,7 @@ def refusals_to_answer(
                 code="not_a_recommendation",
             )
         ]
-    found = action_items.closed(action)
+    found = action_items.validate_action_open(action)
     today = timezone.localdate()
     entering = ((Post.RESPONDER, action.asked_of), (Post.CLERK, action.asked_of), (Post.CLERK, action.body))
     if not any(permissions.holds(by, post=post, body=body, on=today) for post, body in entering):

@@ -139,7 +139,7 @@ def test_minutes_are_put_right_after_a_decision_was_recorded_anew(send, item):
     record(send, item, replaces=first, wording="That it be approved, and sent to schools.")
 
     assert [each.action for each in todo.get_tasks(send.clerk)] == ["Update"]
-    assert "before the decision on item 1 was recorded" in minutes_actions.behind(minutes)
+    assert "before the decision on item 1 was recorded" in minutes_actions.describe_stale_draft(minutes)
     minutes_actions.write_minutes(meeting=item.meeting, text="Eight voted for it.", by=send.clerk)
     assert told(send.clerk) == []
 
@@ -174,7 +174,7 @@ def test_minutes_are_put_right_after_it_was_put_right_who_came(send):
     making.attend(listed, send.clerk, member)
 
     assert [each.action for each in todo.get_tasks(send.clerk)] == ["Update"]
-    assert minutes_actions.behind(minutes).endswith("written before attendance was last updated")
+    assert minutes_actions.describe_stale_draft(minutes).endswith("written before attendance was last updated")
     minutes_actions.write_minutes(meeting=listed.meeting, text="Asha Nurse came.", by=send.clerk)
     assert told(send.clerk) == []
 

@@ -173,18 +173,18 @@ class TestByLink:
         decision, address, typed = sent
         now = timezone.now()
         with clock(now):
-            for _ in range(throttling.MOST):
+            for _ in range(throttling.MAX_ATTEMPTS):
                 assert client.post(address, {"code": "wrong"}).status_code == 403
 
             resting = client.post(address, typed | CONFIRMS)
             elsewhere = Client(REMOTE_ADDR="198.51.100.7").post(address, typed)
 
         assert resting.status_code == 429
-        until = timezone.localtime(now + throttling.REST)
+        until = timezone.localtime(now + throttling.LOCKOUT_DURATION)
         assert f"Wait until {until:%H:%M}, then copy and paste the code" in officers.text(resting)
         assert not Confirmation.objects.filter(decision=decision).exists()
         assert elsewhere.status_code == 200
-        with clock(now + throttling.REST):
+        with clock(now + throttling.LOCKOUT_DURATION):
             assert client.post(address, typed | CONFIRMS).status_code == 200
 
     @pytest.mark.slow

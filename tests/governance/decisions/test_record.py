@@ -449,7 +449,7 @@ def test_who_leaves_after_a_confirmed_item_is_still_written_down(send, submissio
     attendance.record_attendance(
         meeting=item.meeting, membership=nurse, state="present", left_at=time(23, 50), by=send.clerk
     )
-    attendance.take_item(agenda_item=after, taken_at=time(23, 55), by=send.clerk)
+    attendance.record_item_time(agenda_item=after, taken_at=time(23, 55), by=send.clerk)
 
     assert [each.pk for each in attendance_rules.entitled_members(after)] == [head.pk]
 

@@ -325,7 +325,7 @@ def test_off_the_next_agenda_it_returns_to_none(send):
 
     struck_out(send, decision)
 
-    agenda.take_off_item(agenda_item=listed, reason="Nobody decided it.", by=send.clerk)
+    agenda.remove_item(agenda_item=listed, reason="Nobody decided it.", by=send.clerk)
     assert WorkItem.objects.get().state == WorkItem.State.DROPPED
 
 

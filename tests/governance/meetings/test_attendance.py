@@ -107,7 +107,7 @@ def test_who_left_and_came_back_counts_while_they_were_there(send, agenda_item, 
         by=send.clerk,
     )
 
-    attendance.take_item(agenda_item=agenda_item, taken_at=taken_at, by=send.clerk)
+    attendance.record_item_time(agenda_item=agenda_item, taken_at=taken_at, by=send.clerk)
     agenda_item.refresh_from_db()
 
     found = quorum.for_item(agenda_item)
@@ -132,18 +132,18 @@ def test_an_interest_of_the_wrong_member_is_taken_back_and_counts_for_nothing(se
     attend(agenda_item, send.clerk, *send.members)
     entered = attendance.declare_interest(agenda_item=agenda_item, membership=send.members[0], by=send.clerk)
     with raises_code(ActionError, "reason_required"):
-        attendance.take_back_interest(interest=entered, reason=" ", by=send.clerk)
+        attendance.withdraw_interest(interest=entered, reason=" ", by=send.clerk)
     with raises_code(ActionError, "not_clerk"):
-        attendance.take_back_interest(interest=entered, reason="Wrong member.", by=send.chair)
+        attendance.withdraw_interest(interest=entered, reason="Wrong member.", by=send.chair)
 
-    attendance.take_back_interest(interest=entered, reason="Entered for the wrong member.", by=send.clerk)
+    attendance.withdraw_interest(interest=entered, reason="Entered for the wrong member.", by=send.clerk)
 
     assert send.members[0] in attendance_rules.entitled_members(agenda_item)
     assert not agenda_item.interests.standing().exists()
     entry = LedgerEntry.objects.latest("seq")
     assert entry.action == "interest.taken_back"
     with raises_code(ActionError, "interest_already_withdrawn"):
-        attendance.take_back_interest(interest=entered, reason="Again.", by=send.clerk)
+        attendance.withdraw_interest(interest=entered, reason="Again.", by=send.clerk)
 
     attendance.declare_interest(agenda_item=agenda_item, membership=send.members[0], by=send.clerk)
     assert send.members[0] not in attendance_rules.entitled_members(agenda_item)
@@ -212,7 +212,7 @@ def test_a_substitute_takes_over_from_a_member_who_leaves(send, agenda_item):
     attend(agenda_item, send.clerk, nurse, left_at=time(14, 20))
     stand_in(agenda_item, send.clerk, deputy, nurse, arrived_at=time(14, 20))
 
-    attendance.take_item(agenda_item=agenda_item, taken_at=TAKEN_AT, by=send.clerk)
+    attendance.record_item_time(agenda_item=agenda_item, taken_at=TAKEN_AT, by=send.clerk)
     agenda_item.refresh_from_db()
 
     assert attendance_rules.entitled_members(agenda_item) == [head, deputy]
@@ -379,7 +379,7 @@ def test_nobody_declares_an_interest_at_a_meeting_that_was_cancelled(send):
     with raises_code(ActionError, "meeting_called_off"):
         attendance.declare_interest(agenda_item=listed, membership=send.members[0], by=send.clerk)
     with raises_code(ActionError, "meeting_called_off"):
-        attendance.take_item(agenda_item=listed, taken_at=TAKEN_AT, by=send.clerk)
+        attendance.record_item_time(agenda_item=listed, taken_at=TAKEN_AT, by=send.clerk)
 
 
 @pytest.mark.parametrize(
@@ -422,9 +422,9 @@ def test_an_item_is_not_taken_before_its_meeting_began(send, begins, taken_at):
     item = of_an_evening(send, begins=begins)
 
     with raises_code(ActionError, "taken_before_start"):
-        attendance.take_item(agenda_item=item, taken_at=taken_at, by=send.clerk)
+        attendance.record_item_time(agenda_item=item, taken_at=taken_at, by=send.clerk)
 
-    attendance.take_item(agenda_item=item, taken_at=begins, by=send.clerk)
+    attendance.record_item_time(agenda_item=item, taken_at=begins, by=send.clerk)
 
 
 def test_a_meeting_goes_on_past_midnight(send):
@@ -443,7 +443,7 @@ def test_a_meeting_goes_on_past_midnight(send):
     )
 
     def counted(taken_at):
-        attendance.take_item(agenda_item=item, taken_at=taken_at, by=send.clerk)
+        attendance.record_item_time(agenda_item=item, taken_at=taken_at, by=send.clerk)
         item.refresh_from_db()
         return {each.pk for each in attendance_rules.entitled_members(item)}
 
@@ -494,7 +494,7 @@ def test_a_clock_is_read_in_the_order_of_its_meeting(begins, passed):
 
 def test_a_text_pinned_before_midnight_was_there_for_an_item_taken_after_it(send):
     item = of_an_evening(send)
-    attendance.take_item(agenda_item=item, taken_at=time(0, 30), by=send.clerk)
+    attendance.record_item_time(agenda_item=item, taken_at=time(0, 30), by=send.clerk)
     item.refresh_from_db()
     midnight = item.meeting.starts_at + timedelta(hours=5)
 
@@ -517,8 +517,8 @@ def test_nothing_of_a_meeting_is_written_down_before_it_happened(send):
             with raises_code(ActionError, "time_in_future"):
                 attend(found, send.clerk, send.members[0], **told)
         with raises_code(ActionError, "time_in_future"):
-            attendance.take_item(agenda_item=found, taken_at=time(23, 58), by=send.clerk)
-        attendance.take_item(agenda_item=found, taken_at=time(16, 29), by=send.clerk)
+            attendance.record_item_time(agenda_item=found, taken_at=time(23, 58), by=send.clerk)
+        attendance.record_item_time(agenda_item=found, taken_at=time(16, 29), by=send.clerk)
 
 
 @pytest.mark.parametrize(("arrived", "counts"), [(time(18, 50), True), (time(19), True), (time(19, 1), False)])

@@ -154,4 +154,4 @@ def test_a_cancelled_meeting_has_no_minutes(send):
     meeting = item(send, held=False).meeting
     schedule.cancel_meeting(meeting=meeting, reason="Snow.", by=send.clerk)
 
-    assert minutes_actions.refusals(meeting=meeting, by=send.clerk)
+    assert minutes_actions.validate_draft(meeting=meeting, by=send.clerk)

@@ -127,7 +127,7 @@ def test_minutes_written_before_an_item_was_taken_in_private_say_its_public_part
     assert "2. A contract" in text
     chain.export(tmp_path / "chain")
     assert SECRET not in (tmp_path / "chain").read_text()
-    assert minutes_actions.behind(minutes).endswith("which were written before item 2 was taken in private")
+    assert minutes_actions.describe_stale_draft(minutes).endswith("which were written before item 2 was taken in private")
     next_one = making.item(committee).meeting
     refused(
         "minutes_predate_private_session",
@@ -147,7 +147,7 @@ def test_minutes_written_before_an_item_was_taken_in_private_say_its_public_part
     words = f"{begun(secret.meeting)}\nWarmly welcomed."
     minutes = minutes_actions.write_minutes(meeting=secret.meeting, text=words, by=committee.clerk)
 
-    assert minutes_actions.behind(minutes) == ""
+    assert minutes_actions.describe_stale_draft(minutes) == ""
     assert "Warmly welcomed." in (text := public(client, secret))
     assert SECRET not in text
     chain.export(tmp_path / "chain")
@@ -256,7 +256,7 @@ def test_what_came_off_an_agenda_in_private_stays_private_in_the_work_programme(
     item = work_programme.list_planned(work_item=planned, meeting=meeting, by=committee.clerk)
     close(committee, item)
 
-    agenda.take_off_item(agenda_item=item, reason="Not ready.", by=committee.clerk)
+    agenda.remove_item(agenda_item=item, reason="Not ready.", by=committee.clerk)
 
     assert f"workitem:{planned.pk}" in visibility.grounds()
     again = work_programme.list_planned(work_item=planned, meeting=meeting, by=committee.clerk)
@@ -528,7 +528,7 @@ def test_a_scan_confirms_no_minutes_that_were_written_before_an_item_was_taken_i
 def test_the_agenda_of_a_meeting_called_off_closes_no_text_that_was_decided_on_in_public_since(committee):
     edition = making.draft(committee)
     first, last = postponed(committee, submission=making.submit(edition, making.route(committee), committee))
-    agenda.take_off_item(agenda_item=last.agenda.get(), reason="It is taken earlier.", by=committee.clerk)
+    agenda.remove_item(agenda_item=last.agenda.get(), reason="It is taken earlier.", by=committee.clerk)
     making.decide(committee, edition)
 
     with pytest.raises(ActionError, match="the monitoring officer"):
@@ -677,7 +677,7 @@ def test_the_lead_officer_opens_what_no_body_has_before_it_yet(client, committee
         private_session.open_text(edition=edition, reason=" ", by=committee.lead)
     item = making.item(committee, submission, held=False)
     assert private_session.refusals_to_open_text(edition=edition, by=committee.lead)
-    agenda.take_off_item(agenda_item=item, reason="Not ready.", by=committee.clerk)
+    agenda.remove_item(agenda_item=item, reason="Not ready.", by=committee.clerk)
 
     private_session.open_text(edition=edition, reason="The contract is signed.", by=committee.lead)
 

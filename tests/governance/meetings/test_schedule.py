@@ -167,12 +167,12 @@ def test_interests_are_of_members_of_the_body(send, wellbeing):
 def test_what_led_to_a_confirmed_decision_stands(send):
     agenda_item = item(send, days_ago=1)
     decision = record(send, agenda_item)
-    attendance.take_item(agenda_item=agenda_item, taken_at=time(14, 30), by=send.clerk)
+    attendance.record_item_time(agenda_item=agenda_item, taken_at=time(14, 30), by=send.clerk)
 
     confirm.confirm_decision(decision=decision, by=send.chair)
 
     with raises_code(ActionError, "decision_confirmed"):
-        attendance.take_item(agenda_item=agenda_item, taken_at=time(15), by=send.clerk)
+        attendance.record_item_time(agenda_item=agenda_item, taken_at=time(15), by=send.clerk)
 
 
 def test_a_meeting_of_an_earlier_day_is_entered_only_by_who_says_so(send):
@@ -330,10 +330,10 @@ def test_the_day_of_a_meeting_is_put_right_until_its_papers_are_out_and_its_plac
 def test_a_time_beside_an_item_keeps_it_on_no_agenda_of_a_meeting_that_did_not_take_place(send, submission):
     to_come = agenda_actions.list_item(meeting=meeting_of(send, days=7), title="The plan", by=send.clerk)
     with raises_code(ActionError, "meeting_not_started"):
-        attendance.take_item(agenda_item=to_come, taken_at=time(18, 10), by=send.clerk)
+        attendance.record_item_time(agenda_item=to_come, taken_at=time(18, 10), by=send.clerk)
     began = item(send, submission, held=False)
     begins = timezone.localtime(began.meeting.starts_at).time()
-    attendance.take_item(agenda_item=began, taken_at=begins, by=send.clerk)
+    attendance.record_item_time(agenda_item=began, taken_at=begins, by=send.clerk)
 
     schedule.find_inquorate(meeting=began.meeting, reason="Three came.", by=send.clerk)
 
@@ -348,7 +348,7 @@ def broken_off(send, submission):
         meeting=strategy.meeting, starts_at=timezone.now() + timedelta(days=7), reason="It is late.", by=send.clerk
     )
     begins = timezone.localtime(strategy.meeting.starts_at).time()
-    return attendance.take_item(agenda_item=strategy, taken_at=begins, by=send.clerk), onto
+    return attendance.record_item_time(agenda_item=strategy, taken_at=begins, by=send.clerk), onto
 
 
 @pytest.mark.slow
@@ -359,7 +359,7 @@ def test_what_an_adjourned_meeting_had_decided_comes_off_the_agenda_on_which_it_
     with raises_code(ActionError, "item_decided_before_adjournment"):
         papers.publish_papers(meeting=onto, by=send.clerk)
 
-    agenda_actions.take_off_item(agenda_item=onto.agenda.get(), reason="It was decided.", by=send.clerk)
+    agenda_actions.remove_item(agenda_item=onto.agenda.get(), reason="It was decided.", by=send.clerk)
 
     submission.refresh_from_db()
     assert submission.state == SubmissionState.DECIDED
@@ -397,7 +397,7 @@ def test_an_adjourned_meeting_goes_on_with_what_it_has_not_taken(send, submissio
         )
     schedule.hold_meeting(meeting=meeting, by=send.clerk)
     taken, not_taken = meeting.agenda.order_by("number")
-    attendance.take_item(agenda_item=taken, taken_at=time(14, 30), by=send.clerk)
+    attendance.record_item_time(agenda_item=taken, taken_at=time(14, 30), by=send.clerk)
 
     goes_on = schedule.adjourn_meeting(
         meeting=meeting, starts_at=timezone.now() + timedelta(days=1), reason="It is late.", by=send.clerk
@@ -474,14 +474,14 @@ def test_the_agenda_of_a_meeting_entered_afterwards_is_put_right_until_it_is_dec
     mistake = agenda_actions.list_item(meeting=slip.meeting, title="Of another board", by=send.clerk)
 
     right = agenda_actions.amend_item(agenda_item=slip, title="Short breaks", by=send.clerk)
-    agenda_actions.take_off_item(agenda_item=mistake, reason="Another board took it.", by=send.clerk)
+    agenda_actions.remove_item(agenda_item=mistake, reason="Another board took it.", by=send.clerk)
 
     assert [each.title for each in slip.meeting.agenda.all()] == ["Short breaks"]
     record(send, right)
     with raises_code(ActionError, "item_decided"):
         agenda_actions.amend_item(agenda_item=right, title="Breaks", by=send.clerk)
     with raises_code(ActionError, "item_decided"):
-        agenda_actions.take_off_item(agenda_item=right, reason="A slip.", by=send.clerk)
+        agenda_actions.remove_item(agenda_item=right, reason="A slip.", by=send.clerk)
 
 
 def test_a_meeting_that_was_said_to_be_held_by_mistake_is_called_off(send, submission):
@@ -509,7 +509,7 @@ def test_what_was_decided_on_keeps_the_number_under_which_it_is_known(send):
 
     with raises_code(ActionError, "decided_item_renumbered"):
         agenda_actions.amend_item(agenda_item=last, title="c", number=1, by=send.clerk)
-    agenda_actions.take_off_item(agenda_item=mistake, reason="Another board took it.", by=send.clerk)
+    agenda_actions.remove_item(agenda_item=mistake, reason="Another board took it.", by=send.clerk)
 
     assert [(each.number, each.title) for each in meeting.agenda.order_by("number")][1:] == [(3, "b"), (4, "c")]
 
@@ -545,11 +545,11 @@ def test_an_item_put_on_by_mistake_is_taken_off_with_a_reason_and_those_after_it
     mistake = [agenda_actions.list_item(meeting=meeting, title=each, by=send.clerk) for each in titles][1]
     papers.attach_paper(agenda_item=mistake, title="To follow", by=send.clerk)
     with raises_code(ActionError, "reason_required"):
-        agenda_actions.take_off_item(agenda_item=mistake, reason=" ", by=send.clerk)
+        agenda_actions.remove_item(agenda_item=mistake, reason=" ", by=send.clerk)
     with raises_code(ActionError, "not_clerk"):
-        agenda_actions.take_off_item(agenda_item=mistake, reason="Mine.", by=send.chair)
+        agenda_actions.remove_item(agenda_item=mistake, reason="Mine.", by=send.chair)
 
-    off = agenda_actions.take_off_item(agenda_item=mistake, reason="It is for the school forum.", by=send.clerk)
+    off = agenda_actions.remove_item(agenda_item=mistake, reason="It is for the school forum.", by=send.clerk)
 
     agenda = meeting.agenda.order_by("number")
     assert [(each.number, each.title) for each in agenda] == [(1, "Apologies"), (2, "The plan"), (3, "The budget")]
@@ -565,13 +565,13 @@ def test_nothing_more_is_done_to_an_item_that_was_taken_off(send):
     meeting = meeting_of(send, days=20)
     off = agenda_actions.list_item(meeting=meeting, title="A mistake", by=send.clerk)
     agenda_actions.list_item(meeting=meeting, title="The plan", by=send.clerk)
-    off = agenda_actions.take_off_item(agenda_item=off, reason="Wrong board.", by=send.clerk)
+    off = agenda_actions.remove_item(agenda_item=off, reason="Wrong board.", by=send.clerk)
 
     for refusals in (
-        agenda_actions.refusals_to_take_off,
-        agenda_actions.refusals_to_amend,
-        papers.refusals,
-        attendance.refusals_to_write_up,
+        agenda_actions.validate_item_removal,
+        agenda_actions.validate_item_amendment,
+        papers.validate_paper,
+        attendance.validate_item_editable,
         private_session.refusals,
         private_session.refusals_to_summarise,
         record_actions.validate_decision,
@@ -580,7 +580,7 @@ def test_nothing_more_is_done_to_an_item_that_was_taken_off(send):
         work_programme.refusals_to_refer,
     ):
         assert "item_removed" in error_codes(refusals(agenda_item=off, by=send.clerk)), refusals
-    assert "item_removed" in error_codes(action_items.refusals(by=send.clerk, body=send.body, agenda_item=off))
+    assert "item_removed" in error_codes(action_items.validate_action(by=send.clerk, body=send.body, agenda_item=off))
     papers.publish_papers(meeting=meeting, by=send.clerk)
     meeting.refresh_from_db()
     assert [each.title for each in meeting_presenters.read(meeting).items] == ["The plan"]
@@ -593,7 +593,7 @@ def test_an_edition_taken_off_waits_for_another_agenda_or_goes_back_to_its_draft
     with raises_code(ActionError, "on_draft_agenda"):
         submit.return_to_draft(edition=edition, reason="The wrong text.", by=send.lead)
 
-    agenda_actions.take_off_item(agenda_item=listed, reason="It comes in May.", by=send.clerk)
+    agenda_actions.remove_item(agenda_item=listed, reason="It comes in May.", by=send.clerk)
 
     submission.refresh_from_db()
     assert submission.state == SubmissionState.PROPOSED
@@ -602,7 +602,7 @@ def test_an_edition_taken_off_waits_for_another_agenda_or_goes_back_to_its_draft
     papers.publish_papers(meeting=meeting, by=send.clerk)
     submission.refresh_from_db()
     assert submission.state == SubmissionState.SCHEDULED  # the papers of another meeting are out, not its own
-    agenda_actions.take_off_item(agenda_item=later, reason="The wrong text.", by=send.clerk)
+    agenda_actions.remove_item(agenda_item=later, reason="The wrong text.", by=send.clerk)
     with raises_code(ActionError, "reason_required"):
         submit.return_to_draft(edition=edition, reason="", by=send.lead)
     back = submit.return_to_draft(edition=edition, reason="The wrong text.", by=send.lead)
@@ -618,7 +618,7 @@ def test_once_the_agenda_is_out_an_item_is_withdrawn_as_an_outcome(send, submiss
     papers.publish_papers(meeting=meeting, by=send.clerk)
 
     with raises_code(ActionError, "agenda_published"):
-        agenda_actions.take_off_item(
+        agenda_actions.remove_item(
             agenda_item=AgendaItem.objects.get(pk=listed.pk), reason="It comes in May.", by=send.clerk
         )
 
@@ -627,6 +627,6 @@ def test_what_came_from_the_work_programme_stands_there_again(send):
     planned = work_programme.plan_item(body=send.body, title="Short breaks", by=send.clerk)
     listed = work_programme.list_planned(work_item=planned, meeting=meeting_of(send, days=20), by=send.clerk)
 
-    agenda_actions.take_off_item(agenda_item=listed, reason="Not ready.", by=send.clerk)
+    agenda_actions.remove_item(agenda_item=listed, reason="Not ready.", by=send.clerk)
 
     assert work_programme.list_planned(work_item=planned, meeting=meeting_of(send, days=50), by=send.clerk).number == 1

@@ -227,10 +227,10 @@ def test_an_overdue_action_is_chased_once_a_day(send):
     assign(send, due_on=in_days(1))
     assert list(work_programme.overdue(send.body)) == [action]
 
-    action_items.note_reminder(action=action, by=send.clerk)
+    action_items.record_reminder(action=action, by=send.clerk)
 
     with raises_code(ActionError, "already_reminded"):
-        action_items.note_reminder(action=action, by=send.clerk)
+        action_items.record_reminder(action=action, by=send.clerk)
 
 
 @pytest.mark.parametrize(("enter", "another"), [(plan, {"title": "Sleep"}), (assign, {"text": "Send the letters."})])

@@ -159,7 +159,7 @@ class RandomWalk(RuleBasedStateMachine):
     def take_off(self, which: int, lately: bool, who: str, reason: str) -> None:
         item = self._pick(AgendaItem, which, lately)
         by = self._who(who, "clerk", self._board(item.meeting))
-        self._try(lambda: agenda.take_off_item(agenda_item=item, reason=reason, by=by))
+        self._try(lambda: agenda.remove_item(agenda_item=item, reason=reason, by=by))
 
     @precondition(lambda self: Meeting.objects.exists())
     @rule(which=which, lately=lately, who=who)
@@ -211,7 +211,7 @@ class RandomWalk(RuleBasedStateMachine):
         item = self._pick(AgendaItem, which, lately)
         at = timezone.localtime(item.meeting.starts_at + timedelta(minutes=minutes)).time()
         by = self._who(who, "clerk", self._board(item.meeting))
-        self._try(lambda: attendance.take_item(agenda_item=item, taken_at=at, by=by))
+        self._try(lambda: attendance.record_item_time(agenda_item=item, taken_at=at, by=by))
 
     @precondition(lambda self: Meeting.objects.exists())
     @rule(

@@ -21,7 +21,7 @@ BODY = {
         "Added to the forward plan of the {about}.",
         forward_plan_actions.plan_decision,
         "body",
-        forward_plan_actions.refusals,
+        forward_plan_actions.validate_plan_entry,
         form=PlanForm,
         reads=_plan_kwargs,
     ),
@@ -33,7 +33,7 @@ PLAN = {
         "Notice given: {about}.",
         forward_plan_actions.give_notice,
         "planned",
-        forward_plan_actions.refusals_of_notice,
+        forward_plan_actions.validate_notice,
         form=NoticeForm,
     ),
     "withdraw": GovernanceAction(
@@ -41,7 +41,7 @@ PLAN = {
         "Withdrawn: {about}.",
         forward_plan_actions.withdraw_plan,
         "planned",
-        forward_plan_actions.refusals_to_withdraw,
+        forward_plan_actions.validate_withdrawal,
         form=ReasonForm,
     ),
     "move": GovernanceAction(
@@ -49,7 +49,7 @@ PLAN = {
         "Decision dates changed: {about}.",
         forward_plan_actions.move_decision,
         "planned",
-        forward_plan_actions.refusals_to_move,
+        forward_plan_actions.validate_move,
         form=MoveForm,
     ),
 }

@@ -29,11 +29,11 @@ def _add_to_programme(*, agenda_item: AgendaItem, by: Person, **values: Any) -> 
 
 
 def _validate_assign(*, agenda_item: AgendaItem, by: Person) -> list[str]:
-    return action_items.refusals(body=agenda_item.meeting.body, agenda_item=agenda_item, by=by)
+    return action_items.validate_action(body=agenda_item.meeting.body, agenda_item=agenda_item, by=by)
 
 
 def _validate_make_exempt(*, agenda_item: AgendaItem, by: Person) -> list[str]:
-    clerk = base.refusals(body=agenda_item.meeting.body, by=by)
+    clerk = base.validate_clerk(body=agenda_item.meeting.body, by=by)
     return [
         *agenda.validate_on_agenda(agenda_item),
         *clerk,
@@ -47,7 +47,7 @@ def _validate_summarise(*, agenda_item: AgendaItem, by: Person) -> list[str]:
         if exempt_information.is_private(agenda_item)
         else ["This item is public, so it does not need a public summary."]
     )
-    return [*errors, *base.refusals(body=agenda_item.meeting.body, by=by)]
+    return [*errors, *base.validate_clerk(body=agenda_item.meeting.body, by=by)]
 
 
 def _call_off_validator(state: MeetingState) -> partial[list[str]]:
@@ -64,7 +64,7 @@ MEETING = {
         "Papers published: {about}.",
         papers.publish_papers,
         "meeting",
-        papers.refusals_to_publish,
+        papers.validate_publication,
         form=forms.PublishForm,
     ),
     "put-right": GovernanceAction(
@@ -156,7 +156,7 @@ MEETING = {
         "Minutes saved: {about}.",
         minutes_actions.write_minutes,
         "meeting",
-        minutes_actions.refusals,
+        minutes_actions.validate_draft,
         form=forms.MinutesForm,
         button="Save minutes",
     ),
@@ -165,7 +165,7 @@ MEETING = {
         "Official record saved: {about}.",
         minutes_actions.file_official_record,
         "meeting",
-        minutes_actions.refusals_to_file_record,
+        minutes_actions.validate_official_record,
         form=forms.OfficialRecordForm,
         reads=store_uploads,
     ),
@@ -176,7 +176,7 @@ ITEM = {
         "Paper attached: {about}.",
         papers.attach_paper,
         "agenda_item",
-        papers.refusals,
+        papers.validate_paper,
         form=forms.PaperForm,
         reads=store_uploads,
     ),
@@ -225,15 +225,15 @@ ITEM = {
         "Agenda item updated.",
         agenda_actions.amend_item,
         "agenda_item",
-        agenda_actions.refusals_to_amend,
+        agenda_actions.validate_item_amendment,
         form=forms.AmendItemForm,
     ),
     "take-off": GovernanceAction(
         "Remove from agenda",
         "Removed from the agenda: {about}.",
-        agenda_actions.take_off_item,
+        agenda_actions.remove_item,
         "agenda_item",
-        agenda_actions.refusals_to_take_off,
+        agenda_actions.validate_item_removal,
         form=ReasonForm,
     ),
     "close": GovernanceAction(
@@ -267,7 +267,7 @@ PAPER = {
         "Paper uploaded: {about}.",
         papers.supply_paper,
         "paper",
-        papers.refusals_to_supply,
+        papers.validate_supply,
         form=forms.SupplyForm,
         reads=store_uploads,
     ),
@@ -276,7 +276,7 @@ PAPER = {
         "Replaced: {about}.",
         papers.correct_paper,
         "paper",
-        papers.refusals_to_correct,
+        papers.validate_correction,
         form=forms.CorrectPaperForm,
         reads=store_uploads,
     ),
@@ -287,7 +287,7 @@ MINUTES = {
         "Draft published: {about}.",
         minutes_actions.publish_minutes,
         "minutes",
-        minutes_actions.refusals_to_publish,
+        minutes_actions.validate_publication,
         form=forms.PublishMinutesForm,
     ),
     "confirm": GovernanceAction(
@@ -295,7 +295,7 @@ MINUTES = {
         "Approval recorded: {about}.",
         minutes_actions.confirm_minutes,
         "minutes",
-        minutes_actions.refusals_to_confirm,
+        minutes_actions.validate_confirmation,
         form=forms.ConfirmMinutesForm,
         reads=store_uploads,
     ),
@@ -304,7 +304,7 @@ MINUTES = {
         "Minutes corrected: {about}.",
         minutes_actions.correct_minutes,
         "minutes",
-        minutes_actions.refusals_to_correct,
+        minutes_actions.validate_correction,
         form=forms.CorrectMinutesForm,
         reads=store_uploads,
     ),
@@ -313,7 +313,7 @@ MINUTES = {
         "Signed minutes attached: {about}.",
         minutes_actions.sign_minutes,
         "minutes",
-        minutes_actions.refusals_to_sign,
+        minutes_actions.validate_signing,
         form=forms.SignedForm,
         reads=store_uploads,
     ),
@@ -324,7 +324,7 @@ ACTION = {
         "Progress updated: {about}.",
         action_items.report_progress,
         "action",
-        action_items.refusals_to_report,
+        action_items.validate_progress,
         form=forms.ProgressForm,
     ),
     "answer": GovernanceAction(
@@ -340,7 +340,7 @@ ACTION = {
         "Closed: {about}.",
         action_items.close_action,
         "action",
-        action_items.refusals_to_close,
+        action_items.validate_close,
         form=forms.CloseActionForm,
     ),
 }

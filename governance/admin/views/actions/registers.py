@@ -36,15 +36,15 @@ BODY = {
         "Action added for the {about}.",
         action_items.assign_action,
         "body",
-        action_items.refusals,
+        action_items.validate_action,
         form=AssignForm,
     ),
     "hand-over": GovernanceAction(
         "Reassign actions",
         "Actions reassigned for the {about}.",
-        action_items.hand_over,
+        action_items.reassign_actions,
         "body",
-        action_items.refusals_to_hand_over,
+        action_items.validate_reassignment,
         form=HandOverForm,
     ),
     "implication": GovernanceAction(
@@ -144,9 +144,9 @@ INTEREST = {
     "take-back": GovernanceAction(
         "Void declaration",
         "Declaration voided: {about}.",
-        attendance.take_back_interest,
+        attendance.withdraw_interest,
         "interest",
-        attendance.refusals_to_take_back,
+        attendance.validate_interest_withdrawal,
         form=ReasonForm,
     ),
 }

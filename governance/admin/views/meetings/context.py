@@ -90,7 +90,7 @@ def render_meeting(request: HttpRequest, pk: int, typed: UnsavedInput = NO_INPUT
     items = _build_item_lines(meeting, by, typed, requested_id=request.GET.get("item", ""))
     meeting_actions = action_registry.get_all("meeting", meeting, by, names=MEETING_ACTIONS)
     actions_on_minutes = list(_minutes_actions(meeting, by))
-    attendance_blockers = get_blocking_errors(attendance_actions.refusals, meeting=meeting, by=by)
+    attendance_blockers = get_blocking_errors(attendance_actions.validate_attendance, meeting=meeting, by=by)
     rows, recorded = typed.attendance or attendance_forms(meeting), _recorded_attendance(meeting)
     is_elsewhere = meeting.body.official_record == Body.OfficialRecord.ELSEWHERE
     has_open_form = any(line.panel and not line.decision and not line.panel.to_write_up for line in items)
@@ -126,14 +126,14 @@ def render_meeting(request: HttpRequest, pk: int, typed: UnsavedInput = NO_INPUT
         taken_off=[(each, action_registry.get_record_url(each)) for each in _taken_off(meeting)],
         take_again=action_registry.get_available("meeting", meeting, by, names=("take-again",), in_place=True),
         draft_agenda=action_registry.get_available("meeting", meeting, by, names=("draft-agenda",), in_place=True),
-        to_list=get_blocking_errors(agenda_actions.refusals_to_list, meeting=meeting, by=by),
+        to_list=get_blocking_errors(agenda_actions.validate_new_item, meeting=meeting, by=by),
         to_list_without_reason=get_blocking_errors(
-            agenda_actions.refusals_to_list, meeting=meeting, by=by, urgent_reason=""
+            agenda_actions.validate_new_item, meeting=meeting, by=by, urgent_reason=""
         ),
         new_item=typed.new_item or AgendaItemForm(waiting=get_waiting_submissions(meeting), meeting=meeting),
         minutes=minutes,
-        minutes_behind=minutes_actions.behind(minutes) if minutes else "",
-        minutes_lack=minutes_actions.missing(minutes) if minutes else "",
+        minutes_behind=minutes_actions.describe_stale_draft(minutes) if minutes else "",
+        minutes_lack=minutes_actions.describe_missing_resolutions(minutes) if minutes else "",
         opens_signed=minutes is not None and redaction_permissions.opens_files_of(minutes, request.user),
         minutes_acts=actions_on_minutes,
         draft=parts(minutes_export.minutes(meeting, with_checkpoint=False)) if meeting.state in HAS_MET else None,
@@ -235,8 +235,8 @@ def _removal_guidance(item: AgendaItem, by: Person | None, decision: Decision | 
     if decision or by is None or item.meeting.state not in {MeetingState.PUBLISHED, *HAS_MET}:
         return []
     return (
-        agenda_actions.refusals_to_take_off(agenda_item=item, by=by)
-        if not base.refusals(body=item.meeting.body, by=by)
+        agenda_actions.validate_item_removal(agenda_item=item, by=by)
+        if not base.validate_clerk(body=item.meeting.body, by=by)
         else []
     )
 

@@ -30,7 +30,7 @@ def find(
 def _before_meeting(
     meeting: Meeting, by: Person, items: Sequence[ItemLine], actions: Sequence[AvailableAction]
 ) -> Iterator[AvailableAction]:
-    if agenda.refusals_to_list(meeting=meeting, by=by):
+    if agenda.validate_new_item(meeting=meeting, by=by):
         return
     if not items:
         yield AvailableAction("Add agenda item", [], "#add-item")

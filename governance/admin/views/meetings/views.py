@@ -75,7 +75,7 @@ def schedule(request: HttpRequest, by: Person | None) -> HttpResponse:
     bodies = get_clerked_bodies(by)
     meeting_form = MeetingForm(request.POST or None, bodies=bodies, submission=submission, initial=request.GET.dict())
     if submission:
-        errors = get_blocking_errors(meeting_base.refusals, body=submission.body, by=by)
+        errors = get_blocking_errors(meeting_base.validate_clerk, body=submission.body, by=by)
     else:
         errors = [] if bodies else ["Only the clerk of a committee or board can schedule its meetings."]
     if by and meeting_form.is_valid():
