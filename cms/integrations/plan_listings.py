@@ -31,6 +31,6 @@ def register() -> None:
 def _find(**filters: object) -> list[listings.Listing]:
     services = Service.objects.published().filter(**filters).with_secrets()
     return [
-        listings.Listing(str(service.pk), masking.said_of(service)(service.name), service.get_absolute_url())
+        listings.Listing(str(service.pk), masking.get_text_masker(service)(service.name), service.get_absolute_url())
         for service in services
     ]

@@ -11,7 +11,7 @@ from wagtail.models import Page, Site
 
 from governance.documents.pages import GovernedPage
 from localoffer.models import Service
-from localoffer.privacy.masking import said_of
+from localoffer.privacy.masking import get_text_masker
 from search.crisis import detection as crisis_detection
 from signpost.blocks import ContentField, ContentStreamBlock
 from signpost.blocks.text import PARAGRAPH_FEATURES, ParagraphBlock
@@ -45,7 +45,7 @@ def find_subject(address: str) -> Subject | None:
 
 def _listing_name(slug: str) -> str:
     listing = Service.objects.published().with_secrets().filter(slug=slug).first()
-    return said_of(listing)(listing.name) if listing else ""
+    return get_text_masker(listing)(listing.name) if listing else ""
 
 
 def _page_title(url_path: str) -> str:

@@ -8,7 +8,7 @@ from wagtail.admin.panels import HelpPanel
 
 from localoffer.listings.link_checker import get_broken_links
 from localoffer.models import Location, Service, WebLink
-from localoffer.privacy.masking import repeated
+from localoffer.privacy.masking import find_leaks
 
 MAX_WARNINGS = 10
 
@@ -33,10 +33,10 @@ def get_privacy_warnings(record: Service | Location) -> list[str]:
         return [
             f"{listing}: {warning}"
             for listing in listings.needing_masking().with_parts()
-            for warning in repeated(listing)
+            for warning in find_leaks(listing)
         ]
     service = Service.objects.needing_masking().with_parts().filter(pk=record.pk).first()
-    return repeated(service) if service else []
+    return find_leaks(service) if service else []
 
 
 class ProvenancePanel(HelpPanel):

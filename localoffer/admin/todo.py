@@ -24,7 +24,7 @@ from localoffer.models import (
     Webhook,
 )
 from localoffer.permissions import still_may
-from localoffer.privacy.masking import who_repeat
+from localoffer.privacy.masking import find_listings_with_leaks
 from search.lib.dates import AcademicYear
 from signpost.dates import format_date, format_day_month
 
@@ -68,7 +68,7 @@ LISTINGS = (
         "secrets",
         "Confidential details in the text",
         "with a confidential address or private number in the text (hidden from the public)",
-        lambda today: Service.objects.filter(pk__in=who_repeat()),
+        lambda today: Service.objects.filter(pk__in=find_listings_with_leaks()),
         for_moderators=True,
     ),
     TaskType(

@@ -11,7 +11,7 @@ from django.db.models import Q
 from django.urls import reverse
 
 from localoffer.models import AnnualReport, CoverageRow, GuidePage, Service, ShortBreaksStatement
-from localoffer.privacy.masking import said_of
+from localoffer.privacy.masking import get_text_masker
 from search.lib import dates
 from search.lib.dates import AcademicYear
 
@@ -126,7 +126,7 @@ def checklist() -> Checklist:
 def _listings() -> dict[str, list[Counted]]:
     found: dict[str, list[Counted]] = defaultdict(list)
     public = Service.objects.published().not_over(dates.today()).exclude(statutory=[]).order_by("name", "pk")
-    masked = {each.pk: said_of(each)(each.name) for each in public.needing_masking().with_secrets()}
+    masked = {each.pk: get_text_masker(each)(each.name) for each in public.needing_masking().with_secrets()}
     for key, name, slug, codes in public.values_list("pk", "name", "slug", "statutory"):
         for code in dict.fromkeys(codes):
             found[code].append(Counted(masked.get(key, name), reverse("localoffer:service", args=[slug])))

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from django.core import signing
 
 from localoffer.models import GuidePage, Service
-from localoffer.privacy.masking import said_of
+from localoffer.privacy.masking import get_text_masker
 
 WHOLE_OFFER = "The whole Local Offer"
 SALT = "localoffer.comment-subject"
@@ -25,7 +25,7 @@ class Subject:
     @property
     def name(self) -> str:
         if self.service is not None:
-            return said_of(self.service)(self.service.name)
+            return get_text_masker(self.service)(self.service.name)
         return str(self.guide) if self.guide is not None else self.gone or WHOLE_OFFER
 
     @property

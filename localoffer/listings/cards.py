@@ -6,7 +6,7 @@ from datetime import date
 from localoffer.lib.formatting import ages, clock, pounds, waiting
 from localoffer.listings.facets import get_cost_codes, get_current_prices, get_schedules
 from localoffer.models import Carer, Contact, Diagnosis, Location, Phone, Plan, Schedule, Service, ServiceAtLocation
-from localoffer.schedules.descriptions import is_to_come, one_off_day, pattern, season
+from localoffer.schedules.descriptions import is_upcoming, one_off_day, pattern, season
 from localoffer.schedules.occurrences import last_day
 from localoffer.schedules.timetable import cancelled
 from search import geography
@@ -96,7 +96,7 @@ def format_times(timetable: Collection[Schedule], on: date) -> str:
     if ended := last_day(timetable, on):
         return f"Last day: {ended:%-d %B %Y}"
     in_order = sorted(timetable, key=lambda schedule: one_off_day(schedule) or date.min)
-    labels = [_format_schedule(schedule) for schedule in in_order if is_to_come(schedule, on)]
+    labels = [_format_schedule(schedule) for schedule in in_order if is_upcoming(schedule, on)]
     shown = list(dict.fromkeys(filter(None, labels)))
     return "; ".join(shown[:PATTERNS_SHOWN]) + (" and other times" if len(shown) > PATTERNS_SHOWN else "")
 

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from typing import Any
 
 from localoffer.models import ChangedListing
-from localoffer.privacy.masking import keep_addresses_secret
+from localoffer.privacy.masking import replace_revealing_slugs
 from search.indexing import outbox
 
 SERVICE = "service"
@@ -13,6 +13,6 @@ SERVICE = "service"
 def record_changes(ids: Iterable[Any]) -> None:
     """Queue listings that were added, changed or removed. Call inside the transaction that changes them."""
     keys = list(dict.fromkeys(ids))
-    keep_addresses_secret(keys)
+    replace_revealing_slugs(keys)
     outbox.note(SERVICE, keys)
     ChangedListing.objects.bulk_create([ChangedListing(service_id=key) for key in keys], batch_size=outbox.BATCH)

@@ -18,7 +18,7 @@ from localoffer.models import (
     ServiceAtLocation,
 )
 from localoffer.models.services import NO_DIAGNOSIS, WITHOUT_DIAGNOSIS
-from localoffer.schedules.descriptions import is_to_come
+from localoffer.schedules.descriptions import is_upcoming
 from localoffer.schedules.occurrences import SchoolCalendar, weekdays
 from search.documents import DAY_PARTS, DAYS, half_hours, slots
 
@@ -34,7 +34,7 @@ GRANTED = (Answer.YES, Answer.PARTLY)
 
 def get_facet_codes(service: Service, *, on: date, calendar: SchoolCalendar) -> dict[str, frozenset[str]]:
     """Return the codes of `service` (fetched `with_parts`) by facet, including query-only facets with no filter."""
-    running = [schedule for schedule in get_schedules(service) if is_to_come(schedule, on)]
+    running = [schedule for schedule in get_schedules(service) if is_upcoming(schedule, on)]
     facets: dict[str, set[str]] = {
         "need": {NO_DIAGNOSIS} if service.diagnosis in WITHOUT_DIAGNOSIS else set(),
         "topic": set(),

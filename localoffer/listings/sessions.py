@@ -12,7 +12,7 @@ from localoffer.listings.cards import FLAGGED_WARNING, SCHOOL_DATES, format_cost
 from localoffer.listings.facets import GRANTED, get_cost_codes
 from localoffer.models import Flag, Kind, Location, Reach, Schedule, Service, Status
 from localoffer.models.services import ServiceQuerySet
-from localoffer.privacy.masking import said_of
+from localoffer.privacy.masking import get_text_masker
 from localoffer.schedules.occurrences import HORIZON, SchoolCalendar, planned
 from search.query import Near
 from signpost.geo import miles_between
@@ -211,7 +211,7 @@ def _expand_schedule(
     calendar: SchoolCalendar,
     miles: float | None,
 ) -> Iterator[ListingSession]:
-    mask = said_of(service)
+    mask = get_text_masker(service)
     warning = FLAGGED_WARNING if service.flagged_on else ""
     title, href = mask(service.name), service.get_absolute_url()
     for session in planned(schedule, on=first, calendar=calendar, days=(last - first).days):

@@ -10,7 +10,7 @@ from localoffer.listings.presenters.listing import get_related_search_links, pre
 from localoffer.listings.related import get_similar_listings
 from localoffer.listings.sessions import get_listing_sessions
 from localoffer.models import Service, ServiceSlug
-from localoffer.privacy.masking import said_of
+from localoffer.privacy.masking import get_text_masker
 from localoffer.schedules.school_calendar import school_calendar
 from search.lib import dates
 from search.pipeline.parameters import Asked
@@ -50,7 +50,7 @@ def service_calendar(request: HttpRequest, slug: str) -> HttpResponse:
     slug_record = get_object_or_404(ServiceSlug, slug=slug)
     instance = get_object_or_404(Service.objects.with_secrets(), pk=slug_record.service_id)
     sessions = get_listing_sessions(instance, now=dates.now(), calendar=school_calendar())
-    name = said_of(instance)(instance.name) if instance.is_public else NOT_AVAILABLE
+    name = get_text_masker(instance)(instance.name) if instance.is_public else NOT_AVAILABLE
     file = build_calendar(name, sessions, site=settings.SITE_URL, now=dates.now())
     return HttpResponse(file, content_type=CONTENT_TYPE)
 

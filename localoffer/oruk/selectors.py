@@ -12,7 +12,7 @@ from django.db.models.functions import Coalesce
 
 from localoffer.models import LocationType, Organization, Reach, Schedule, Service, ServiceAtLocation, ServiceTerm
 from localoffer.models.services import ServiceQuerySet, get_organization_masking_prefetches
-from localoffer.privacy.masking import masked_organization, said_of
+from localoffer.privacy.masking import masked_organization, get_text_masker
 from localoffer.schedules.occurrences import DAYS
 from search.areas.current import area
 from search.documents import Point
@@ -66,7 +66,7 @@ def matching_only_masked_text(text: str) -> list[UUID]:
     return [
         listing.pk
         for listing in listings
-        if not _matches_after_masking(text, _searchable_text(listing), said_of(listing))
+        if not _matches_after_masking(text, _searchable_text(listing), get_text_masker(listing))
     ]
 
 
@@ -100,7 +100,7 @@ def _matches_after_masking(text: str, content: str, mask: Callable[[str], str]) 
 def published_names(keys: Collection[UUID]) -> dict[UUID, tuple[str, str]]:
     """Return the masked name and URL of each public listing in `keys`."""
     listings = Service.objects.published().with_secrets().filter(pk__in=keys)
-    return {listing.pk: (said_of(listing)(listing.name), listing.get_absolute_url()) for listing in listings}
+    return {listing.pk: (get_text_masker(listing)(listing.name), listing.get_absolute_url()) for listing in listings}
 
 
 def with_terms(terms: Collection[int]) -> Q:

@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from datetime import date
 
 from localoffer.models import Answer, Season
-from localoffer.schedules.descriptions import in_words
+from localoffer.schedules.descriptions import join_with_and
 
 SEASONS = {Season.TERM_TIME: "In term time only.", Season.SCHOOL_HOLIDAYS: "In the school holidays only."}
 
@@ -17,7 +17,7 @@ def describe_schedule(season: str, cancelled: Iterable[str]) -> str:
     exceptions.
     """
     days = [f"{day:%-d %B %Y}" for day in map(date.fromisoformat, sorted(cancelled))]
-    return " ".join(filter(None, (SEASONS.get(Season(season), ""), f"Not on {in_words(days)}." if days else "")))
+    return " ".join(filter(None, (SEASONS.get(Season(season), ""), f"Not on {join_with_and(days)}." if days else "")))
 
 
 def describe_access(point: str, answer: str) -> str:

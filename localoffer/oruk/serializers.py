@@ -26,8 +26,8 @@ from localoffer.models import (
 from localoffer.oruk.last_modified import in_utc, last_changes
 from localoffer.oruk.selectors import organizations
 from localoffer.oruk.send_text import append_generated_text, describe_access, describe_schedule
-from localoffer.privacy.masking import masked, masked_organization, said_of
-from localoffer.taxonomy.identifiers import EXPORTED, term_id, term_shape
+from localoffer.privacy.masking import masked, masked_organization, get_text_masker
+from localoffer.taxonomy.identifiers import EXPORTED, term_id, serialize_term
 from search.areas.current import area
 
 Values = dict[str, Any]
@@ -121,7 +121,7 @@ def suspended_stub(service: Service, changes: Mapping[UUID, datetime]) -> Values
     return _to_json(
         {
             "id": service.pk,
-            "name": said_of(service)(service.name),
+            "name": get_text_masker(service)(service.name),
             "status": Status.INACTIVE,
             "last_modified": in_utc(changed) if changed else None,
         }
@@ -162,7 +162,7 @@ def organization(held: Organization, parents: Collection[UUID]) -> Values:
 
 def placeholder_organization(service: Service) -> Values:
     """Return an organisation with the listing's own name and ID, for a listing that has none."""
-    name = said_of(service)(service.name)
+    name = get_text_masker(service)(service.name)
     return _to_json({"id": service.pk, "name": name, "description": name})
 
 
@@ -222,7 +222,7 @@ def attributes(service: Service) -> list[Values]:
                     "link_id": service.pk,
                     "link_type": "service",
                     "taxonomy_term_id": key,
-                    "taxonomy_term": term_shape(link.term),
+                    "taxonomy_term": serialize_term(link.term),
                 }
             )
     return results

@@ -15,13 +15,13 @@ from django.db.models import Model, Q, prefetch_related_objects
 from localoffer.models import AccessFact, Comment, Contact, Location, Organization, Service
 from localoffer.models.services import ServiceQuerySet
 from localoffer.privacy.masking import (
-    OF_A_COMMENT,
+    COMMENT_TEXT_FIELDS,
     Secret,
-    given_openly,
+    public_contact_details,
     masked_comment,
     must_be_whole,
-    of_person,
-    of_place,
+    contact_secrets,
+    location_secrets,
     records,
     safe_texts,
     whole_texts,
@@ -31,7 +31,7 @@ from localoffer.privacy.masking import (
 def redact_comments(services: Collection[Any]) -> None:
     """Permanently mask the comments on listings that are about to be deleted. `services` are primary keys."""
     for comment in Comment.objects.filter(service__in=services).with_secrets():
-        masked_comment(comment).save(update_fields=[*OF_A_COMMENT, "changed_address"])
+        masked_comment(comment).save(update_fields=[*COMMENT_TEXT_FIELDS, "changed_address"])
 
 
 def redact_former_contacts(
@@ -47,16 +47,16 @@ def redact_former_contacts(
     prefetch_related_objects(people, "service", "service_at_location__service")
     secrets_by_owner: dict[Any, list[Secret]] = defaultdict(list)
     for person in people:
-        current = set(of_person(now[person.pk])) if now and person.pk in now else ()
+        current = set(contact_secrets(now[person.pk])) if now and person.pk in now else ()
         secrets_by_owner[_owner_key(_listing_of(person))] += [
-            secret for secret in of_person(person) if secret not in current
+            secret for secret in contact_secrets(person) if secret not in current
         ]
     if not any(secrets_by_owner.values()):
         return
     services = _listings(secrets_by_owner)
     for service in services:
         if service.runs and service.pk not in leaving:
-            owner, public_details = _owner_key(service), " \n ".join(given_openly(service))
+            owner, public_details = _owner_key(service), " \n ".join(public_contact_details(service))
             secrets_by_owner[owner] = [
                 secret for secret in secrets_by_owner[owner] if not secret.pattern.search(public_details)
             ]
@@ -90,7 +90,7 @@ def withdraw_consent(contact: Contact) -> None:
     others = (record for service in listings for record in records(service))
     published = " \n ".join(text for record in others if record != contact for text in whole_texts(record))
     for name in ("phone", "email"):
-        details = list(of_person(Contact(**{name: getattr(contact, name)})))
+        details = list(contact_secrets(Contact(**{name: getattr(contact, name)})))
         if details and all(detail.pattern.search(published) for detail in details):
             setattr(contact, name, "")
     contact.agreed_on, contact.agreed_with = None, ""
@@ -103,10 +103,10 @@ def redact_location(place: Location) -> None:
     condition = Q(left_places=place)
     if place.organization:
         condition |= Q(organization=place.organization)
-        _redact(place.organization, tuple(of_place(place, ())), also_whole=True)
+        _redact(place.organization, tuple(location_secrets(place, ())), also_whole=True)
     for service in Service.objects.filter(condition).distinct().with_parts():
         for record in records(service):
-            _redact(record, tuple(of_place(place, [service.name])), also_whole=True)
+            _redact(record, tuple(location_secrets(place, [service.name])), also_whole=True)
 
 
 def would_reveal_address(*, now: Iterable[Any], then: Iterable[Any]) -> bool:
@@ -148,7 +148,7 @@ def retain_vacated_location(place: Location, *, left_by: Service) -> None:
 
 def retain_former_address(before: Location, now: Location) -> None:
     """Save the old address of a confidential location as a separate location, so that it goes on masking text."""
-    if not before.mask_exact_address or set(of_place(before, ())) <= set(of_place(now, ())):
+    if not before.mask_exact_address or set(location_secrets(before, ())) <= set(location_secrets(now, ())):
         return
     former = copy(before)
     former.pk, former._state.adding = uuid4(), True

@@ -1,8 +1,8 @@
-"""What the words of a listing would give away of a place whose address is kept secret, or of a person who did not agree
-to be reached in public: found in every text of it, shown to editors, and masked before anybody else reads it.
+"""Find and mask confidential addresses, and contact details without consent, in a listing's text.
 
-Only what a machine can tell is masked: the postcode, the street line with or without its number, the place's own name,
-its point in numbers, and the phone and e-mail of a person. A description of the way there is for an editor to see."""
+Masking is pattern-based. It covers the postcode, the street with or without its number, the venue's name and
+coordinates, and a person's phone and email. Free-text directions are left for an editor to spot.
+"""
 
 import re
 from collections.abc import Callable, Iterable, Iterator
@@ -19,25 +19,25 @@ from localoffer.match_keys import phone_keys
 from localoffer.models import Comment, Contact, Location, Organization, Service, ServiceAtLocation, ServiceSlug
 from localoffer.models.fields import Lines
 
-ADDRESS_KEPT, NUMBER_KEPT = "(address kept secret)", "(kept private)"
-# How the last word of a street is also written.
+ADDRESS_MASK, CONTACT_MASK = "(address kept secret)", "(kept private)"
+# Street types and their abbreviations.
 _STREETS = (
     ("road", "rd"), ("street", "st"), ("avenue", "ave", "av"), ("lane", "ln"), ("close", "cl"), ("drive", "dr"),
     ("court", "ct"), ("crescent", "cres"), ("gardens", "gdns"), ("place", "pl"), ("square", "sq"), ("terrace", "ter"),
 )  # fmt: skip
-_WRITTEN = {word: f"(?:{'|'.join(words)})" for words in _STREETS for word in words}
+_STREET_PATTERNS = {word: f"(?:{'|'.join(words)})" for words in _STREETS for word in words}
 _POSTCODE = re.compile(r"^\s*([A-Za-z]{1,2}[0-9][A-Za-z0-9]?)\s*([0-9][A-Za-z]{2})\s*$")
 _NUMBER = re.compile(r"^\s*\d+\s?[A-Za-z]?\b[\s,]*")
 _WORDS = re.compile(r"\w+")
-# What a text must hold to give away somebody's e-mail or phone number. Few names do, and an import asks of thousands.
-_OF_A_PERSON = r"@|(\d\W*){10}"
-# Between the parts of a postcode, also within a web address.
+# A quick pre-filter for names that might contain an email or phone number. An import checks thousands.
+_CONTACT_HINT = r"@|(\d\W*){10}"
+# Separators inside a postcode, including in a URL.
 _GAP = r"(?:[\s+_\-\u00a0]|%20)*"
 
 
 @dataclass(frozen=True, slots=True)
 class Secret:
-    """Something that must not be read: how it is found, what stands in its place, and what an editor calls it."""
+    """A value to mask: its pattern, its replacement (`instead`) and its description for editors (`called`)."""
 
     pattern: re.Pattern[str]
     instead: str
@@ -45,21 +45,23 @@ class Secret:
 
 
 def secrets(service: Service) -> tuple[Secret, ...]:
-    """Those of `service` (fetched with its secrets, as `with_parts` does): of its own places, of the people it names,
-    and of its organisation's other listings, since they share the organisation's words. What one of its public places
-    says itself is none, nor is the number of a person that a listing there gives openly."""
-    held = _Held()
-    held.take(service)
-    held.given += given_openly(service)
+    """Return the values to mask in `service`, which must be loaded `with_secrets()` or `with_parts()`.
+
+    They come from its own venues and contacts, and from its organisation's other listings, which share the
+    organisation's text. Values that one of its public venues shows, or that a listing there publishes, are excluded.
+    """
+    collector = _SecretCollector()
+    collector.take(service)
+    collector.given += public_contact_details(service)
     if service.organization:
-        held.take_all(service.organization)
+        collector.take_all(service.organization)
     names = [service.name, service.organization.name if service.organization else ""]
     shown = [at.location for at in service.places.all() if not at.location.mask_exact_address]
-    return held.secrets(names, shown)
+    return collector.secrets(names, shown)
 
 
-class _Held:
-    """Secret places and people, each once."""
+class _SecretCollector:
+    """Collect distinct confidential locations and private contacts."""
 
     def __init__(self) -> None:
         self.places: dict[Any, Location] = {}
@@ -72,123 +74,133 @@ class _Held:
                 self.places[at.location_id] = at.location
         self.places |= {place.pk: place for place in service.left_places.all() if place.mask_exact_address}
         for part in _parts(service):
-            self.people |= {each.pk: each for each in part.contacts.all() if not each.is_public}
+            self.people |= {contact.pk: contact for contact in part.contacts.all() if not contact.is_public}
 
     def take_all(self, organization: Organization) -> None:
-        """Those of an organisation (fetched with its secrets) and of all its listings."""
-        self.places |= {each.pk: each for each in organization.secret_locations}
+        """Collect from an organisation and all its listings. Needs `secrets_of_organization()` prefetched."""
+        self.places |= {location.pk: location for location in organization.secret_locations}
         for service in organization.services_with_secrets:
             self.take(service)
-            self.given += given_openly(service) if service.runs else []
+            self.given += public_contact_details(service) if service.runs else []
 
     def secrets(self, names: list[str], shown: Iterable[Location] = ()) -> tuple[Secret, ...]:
         if not self.places and not self.people:
             return ()
-        of_places = chain.from_iterable(of_place(place, names) for place in self.places.values())
-        of_people = chain.from_iterable(map(of_person, self.people.values()))
-        # Each kind by its own: a team's e-mail may name the house that it works in, and makes no address public.
+        of_places = chain.from_iterable(location_secrets(place, names) for place in self.places.values())
+        of_people = chain.from_iterable(map(contact_secrets, self.people.values()))
+        # Compare like with like: a team email that names a building does not make that address public.
         addresses = (" ".join((*place.public_address, place.public_name)) for place in shown)
-        return (*_not_said(of_places, addresses), *_not_said(of_people, self.given))
+        return (*_exclude_public(of_places, addresses), *_exclude_public(of_people, self.given))
 
 
-def _not_said(found: Iterable[Secret], openly: Iterable[str]) -> Iterator[Secret]:
-    """Those of `found` that none of the texts told `openly` says."""
-    said = " \n ".join(openly)
-    return (secret for secret in found if not secret.pattern.search(said))
+def _exclude_public(candidates: Iterable[Secret], public_texts: Iterable[str]) -> Iterator[Secret]:
+    """Yield the candidates that appear in none of `public_texts`."""
+    text = " \n ".join(public_texts)
+    return (secret for secret in candidates if not secret.pattern.search(text))
 
 
 def masked(service: Service) -> Service:
-    """`service` (fetched `with_parts`) as the public may read it: the same object, its texts masked and people who did
-    not agree left out. It cannot be saved any more."""
-    known = secrets(service)
-    asks_for = [each for part in _parts(service) for each in part.contacts.all()]
-    if service.is_masked or (not known and all(each.is_public for each in asks_for)):
+    """Mask `service` in place for public display and drop contacts without consent.
+
+    It must be loaded `with_parts()`, and cannot be saved afterwards.
+    """
+    to_mask = secrets(service)
+    contacts = [item for part in _parts(service) for item in part.contacts.all()]
+    if service.is_masked or (not to_mask and all(item.is_public for item in contacts)):
         return service
     for record in records(service):
-        _mask(record, known)
+        _mask(record, to_mask)
     for part in _parts(service):
-        _keep_only(part, "contacts", [each for each in part.contacts.all() if each.is_public])
-        _keep_only(part, "phones", [each for each in part.phones.all() if each.number])
+        _keep_only(part, "contacts", [item for item in part.contacts.all() if item.is_public])
+        _keep_only(part, "phones", [item for item in part.phones.all() if item.number])
     return service
 
 
-def said_of(service: Service) -> Callable[[str], str]:
-    """What makes of a text of `service` (fetched `with_secrets`) the one that the public may read."""
-    known = secrets(service)
-    return lambda text: _without(text, known)
+def get_text_masker(service: Service) -> Callable[[str], str]:
+    """Return a function that masks text for `service`, which must be loaded `with_secrets()`."""
+    to_mask = secrets(service)
+    return lambda text: _mask_text(text, to_mask)
 
 
 def masked_organization(organization: Organization) -> Organization:
-    """`organization` (fetched with its secrets) as the public may read it. It cannot be saved any more."""
-    held = _Held()
-    held.take_all(organization)
-    known = held.secrets([organization.name])
-    if known:
-        _mask(organization, known)
+    """Mask `organization` in place. It needs `secrets_of_organization()` prefetched, and cannot be saved afterwards."""
+    collector = _SecretCollector()
+    collector.take_all(organization)
+    to_mask = collector.secrets([organization.name])
+    if to_mask:
+        _mask(organization, to_mask)
     return organization
 
 
-OF_A_COMMENT = ("about_name", "public_words", "response", "action", "changed")
+COMMENT_TEXT_FIELDS = ("about_name", "public_words", "response", "action", "changed")
 
 
 def masked_comment(comment: Comment) -> Comment:
-    """A copy of `comment` (fetched `with_secrets`) as the public may read it: an editor may publish words that name the
-    street, or the place may be kept secret only later."""
-    known = secrets(comment.service) if comment.service else ()
+    """Return a masked copy of `comment`, which must be loaded `with_secrets()`.
+
+    A published comment may name the street, or the address may become confidential later.
+    """
+    to_mask = secrets(comment.service) if comment.service else ()
     shown = copy(comment)
-    for name in OF_A_COMMENT:
-        setattr(shown, name, _without(getattr(comment, name), known))
-    if shown.changed_address != _without(shown.changed_address, known):
-        shown.changed_address = ""  # half an address leads nowhere
+    for name in COMMENT_TEXT_FIELDS:
+        setattr(shown, name, _mask_text(getattr(comment, name), to_mask))
+    if shown.changed_address != _mask_text(shown.changed_address, to_mask):
+        shown.changed_address = ""  # a partly masked URL is useless
     return shown
 
 
-def keep_addresses_secret(keys: Iterable[Any]) -> None:
-    """Gives those of the listings a new address whose own one was made from words that are masked now. Who has the old
-    one is led on from it; nobody is told it."""
+def replace_revealing_slugs(keys: Iterable[Any]) -> None:
+    """Give a new slug to each listing whose slug comes from text that is now masked.
+
+    The old slug still redirects but is never shown.
+    """
     services = Service.objects.filter(pk__in=list(keys))
     suspects = services.with_confidential_venue() | services.filter(
-        models.Q(name__regex=_OF_A_PERSON) | models.Q(slug__regex=_OF_A_PERSON)
+        models.Q(name__regex=_CONTACT_HINT) | models.Q(slug__regex=_CONTACT_HINT)
     )
     for service in suspects.only("name", "slug", "email", "organization__name").with_secrets():
-        known = secrets(service)
+        to_mask = secrets(service)
         name = service.name
-        for secret in known:
+        for secret in to_mask:
             name = secret.pattern.sub(" ", name)
-        made_of_it = name != service.name and service.slug.startswith(ServiceSlug.of(service.name))
-        if made_of_it or any(secret.pattern.search(service.slug) for secret in known):
+        is_derived = name != service.name and service.slug.startswith(ServiceSlug.of(service.name))
+        if is_derived or any(secret.pattern.search(service.slug) for secret in to_mask):
             slug = ServiceSlug.take([(service.pk, name)])[service.pk]
             Service.objects.filter(pk=service.pk).update(slug=slug)
 
 
-def repeated(service: Service) -> list[str]:
-    """What the words of `service` (fetched `with_parts`) say that is kept secret elsewhere, for an editor: “description
-    says the postcode of a secret place”."""
-    known = secrets(service)
+def find_leaks(service: Service) -> list[str]:
+    """Describe for an editor each field that contains a masked value. `service` must be loaded `with_parts()`."""
+    to_mask = secrets(service)
     return list(
         dict.fromkeys(
             f"“{name}” contains {secret.called}"
-            for record in (records(service) if known else ())
+            for record in (records(service) if to_mask else ())
             for name, text in _texts(record)
-            for secret in known
+            for secret in to_mask
             if secret.pattern.search(text)
         )
     )
 
 
-def who_repeat() -> list[Any]:
-    """The keys of the listings that run whose words say what is kept secret."""
-    held = Service.objects.shown_or_hidden().needing_masking().with_parts()
-    return [service.pk for service in held if repeated(service)]
+def find_listings_with_leaks() -> list[Any]:
+    """Return the keys of running listings whose text contains a masked value."""
+    listings = Service.objects.shown_or_hidden().needing_masking().with_parts()
+    return [service.pk for service in listings if find_leaks(service)]
 
 
-def given_openly(service: Service) -> list[str]:
-    """The numbers and e-mails that `service` (fetched with its secrets) gives as its own, or as those of whom everybody may
-    ask for: a switchboard is nobody's own. Those of one place are not among them, since it may be somebody's
-    home, or may have been until the listing moved."""
-    public = (each for part in _parts(service) for each in part.contacts.all() if each.is_public)
-    ways = [service.email, *(each.number for each in service.phones.all())]
-    return [way for way in (*ways, *(way for each in public for way in (each.phone, each.email))) if way]
+def public_contact_details(service: Service) -> list[str]:
+    """Return the phones and emails of `service` and its public contacts, such as a switchboard, which are not
+    personal.
+
+    A venue's own phones are excluded, because the venue may be, or may have been, somebody's home. `service` must be
+    loaded `with_secrets()`.
+    """
+    public = (item for part in _parts(service) for item in part.contacts.all() if item.is_public)
+    details = [service.email, *(item.number for item in service.phones.all())]
+    return [
+        detail for detail in (*details, *(detail for item in public for detail in (item.phone, item.email))) if detail
+    ]
 
 
 def _parts(service: Service) -> tuple[Service | ServiceAtLocation, ...]:
@@ -196,7 +208,7 @@ def _parts(service: Service) -> tuple[Service | ServiceAtLocation, ...]:
 
 
 def records(service: Service) -> Iterator[models.Model]:
-    """`service` and all that hangs from it and holds words of somebody's; of places what is no address."""
+    """Yield `service` and every related record that has free text."""
     yield service
     if service.organization:
         yield service.organization
@@ -205,28 +217,28 @@ def records(service: Service) -> Iterator[models.Model]:
     for part in _parts(service):
         for name in ("schedules", "cost_options", "phones"):
             yield from getattr(part, name).all()
-        yield from (each for each in part.contacts.all() if each.is_public)
+        yield from (contact for contact in part.contacts.all() if contact.is_public)
     for at in service.places.all():
         yield at
         yield at.location
         yield from at.location.accessibility.all()
 
 
-# Of a place its address is masked as a whole (`Location.public_...`), and needed to know what is secret.
-_PLACE_WORDS = ("name", "description")
-_NO_WORDS = ("source", "source_id", "slug")
+# A location's address fields are masked by `Location.public_*`, and must stay intact to build the patterns.
+_LOCATION_TEXT_FIELDS = ("name", "description")
+_NON_TEXT_FIELDS = ("source", "source_id", "slug")
 
 
 @cache
 def _fields(model: type[models.Model]) -> tuple[models.Field, ...]:
-    """The fields of `model` that hold words."""
+    """Return the free-text fields of `model`."""
     return tuple(
         field
         for field in model._meta.concrete_fields
         if isinstance(field, models.CharField | models.TextField | Lines)
         and not field.choices
-        and field.name not in _NO_WORDS
-        and (model is not Location or field.name in _PLACE_WORDS)
+        and field.name not in _NON_TEXT_FIELDS
+        and (model is not Location or field.name in _LOCATION_TEXT_FIELDS)
     )
 
 
@@ -240,28 +252,28 @@ def _texts(record: models.Model) -> Iterator[tuple[str, str]]:
                 yield str(field.verbose_name), str(text)
 
 
-def _mask(record: models.Model, known: Iterable[Secret]) -> None:
+def _mask(record: models.Model, to_mask: Iterable[Secret]) -> None:
     record.is_masked = True  # type: ignore[attr-defined]  # Tracked
-    for field, safe in safe_texts(record, known):
-        # Half an address of the web leads nowhere.
+    for field, safe in safe_texts(record, to_mask):
+        # A partly masked URL is useless.
         setattr(record, field.attname, "" if must_be_whole(field) else safe)
 
 
 def safe_texts(record: models.Model, known: Iterable[Secret]) -> Iterator[tuple[models.Field, Any]]:
-    """The fields of `record` that give something away, with what they say without it."""
+    """Yield (field, masked value) for each field of `record` that contains a masked value."""
     if isinstance(record, Location) and record.mask_exact_address:
         return
     for field in _fields(type(record)):
         value = getattr(record, field.attname)
         if value:
             lines = isinstance(value, list)
-            safe = [_without(str(line), known) for line in value] if lines else _without(value, known)
+            safe = [_mask_text(str(line), known) for line in value] if lines else _mask_text(value, known)
             if safe != value:
                 yield field, safe
 
 
 def whole_texts(record: models.Model) -> Iterator[str]:
-    """The numbers and addresses that `record` says on their own, and not in a sentence."""
+    """Yield the values of the record's URL, email and phone fields."""
     yield from (str(getattr(record, field.attname)) for field in _fields(type(record)) if must_be_whole(field))
 
 
@@ -269,63 +281,65 @@ def must_be_whole(field: models.Field) -> bool:
     return isinstance(field, models.URLField | models.EmailField) or field.name in ("number", "phone")
 
 
-def _without(text: str, known: Iterable[Secret]) -> str:
-    for secret in known:
+def _mask_text(text: str, to_mask: Iterable[Secret]) -> str:
+    for secret in to_mask:
         text = secret.pattern.sub(secret.instead, text)
     return text
 
 
-def _keep_only(part: Service | ServiceAtLocation, name: str, kept: list[Any]) -> None:
-    """Leaves out the others, also where `part` is shown as it would be (`lib.clusters`)."""
-    if len(getattr(part, name).all()) != len(kept):
-        clusters.parts(part, name)[:] = kept
+def _keep_only(part: Service | ServiceAtLocation, name: str, rows: list[Any]) -> None:
+    """Replace a relation's rows in memory, which also works in previews (see `lib.clusters`)."""
+    if len(getattr(part, name).all()) != len(rows):
+        clusters.parts(part, name)[:] = rows
 
 
-def of_place(place: Location, names: Iterable[str]) -> Iterator[Secret]:
-    """`names` are those of the listing and its organisation, which stay what they are."""
+def location_secrets(place: Location, names: Iterable[str]) -> Iterator[Secret]:
+    """Yield the values to mask for a location. A venue name that is part of one of `names` (the listing's and
+    organisation's) is not masked.
+    """
     if written := _POSTCODE.match(place.postal_code):
         outward, inward = written[1].upper(), written[2].upper()
         yield _secret(rf"{outward}{_GAP}{inward}", outward, "the postcode of a confidential address")
     for line in _street_lines(place.address_1):
-        yield _secret(_as_written(line), ADDRESS_KEPT, "the street of a confidential address")
+        yield _secret(_phrase_pattern(line), ADDRESS_MASK, "the street of a confidential address")
     for own in (place.name, place.attention):
         if len(_WORDS.findall(own)) > 1 and not any(own.casefold() in name.casefold() for name in names):
-            yield _secret(_as_written(own), ADDRESS_KEPT, "the name of a confidential venue")
+            yield _secret(_phrase_pattern(own), ADDRESS_MASK, "the name of a confidential venue")
     if len(place.external_identifier) >= 6:
         yield _secret(
-            re.escape(place.external_identifier), ADDRESS_KEPT, "the reference number of a confidential address"
+            re.escape(place.external_identifier), ADDRESS_MASK, "the reference number of a confidential address"
         )
     for degrees in (place.latitude, place.longitude):
         if degrees is not None:
             whole, _, part = f"{degrees:.6f}".partition(".")
             yield _secret(
-                rf"{re.escape(whole)}\.{part[:3]}\d*", ADDRESS_KEPT, "the coordinates of a confidential address"
+                rf"{re.escape(whole)}\.{part[:3]}\d*", ADDRESS_MASK, "the coordinates of a confidential address"
             )
 
 
-def of_person(contact: Contact) -> Iterator[Secret]:
-    for figures in phone_keys([contact.phone]):
-        number = r"[\s()\-]*".join(figures)
+def contact_secrets(contact: Contact) -> Iterator[Secret]:
+    for digits in phone_keys([contact.phone]):
+        number = r"[\s()\-]*".join(digits)
         pattern = rf"(?:\+44[\s()\-]*0?[\s()\-]*|0[\s()\-]*)?{number}"
-        yield _secret(pattern, NUMBER_KEPT, "a personal phone number without consent to publish")
+        yield _secret(pattern, CONTACT_MASK, "a personal phone number without consent to publish")
     if contact.email:
-        yield _secret(re.escape(contact.email), NUMBER_KEPT, "a personal email address without consent to publish")
+        yield _secret(re.escape(contact.email), CONTACT_MASK, "a personal email address without consent to publish")
 
 
 def _street_lines(address: str) -> Iterator[str]:
-    """The parts of a street address by which one finds the door, longest first: “1 Quiet Road”, “Quiet Road”."""
+    """Yield the identifying parts of a street address, longest first: “1 Quiet Road”, “Quiet Road”."""
     lines = {address.strip()}
     for part in address.split(","):
         lines |= {part.strip(), _NUMBER.sub("", part).strip()}
     yield from sorted((line for line in lines if len(_WORDS.findall(line)) > 1), key=lambda line: (-len(line), line))
 
 
-def _as_written(words: str) -> str:
-    """A pattern for `words` whatever stands between them, the last one also shortened."""
-    parts = _WORDS.findall(words.casefold())
-    patterns = [_WRITTEN.get(part, re.escape(part)) for part in parts]
+def _phrase_pattern(phrase: str) -> str:
+    """Return a pattern for `phrase` with any separators and with street types abbreviated."""
+    parts = _WORDS.findall(phrase.casefold())
+    patterns = [_STREET_PATTERNS.get(part, re.escape(part)) for part in parts]
     return r"(?:[\W_]|%20)+".join(patterns)
 
 
-def _secret(pattern: str, instead: str, called: str) -> Secret:
-    return Secret(re.compile(rf"(?<![^\W_]){pattern}(?![^\W_])", re.IGNORECASE), instead, called)
+def _secret(pattern: str, replacement: str, description: str) -> Secret:
+    return Secret(re.compile(rf"(?<![^\W_]){pattern}(?![^\W_])", re.IGNORECASE), replacement, description)

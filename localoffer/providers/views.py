@@ -20,7 +20,7 @@ from localoffer.lib.csrf import require_same_origin
 from localoffer.listings.link_checker import get_broken_links
 from localoffer.listings.presenters.listing import present_listing
 from localoffer.models import Flag, Patch, PatchRow, Provider, RowState, Service
-from localoffer.privacy.masking import said_of
+from localoffer.privacy.masking import get_text_masker
 from localoffer.providers import auth, editable_fields, quick_updates
 from localoffer.providers.actions import changes, claims
 from localoffer.providers.diff import Piece, marked
@@ -193,7 +193,7 @@ def _claimed(request: HttpRequest, form: ClaimForm, service: Service | None) -> 
         source = f"Claim for a listing: {claim.name}" if service else f"Proposal for a new listing: {claim.name}"
         concern = screen_submission(text=form.free_text, source=source, contact=claim.email)
         return redirect(reverse("localoffer:claim-sent") + (f"?{HELP_NOW}" if concern else ""))
-    name = said_of(service)(service.name) if service else ""
+    name = get_text_masker(service)(service.name) if service else ""
     context = {"form": form, "name": name, "seal": antispam.create_form_token()}
     return render(request, "localoffer/providers/claim.html", context)
 

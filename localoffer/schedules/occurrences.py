@@ -1,4 +1,4 @@
-"""From schedules to the real starts they mean, in local time, right across a clock change."""
+"""Expand schedules into sessions in local time, allowing for daylight saving."""
 
 from bisect import bisect_right
 from collections.abc import Iterable, Iterator
@@ -13,13 +13,13 @@ from dateutil import rrule
 LONDON = ZoneInfo("Europe/London")
 HORIZON = 90
 DAYS = ("MO", "TU", "WE", "TH", "FR", "SA", "SU")
-# No schedule yields more starts than this within a horizon of any sensible length.
-MOST = 1000
-FEASTS = ((1, 1), (12, 25), (12, 26))
+# A safety limit that no schedule reaches within a reasonable horizon.
+MAX_OCCURRENCES = 1000
+FIXED_HOLIDAYS = ((1, 1), (12, 25), (12, 26))
 
 
 class Timetable(Protocol):
-    """What is read of a schedule; localoffer.models.Schedule has it all."""
+    """The attributes of `localoffer.models.Schedule` that this module reads."""
 
     valid_from: date | None
     valid_to: date | None
@@ -37,7 +37,7 @@ class Timetable(Protocol):
 
 @dataclass(frozen=True, slots=True)
 class Occurrence:
-    """One session: when it starts and, where known, when it ends, and whether it was cancelled."""
+    """One session. `ends` is None if the end time is unknown."""
 
     starts: datetime
     ends: datetime | None = None
@@ -46,20 +46,23 @@ class Occurrence:
 
 @dataclass(frozen=True, slots=True)
 class SchoolCalendar:
-    """The school days we know of: terms as (first day, last day), and bank holidays. A day past
-    the last known term is neither in term nor in a holiday, so nothing is ruled out there."""
+    """School terms, as (first day, last day), and bank holidays.
+
+    A day outside the known terms is neither term time nor holiday, so no session is ruled out on it.
+    """
 
     terms: tuple[tuple[date, date], ...] = ()
     bank_holidays: frozenset[date] = frozenset()
-    is_confirmed: bool = True  # whether somebody of the council says that the terms are right
+    is_confirmed: bool = True  # whether the council has confirmed the term dates
 
     def is_public_holiday(self, day: date) -> bool:
-        """Whether many a place is closed that never said so: also at Christmas and New Year when these are a weekend,
-        and the bank holiday is another day."""
-        return day in self.bank_holidays or (day.month, day.day) in FEASTS
+        """Return whether `day` is a bank holiday, or Christmas or New Year at a weekend, when many places close
+        unannounced.
+        """
+        return day in self.bank_holidays or (day.month, day.day) in FIXED_HOLIDAYS
 
     def is_term_time(self, day: date) -> bool | None:
-        """Whether schools are open; None where we do not know."""
+        """Return whether schools are open, or None if unknown."""
         if not self.terms or not self.terms[0][0] <= day <= self.terms[-1][1]:
             return None
         if day in self.bank_holidays:
@@ -68,7 +71,7 @@ class SchoolCalendar:
         return first <= day <= last
 
     def allows(self, season: str, day: date) -> bool:
-        """Whether a session of `season` is on that day, as far as we know."""
+        """Return whether a session with this `season` can run on `day`. Unknown dates are allowed."""
         term = self.is_term_time(day)
         if season == "term_time":
             return term is not False
@@ -77,29 +80,29 @@ class SchoolCalendar:
         return True
 
     def is_certain(self, season: str, day: date) -> bool:
-        """Whether a session of `season` that `allows` lets pass hangs on nothing that we only suppose."""
-        hangs_on_terms = season in ("term_time", "school_holidays")
-        return not hangs_on_terms or (self.is_confirmed and self.is_term_time(day) is not None)
+        """Return whether the result of `allows()` is independent of unknown or unconfirmed term dates."""
+        depends_on_terms = season in ("term_time", "school_holidays")
+        return not depends_on_terms or (self.is_confirmed and self.is_term_time(day) is not None)
 
 
 def occurrences(
     schedules: Iterable[Timetable], *, on: date, calendar: SchoolCalendar, days: int = HORIZON
 ) -> list[Occurrence]:
-    """The sessions of `schedules` from `on` for `days` days, in order, each start once."""
-    found: dict[datetime, Occurrence] = {}
+    """Return the sessions in the `days` days from `on`, sorted and without duplicate start times."""
+    by_start: dict[datetime, Occurrence] = {}
     for schedule in schedules:
         for session in occurrences_of(schedule, on=on, calendar=calendar, days=days):
-            found.setdefault(session.starts, session)
-    return [found[start] for start in sorted(found)]
+            by_start.setdefault(session.starts, session)
+    return [by_start[start] for start in sorted(by_start)]
 
 
 def occurrences_of(schedule: Timetable, *, on: date, calendar: SchoolCalendar, days: int = HORIZON) -> list[Occurrence]:
-    """The sessions of one schedule. Without a time of start it has none that a calendar could show."""
+    """Return the sessions of one schedule. It has none if it has no start time."""
     return [_session(schedule, day) for day in _days_on(schedule, on, calendar, days)]
 
 
 def planned(schedule: Timetable, *, on: date, calendar: SchoolCalendar, days: int = HORIZON) -> list[Occurrence]:
-    """The sessions of one schedule, those that were cancelled among them."""
+    """Return the sessions of one schedule, including cancelled ones."""
     cancelled = set(schedule.except_dates or ())
     return [
         replace(_session(schedule, day), is_cancelled=day.isoformat() in cancelled)
@@ -108,19 +111,19 @@ def planned(schedule: Timetable, *, on: date, calendar: SchoolCalendar, days: in
 
 
 def _days_on(schedule: Timetable, on: date, calendar: SchoolCalendar, days: int) -> list[date]:
-    """The days of the sessions of one schedule."""
+    """Return the session dates, excluding cancellations."""
     cancelled = set(schedule.except_dates or ())
     return [day for day in _planned_days(schedule, on, calendar, days) if day.isoformat() not in cancelled]
 
 
 def _planned_days(schedule: Timetable, on: date, calendar: SchoolCalendar, days: int) -> list[date]:
-    """The days of the sessions of one schedule, whether cancelled or not."""
+    """Return the session dates, including cancellations."""
     if schedule.opens_at is None:
         return []
     last = min(_later(on, days), schedule.valid_to or date.max)
     first = max(on, schedule.valid_from or date.min)
     planned_days = (day for day in _days(schedule, first, last) if calendar.allows(schedule.season, day))
-    return list(islice(planned_days, MOST))
+    return list(islice(planned_days, MAX_OCCURRENCES))
 
 
 def _later(day: date, days: int) -> date:
@@ -128,7 +131,7 @@ def _later(day: date, days: int) -> date:
 
 
 def _session(schedule: Timetable, day: date) -> Occurrence:
-    """`day` with the schedule's wall-clock times, which is what keeps them right in summer."""
+    """Combine `day` with the schedule's wall-clock times, so that they are correct in summer time."""
     opens, closes = schedule.opens_at, schedule.closes_at
     assert opens is not None
     starts = datetime.combine(day, opens, LONDON)
@@ -139,7 +142,7 @@ def _session(schedule: Timetable, day: date) -> Occurrence:
 
 
 def _days(schedule: Timetable, first: date, last: date) -> Iterator[date]:
-    """The days of the pattern from `first` to `last`, both included."""
+    """Yield the schedule's dates from `first` to `last` inclusive."""
     if first > last:
         return
     anchor = schedule.dtstart or schedule.valid_from
@@ -147,7 +150,7 @@ def _days(schedule: Timetable, first: date, last: date) -> Iterator[date]:
     if not schedule.freq or (schedule.valid_from and schedule.valid_from == schedule.valid_to):
         yield from _single_days(schedule, first, last)
     elif interval > 1 and anchor is None:
-        return  # nobody said in which weeks or months it is on: a family would stand before a locked door
+        return  # without a start date we cannot tell which weeks or months, and must not guess
     elif schedule.freq == "WEEKLY":
         yield from _weekly(schedule, anchor, interval, first, last)
     else:
@@ -155,7 +158,7 @@ def _days(schedule: Timetable, first: date, last: date) -> Iterator[date]:
 
 
 def _single_days(schedule: Timetable, first: date, last: date) -> Iterator[date]:
-    """A one-off, or days on end when only a start and an end are given."""
+    """Yield a one-off date, or each day in a date range that has no recurrence rule."""
     start = schedule.valid_from or schedule.dtstart
     end = schedule.valid_to or start
     wanted = weekdays(schedule.byday)
@@ -190,7 +193,7 @@ def _monthly(schedule: Timetable, anchor: date | None, interval: int, first: dat
     }
     possible = [number for number in numbers if abs(number) <= 31]
     by_number = set(_recurring(rrule.MONTHLY, first, last, bymonthday=possible)) if possible else set()
-    # As in iCalendar, both together mean both: "Friday the 13th".
+    # As in iCalendar, BYDAY and BYMONTHDAY together must both match: "Friday the 13th".
     for day in sorted(by_weekday & by_number if nths and numbers else by_weekday | by_number):
         months = (day.year - anchor.year) * 12 + day.month - anchor.month if anchor else 0
         if months % interval == 0:
@@ -206,9 +209,11 @@ def _recurring(frequency: Any, first: date, last: date, **parts: Any) -> Iterato
 
 
 def last_day(timetable: Iterable[Timetable], today: date, *, is_event: bool = False) -> date | None:
-    """The day on which the last of these times ended; None as long as one goes on, and where there are none. A service
-    that names only a first day has run since; an event is on that day alone."""
-    ends = [each.valid_to or (_only_day(each) if is_event else None) for each in timetable]
+    """Return the date on which the last schedule ended, or None if any continues or there are none.
+
+    With only a start date, a service is ongoing but an event lasts that one day.
+    """
+    ends = [schedule.valid_to or (_only_day(schedule) if is_event else None) for schedule in timetable]
     past = [end for end in ends if end and end < today]
     return max(past) if past and len(past) == len(ends) else None
 
@@ -218,18 +223,20 @@ def _only_day(schedule: Timetable) -> date | None:
 
 
 def weekdays(byday: str) -> set[int]:
-    """The days of the week named, Monday being 0; "2SA" counts as Saturday."""
+    """Return the weekday numbers in `byday` (Monday is 0). "2SA" counts as Saturday."""
     return {weekday for _, weekday in _nth_weekdays(byday)}
 
 
 def _nth_weekdays(byday: str) -> set[tuple[int, int]]:
-    """("2SA", "-1MO") as (which of the month, weekday); 0 is every one. What is not a day is passed over."""
-    found = set()
+    """Parse entries such as "2SA" and "-1MO" as (ordinal, weekday), with 0 for every week. Invalid entries are
+    skipped.
+    """
+    pairs = set()
     for part in (byday or "").upper().replace(";", ",").split(","):
         number, name = part.strip()[:-2].strip(), part.strip()[-2:]
         if name in DAYS and (not number or number.lstrip("+-").isdecimal()) and len(number) < 4:
-            found.add((int(number or 0), DAYS.index(name)))
-    return found
+            pairs.add((int(number or 0), DAYS.index(name)))
+    return pairs
 
 
 def _month_days(bymonthday: str) -> set[int]:

@@ -1,4 +1,4 @@
-"""The school calendar as it stands in the database."""
+"""Load the school calendar from the database."""
 
 from collections.abc import Iterator
 from datetime import timedelta
@@ -11,7 +11,6 @@ from search.registry import SchoolBreak
 
 
 def school_calendar() -> SchoolCalendar:
-    """School terms and bank holidays, for working out sessions."""
     terms = list(SchoolTerm.objects.values_list("starts_on", "ends_on", "note").order_by("starts_on"))
     return SchoolCalendar(
         terms=tuple((starts, ends) for starts, ends, _ in terms),
@@ -21,7 +20,7 @@ def school_calendar() -> SchoolCalendar:
 
 
 def school_breaks() -> Iterator[SchoolBreak]:
-    """The school holidays that are known: whatever lies between one half of a term and the next."""
+    """Yield the school holidays, which are the gaps between consecutive half terms."""
     terms = list(SchoolTerm.objects.values_list("starts_on", "ends_on").order_by("starts_on"))
     for (_, ended), (starts, _) in pairwise(terms):
         if (starts - ended).days > 1:

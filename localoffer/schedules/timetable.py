@@ -1,4 +1,4 @@
-"""When a listing is on and where, and on which of these days it is not."""
+"""A listing's schedules by venue, and its cancellations."""
 
 from collections.abc import Collection
 from dataclasses import dataclass
@@ -11,15 +11,15 @@ from signpost.dates import format_weekday_day_month
 
 
 @dataclass(frozen=True, slots=True)
-class NotOn:
-    """A cancelled day. Where the listing is on at several times, with the one that is cancelled: others may be on."""
+class Cancellation:
+    """A cancelled date. `opens` identifies the session if the listing has more than one schedule."""
 
     day: date
     opens: time | None
     place: str
 
     def __str__(self) -> str:
-        """`Saturday 3 January, 10am, Moat House`."""
+        """Format as `Saturday 3 January, 10am, Moat House`."""
         return ", ".join(
             filter(None, (format_weekday_day_month(self.day), clock(self.opens) if self.opens else "", self.place))
         )
@@ -27,36 +27,40 @@ class NotOn:
 
 def cancelled(
     service: Service, today: date, *, places: Collection[ServiceAtLocation] | None = None
-) -> tuple[NotOn, ...]:
-    """The days to come on which a listing (fetched `with_parts`, masked) would be on and is not, in order, everywhere or
-    only at `places`."""
+) -> tuple[Cancellation, ...]:
+    """Return a listing's upcoming cancellations in order, optionally only at `places`.
+
+    `service` must be loaded `with_parts()` and masked.
+    """
     times = timetable(service, places)
-    found = {
-        NotOn(day, each.opens_at if len(times) > 1 else None, place)
-        for each, place in times
-        for day in map(date.fromisoformat, each.except_dates or ())
-        if day >= today and _is_a_day_of(each, day)
+    cancellations = {
+        Cancellation(day, item.opens_at if len(times) > 1 else None, place)
+        for item, place in times
+        for day in map(date.fromisoformat, item.except_dates or ())
+        if day >= today and _falls_on(item, day)
     }
-    return tuple(sorted(found, key=lambda each: (each.day, str(each.opens))))
+    return tuple(sorted(cancellations, key=lambda item: (item.day, str(item.opens))))
 
 
-def _is_a_day_of(schedule: Schedule, day: date) -> bool:
-    """Whether it could be on then: days that were cancelled stay with it when it moves from Saturday to Sunday."""
+def _falls_on(schedule: Schedule, day: date) -> bool:
+    """Check the weekday, because a schedule keeps its cancelled dates when it moves from Saturday to Sunday."""
     named = weekdays(schedule.byday)
     return not named or day.weekday() in named
 
 
 def timetable(service: Service, places: Collection[ServiceAtLocation] | None = None) -> list[tuple[Schedule, str]]:
-    """The schedules of a listing, everywhere or only at `places`, each with the name of its place where there is more
-    than one."""
+    """Return (schedule, venue name) pairs, optionally only for `places`. The name is empty unless there are several
+    venues.
+    """
     at = service.places.all() if places is None else places
-    return [(each, "") for each in service.schedules.all()] + [
-        (each, _short_name(place.location) if len(at) > 1 else "") for place in at for each in place.schedules.all()
+    return [(schedule, "") for schedule in service.schedules.all()] + [
+        (schedule, _short_name(place.location) if len(at) > 1 else "")
+        for place in at
+        for schedule in place.schedules.all()
     ]
 
 
 def _short_name(location: Location) -> str:
-    """What to call a place beside a time."""
     if location.location_type == LocationType.VIRTUAL:
         return location.public_name or "online or by phone"
     return location.public_name or location.label

@@ -12,7 +12,7 @@ from localoffer.listings.presenters.contacts import ContactMethod, get_contact_m
 from localoffer.listings.presenters.listing import is_about_danger
 from localoffer.models import Kind, Location, Service, ServiceSlug
 from localoffer.privacy.masking import masked
-from localoffer.schedules.timetable import NotOn, cancelled
+from localoffer.schedules.timetable import Cancellation, cancelled
 from localoffer.shortlist.cookie import MyList
 
 
@@ -30,7 +30,7 @@ class Saved:
     is_closed: bool
     notice: str
     said: Mapping[str, str]
-    cancelled: tuple[NotOn, ...]
+    cancelled: tuple[Cancellation, ...]
     places: tuple[str, ...]
     ways: tuple[ContactMethod, ...]
     freshness: Freshness

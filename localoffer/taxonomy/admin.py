@@ -1,4 +1,4 @@
-"""The editors' screens of vocabularies: each as a tree with how much is about a term, merging, and undoing that."""
+"""Admin views for browsing, editing and merging categories."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass, field
@@ -21,11 +21,11 @@ from wagtail.admin.viewsets.model import ModelViewSet
 from wagtail.admin.widgets.button import HeaderButton
 
 from localoffer.admin_base.forms import TermForm
-from localoffer.admin_base.usage import DeleteView, UsageView, UsageEditView
+from localoffer.admin_base.usage import DeleteView, UsageEditView, UsageView
 from localoffer.admin_base.views import AdminScreen
 from localoffer.exceptions import ActionError
 from localoffer.models import GuideTerm, Language, ServiceAtLocation, ServiceTerm, Term, TermMerge, Vocabulary
-from localoffer.taxonomy.actions import SAID_BY_CODE, merge, preview, refusals, undo
+from localoffer.taxonomy.actions import UNMERGEABLE_VOCABULARIES, merge, preview, undo, validate_merge
 from localoffer.taxonomy.identifiers import EXPORTED, taxonomy_id
 
 MERGE = "Merge category"
@@ -33,7 +33,7 @@ MERGE = "Merge category"
 
 @dataclass
 class Branch:
-    """A term, how much is about it, the codes that lead to it, and what stands below it."""
+    """A tree node: a term, its usage counts, the codes merged into it and its children."""
 
     term: Term
     listings: int
@@ -43,12 +43,12 @@ class Branch:
 
     @property
     def can_be_merged(self) -> bool:
-        return self.term.vocabulary.code not in SAID_BY_CODE
+        return self.term.vocabulary.code not in UNMERGEABLE_VOCABULARIES
 
 
 @dataclass(frozen=True, slots=True)
 class Tree:
-    """A vocabulary, and its taxonomy in the feed where it has one."""
+    """A vocabulary's terms, with its API taxonomy ID if it is exported."""
 
     vocabulary: Vocabulary
     branches: tuple[Branch, ...]
@@ -56,7 +56,7 @@ class Tree:
 
 
 def trees() -> list[Tree]:
-    """Every vocabulary, in a bounded number of queries."""
+    """Return the tree for every vocabulary, in a fixed number of queries."""
     terms = list(Term.everything.select_related("merged_into", "vocabulary").order_by("position", "name", "pk"))
     formerly: dict[int, list[str]] = {}
     for term in terms:
@@ -66,31 +66,39 @@ def trees() -> list[Tree]:
     languages = _listings_by(Language, "code")
     guides = dict(GuideTerm.objects.order_by().values_list("term").annotate(Count("pk")))
 
-    def about(term: Term) -> int:
-        return languages.get(term.code, 0) if term.vocabulary.code in SAID_BY_CODE else listings.get(term.pk, 0)
+    def count_listings(term: Term) -> int:
+        return (
+            languages.get(term.code, 0)
+            if term.vocabulary.code in UNMERGEABLE_VOCABULARIES
+            else listings.get(term.pk, 0)
+        )
 
     branches = {
-        term.pk: Branch(term, about(term), guides.get(term.pk, 0), tuple(formerly.get(term.pk, ())))
+        term.pk: Branch(term, count_listings(term), guides.get(term.pk, 0), tuple(formerly.get(term.pk, ())))
         for term in terms
         if not term.merged_into_id
     }
-    tops: dict[int, list[Branch]] = {}
+    roots: dict[int, list[Branch]] = {}
     for branch in branches.values():
-        above = branches.get(branch.term.parent_id or 0)
-        (above.parts if above else tops.setdefault(branch.term.vocabulary_id, [])).append(branch)
+        parent = branches.get(branch.term.parent_id or 0)
+        (parent.parts if parent else roots.setdefault(branch.term.vocabulary_id, [])).append(branch)
     return [
-        Tree(each, tuple(tops.get(each.pk, ())), taxonomy_id(each.code) if each.code in EXPORTED else None)
-        for each in Vocabulary.objects.order_by("pk")
+        Tree(
+            vocabulary,
+            tuple(roots.get(vocabulary.pk, ())),
+            taxonomy_id(vocabulary.code) if vocabulary.code in EXPORTED else None,
+        )
+        for vocabulary in Vocabulary.objects.order_by("pk")
     ]
 
 
 def _listings_by(model: Any, field: str) -> dict[Any, int]:
-    """How many listings have each value of `field`."""
+    """Count the listings for each value of `field`."""
     return dict(model.objects.order_by().values_list(field).annotate(Count("service", distinct=True)))
 
 
 class TermScreen(AdminScreen):
-    """A screen of vocabularies. Whoever may change terms may do what it offers."""
+    """Base view for categories. Requires the change permission by default."""
 
     model = Term
     header_icon = "tag"
@@ -101,8 +109,6 @@ class TermScreen(AdminScreen):
 
 
 class TreeView(TermScreen, TemplateView):
-    """All vocabularies as trees."""
-
     page_title = "Categories"
     permission_required = "view"
     template_name = "localoffer/admin/taxonomy/index.html"
@@ -112,13 +118,13 @@ class TreeView(TermScreen, TemplateView):
 
     @property
     def header_buttons(self) -> list[Any]:
-        may = self.permission_policy.user_has_permission
+        has_permission = self.permission_policy.user_has_permission
         add = [HeaderButton("Add category", reverse("term:add"), icon_name="plus")]
         merges = [HeaderButton("Merge history", reverse("term:merges"), icon_name="history")]
         return [
-            *(add if may(self.request.user, "add") else []),
+            *(add if has_permission(self.request.user, "add") else []),
             HeaderButton("Search", reverse("term:index"), icon_name="search"),
-            *(merges if may(self.request.user, "change") else []),
+            *(merges if has_permission(self.request.user, "change") else []),
         ]
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
@@ -127,7 +133,7 @@ class TreeView(TermScreen, TemplateView):
 
 
 class MergeForm(forms.Form):
-    """Into which other term of the vocabulary."""
+    """Choose another term in the same vocabulary."""
 
     into = forms.ModelChoiceField(Term.objects.none(), label="Merge into", empty_label="Choose a category")
 
@@ -138,7 +144,7 @@ class MergeForm(forms.Form):
 
 
 class MergeView(TermScreen, SingleObjectMixin, TemplateView):
-    """First what it would change, then the button that does it."""
+    """Preview a merge on GET and perform it on POST."""
 
     template_name = "localoffer/admin/taxonomy/term_merge.html"
 
@@ -152,7 +158,9 @@ class MergeView(TermScreen, SingleObjectMixin, TemplateView):
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         form = MergeForm(self.object, self.request.GET if "into" in self.request.GET else None)
         into = form.cleaned_data["into"] if form.is_valid() else None
-        would = preview(term=self.object, into=into) if into and not refusals(term=self.object, into=into) else None
+        would = (
+            preview(term=self.object, into=into) if into and not validate_merge(term=self.object, into=into) else None
+        )
         return super().get_context_data(form=form, into=into, would=would, **kwargs)
 
     def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
@@ -162,26 +170,28 @@ class MergeView(TermScreen, SingleObjectMixin, TemplateView):
         into = form.cleaned_data["into"]
         try:
             merge(term=self.object, into=into, by=self.user)
-        except ActionError as refused:
-            messages.error(request, str(refused))
+        except ActionError as error:
+            messages.error(request, str(error))
             return redirect("term:merge", self.object.pk)
         messages.success(request, f"“{self.object}” has been merged into “{into}”. Links that use its code still work.")
         return redirect("term:tree")
 
 
 class MergesView(TermScreen, TemplateView):
-    """What was merged, by whom, and the way back."""
+    """The merge history, with links to undo."""
 
     page_title = "Merge history"
     template_name = "localoffer/admin/taxonomy/term_merges.html"
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         merges = list(TermMerge.objects.select_related("term", "into")[:200])
-        return super().get_context_data(merges=[(each, *_names(each)) for each in merges], **kwargs)
+        return super().get_context_data(
+            merges=[(term_merge, *_user_names(term_merge)) for term_merge in merges], **kwargs
+        )
 
 
 class UndoView(TermScreen, TemplateView):
-    """Asks, and undoes one merge."""
+    """Confirm and undo a merge."""
 
     template_name = "localoffer/admin/taxonomy/term_undo.html"
 
@@ -202,32 +212,32 @@ class UndoView(TermScreen, TemplateView):
         try:
             undo(merged=self.merged, by=self.user)
             messages.success(request, f"“{self.merged.term}” has been restored.")
-        except ActionError as refused:
-            messages.error(request, str(refused))
+        except ActionError as error:
+            messages.error(request, str(error))
         return redirect("term:merges")
 
 
-def _names(merged: TermMerge) -> Iterable[str]:
-    """Who did it and who undid it, as far as their accounts are still there."""
+def _user_names(merged: TermMerge) -> Iterable[str]:
+    """Return the names of the users who made and undid the merge."""
     people = get_user_model().objects.in_bulk([merged.made_by, merged.undone_by or 0])
     return [str(people.get(key, "a deleted user")) for key in (merged.made_by, merged.undone_by or 0)]
 
 
 class TermIndexView(generic.IndexView):
-    """The terms in use, to be searched."""
+    """A searchable list of unmerged terms."""
 
     def get_base_queryset(self) -> QuerySet[Term]:
-        found: QuerySet[Term] = super().get_base_queryset()
-        return found.filter(merged_into__isnull=True)
+        queryset: QuerySet[Term] = super().get_base_queryset()
+        return queryset.filter(merged_into__isnull=True)
 
 
 class TermEditView(UsageEditView):
-    """The form of a term. Its code stays."""
+    """Edit a term. Its code cannot be changed."""
 
     @cached_property
     def header_more_buttons(self) -> list[Any]:
         merging = HeaderButton(MERGE, reverse("term:merge", args=[self.object.pk]), icon_name="resubmit")
-        offered = [] if self.object.vocabulary.code in SAID_BY_CODE else [merging]
+        offered = [] if self.object.vocabulary.code in UNMERGEABLE_VOCABULARIES else [merging]
         return [*super().header_more_buttons, *offered]
 
 

@@ -1,4 +1,4 @@
-"""The taxonomies the feed sorts listings by, with ids that are the same on every site: they follow from the codes."""
+"""Taxonomies for the API. IDs are derived from codes, so they are the same on every site."""
 
 from dataclasses import dataclass
 from typing import Any
@@ -22,12 +22,12 @@ def term_id(vocabulary: str, code: str) -> UUID:
 
 @dataclass(frozen=True, slots=True)
 class Taxonomies:
-    """All taxonomies and terms, read once a request: there are dozens, not thousands."""
+    """All exported taxonomies and terms. There are only dozens, so each request loads them all."""
 
     taxonomies: tuple[Values, ...]
     terms: tuple[Values, ...]
-    keys: dict[UUID, int]  # a term's id here, also one it had before, and its key in the database
-    moved: dict[UUID, UUID]  # the id of what was merged, and of the term it means now
+    keys: dict[UUID, int]  # API ID to primary key, including the IDs of merged terms
+    moved: dict[UUID, UUID]  # a merged term's API ID to that of its replacement
 
     @classmethod
     def read(cls) -> "Taxonomies":
@@ -37,12 +37,12 @@ class Taxonomies:
                 "vocabulary", "merged_into"
             )
         )
-        held = sorted(rows, key=lambda term: EXPORTED.index(term.vocabulary.code))
-        names = {term.vocabulary.code: term.vocabulary.name for term in held}
+        terms = sorted(rows, key=lambda term: EXPORTED.index(term.vocabulary.code))
+        names = {term.vocabulary.code: term.vocabulary.name for term in terms}
         return cls(
             tuple({"id": str(taxonomy_id(code)), "name": name, "description": name} for code, name in names.items()),
-            tuple(term_shape(term) for term in held),
-            {term_id(term.vocabulary.code, term.code): term.pk for term in held}
+            tuple(serialize_term(term) for term in terms),
+            {term_id(term.vocabulary.code, term.code): term.pk for term in terms}
             | {term_id(term.vocabulary.code, term.code): term.current.pk for term in merged},
             {
                 term_id(term.vocabulary.code, term.code): term_id(term.vocabulary.code, term.current.code)
@@ -51,26 +51,26 @@ class Taxonomies:
         )
 
     def taxonomy(self, key: UUID) -> Values | None:
-        """One taxonomy with its terms."""
-        found = next((each for each in self.taxonomies if each["id"] == str(key)), None)
-        return found and found | {"taxonomy_terms": self.terms_of(key)}
+        """Return a taxonomy with its terms."""
+        taxonomy = next((item for item in self.taxonomies if item["id"] == str(key)), None)
+        return taxonomy and taxonomy | {"taxonomy_terms": self.terms_of(key)}
 
     def term(self, key: UUID) -> Values | None:
-        return next((each for each in self.terms if each["id"] == str(key)), None)
+        return next((item for item in self.terms if item["id"] == str(key)), None)
 
     def terms_of(self, taxonomy: UUID) -> list[Values]:
-        return [each for each in self.terms if each["taxonomy_id"] == str(taxonomy)]
+        return [item for item in self.terms if item["taxonomy_id"] == str(taxonomy)]
 
     def keys_of(self, taxonomy: UUID) -> list[int]:
-        """The database's keys of a taxonomy's terms."""
-        ids = {each["id"] for each in self.terms_of(taxonomy)}
+        """Return the primary keys of a taxonomy's terms."""
+        ids = {item["id"] for item in self.terms_of(taxonomy)}
         return [key for term, key in self.keys.items() if str(term) in ids]
 
 
-def term_shape(term: Term) -> Values:
-    """A term (fetched with its vocabulary and parent) as the standard has it."""
+def serialize_term(term: Term) -> Values:
+    """Return an Open Referral UK taxonomy term. Select its vocabulary and parent first."""
     code = term.vocabulary.code
-    shape: Values = {
+    data: Values = {
         "id": str(term_id(code, term.code)),
         "name": term.name,
         "term": term.name,
@@ -79,5 +79,5 @@ def term_shape(term: Term) -> Values:
         "taxonomy_id": str(taxonomy_id(code)),
     }
     if term.parent:
-        shape["parent_id"] = str(term_id(code, term.parent.code))
-    return shape
+        data["parent_id"] = str(term_id(code, term.parent.code))
+    return data

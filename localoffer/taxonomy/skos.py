@@ -1,5 +1,7 @@
-"""A vocabulary as SKOS (W3C, 2009) in JSON-LD, for other people's catalogues. The address of a term ends with its code,
-so it never changes; what was merged says what stands in its place."""
+"""Export a vocabulary as SKOS (W3C, 2009) in JSON-LD.
+
+A term's IRI ends with its code, so it never changes. Merged terms are deprecated and point to their replacements.
+"""
 
 from typing import Any
 
@@ -23,16 +25,16 @@ CONTEXT: Values = {
 
 
 def scheme(vocabulary: Vocabulary, *, address: str) -> Values:
-    """`vocabulary`, whose own address is `address`, with all its terms in order."""
+    """Return the concept scheme for `vocabulary`. `address` is its IRI."""
     terms = list(
         Term.everything.filter(vocabulary=vocabulary)
         .select_related("parent", "merged_into")
         .order_by("position", "name", "pk")
     )
     current = [term for term in terms if not term.merged_into_id]
-    below: dict[int | None, list[Term]] = {}
+    children: dict[int | None, list[Term]] = {}
     for term in current:
-        below.setdefault(term.parent_id, []).append(term)
+        children.setdefault(term.parent_id, []).append(term)
 
     def iri(term: Term) -> str:
         return f"{address}#{term.code}"
@@ -42,7 +44,7 @@ def scheme(vocabulary: Vocabulary, *, address: str) -> Values:
             "@id": address,
             "@type": "skos:ConceptScheme",
             "prefLabel": vocabulary.name,
-            "hasTopConcept": [iri(term) for term in below.get(None, [])],
+            "hasTopConcept": [iri(term) for term in children.get(None, [])],
         }
     ]
     for term in terms:
@@ -63,7 +65,7 @@ def scheme(vocabulary: Vocabulary, *, address: str) -> Values:
             concept["broader"] = iri(term.parent)
         else:
             concept["topConceptOf"] = address
-        if parts := below.get(term.pk):
+        if parts := children.get(term.pk):
             concept["narrower"] = [iri(part) for part in parts]
         graph.append(concept)
     return {"@context": CONTEXT, "@graph": graph}

@@ -1,4 +1,4 @@
-"""The words that listings are sorted by, for other programs."""
+"""Publish vocabularies for API clients."""
 
 from django.conf import settings
 from django.http import HttpRequest, JsonResponse
@@ -13,11 +13,10 @@ from localoffer.taxonomy.skos import scheme
 @require_safe
 @conditional_page
 def vocabulary_skos(request: HttpRequest, code: str) -> JsonResponse:
-    """A vocabulary as SKOS in JSON-LD."""
-    found = get_object_or_404(Vocabulary, code=code)
-    address = settings.SITE_URL + reverse("localoffer:vocabulary", args=[code])
+    vocabulary = get_object_or_404(Vocabulary, code=code)
+    url = settings.SITE_URL + reverse("localoffer:vocabulary", args=[code])
     return JsonResponse(
-        scheme(found, address=address),
+        scheme(vocabulary, address=url),
         json_dumps_params={"ensure_ascii": False},
         content_type="application/ld+json",
         headers={"Access-Control-Allow-Origin": "*", "Cache-Control": "public, no-cache"},

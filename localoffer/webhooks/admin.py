@@ -1,4 +1,4 @@
-"""The administrators' screens of webhooks: who is told of changes, a test, and what became of each message."""
+"""Admin views for webhooks, test messages and the delivery log."""
 
 from typing import Any
 from urllib.parse import urlsplit
@@ -22,13 +22,13 @@ from wagtail.admin.widgets.button import HeaderButton
 from localoffer.admin_base.views import AdminScreen, WorkListViewSet
 from localoffer.lib import safe_http
 from localoffer.models import MessageState, Webhook, WebhookMessage
-from localoffer.webhooks.delivery import test
+from localoffer.webhooks.delivery import send_test_message
 
 TEST = "Send test message"
 
 
 class WebhookForm(WagtailAdminModelForm):
-    """An address that is told. Whoever switches it on again starts afresh."""
+    """Validate the URL, and clear the stop reason when the webhook is switched on."""
 
     def clean_address(self) -> str:
         address: str = self.cleaned_data["address"]
@@ -45,14 +45,14 @@ class WebhookForm(WagtailAdminModelForm):
 
 
 class WebhookCreateView(generic.CreateView):
-    """A new one is looked after by whoever makes it, unless they say otherwise."""
+    """Default the owner to the current user."""
 
     def get_initial_form_instance(self) -> Webhook:
         return Webhook(owner=self.request.user)
 
 
 class WebhookEditView(generic.EditView):
-    """The form, with the secret to hand over and a way to a test."""
+    """Edit a webhook, with its signing secret and links to send a test and view messages."""
 
     @cached_property
     def header_more_buttons(self) -> list[Any]:
@@ -64,8 +64,8 @@ class WebhookEditView(generic.EditView):
         ]
 
 
-class TestView(AdminScreen, SingleObjectMixin, TemplateView):
-    """Sends a test and says what it was answered."""
+class SendTestView(AdminScreen, SingleObjectMixin, TemplateView):
+    """Send a test message and report the response."""
 
     model = Webhook
     page_title = TEST
@@ -86,7 +86,7 @@ class TestView(AdminScreen, SingleObjectMixin, TemplateView):
     def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
         if not request.user.is_authenticated:
             raise PermissionDenied
-        sent = test(self.object)
+        sent = send_test_message(self.object)
         if sent.state == MessageState.DELIVERED:
             messages.success(request, f"Test message delivered. Response: {sent.answered}.")
         else:
@@ -119,7 +119,7 @@ class WebhookViewSet(ModelViewSet):
     )
 
     def get_urlpatterns(self) -> list[URLPattern]:
-        return [*super().get_urlpatterns(), path("test/<int:pk>/", self.construct_view(TestView), name="test")]
+        return [*super().get_urlpatterns(), path("test/<int:pk>/", self.construct_view(SendTestView), name="test")]
 
 
 class MessageFilterSet(WagtailFilterSet):

@@ -1,5 +1,7 @@
-"""Sending the messages about changes. No request is made within a transaction; a message is claimed before it is sent,
-so that two runs at once send it once."""
+"""Deliver webhook messages.
+
+Requests are made outside transactions. Each message is claimed first, so that concurrent runs send it once.
+"""
 
 import json
 import time
@@ -17,17 +19,15 @@ from localoffer.lib import safe_http
 from localoffer.models import MessageState, Webhook, WebhookMessage
 from localoffer.webhooks.signatures import headers
 
-# How long after each attempt the next one follows (Standard Webhooks, "retries"): over three days in all.
-PAUSES = tuple(timedelta(minutes=minutes) for minutes in (1, 5, 30, 120, 300, 600, 840, 1200, 1440))
+# Delay after each failed attempt, just over three days in total (Standard Webhooks, "retries").
+RETRY_DELAYS = tuple(timedelta(minutes=minutes) for minutes in (1, 5, 30, 120, 300, 600, 840, 1200, 1440))
 LEASE = timedelta(minutes=10)
-# What one address may take of a run: the others wait no longer for one that is slow, or has much to catch up on.
-MESSAGES_A_RUN, SECONDS_A_RUN = 500, 60
+# Limits for each webhook in one run, so that a slow receiver or a backlog does not hold up the others.
+MAX_MESSAGES_PER_RUN, MAX_SECONDS_PER_RUN = 500, 60
 
 
 @dataclass
-class Delivered:
-    """What a run did."""
-
+class DeliveryCounts:
     delivered: int = 0
     again: int = 0
     given_up: int = 0
@@ -36,31 +36,31 @@ class Delivered:
         return f"{self.delivered} delivered, {self.again} to try again, {self.given_up} given up"
 
 
-def deliver(*, now: datetime) -> Delivered:
-    """Sends to each address what is due there, the oldest first."""
-    done = Delivered()
+def deliver(*, now: datetime) -> DeliveryCounts:
+    """Send each active webhook's due messages, oldest first."""
+    counts = DeliveryCounts()
     for webhook in Webhook.objects.filter(is_on=True):
-        _deliver_to(webhook, now, done)
-    return done
+        _deliver_to(webhook, now, counts)
+    return counts
 
 
-def _deliver_to(webhook: Webhook, now: datetime, done: Delivered) -> None:
-    until = time.monotonic() + SECONDS_A_RUN
+def _deliver_to(webhook: Webhook, now: datetime, counts: DeliveryCounts) -> None:
+    deadline = time.monotonic() + MAX_SECONDS_PER_RUN
     due = webhook.messages.filter(state=MessageState.WAITING, next_at__lte=now)
-    for key in list(due.order_by("pk").values_list("pk", flat=True)[:MESSAGES_A_RUN]):
+    for key in list(due.order_by("pk").values_list("pk", flat=True)[:MAX_MESSAGES_PER_RUN]):
         message = _claim(key, now)
         if message is None:
             continue
         send(message)
-        done.delivered += message.state == MessageState.DELIVERED
-        done.again += message.state == MessageState.WAITING
-        done.given_up += message.state == MessageState.GIVEN_UP
-        if time.monotonic() > until:
+        counts.delivered += message.state == MessageState.DELIVERED
+        counts.again += message.state == MessageState.WAITING
+        counts.given_up += message.state == MessageState.GIVEN_UP
+        if time.monotonic() > deadline:
             return
 
 
-def test(webhook: Webhook) -> WebhookMessage:
-    """One message that says it is a test, sent now and once. Also to an address that is off."""
+def send_test_message(webhook: Webhook) -> WebhookMessage:
+    """Send a test message now, without retries, even if the webhook is switched off."""
     message = WebhookMessage.objects.create(webhook=webhook, next_at=timezone.now() + LEASE)
     send(message)
     if message.state == MessageState.WAITING:
@@ -69,65 +69,67 @@ def test(webhook: Webhook) -> WebhookMessage:
     return message
 
 
-def body_of(message: WebhookMessage) -> bytes:
-    """What is sent: which listing, what happened to it and where it can be read. The words are read there."""
-    said: dict[str, object] = {"type": message.about, "timestamp": message.made_at.isoformat(), "data": {}}
+def build_payload(message: WebhookMessage) -> bytes:
+    """Return the JSON body: the event type and the listing's ID and API URL, but none of its content."""
+    payload: dict[str, object] = {"type": message.about, "timestamp": message.made_at.isoformat(), "data": {}}
     if message.change:
         key = message.change.service_id
-        said["timestamp"] = message.change.happened_at.isoformat()
-        said["data"] = {"id": str(key), "url": settings.SITE_URL + reverse("oruk:service", args=[key])}
-    return json.dumps(said, separators=(",", ":")).encode()
+        payload["timestamp"] = message.change.happened_at.isoformat()
+        payload["data"] = {"id": str(key), "url": settings.SITE_URL + reverse("oruk:service", args=[key])}
+    return json.dumps(payload, separators=(",", ":")).encode()
 
 
 def send(message: WebhookMessage) -> None:
-    """Sends a claimed message and keeps what became of it."""
-    body, now = body_of(message), timezone.now()
+    """Send a claimed message and record the result."""
+    body, now = build_payload(message), timezone.now()
     signed = headers(message.webhook.secret, key=f"msg_{message.key.hex}", timestamp=int(now.timestamp()), body=body)
     status = 0
     try:
         status = safe_http.send_request("POST", message.webhook.address, headers=signed, body=body).status
-        answered = f"HTTP {status}"
+        result = f"HTTP {status}"
     except safe_http.RequestError as error:
-        answered = f"No response: {error}"
-    _keep(message, status, answered, now)
+        result = f"No response: {error}"
+    _record_attempt(message, status, result, now)
 
 
 @transaction.atomic
-def _keep(message: WebhookMessage, status: int, answered: str, now: datetime) -> None:
+def _record_attempt(message: WebhookMessage, status: int, result: str, now: datetime) -> None:
     message.attempts += 1
-    message.last_tried_at, message.answered = now, answered[:255]
+    message.last_tried_at, message.answered = now, result[:255]
     if 200 <= status < 300:
         message.state = MessageState.DELIVERED
     elif status == HTTPStatus.GONE:
         message.state = MessageState.GIVEN_UP
-        _stop(message.webhook, "The receiver asked us to stop sending messages (HTTP 410).")
-    elif message.attempts > len(PAUSES):
-        taken = message.webhook.messages.filter(state=MessageState.DELIVERED, last_tried_at__gt=message.made_at)
-        if taken.exists():
-            message.state = MessageState.GIVEN_UP  # it is this one message that it does not take
+        _switch_off(message.webhook, "The receiver asked us to stop sending messages (HTTP 410).")
+    elif message.attempts > len(RETRY_DELAYS):
+        delivered_since = message.webhook.messages.filter(
+            state=MessageState.DELIVERED, last_tried_at__gt=message.made_at
+        )
+        if delivered_since.exists():
+            message.state = MessageState.GIVEN_UP  # the receiver works, and rejects only this message
         else:
-            message.attempts, message.next_at = 0, now  # it waits with the others, and begins anew
-            _stop(message.webhook, f"Deliveries failed for 3 days: {answered}"[:255])
+            message.attempts, message.next_at = 0, now  # retry from scratch when the webhook is switched back on
+            _switch_off(message.webhook, f"Deliveries failed for 3 days: {result}"[:255])
     else:
-        message.next_at = now + PAUSES[message.attempts - 1]
+        message.next_at = now + RETRY_DELAYS[message.attempts - 1]
     message.save()
 
 
-def _stop(webhook: Webhook, because: str) -> None:
-    """Nothing is sent there until an administrator switches it on again. Other messages to it wait."""
-    if not Webhook.objects.filter(pk=webhook.pk, is_on=True).update(is_on=False, stopped_because=because):
-        return  # who switched it off knows
+def _switch_off(webhook: Webhook, reason: str) -> None:
+    """Switch a webhook off and email its owner. Its pending messages wait until it is switched on again."""
+    if not Webhook.objects.filter(pk=webhook.pk, is_on=True).update(is_on=False, stopped_because=reason):
+        return  # already off
     notify(
         webhook.owner.email if webhook.owner else "",
         f"Webhook switched off: {webhook}",
-        f"{because} Contact the receiver, then switch the webhook back on here. Pending messages will then be sent.",
+        f"{reason} Contact the receiver, then switch the webhook back on here. Pending messages will then be sent.",
         reverse("webhooks:edit", args=[webhook.pk]),
     )
 
 
 def _claim(key: int, now: datetime) -> WebhookMessage | None:
-    """The message, if nobody else sends it now and its address still wants it."""
-    mine = WebhookMessage.objects.filter(pk=key, state=MessageState.WAITING, next_at__lte=now, webhook__is_on=True)
-    if not mine.update(next_at=now + LEASE):
+    """Lease and return a message, or return None if another run has it or its webhook is off."""
+    claimable = WebhookMessage.objects.filter(pk=key, state=MessageState.WAITING, next_at__lte=now, webhook__is_on=True)
+    if not claimable.update(next_at=now + LEASE):
         return None
     return WebhookMessage.objects.select_related("webhook", "change").get(pk=key)

@@ -1,4 +1,4 @@
-"""The changes of the directory as an Atom feed (RFC 4287), the newest first, in pages that lead on (RFC 5005)."""
+"""Listing changes as a paged Atom feed (RFC 4287, RFC 5005), newest first."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -12,30 +12,32 @@ from localoffer.models import ChangeKind, ListingChange, Service
 from localoffer.oruk.selectors import published_names
 from localoffer.search.feeds import AUTHOR, Feed
 
-A_PAGE = 50
-NOBODY_READS = "A listing that is no longer here"
+PAGE_SIZE = 50
+REMOVED_LISTING_TITLE = "A listing that is no longer here"
 
 
 @dataclass(frozen=True, slots=True)
 class Page:
-    """Some changes, and the number below which the next page goes on; 0 on the last one."""
+    """A page of changes. `older` is the cursor for the next page, or 0 on the last."""
 
     changes: Sequence[ListingChange]
     older: int
 
 
 def page(*, before: int | None) -> Page:
-    """The newest changes, or those older than number `before`. Of what is not public now only that it is gone."""
-    shown = Q(kind=ChangeKind.GONE) | Q(service_id__in=Service.objects.published().order_by().values("pk"))
-    found = ListingChange.objects.filter(shown).order_by("-pk")
+    """Return the newest changes with an ID below `before`. Listings that are not public have only their "gone"
+    events.
+    """
+    visible = Q(kind=ChangeKind.GONE) | Q(service_id__in=Service.objects.published().order_by().values("pk"))
+    queryset = ListingChange.objects.filter(visible).order_by("-pk")
     if before is not None:
-        found = found.filter(pk__lt=before)
-    changes = list(found[: A_PAGE + 1])
-    return Page(changes[:A_PAGE], changes[A_PAGE - 1].pk if len(changes) > A_PAGE else 0)
+        queryset = queryset.filter(pk__lt=before)
+    changes = list(queryset[: PAGE_SIZE + 1])
+    return Page(changes[:PAGE_SIZE], changes[PAGE_SIZE - 1].pk if len(changes) > PAGE_SIZE else 0)
 
 
 class PagedFeed(Feed):
-    """An Atom feed with a link to the page that follows, whose entries have a content."""
+    """An Atom feed with paging links and a content element in each entry."""
 
     def add_root_elements(self, handler: Any) -> None:
         super().add_root_elements(handler)
@@ -49,10 +51,10 @@ class PagedFeed(Feed):
 
 
 def feed(found: Page, *, site: str, before: int | None) -> str:
-    """The page as Atom. Each entry has a category: added, changed or gone."""
+    """Render a page as Atom. Each entry's category is added, changed or gone."""
     first = site + reverse("localoffer:changes-atom")
-    names = published_names({each.service_id for each in found.changes})
-    made = PagedFeed(
+    names = published_names({change.service_id for change in found.changes})
+    atom = PagedFeed(
         title="Local Offer: what changed",
         link=site + "/local-offer/",
         feed_url=first + (f"?before={before}" if before else ""),
@@ -63,15 +65,17 @@ def feed(found: Page, *, site: str, before: int | None) -> str:
         first=first,
         next=f"{first}?before={found.older}" if found.older else "",
     )
-    for each in found.changes:
-        name, href = names.get(each.service_id, (NOBODY_READS, reverse("oruk:service", args=[each.service_id])))
-        made.add_item(
-            title=f"{each.get_kind_display()}: {name}",
+    for change in found.changes:
+        name, href = names.get(
+            change.service_id, (REMOVED_LISTING_TITLE, reverse("oruk:service", args=[change.service_id]))
+        )
+        atom.add_item(
+            title=f"{change.get_kind_display()}: {name}",
             link=site + href,
             description="",
-            content=str(each.service_id),
-            unique_id=get_tag_uri(f"{first}/{each.pk}", None),
-            updateddate=each.happened_at,
-            categories=[each.kind],
+            content=str(change.service_id),
+            unique_id=get_tag_uri(f"{first}/{change.pk}", None),
+            updateddate=change.happened_at,
+            categories=[change.kind],
         )
-    return made.writeString("utf-8")
+    return atom.writeString("utf-8")

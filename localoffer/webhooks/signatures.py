@@ -1,5 +1,7 @@
-"""Signing messages as Standard Webhooks 1 says (standardwebhooks.com): the receiver reckons the same over the bytes it
-got, and refuses what is older than a few minutes."""
+"""Sign messages according to Standard Webhooks 1 (standardwebhooks.com).
+
+The receiver computes the same signature over the raw body, and rejects messages more than a few minutes old.
+"""
 
 import base64
 import hashlib
@@ -7,7 +9,7 @@ import hmac
 
 
 def signature(secret: str, *, key: str, timestamp: int, body: bytes) -> str:
-    """The header `webhook-signature`: HMAC-SHA256 over `key.timestamp.body` with the secret's bytes, in base64."""
+    """Return the `webhook-signature` header: a base64 HMAC-SHA256 of `key.timestamp.body`."""
     signing_key = base64.b64decode(secret.removeprefix("whsec_"))
     signed = b".".join((key.encode(), str(timestamp).encode(), body))
     return "v1," + base64.b64encode(hmac.new(signing_key, signed, hashlib.sha256).digest()).decode()

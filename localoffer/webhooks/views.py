@@ -1,20 +1,20 @@
-"""What changed in the directory, for feed readers and other programs."""
+"""The public change feed."""
 
 from django.conf import settings
 from django.http import HttpRequest, HttpResponse
 from django.views.decorators.http import conditional_page, require_safe
 
-from localoffer.webhooks.events import take_up_for_a_reader
+from localoffer.webhooks.events import process_changes_for_request
 from localoffer.webhooks.feeds import feed, page
 
 
 @require_safe
 @conditional_page
 def changes_atom(request: HttpRequest) -> HttpResponse:
-    """A page of changes. What is no number of a change asks for the newest."""
-    take_up_for_a_reader()
-    said = request.GET.get("before", "")
-    before = int(said) if said.isascii() and said.isdigit() and len(said) < 19 else None
+    """Serve a page of changes. An invalid `before` gives the newest page."""
+    process_changes_for_request()
+    cursor = request.GET.get("before", "")
+    before = int(cursor) if cursor.isascii() and cursor.isdigit() and len(cursor) < 19 else None
     return HttpResponse(
         feed(page(before=before), site=settings.SITE_URL, before=before),
         content_type="application/atom+xml; charset=utf-8",

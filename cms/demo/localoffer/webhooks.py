@@ -6,12 +6,12 @@ from django.utils import timezone
 
 from cms.models import User
 from localoffer.models import ListingChange, MessageState, Webhook, WebhookMessage
-from localoffer.webhooks.events import take_up
+from localoffer.webhooks.events import process_queued_changes
 
 
 def load() -> None:
     """Run after everything that changes listings."""
-    take_up()
+    process_queued_changes()
     now = timezone.now()
     webhook = Webhook.objects.create(
         name="Spires health directory", address="https://spires.example.org/told", is_on=False

@@ -40,7 +40,7 @@ from localoffer.models import (
     Way,
 )
 from localoffer.privacy.actions import would_reveal_address
-from localoffer.taxonomy.actions import MERGED, dropped_since, of_now, points_of_now
+from localoffer.taxonomy.actions import MERGED, links_dropped_by_merges, resolve_merged_links, resolve_merged_points
 from signpost.transactions import batch_transaction, batched, update_in_batches
 
 # Rows undone in one transaction. Undoing works row by row, so it is slower than importing.
@@ -232,7 +232,7 @@ class _PlanUndoer:
                 model._default_manager.filter(pk__in=created[model]).delete()
         history_options: dict[str, Any] = {"reason": self.reason, "by": self.by}
         removed[ServiceTerm] = _missing_links([*removed[ServiceTerm], *_links_lost_to_merge(row, created[ServiceTerm])])
-        removed[AccessFact] = [*points_of_now(removed[AccessFact])]
+        removed[AccessFact] = [*resolve_merged_points(removed[AccessFact])]
         for model in ORDER:
             if removed[model]:
                 create_with_history(removed[model], **history_options)
@@ -251,7 +251,7 @@ class _PlanUndoer:
                 is_confidential = name == "mask_exact_address" and getattr(rows[key], name)
                 setattr(rows[key], name, is_confidential or value)
         if model is AccessFact:
-            points_of_now(rows.values())
+            resolve_merged_points(rows.values())
         names = sorted({name for old in values.values() for name in old})
         if hasattr(model, "history"):
             update_with_history(list(rows.values()), names, **history_options)
@@ -299,14 +299,14 @@ def _links_lost_to_merge(row: PlanRow, made: Collection[Any]) -> list[ServiceTer
     """Return term links from before the import that a later merge dropped in favour of a link the import created."""
     if not made or row.done_at is None:
         return []
-    return [link for link in dropped_since(service=row.service_id, moment=row.done_at) if link.pk not in made]
+    return [link for link in links_dropped_by_merges(service=row.service_id, moment=row.done_at) if link.pk not in made]
 
 
 def _missing_links(links: list[Any]) -> list[models.Model]:
     """Map `links` to their current terms and return those that do not exist yet."""
     existing = ServiceTerm.objects.filter(service__in=[link.service_id for link in links]).order_by()
     pairs = set(existing.values_list("service", "term"))
-    return [link for link in of_now(links) if (link.service_id, link.term_id) not in pairs]
+    return [link for link in resolve_merged_links(links) if (link.service_id, link.term_id) not in pairs]
 
 
 def _creates_listing(row: PlanRow) -> bool:

@@ -35,7 +35,7 @@ from localoffer.models import (
     Term,
 )
 from localoffer.privacy.actions import would_reveal_address, redact_former_contacts
-from localoffer.taxonomy.actions import of_now, points_of_now
+from localoffer.taxonomy.actions import resolve_merged_links, resolve_merged_points
 
 UNVERSIONED_FIELDS = {
     "id", "slug", "status", "is_about_danger", "checked_on", "checked_by", "checked_role", "flagged_on", "hidden_on", "suspended_on",
@@ -103,13 +103,13 @@ def version_at(service: Service, at: datetime) -> Version:
     parts = {
         relation: _as_of(model, {"service_id": [service.pk]}, end) for relation, model in LISTING_RELATIONS.items()
     }
-    parts["terms"] = of_now(parts["terms"])
+    parts["terms"] = resolve_merged_links(parts["terms"])
     for relation, model in SHARED_RELATIONS.items():
         owners = {"service_id": [service.pk], "service_at_location_id": [place.pk for place in places]}
         parts[relation] = _as_of(model, owners, end)
     _apply_current_consent(parts["contacts"])
     access: dict[UUID, list[AccessFact]] = {key: [] for key in _get_unshared_location_ids(service, places)}
-    for fact in points_of_now(_as_of(AccessFact, {"location_id": list(access)}, end)):
+    for fact in resolve_merged_points(_as_of(AccessFact, {"location_id": list(access)}, end)):
         access[fact.location_id].append(fact)
     return Version(at, own[0], places, parts, access)
 

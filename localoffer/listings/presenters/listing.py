@@ -23,7 +23,7 @@ from localoffer.listings.questionnaire import SEN_REPORT_QUESTION
 from localoffer.models import Carer, Diagnosis, Kind, LocationType, Plan, Service, ServiceAtLocation, Tier
 from localoffer.privacy.masking import masked
 from localoffer.schedules.occurrences import SchoolCalendar, last_day
-from localoffer.schedules.timetable import NotOn, cancelled, timetable
+from localoffer.schedules.timetable import Cancellation, cancelled, timetable
 from search.crisis import detection as crisis_detection
 
 # Public wording for each level of support.
@@ -103,7 +103,7 @@ class PublicListing:
     waiting: Waiting
     next_dates: tuple[Session, ...]
     more_dates: tuple[Session, ...]
-    cancelled: tuple[NotOn, ...]
+    cancelled: tuple[Cancellation, ...]
     places: tuple[Place, ...]
     ways: tuple[ContactMethod, ...]
     write_to: tuple[str, ...]
@@ -119,7 +119,7 @@ class PublicListing:
     provenance: tuple[Provenance, ...]
 
     @property
-    def not_on_next(self) -> tuple[NotOn, ...]:
+    def not_on_next(self) -> tuple[Cancellation, ...]:
         """Cancelled dates before the next session, so that regular visitors are warned."""
         if self.is_closed or not self.next_dates:
             return () if self.is_closed else self.cancelled

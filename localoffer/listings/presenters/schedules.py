@@ -7,7 +7,7 @@ from datetime import date, datetime, time
 from localoffer.listings.cards import SCHOOL_DATES
 from localoffer.listings.presenters.text import without_repeats
 from localoffer.models import Schedule
-from localoffer.schedules.descriptions import is_to_come, one_off_day, pattern, season
+from localoffer.schedules.descriptions import is_upcoming, one_off_day, pattern, season
 from localoffer.schedules.occurrences import Occurrence, SchoolCalendar, occurrences_of
 
 
@@ -41,7 +41,7 @@ def present_times(timetable: Iterable[tuple[Schedule, str]], today: date) -> tup
     """Return the times that have not ended or been cancelled, merging identical times across venues."""
     places: dict[Time, dict[str, None]] = {}
     for item, place in timetable:
-        if is_to_come(item, today):
+        if is_upcoming(item, today):
             places.setdefault(_present_time(item), {})[place] = None
     return tuple(replace(item, places=tuple(filter(None, names))) for item, names in places.items())
 

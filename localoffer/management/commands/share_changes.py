@@ -6,7 +6,7 @@ from django.core.management.base import BaseCommand
 from django.utils import timezone
 
 from localoffer.webhooks.delivery import deliver
-from localoffer.webhooks.events import forget, take_up
+from localoffer.webhooks.events import purge_old_events, process_queued_changes
 from search.lib import dates
 
 
@@ -14,7 +14,7 @@ class Command(BaseCommand):
     help = "For a run every few minutes: finds out which listings changed and tells the webhooks of it."
 
     def handle(self, *args: Any, **options: Any) -> None:
-        changes = take_up()
+        changes = process_queued_changes()
         counts = deliver(now=timezone.now())
-        forget(today=dates.today())
+        purge_old_events(today=dates.today())
         self.stdout.write(f"{changes} changes, {counts}")

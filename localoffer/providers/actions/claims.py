@@ -10,7 +10,7 @@ from django.urls import reverse
 from localoffer.emails import notify, notify_staff
 from localoffer.exceptions import ActionError
 from localoffer.models import Claim, ClaimState, OfferSettings, Organization, Provider, ProviderAccess, Service, Status
-from localoffer.privacy.masking import said_of
+from localoffer.privacy.masking import get_text_masker
 from localoffer.providers import editable_fields
 from localoffer.providers.actions import changes
 from search.lib import dates
@@ -151,7 +151,7 @@ def _public_name(claim: Claim) -> str:
     """What is claimed, as anybody may read it: whoever is refused is a stranger."""
     if claim.service_id is None:
         return claim.name
-    return said_of(Service.objects.with_secrets().get(pk=claim.service_id))(claim.name)
+    return get_text_masker(Service.objects.with_secrets().get(pk=claim.service_id))(claim.name)
 
 
 @transaction.atomic

@@ -11,7 +11,7 @@ from localoffer.models import Frequency, Schedule, Season, Service
 from localoffer.providers.editable_fields.base import Change, Field, GoneError, Input, Value
 from localoffer.providers.editable_fields.parts import Part
 from localoffer.providers.form_fields import ClockField, DayField
-from localoffer.schedules.descriptions import DAY_NAMES, in_words, pattern
+from localoffer.schedules.descriptions import DAY_NAMES, join_with_and, pattern
 from localoffer.schedules.occurrences import DAYS
 from search.lib import dates
 from signpost.dates import format_weekday_date
@@ -111,7 +111,7 @@ class Times(Part):
         if value is None:
             return ""
         day = format_weekday_date(date.fromisoformat(value["day"])) if value.get("day") else ""
-        days = in_words([name for code, name in zip(DAYS, DAY_NAMES, strict=True) if code in value.get("byday", [])])
+        days = join_with_and([name for code, name in zip(DAYS, DAY_NAMES, strict=True) if code in value.get("byday", [])])
         if value.get("week"):
             days = f"the {WEEKS[value['week']]} {days} of the month"
         hours = " to ".join(filter(None, (value["opens"], value["closes"])))

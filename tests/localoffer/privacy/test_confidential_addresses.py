@@ -23,7 +23,7 @@ from localoffer.listings.actions.restore import restore
 from localoffer.listings.freshness import load_rules
 from localoffer.models import Comment, CommentState, Contact, Location, Phone, Service
 from localoffer.oruk import urls as feed_urls
-from localoffer.privacy.masking import masked, repeated
+from localoffer.privacy.masking import masked, find_leaks
 from localoffer.providers.actions import claims
 from localoffer.reviews.actions.request import open_request, parties_to_ask
 from localoffer.reviews.tokens import new_link, token_of
@@ -470,7 +470,7 @@ def test_what_a_listing_gives_as_its_own_is_read_though_somebody_who_did_not_agr
         own = text(page(client, harbour.get_absolute_url()).main)
         assert "07700 900555" in own
         assert "Numbat" not in own
-        assert not any("of a person" in each for each in repeated(Service.objects.with_parts().get(pk=harbour.pk)))
+        assert not any("of a person" in each for each in find_leaks(Service.objects.with_parts().get(pk=harbour.pk)))
 
     check()
     Contact.objects.get(name="Sam Numbat").delete()
@@ -540,7 +540,7 @@ def test_what_the_public_reads_is_never_saved(harbour: Service) -> None:
 def test_an_editor_is_told_on_saving_and_in_the_work_list(editor: Client, council: None) -> None:
     import_services([refuge()], source="harbour")
     service = Service.objects.with_parts().get(name=NAME)
-    assert "“description” contains the postcode of a confidential address" in repeated(service)
+    assert "“description” contains the postcode of a confidential address" in find_leaks(service)
 
     address = reverse("service:edit", args=[service.pk])
     answer = editor.post(address, form_of(editor, address), follow=True).content.decode()

@@ -7,7 +7,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from localoffer.models import Schedule
-from localoffer.schedules.descriptions import in_words, one_off_day, pattern, season
+from localoffer.schedules.descriptions import join_with_and, one_off_day, pattern, season
 
 SATURDAY = date(2026, 11, 28)
 
@@ -48,7 +48,7 @@ def test_seasons():
 
 
 def test_lists_in_words():
-    assert [in_words([]), in_words(["a"]), in_words(["a", "b"]), in_words(["a", "b", "c"])] == [
+    assert [join_with_and([]), join_with_and(["a"]), join_with_and(["a", "b"]), join_with_and(["a", "b", "c"])] == [
         "",
         "a",
         "a and b",

@@ -24,8 +24,8 @@ from localoffer.lib import safe_http
 from localoffer.listings.actions.suspend import suspend
 from localoffer.models import ChangedListing, ListingChange, MessageState, Service, Webhook, WebhookMessage
 from localoffer.webhooks import delivery, feeds
-from localoffer.webhooks.delivery import PAUSES, deliver
-from localoffer.webhooks.events import take_up
+from localoffer.webhooks.delivery import RETRY_DELAYS, deliver
+from localoffer.webhooks.events import process_queued_changes
 from search.indexing import actions as indexing_actions
 from tests.localoffer.support.council import LISTINGS
 from tests.localoffer.support.editors import form_of, signed_in, work
@@ -39,7 +39,7 @@ NAME = "Saturday swimming"
 @pytest.fixture
 def swimming(council: None) -> Service:
     """The listing; that all are there was told."""
-    take_up()
+    process_queued_changes()
     return Service.objects.get(name=NAME)
 
 
@@ -65,11 +65,11 @@ def test_what_is_added_changed_and_gone_is_told_once(swimming: Service) -> None:
     swimming.save()
     swimming.alert = "Bring a towel"
     swimming.save()
-    assert take_up() == 1
+    assert process_queued_changes() == 1
     swimming.save()  # nothing that anybody reads
-    assert take_up() == 0
+    assert process_queued_changes() == 0
     suspend(service=swimming, reason="x", by=User.objects.create_user(email="keeper@example.org"))
-    take_up()
+    process_queued_changes()
 
     assert told() == [("changed", NAME), ("gone", NAME)]
     assert not ChangedListing.objects.exists()
@@ -87,7 +87,7 @@ def test_the_note_stands_or_falls_with_the_change(swimming: Service) -> None:
 def test_a_feed_reader_follows_the_changes_page_by_page(
     client: Client, swimming: Service, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(feeds, "A_PAGE", 3)
+    monkeypatch.setattr(feeds, "PAGE_SIZE", 3)
     first = client.get(ATOM)
     page = BeautifulSoup(first.content, "xml")
     following = page.find("link", rel="next")["href"]
@@ -148,9 +148,9 @@ def test_what_is_not_taken_is_tried_again_ever_later_and_then_waits_until_somebo
     server.answers["/"] = (500, {})
     swimming.description = "Now on Sundays."
     swimming.save()
-    take_up()
+    process_queued_changes()
     now = timezone.now()
-    for attempt, pause in enumerate(PAUSES, start=1):
+    for attempt, pause in enumerate(RETRY_DELAYS, start=1):
         assert deliver(now=now).again == 1
         message = WebhookMessage.objects.get()
         assert message.attempts == attempt
@@ -176,8 +176,8 @@ def test_who_refuses_one_message_and_takes_the_others_is_told_of_changes_still(
     webhook = Webhook.objects.create(name="A neighbour", address=f"{server.address}/")
     swimming.description = "Now on Sundays."
     swimming.save()
-    take_up()
-    WebhookMessage.objects.update(attempts=len(PAUSES))
+    process_queued_changes()
+    WebhookMessage.objects.update(attempts=len(RETRY_DELAYS))
     WebhookMessage.objects.create(webhook=webhook, state=MessageState.DELIVERED, last_tried_at=timezone.now())
     server.answers["/"] = (500, {})
 
@@ -191,7 +191,7 @@ def test_what_changes_while_a_webhook_is_off_is_told_once_it_is_on_again(swimmin
     webhook = Webhook.objects.create(name="A neighbour", address=f"{server.address}/", is_on=False)
     swimming.description = "Now on Sundays."
     swimming.save()
-    take_up()
+    process_queued_changes()
     assert deliver(now=timezone.now()).delivered == 0
 
     webhook.is_on = True
@@ -208,8 +208,8 @@ def test_nobody_waits_for_a_receiver_that_is_slow(
     for words in ("Now on Sundays.", "Now on Mondays."):
         swimming.description = words
         swimming.save()
-        take_up()
-    monkeypatch.setattr(delivery, "SECONDS_A_RUN", 0)  # what the first message takes is more
+        process_queued_changes()
+    monkeypatch.setattr(delivery, "MAX_SECONDS_PER_RUN", 0)  # what the first message takes is more
 
     assert deliver(now=timezone.now()).delivered == 2
     assert {each.path for each in server.asked} == {"/slow", "/quick"}
