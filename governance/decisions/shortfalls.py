@@ -66,7 +66,7 @@ def _find_late_papers(item: AgendaItem, meeting: Meeting) -> list[str]:
     listed_at = item.history.order_by("history_id").values_list("history_date", flat=True).first()
     if listed_at and listed_at > agenda_at:
         published.append(("This agenda item was", listed_at))
-    for paper in papers.standing(meeting).filter(agenda_item=item):
+    for paper in papers.current_papers(meeting).filter(agenda_item=item):
         if paper.published_at != agenda_at:
             published.append((f"Paper {paper.number} was", paper.published_at))
 
@@ -74,7 +74,7 @@ def _find_late_papers(item: AgendaItem, meeting: Meeting) -> list[str]:
     for subject, published_at in published:
         if published_at is None or published_at > meeting.starts_at:
             messages.append(f"{subject} not published on this website before the meeting.")
-        elif (given := papers.COUNTING.given(published_at, attendance.day_of(meeting))) < required:
+        elif (given := papers.CLEAR_DAYS.given(published_at, attendance.day_of(meeting))) < required:
             messages.append(
                 f"{subject} published {given} clear day{pluralize(given)} before the meeting, "
                 f"instead of the {required} required."

@@ -16,7 +16,7 @@ def action_sheet(meeting: Meeting) -> Outline:
             format_date(each.due_on) if each.due_on else "No date set",
             _stands(each),
         )
-        for each in work_programme.left_to_do(meeting).order_by("due_on", "pk")
+        for each in work_programme.actions_for_meeting(meeting).order_by("due_on", "pk")
     )
     part: Part = Table("Actions", ("Action", "Owner", "Due date", "Status"), rows) if rows else Paragraph("No actions.")
     return Outline("Action sheet", formatting.heading(meeting), (part,))

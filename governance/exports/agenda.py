@@ -51,7 +51,7 @@ def _agenda(meeting: Meeting) -> Iterator[Part]:
             ("Action", "Owner", "Due date"),
             tuple((each.text, each.owner_title, _by(each)) for each in left_over),
         )
-    standing = list(papers.standing(meeting).for_the_public())
+    standing = list(papers.current_papers(meeting).for_the_public())
     related = "submission__passage__edition__document", "work_item__decision"
     agenda = meeting.agenda.order_by("number").select_related(*related)
     for item in agenda.for_the_public():
@@ -86,7 +86,7 @@ def _item(item: AgendaItem, its_papers: list[Paper]) -> Iterator[Part]:
 
 
 def _papers(meeting: Meeting) -> Iterator[Part]:
-    for paper in papers.standing(meeting).for_the_public():
+    for paper in papers.current_papers(meeting).for_the_public():
         if exempt_information.is_private_paper(paper):
             continue
         yield Heading(formatting.paper(paper))
@@ -94,7 +94,7 @@ def _papers(meeting: Meeting) -> Iterator[Part]:
             yield from _changes(paper, meeting.body_name)
             yield PinnedText(snapshot_html.with_embedded_images(paper.pin))
             yield Paragraph(paper.pin.fingerprint, "Document hash (SHA-256)")
-        elif file := papers.file_of(paper):
+        elif file := papers.public_file(paper):
             yield Paragraph(f"{file.name}, {file.size:,} bytes", "File")
             yield Paragraph(file.sha256, "File hash (SHA-256)")
         elif papers.is_to_follow(paper):

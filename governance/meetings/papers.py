@@ -1,4 +1,4 @@
-"""The papers of a meeting: when they are due, which of them stand, and which anyone may read."""
+"""Queries about a meeting's papers: their deadline, current versions and public visibility."""
 
 from dataclasses import dataclass
 from datetime import date, datetime
@@ -18,18 +18,18 @@ from governance.states import CALLED_OFF
 from signpost.dates import format_date
 from signpost.errors import ErrorDetail
 
-# Sections 100A(6) and 100B(3) of the Local Government Act 1972, for a body whose terms are not entered.
-USUAL_DAYS = 5
-COUNTING = ClearDays()
+# For a body with no recorded terms of reference (Local Government Act 1972, sections 100A(6) and 100B(3)).
+DEFAULT_NOTICE_DAYS = 5
+CLEAR_DAYS = ClearDays()
 
 
 @dataclass(frozen=True, slots=True)
 class Notice:
-    """How much notice a meeting's papers give, or would give now."""
+    """The clear days' notice required and given for a meeting's papers."""
 
     days: int
     given: int
-    # The last day on which they are in time.
+    # The last day on which they can be published in time.
     due_on: date
     is_published: bool
 
@@ -50,64 +50,70 @@ class Notice:
 
 
 def notice(meeting: Meeting, *, at: datetime | None = None) -> Notice:
-    """The notice that its papers gave, or that they would give if they came out `at` that moment (now)."""
+    """Return the notice that the papers gave or, if unpublished or `at` is given, would give at that time."""
     days = days_needed(meeting)
     meets_on = attendance.day_of(meeting)
     published_at = at or meeting.papers_published_at
     return Notice(
         days=days,
-        given=COUNTING.given(published_at or timezone.now(), meets_on),
-        due_on=COUNTING.latest(meets_on, days),
+        given=CLEAR_DAYS.given(published_at or timezone.now(), meets_on),
+        due_on=CLEAR_DAYS.latest(meets_on, days),
         is_published=at is None and published_at is not None,
     )
 
 
 def days_needed(meeting: Meeting) -> int:
-    """The clear days that its terms ask for; more, where the route of something on its agenda asks for more."""
+    """Return the clear days that the terms of reference require, or more if a submission's route does."""
     in_force = terms_of_reference.in_force(meeting.body, attendance.day_of(meeting))
-    by_terms = in_force.papers_days if in_force else USUAL_DAYS
-    on_it = Submission.objects.filter(agenda_items__in=meeting.agenda).select_related("passage")
-    by_route = [stage.notice_days for each in on_it if (stage := approval_routes.stage(each.passage, each.stage))]
+    by_terms = in_force.papers_days if in_force else DEFAULT_NOTICE_DAYS
+    submissions = Submission.objects.filter(agenda_items__in=meeting.agenda).select_related("passage")
+    by_route = [
+        stage.notice_days
+        for submission in submissions
+        if (stage := approval_routes.stage(submission.passage, submission.stage))
+    ]
     return max([by_terms, *by_route])
 
 
 def is_late(meeting: Meeting) -> bool:
-    """Whether what comes out now comes too late for the meeting."""
+    """Return whether papers published now would be late."""
     return notice(meeting, at=timezone.now()).is_late
 
 
-def standing(meeting: Meeting) -> PaperQuerySet:
-    """Its papers without those that a corrected one replaces or whose item was taken off."""
-    found = meeting.papers.filter(replaced_by__isnull=True, agenda_item__in=meeting.agenda)
-    return found.select_related("agenda_item", "pin", "file").order_by("agenda_item__number", "number")
+def current_papers(meeting: Meeting) -> PaperQuerySet:
+    """Return the meeting's papers, except superseded ones and those of removed items."""
+    papers = meeting.papers.filter(replaced_by__isnull=True, agenda_item__in=meeting.agenda)
+    return papers.select_related("agenda_item", "pin", "file").order_by("agenda_item__number", "number")
 
 
 def public(meeting: Meeting) -> PaperQuerySet:
-    """What anyone may read: published, and not private. A paper that was replaced stays readable."""
-    found = meeting.papers.public()
-    return found.select_related("agenda_item", "pin", "file", "replaced_by").order_by("agenda_item__number", "number")
+    """Return the published, non-private papers, including superseded ones."""
+    papers = meeting.papers.public()
+    return papers.select_related("agenda_item", "pin", "file", "replaced_by").order_by("agenda_item__number", "number")
 
 
 def for_decision(decision: Decision) -> list[Paper]:
-    """What its body had before it besides the text that it decided, as far as anyone may read it. Of a paper that was
-    corrected, what was out when the meeting began; the last, where nothing of it was."""
+    """Return the public supporting papers for a decision.
+
+    For a corrected paper, return the version available when the meeting began, or the latest if none was.
+    """
     if decision.agenda_item is None:
         return []
     began = decision.agenda_item.meeting.starts_at
     public = Paper.objects.public().filter(agenda_item=decision.agenda_item, pin=None)
-    found = list(public.select_related("file").order_by("number"))
-    in_time = {each for each in found if each.published_at and each.published_at <= began}
-    first: dict[int | None, int] = {}
-    had: dict[int, Paper] = {}
-    for paper in found:
-        first[paper.pk] = begins = first.get(paper.replaces_id, paper.pk)
-        if paper in in_time or had.get(begins) not in in_time:
-            had[begins] = paper
-    return list(had.values())
+    papers = list(public.select_related("file").order_by("number"))
+    in_time = {candidate for candidate in papers if candidate.published_at and candidate.published_at <= began}
+    original_ids: dict[int | None, int] = {}
+    versions: dict[int, Paper] = {}
+    for paper in papers:
+        original_ids[paper.pk] = original_id = original_ids.get(paper.replaces_id, paper.pk)
+        if paper in in_time or versions.get(original_id) not in in_time:
+            versions[original_id] = paper
+    return list(versions.values())
 
 
-def how_it_stands(paper: Paper) -> str:
-    """What a paper is for, or what became of that, as long as its body decided nothing on it."""
+def status_label(paper: Paper) -> str:
+    """Return the label for a paper whose item has no decision."""
     item, meeting = paper.agenda_item, paper.meeting
     if meeting.state in CALLED_OFF:
         return "This meeting did not take place"
@@ -125,18 +131,17 @@ def is_public(paper: Paper) -> bool:
 
 
 def is_to_follow(paper: Paper) -> bool:
-    """Whether it was promised and is not there yet."""
+    """Return whether the paper is a placeholder for one not yet supplied."""
     return paper.pin_id is None and paper.file_id is None
 
 
-def file_of(paper: Paper) -> KeptFile | None:
-    """Its file, unless nobody outside reads that: then its name is not read either."""
+def public_file(paper: Paper) -> KeptFile | None:
+    """Return the paper's file, or None if it has none or the file, and so its name, is withheld."""
     return None if paper.file is None or reader.hides(paper.file) else paper.file
 
 
 def difference(paper: Paper) -> Difference | None:
-    """What changed in a paper's text since what its body had decided on the edition when the paper came out; None where
-    it had decided nothing in public."""
+    """Return the changes since the body's last public decision before the paper was published, or None."""
     if paper.pin is None:
         return None
     public = Decision.objects.open().settled().exclude(agenda_item__meeting=paper.meeting_id)
@@ -144,8 +149,8 @@ def difference(paper: Paper) -> Difference | None:
     return text_diff.since_last(before, paper.pin)
 
 
-def faults(paper: Paper) -> list[str]:
-    """What no longer holds of a paper: its text, or the bytes of its file."""
+def validate_integrity(paper: Paper) -> list[str]:
+    """Return errors if the paper's snapshot or file is missing or altered."""
     if paper.pin:
         return snapshots.validate_integrity(paper.pin)
     if paper.file and not storage.is_intact(paper.file.sha256):

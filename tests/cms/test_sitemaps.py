@@ -13,7 +13,7 @@ def test_the_sitemap_names_public_decisions_and_none_that_is_private(client):
     send = making.board()
     public, private = making.record(send, making.item(send)), making.item(send, days_ago=3)
     ground = {"access": Access.NOT_FOR_PUBLICATION, "public_title": "A person", "closed_reason": "One child."}
-    hidden = making.record(send, private_session.close_item(agenda_item=private, by=send.clerk, **ground))
+    hidden = making.record(send, private_session.make_item_private(agenda_item=private, by=send.clerk, **ground))
     making.draft(send)
 
     text = client.get("/sitemap.xml").content.decode()

@@ -237,7 +237,7 @@ def test_scenario_11_called_in_on_the_fifth_day_over_a_bank_holiday(db, hour, mi
             by=executive.clerk,
         )
 
-    assert (call_in_actions.refusals_to_accept(call_in=call_in, by=executive.clerk) == []) is in_time
+    assert (call_in_actions.validate_acceptance(call_in=call_in, by=executive.clerk) == []) is in_time
 
 
 @pytest.mark.slow
@@ -357,7 +357,7 @@ def test_scenario_17_what_is_exempt_is_in_no_public_list(db):
     with_closed = item(committee, held=False)
     private = agenda.list_item(meeting=with_closed.meeting, title="A contract with Larkspur", by=committee.clerk)
     ground = {"exempt_paragraph": 3, "public_title": "A contract", "closed_reason": "It would show the price."}
-    private_session.close_item(agenda_item=private, access=Access.EXEMPT, by=committee.clerk, **ground)
+    private_session.make_item_private(agenda_item=private, access=Access.EXEMPT, by=committee.clerk, **ground)
     schedule.hold_meeting(meeting=with_closed.meeting, by=committee.clerk)
     private.refresh_from_db()
     decision = settle(committee, record(committee, private))

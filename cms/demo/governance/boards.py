@@ -345,7 +345,7 @@ def _load_historic_records(bodies: dict[str, Body], documents: dict[str, Documen
         by=COMMAND,
     )
     plan.load_2024(plan_2024)
-    scrutiny = schedule.report_meeting(
+    scrutiny = schedule.record_historic_meeting(
         body=bodies["scrutiny"], starts_at=moment(date(2025, 3, 13)), source=PAPER, by=people["clerk"]
     )
     agenda.list_item(
@@ -413,7 +413,7 @@ def _load_draft_strategy(
             author=people["lead"],
             predecessor=documents["strategy"].editions.get(slug="2019-to-2022"),
         )
-        workshop = schedule.report_meeting(
+        workshop = schedule.record_historic_meeting(
             body=bodies["workshop"], starts_at=moment(date(2025, 3, 11)), source=PAPER, by=people["clerk"]
         )
         agenda.list_item(

@@ -183,7 +183,7 @@ def _publish_papers(meeting: Meeting, clerk: Person) -> None:
         presented_by="Director of Commissioning",
         by=clerk,
     )
-    private_session.close_item(
+    private_session.make_item_private(
         agenda_item=private,
         access=Access.EXEMPT,
         exempt_paragraph=3,

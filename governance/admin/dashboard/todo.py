@@ -187,7 +187,7 @@ def _called_off_meeting_tasks(bodies: list[Body]) -> Iterator[Task]:
     called_off = Meeting.objects.filter(body__in=bodies, state__in=schedule.CALLED_OFF, continued_as=None)
     recent = called_off.filter(starts_at__gte=timezone.now() - LOOK_BACK)
     for meeting in recent.select_related("body").order_by("starts_at"):
-        if any(map(_needs_relisting, schedule.left_undone(meeting))):
+        if any(map(_needs_relisting, schedule.outstanding_items(meeting))):
             state = meeting.get_state_display().lower()
             sentence = f"Move the items of this {state} meeting to another agenda: {meeting}"
             yield Task(timezone.localdate(meeting.starts_at), sentence, "Move items", meeting)

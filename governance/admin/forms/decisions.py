@@ -72,7 +72,7 @@ class MakePublicForm(ReasonForm):
 
     def choose(self, about: AgendaItem | Decision | Edition) -> None:
         edition = about if isinstance(about, Edition) else about.submission and about.submission.passage.edition
-        if edition and (titles := private_session.opened_with(edition)):
+        if edition and (titles := private_session.titles_made_public_with(edition)):
             self.says = (
                 f"This will publish “{edition}” and the private items and decisions about it: "
                 f"{'; '.join(f'“{title}”' for title in titles)}. If one of these was recorded against the wrong edition, "
@@ -164,11 +164,11 @@ class CallInOutcomeForm(BaseActionForm):
 
     def choose(self, about: CallIn) -> None:
         met = Meeting.objects.filter(state__in=HAS_MET, starts_at__gte=about.received_at)
-        heard = met.filter(body__terms__legal_kind=call_in.HEARS.get(CallInState(about.state)))
+        heard = met.filter(body__terms__legal_kind=call_in.HEARING_BODY_KINDS.get(CallInState(about.state)))
         set_queryset(self, "heard_at", heard.select_related("body").distinct())
         if not heard.exists():
             self.fields["heard_at"].help_text = (
-                f"No meeting {call_in.whose_meeting(about)} has been held since the request was received. Add the meeting, "
+                f"No meeting {call_in.hearing_body_phrase(about)} has been held since the request was received. Add the meeting, "
                 "and the committee if necessary, first."
             )
 

@@ -150,7 +150,7 @@ class CloseItemForm(PrivateForm):
             self.initial = {**{name: getattr(about, name) for name in self.fields}, **self.initial}
         lawful = exempt_information.available_grounds(about.meeting.body, timezone.localdate(about.meeting.starts_at))
         self.initial.setdefault("access", lawful[0])
-        if public := private_session.stays_public(agenda_item=about):
+        if public := private_session.describe_remaining_public(agenda_item=about):
             self.says = (
                 f"The public can still read {' and '.join(public)}. If that must be removed, ask the monitoring "
                 "officer to redact it."
@@ -204,7 +204,7 @@ class RecommendForm(BaseActionForm):
     )
 
     def choose(self, about: AgendaItem) -> None:
-        answering = Terms.objects.on(timezone.localdate()).filter(legal_kind__in=recommendations.ANSWERING)
+        answering = Terms.objects.on(timezone.localdate()).filter(legal_kind__in=recommendations.RESPONDING_KINDS)
         set_queryset(self, "to", Body.objects.filter(terms__in=answering).distinct())
 
 

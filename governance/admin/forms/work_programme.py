@@ -60,7 +60,7 @@ class RecurringItemsForm(BaseActionForm):
     )
 
     def choose(self, about: Meeting) -> None:
-        previous = work_programme.taken_before(about)
+        previous = work_programme.previous_items(about)
         chosen = AgendaItem.objects.filter(pk__in=[each.pk for each in previous.items])
         set_queryset(self, "agenda_items", chosen.order_by("number", "pk"))
         self.initial["agenda_items"] = [each.pk for each in previous.usual]

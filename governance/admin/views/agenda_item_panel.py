@@ -186,7 +186,7 @@ def validate_recording(*, agenda_item: AgendaItem, by: Person, replaces: Decisio
     """Return the reasons why a decision cannot be recorded, given that recording one marks its meeting as held."""
     item = agenda_item
     if item.meeting.state in TO_COME:
-        if errors := schedule.refusals_to_hold(meeting=item.meeting, by=by):
+        if errors := schedule.validate_hold(meeting=item.meeting, by=by):
             return errors
         item = copy(agenda_item)
         item.meeting = copy(agenda_item.meeting)

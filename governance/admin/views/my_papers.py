@@ -100,7 +100,7 @@ def _build_action_forms(by: Person, posted_form: BaseActionForm | None) -> Itera
     if posted_form:
         yield posted_form
     owned = MeetingAction.objects.filter(owner=by, state=MeetingAction.State.OPEN).select_related("body")
-    answers = recommendations.answered_by(by, timezone.localdate())
+    answers = recommendations.awaiting_responder(by, timezone.localdate())
     for action in (*answers, *owned.order_by(F("due_on").asc(nulls_last=True), "pk")):
         if posted_form is None or action != posted_form.about:
             yield _form(action)

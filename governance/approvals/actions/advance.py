@@ -53,7 +53,7 @@ def apply_decision(*, decision: Decision, by: Actor) -> None:
             _apply_correction(decision.concerns, decision, by=by)
             if decision.outcome == Outcome.ENTERED_BY_MISTAKE:
                 # Only now has the text been removed from the agendas of later bodies.
-                private_session.read_text_as_before(mistake=decision, by=by)
+                private_session.restore_text_privacy(mistake=decision, by=by)
 
 
 def resubmit_after_call_in(*, decision: Decision, by: Actor, why: str) -> None:

@@ -195,7 +195,7 @@ def void_decision(*, replaces: Decision, reason: str, by: Person) -> Decision:
         )
         decision_base.save_decision(decision=decision, resolution=resolution, by=by)
         _update_noting_item(decision, by=by)
-        private_session.read_text_as_before(mistake=decision, by=by)
+        private_session.restore_text_privacy(mistake=decision, by=by)
         return decision
 
 

@@ -167,7 +167,7 @@ def carry_papers(*, item: AgendaItem, onto: AgendaItem, by: Person) -> list[Pape
     """Copy an item's papers, unpublished, to the item that carries it forward."""
     with chain.write_transaction():
         existing_pins = {paper.pin_id for paper in onto.papers.all() if paper.pin_id}
-        carried = [candidate for candidate in papers.standing(item.meeting) if candidate.agenda_item_id == item.pk]
+        carried = [candidate for candidate in papers.current_papers(item.meeting) if candidate.agenda_item_id == item.pk]
         copies = []
         for paper in carried:
             if paper.pin_id is None or paper.pin_id not in existing_pins:
@@ -195,7 +195,7 @@ def publish_papers(*, meeting: Meeting, by: Person, short_notice_reason: str = "
         reason = short_notice_reason.strip()
         raise_if_errors(validate_publication(meeting=meeting, by=by, short_notice_reason=reason))
         now = timezone.now()
-        for paper in papers.standing(meeting).unpublished():
+        for paper in papers.current_papers(meeting).unpublished():
             paper.published_at = now
             chain.save_with_entry(paper, action="paper.published", by=by, why=reason)
         if meeting.state == MeetingState.SCHEDULED:
@@ -222,8 +222,8 @@ def validate_publication(*, meeting: Meeting, by: Person, short_notice_reason: s
         errors.append(
             ErrorDetail("All the papers for this meeting have already been published.", code="papers_already_published")
         )
-    for paper in papers.standing(meeting):
-        errors += papers.faults(paper)
+    for paper in papers.current_papers(meeting):
+        errors += papers.validate_integrity(paper)
     for item in meeting.agenda.filter(access__in=CLOSED).order_by("number"):
         errors += exempt_information.validate_private_item(item)
     errors += implications.validate_meeting_implications(meeting)
@@ -276,7 +276,7 @@ def _next_number(meeting: Meeting) -> int:
 
 
 def _validate_not_duplicate(item: AgendaItem, file: KeptFile) -> list[str]:
-    for paper in papers.standing(item.meeting):
+    for paper in papers.current_papers(item.meeting):
         if paper.agenda_item_id == item.pk and paper.file and paper.file.sha256 == file.sha256:
             return [
                 ErrorDetail(
@@ -290,4 +290,4 @@ def _validate_not_duplicate(item: AgendaItem, file: KeptFile) -> list[str]:
 def has_unpublished(meeting: Meeting) -> bool:
     """Return whether the agenda has papers or submissions that are not yet published."""
     waiting = Submission.objects.filter(agenda_items__in=meeting.agenda, state=SubmissionState.SCHEDULED)
-    return papers.standing(meeting).unpublished().exists() or waiting.exists()
+    return papers.current_papers(meeting).unpublished().exists() or waiting.exists()

@@ -1,5 +1,4 @@
-"""An item is taken in private: on which ground, and what everyone may read of it all the same; and it is opened again,
-once its reason is gone. The body's clerk writes this; what the rules are is in `rules.exempt_information`."""
+"""Take items in private, and make them public again. The rules are in `rules.exempt_information`."""
 
 from collections.abc import Iterable
 
@@ -34,7 +33,7 @@ from governance.states import HAS_MET, MeetingState, SubmissionState
 from signpost.errors import ErrorDetail
 
 
-def close_item(
+def make_item_private(
     *,
     agenda_item: AgendaItem,
     access: Access,
@@ -43,17 +42,19 @@ def close_item(
     closed_reason: str = "",
     exempt_paragraph: int | None = None,
 ) -> AgendaItem:
-    """From now on only those entitled read the item, its papers and what is decided on it; the others read
-    `public_title` and the ground, also on the agendas from which it came. Said again, it replaces what was said."""
+    """Restrict an item, its papers and its decisions to entitled readers, replacing any earlier ground.
+
+    Everyone else sees `public_title` and the ground, including on agendas that the item was carried forward from.
+    """
     with chain.write_transaction():
         item = AgendaItem.objects.select_for_update().get(pk=agenda_item.pk)
-        raise_if_errors(refusals_of_what_is_public(agenda_item=item))
-        elsewhere = _elsewhere(item)
+        raise_if_errors(validate_not_already_public(agenda_item=item))
+        copies = _copies_on_other_agendas(item)
         item.access, item.exempt_paragraph = access, exempt_paragraph
         item.public_title, item.closed_reason = public_title, closed_reason
-        raise_if_errors(refusals(agenda_item=item, by=by))
-        for each in (item, *elsewhere):
-            _close(each, like=item, by=by)
+        raise_if_errors(validate_private_item(agenda_item=item, by=by))
+        for copy in (item, *copies):
+            _copy_privacy(copy, like=item, by=by)
         if item.submission:
             for name, value in exempt_information.privacy_fields(item).items():
                 setattr(item.submission, name, value)
@@ -62,25 +63,24 @@ def close_item(
         return item
 
 
-def _close(item: AgendaItem, *, like: AgendaItem, by: Person) -> None:
+def _copy_privacy(item: AgendaItem, *, like: AgendaItem, by: Person) -> None:
     for name, value in exempt_information.privacy_fields(like).items():
         setattr(item, name, value)
     chain.save_with_entry(item, action="item.closed", by=by, why=item.closed_reason)
     for paper in item.papers.exclude(access__in=CLOSED):
         paper.access = item.access
         chain.save_with_entry(paper, action="paper.closed", by=by)
-    _tell(item)
+    _reindex_decisions(item)
 
 
-def _elsewhere(item: AgendaItem) -> list[AgendaItem]:
-    """The same item on other agendas, such as that of a meeting that was put off, where it is read as here. Where its body
-    took it, it stays as it was taken."""
+def _copies_on_other_agendas(item: AgendaItem) -> list[AgendaItem]:
+    """Return this item's copies on other agendas that have the same privacy, except where it was actually taken."""
     listed = (
         item.submission.agenda_items.exclude(pk=item.pk)
         if item.submission
         else redaction_actions.on_other_agendas(item)
     )
-    return [each for each in listed if not _was_taken(each) and _is_read_alike(each, item)]
+    return [other for other in listed if not _was_taken(other) and _has_same_privacy(other, item)]
 
 
 def _was_taken(item: AgendaItem) -> bool:
@@ -92,44 +92,46 @@ def _was_taken(item: AgendaItem) -> bool:
     return False
 
 
-def _is_read_alike(one: AgendaItem, other: AgendaItem) -> bool:
+def _has_same_privacy(one: AgendaItem, other: AgendaItem) -> bool:
     are_open = not exempt_information.is_private(one) and not exempt_information.is_private(other)
     return are_open or exempt_information.privacy_fields(one) == exempt_information.privacy_fields(other)
 
 
-def refusals(*, agenda_item: AgendaItem, by: Person) -> list[str]:
-    """Why the item, as it now stands, is not closed."""
-    reasons = permissions.lacks(by, post=Post.CLERK, body=agenda_item.meeting.body, on=timezone.localdate())
-    reasons += agenda.validate_on_agenda(agenda_item)
+def validate_private_item(*, agenda_item: AgendaItem, by: Person) -> list[str]:
+    """Validate the privacy fields already set on `agenda_item`."""
+    errors = permissions.lacks(by, post=Post.CLERK, body=agenda_item.meeting.body, on=timezone.localdate())
+    errors += agenda.validate_on_agenda(agenda_item)
     if agenda_item.access not in CLOSED:
-        reasons.append(
+        errors.append(
             ErrorDetail("Choose a ground: exempt, confidential or not for publication.", code="ground_required")
         )
-    return reasons + exempt_information.validate_private_item(agenda_item)
+    return errors + exempt_information.validate_private_item(agenda_item)
 
 
-def refusals_of_what_is_public(*, agenda_item: AgendaItem) -> list[str]:
-    """Why an item that is open stays open: what its body resolved counts or is published, or its minutes are confirmed, and
-    nobody takes back by themselves what everyone may read. One that was taken in private may still be put right."""
+def validate_not_already_public(*, agenda_item: AgendaItem) -> list[str]:
+    """Reject making a public item private once its decision is confirmed or published, or its minutes confirmed.
+
+    Only the monitoring officer can withhold published text. An item that is already private can still be corrected.
+    """
     if exempt_information.is_private(agenda_item):
         return []
-    here_or_last = Q(agenda_item=agenda_item)
+    relevant = Q(agenda_item=agenda_item)
     if agenda_item.submission and agenda_item.submission.state == SubmissionState.DECIDED:
-        # It may have been decided on elsewhere, since this meeting was called off.
-        on_its_text = Decision.objects.standing().filter(submission=agenda_item.submission).order_by("-pk")
-        here_or_last |= Q(pk__in=on_its_text.values("pk")[:1])
-    decided = Decision.objects.standing().filter(here_or_last).exclude(taken_in_private())
-    counts = decided.filter(Q(published_notice__isnull=False) | Q(pk__in=Decision.objects.settled()))
-    if not (counts.exists() or _has_confirmed_minutes(agenda_item)):
+        # If this meeting was called off, it may have been decided at another.
+        decisions = Decision.objects.standing().filter(submission=agenda_item.submission).order_by("-pk")
+        relevant |= Q(pk__in=decisions.values("pk")[:1])
+    decided = Decision.objects.standing().filter(relevant).exclude(taken_in_private())
+    public_decisions = decided.filter(Q(published_notice__isnull=False) | Q(pk__in=Decision.objects.settled()))
+    if not (public_decisions.exists() or _has_confirmed_minutes(agenda_item)):
         return []
-    what = (
+    cause = (
         "The decision on this item has been confirmed or published"
-        if counts.exists()
+        if public_decisions.exists()
         else "The minutes of this item have been approved"
     )
     return [
         ErrorDetail(
-            f"{what}, so it is already public. Ask the monitoring officer to withhold any text that "
+            f"{cause}, so it is already public. Ask the monitoring officer to withhold any text that "
             "must not be published.",
             code="already_public",
         )
@@ -140,96 +142,106 @@ def _has_confirmed_minutes(item: AgendaItem) -> bool:
     return item.meeting.minutes.exclude(state=Minutes.State.DRAFT).exclude(text="").exists()
 
 
-def stays_public(*, agenda_item: AgendaItem) -> list[str]:
-    """What everyone goes on reading of the matter when the item is taken in private, for its clerk to know."""
-    found = []
+def describe_remaining_public(*, agenda_item: AgendaItem) -> list[str]:
+    """Describe what will stay public if the item is made private, to warn the clerk."""
+    descriptions = []
     if agenda_item.submission:
         edition = agenda_item.submission.passage.edition_id
         decided = Decision.objects.open().standing().filter(submission__passage__edition=edition)
         if decided.exclude(agenda_item=agenda_item).exists():
-            found.append("earlier public decisions on this document, and the version they considered")
-    if any(map(_has_confirmed_minutes, _elsewhere(agenda_item))):
-        found.append("the approved minutes of the meeting that this item came from")
-    return found
+            descriptions.append("earlier public decisions on this document, and the version they considered")
+    if any(map(_has_confirmed_minutes, _copies_on_other_agendas(agenda_item))):
+        descriptions.append("the approved minutes of the meeting that this item came from")
+    return descriptions
 
 
-def open_item(*, agenda_item: AgendaItem, reason: str, by: Person) -> AgendaItem:
-    """What was private may be read by everyone from now on: the item, what was decided on it, and the papers that were
-    closed on its ground. One about an edition is opened with its text, before every body."""
+def make_item_public(*, agenda_item: AgendaItem, reason: str, by: Person) -> AgendaItem:
+    """Make an item public, with its decisions and the papers that share its ground.
+
+    An item with a submission is made public together with its text, for every body.
+    """
     with chain.write_transaction():
         item = AgendaItem.objects.select_for_update().get(pk=agenda_item.pk)
-        raise_if_errors(refusals_to_open_item(agenda_item=item, reason=reason, by=by))
+        raise_if_errors(validate_make_item_public(agenda_item=item, reason=reason, by=by))
         if item.submission:
-            open_text(edition=item.submission.passage.edition, reason=reason, by=by)
+            make_text_public(edition=item.submission.passage.edition, reason=reason, by=by)
         else:
-            for each in (item, *_elsewhere(item)):
-                _open(each, reason=reason, by=by)
+            for copy in (item, *_copies_on_other_agendas(item)):
+                _open_item(copy, reason=reason, by=by)
         item.refresh_from_db()
         return item
 
 
-def refusals_to_open_item(*, agenda_item: AgendaItem, by: Person, reason: str | None = None) -> list[str]:
-    """Why the item stays private."""
-    reasons = agenda.validate_on_agenda(agenda_item)
+def validate_make_item_public(*, agenda_item: AgendaItem, by: Person, reason: str | None = None) -> list[str]:
+    errors = agenda.validate_on_agenda(agenda_item)
     if not exempt_information.is_private(agenda_item):
-        reasons.append(ErrorDetail("This item is already public.", code="item_is_public"))
+        errors.append(ErrorDetail("This item is already public.", code="item_is_public"))
     elif agenda_item.submission:
-        return reasons + refusals_to_open_text(edition=agenda_item.submission.passage.edition, by=by, reason=reason)
-    return reasons + _not_theirs_to_open([agenda_item.meeting.body], by) + _without(reason)
+        return errors + validate_make_text_public(edition=agenda_item.submission.passage.edition, by=by, reason=reason)
+    return errors + _validate_publisher([agenda_item.meeting.body], by) + _validate_reason(reason)
 
 
-def open_text(*, edition: Edition, reason: str, by: Person) -> Edition:
-    """A text that was put before its bodies in private is public, as far as it would be had it never been private; with
-    its items, what was decided on it between meetings, and the papers that were closed on their ground. What was entered
-    on it by mistake is about something else, and stays private."""
+def make_text_public(*, edition: Edition, reason: str, by: Person) -> Edition:
+    """Make a privately submitted text as public as it would otherwise have been.
+
+    This includes its items, decisions on it between meetings, and papers that share their ground. Voided records
+    concern something else, so they stay private.
+    """
     with chain.write_transaction():
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
-        raise_if_errors(refusals_to_open_text(edition=edition, reason=reason, by=by))
-        for submission in _closed(edition):
+        raise_if_errors(validate_make_text_public(edition=edition, reason=reason, by=by))
+        for submission in _private_submissions(edition):
             for item in submission.agenda_items.filter(access__in=CLOSED).order_by("pk"):
-                _open(item, reason=reason, by=by)
+                _open_item(item, reason=reason, by=by)
             submission.access = Access.OPEN
             chain.save_with_entry(submission, action="submission.opened", by=by, why=reason)
-            for decision in _decided_privately(submission):
+            for decision in _private_delegated_decisions(submission):
                 _open_decision(decision, reason=reason, by=by)
         publishing.publish_edition(edition)
         record_changed.send(sender=Edition, pk=edition.pk)
         return edition
 
 
-def opened_with(edition: Edition) -> list[str]:
-    """What everyone will read besides the text once it is opened: the items that were taken in private, and what was
-    decided on them and between meetings, by title."""
+def titles_made_public_with(edition: Edition) -> list[str]:
+    """Return the titles of the private items and decisions that `make_text_public()` would publish."""
     titles = []
-    for submission in _closed(edition):
+    for submission in _private_submissions(edition):
         items = submission.agenda_items.filter(access__in=CLOSED)
-        at_them = Decision.objects.standing().filter(agenda_item__in=items).order_by("pk")
-        titles += [each.title for each in (*items.order_by("pk"), *at_them, *_decided_privately(submission))]
+        decisions = Decision.objects.standing().filter(agenda_item__in=items).order_by("pk")
+        titles += [
+            record.title for record in (*items.order_by("pk"), *decisions, *_private_delegated_decisions(submission))
+        ]
     return list(dict.fromkeys(titles))
 
 
-def _decided_privately(submission: Submission) -> QuerySet[Decision]:
-    """Between meetings."""
+def _private_delegated_decisions(submission: Submission) -> QuerySet[Decision]:
     return submission.decisions.standing().made().filter(kept_private()).order_by("pk")
 
 
-def refusals_to_open_text(*, edition: Edition, by: Person, reason: str | None = None) -> list[str]:
-    """Why the text stays private. The monitoring officer opens it, or who closed it: the clerk of every body before
-    which it is closed, or the lead officer as long as no body has it on an agenda or ever took it."""
-    closed = list(_closed(edition))
-    if not closed:
+def validate_make_text_public(*, edition: Edition, by: Person, reason: str | None = None) -> list[str]:
+    """Check who may make the text public.
+
+    The monitoring officer can, as can someone who clerks every body where it is private. The lead officer can until
+    a body has scheduled or considered it.
+    """
+    submissions = list(_private_submissions(edition))
+    if not submissions:
         return [ErrorDetail("This document is already public.", code="not_private")]
-    reasons = _not_theirs_to_open([each.body for each in closed], by)
-    if not any(_came_before_its_body(each) for each in closed):
-        lead = permissions.lacks(by, post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=timezone.localdate())
-        reasons = reasons if lead else []
-    return reasons + _without(reason)
+    errors = _validate_publisher([submission.body for submission in submissions], by)
+    if not any(_has_reached_body(submission) for submission in submissions):
+        lead_errors = permissions.lacks(
+            by, post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=timezone.localdate()
+        )
+        errors = errors if lead_errors else []
+    return errors + _validate_reason(reason)
 
 
-def read_text_as_before(*, mistake: Decision, by: Actor) -> None:
-    """What was said to be decided in private closed its text: once nobody decided it, that is as public again as before the
-    first entry. So it is where it went on in private since, on whatever ground the next body had to give, unless a body had
-    it before it there. What is on an agenda in private by now is opened with its item, by somebody who looks."""
+def restore_text_privacy(*, mistake: Decision, by: Actor) -> None:
+    """Restore the privacy that a text had before a private decision on it, now voided, was first recorded.
+
+    Later submissions that inherited the privacy are restored too, whatever ground they now have, unless their body
+    has scheduled or considered them. A text on an agenda as a private item must be reviewed and made public by hand.
+    """
     first = mistake.original
     if first.submission is None or first.access not in CLOSED:
         return
@@ -245,41 +257,39 @@ def read_text_as_before(*, mistake: Decision, by: Actor) -> None:
     if before == closed:
         return
     edition = submission.passage.edition
-    went_on, inherited = [submission], [closed]
-    for each in _closed(edition).filter(pk__gt=submission.pk):
-        if exempt_information.privacy_fields(each.history.earliest("history_id")) in inherited:
-            inherited.append(exempt_information.privacy_fields(each))
-            went_on += [] if _came_before_its_body(each) else [each]
-    for each in went_on:
+    to_restore, inherited = [submission], [closed]
+    for affected in _private_submissions(edition).filter(pk__gt=submission.pk):
+        if exempt_information.privacy_fields(affected.history.earliest("history_id")) in inherited:
+            inherited.append(exempt_information.privacy_fields(affected))
+            to_restore += [] if _has_reached_body(affected) else [affected]
+    for affected in to_restore:
         for name, value in before.items():
-            setattr(each, name, value)
-        chain.save_with_entry(each, action="submission.access_restored", by=by)
+            setattr(affected, name, value)
+        chain.save_with_entry(affected, action="submission.access_restored", by=by)
     record_changed.send(sender=Edition, pk=edition.pk)
 
 
-def _came_before_its_body(submission: Submission) -> bool:
-    """Whether it is on an agenda, or the body had it before it: what was said then is private too, also when it put the
-    text off."""
+def _has_reached_body(submission: Submission) -> bool:
+    """Return whether it is on an agenda or was considered. A private discussion counts even if it was deferred."""
     if submission.state not in (SubmissionState.PROPOSED, SubmissionState.WITHDRAWN):
         return True
     return submission.decisions.exists() or submission.agenda_items.filter(meeting__state__in=HAS_MET).exists()
 
 
-def open_decision(*, decision: Decision, reason: str, by: Person) -> Decision:
-    """A decision that was taken in private between meetings may be read by everyone from now on. One about a text that is
-    private is opened with that."""
+def make_decision_public(*, decision: Decision, reason: str, by: Person) -> Decision:
+    """Make public a private decision taken between meetings, together with its text if that is private."""
     with chain.write_transaction():
         decision = Decision.objects.select_for_update(of=("self",)).get(pk=decision.pk)
-        raise_if_errors(refusals_to_open_decision(decision=decision, reason=reason, by=by))
+        raise_if_errors(validate_make_decision_public(decision=decision, reason=reason, by=by))
         if decision.submission and decision.submission.access in CLOSED:
-            open_text(edition=decision.submission.passage.edition, reason=reason, by=by)
+            make_text_public(edition=decision.submission.passage.edition, reason=reason, by=by)
         else:
             _open_decision(decision, reason=reason, by=by)
         return Decision.objects.get(pk=decision.pk)
 
 
-def refusals_to_open_decision(*, decision: Decision, by: Person, reason: str | None = None) -> list[str]:
-    """Why the decision stays private. The monitoring officer opens it, or the clerk of the body for which it was made."""
+def validate_make_decision_public(*, decision: Decision, by: Person, reason: str | None = None) -> list[str]:
+    """Validate making a decision public. Only the monitoring officer or the body's clerk can do it."""
     if not decision.is_kept_private:
         return [
             ErrorDetail(
@@ -290,38 +300,38 @@ def refusals_to_open_decision(*, decision: Decision, by: Person, reason: str | N
     if not Decision.objects.standing().made().filter(pk=decision.pk).exists():
         return [ErrorDetail("This record was replaced or voided, so it stays private.", code="decision_superseded")]
     if decision.submission and decision.submission.access in CLOSED:
-        return refusals_to_open_text(edition=decision.submission.passage.edition, by=by, reason=reason)
-    return _not_theirs_to_open([decision.body], by) + _without(reason)
+        return validate_make_text_public(edition=decision.submission.passage.edition, by=by, reason=reason)
+    return _validate_publisher([decision.body], by) + _validate_reason(reason)
 
 
 def _open_decision(decision: Decision, *, reason: str, by: Person) -> None:
     opening = Opening(decision=decision, opened_at=timezone.now(), opened_by=by)
     chain.save_with_entry(opening, action="decision.opened", by=by, why=reason)
-    _tell(decision)
+    _reindex_decisions(decision)
 
 
-def _closed(edition: Edition) -> QuerySet[Submission]:
-    found = Submission.objects.filter(passage__edition=edition, access__in=CLOSED)
-    return found.select_related("body", "passage").order_by("pk")
+def _private_submissions(edition: Edition) -> QuerySet[Submission]:
+    submissions = Submission.objects.filter(passage__edition=edition, access__in=CLOSED)
+    return submissions.select_related("body", "passage").order_by("pk")
 
 
-def _open(item: AgendaItem, *, reason: str, by: Person) -> None:
+def _open_item(item: AgendaItem, *, reason: str, by: Person) -> None:
     for paper in item.papers.filter(access=item.access).order_by("pk"):
         paper.access = Access.OPEN
         chain.save_with_entry(paper, action="paper.opened", by=by, why=reason)
     item.access = Access.OPEN
     chain.save_with_entry(item, action="item.opened", by=by, why=reason)
-    _tell(item)
+    _reindex_decisions(item)
 
 
-def _tell(closed_or_opened: AgendaItem | Decision) -> None:
-    """What was decided there, and what hangs on it, is to be searched anew."""
-    for pk in sorted(hanging_on([subject_of(closed_or_opened)])):
+def _reindex_decisions(record: AgendaItem | Decision) -> None:
+    """Send `record_changed` for every decision whose privacy depends on `record`."""
+    for pk in sorted(hanging_on([subject_of(record)])):
         record_changed.send(sender=Decision, pk=pk)
 
 
-def _not_theirs_to_open(bodies: Iterable[Body], by: Person) -> list[str]:
-    """Whoever closed it: the clerk of each of the bodies; or the monitoring officer, for all."""
+def _validate_publisher(bodies: Iterable[Body], by: Person) -> list[str]:
+    """Require the monitoring officer, or the clerk of every one of the bodies."""
     today = timezone.localdate()
     if permissions.holds(by, post=Post.MONITORING_OFFICER, body=None, on=today):
         return []
@@ -337,7 +347,7 @@ def _not_theirs_to_open(bodies: Iterable[Body], by: Person) -> list[str]:
     )
 
 
-def _without(reason: str | None) -> list[str]:
+def _validate_reason(reason: str | None) -> list[str]:
     return (
         [ErrorDetail("Enter the reason for making it public.", code="reason_required")]
         if reason is not None and not reason.strip()
@@ -348,19 +358,21 @@ def _without(reason: str | None) -> list[str]:
 def summarise_item(
     *, agenda_item: AgendaItem, public_summary: str, by: Person, exclusion_resolution: str = ""
 ) -> AgendaItem:
-    """What anyone may read of an item that was taken in private: a summary, and the resolution to exclude the public
-    (sections 100A(4) and 100C(2) of the Local Government Act 1972)."""
+    """Store a private item's public summary and the resolution to exclude the public.
+
+    See the Local Government Act 1972, sections 100A(4) and 100C(2).
+    """
     with chain.write_transaction():
         item = AgendaItem.objects.select_for_update().get(pk=agenda_item.pk)
         item.public_summary, item.exclusion_resolution = public_summary, exclusion_resolution
-        raise_if_errors(refusals_to_summarise(agenda_item=item, by=by))
+        raise_if_errors(validate_summary(agenda_item=item, by=by))
         return chain.save_with_entry(item, action="item.summarised", by=by)
 
 
-def refusals_to_summarise(*, agenda_item: AgendaItem, by: Person) -> list[str]:
-    """Why the summary, as it now stands, is not enough."""
-    reasons = permissions.lacks(by, post=Post.CLERK, body=agenda_item.meeting.body, on=timezone.localdate())
-    reasons += agenda.validate_on_agenda(agenda_item)
+def validate_summary(*, agenda_item: AgendaItem, by: Person) -> list[str]:
+    """Validate the summary fields already set on `agenda_item`."""
+    errors = permissions.lacks(by, post=Post.CLERK, body=agenda_item.meeting.body, on=timezone.localdate())
+    errors += agenda.validate_on_agenda(agenda_item)
     if not exempt_information.is_private(agenda_item):
-        reasons.append(ErrorDetail("This item is public, so it does not need a summary.", code="item_is_public"))
-    return reasons + exempt_information.validate_outcome_publication(agenda_item)
+        errors.append(ErrorDetail("This item is public, so it does not need a summary.", code="item_is_public"))
+    return errors + exempt_information.validate_outcome_publication(agenda_item)

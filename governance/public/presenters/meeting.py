@@ -96,7 +96,7 @@ def _call_ins_heard(meeting: Meeting) -> tuple[CallIn, ...]:
 
 
 def _items(meeting: Meeting) -> list[PublicItem]:
-    readable, promised = list(papers.public(meeting)), list(papers.standing(meeting))
+    readable, promised = list(papers.public(meeting)), list(papers.current_papers(meeting))
     open_ones = Decision.objects.open().standing().with_fate().filter(agenda_item__meeting=meeting)
     decided = list(open_ones.select_related("body", "confirmation"))
     agenda = list(

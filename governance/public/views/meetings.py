@@ -52,12 +52,12 @@ def paper(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     decision = min(decisions, key=lambda each: not each.is_settled, default=None)
     context = {
         "paper": found,
-        "file": papers.file_of(found),
+        "file": papers.public_file(found),
         "implications": means,
         "engagement_gap": coproduction_selectors.get_gap(submission) if submission else None,
         "has_coproduction": found.pin and coproduction_selectors.has_public_record(found.pin.edition),
         "difference": papers.difference(found),
-        "standing": papers.how_it_stands(found) if decision is None else "",
+        "standing": papers.status_label(found) if decision is None else "",
         "decision": decision,
     }
     return render(request, "governance/meetings/paper.html", context)

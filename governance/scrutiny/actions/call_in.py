@@ -1,5 +1,7 @@
-"""Councillors ask that an executive decision be looked at again before it is carried out (section 9F of the Local
-Government Act 2000). What was decided stays in the record; if it is to be changed, its decision-maker decides anew."""
+"""Call in an executive decision before it is implemented (Local Government Act 2000, section 9F).
+
+The original decision is never changed. If it is referred back, the decision maker takes a new one.
+"""
 
 from collections.abc import Callable, Sequence
 from datetime import date, datetime
@@ -18,116 +20,116 @@ from governance.states import CALL_IN_TRANSITIONS, HAS_MET, CallInState, Edition
 from signpost.dates import format_date
 from signpost.errors import ErrorDetail
 
-# Who hears a call-in that waits for its answer: scrutiny, and the Council only what scrutiny sent there.
-HEARS = {CallInState.ACCEPTED: LegalKind.SCRUTINY, CallInState.TO_COUNCIL: LegalKind.COUNCIL_COMMITTEE}
+# The kind of body that hears a call-in in each state. Full Council only hears those that scrutiny refers to it.
+HEARING_BODY_KINDS = {CallInState.ACCEPTED: LegalKind.SCRUTINY, CallInState.TO_COUNCIL: LegalKind.COUNCIL_COMMITTEE}
 
 
 def receive_call_in(
     *, decision: Decision, received_at: datetime, grounds: str, signatories: Sequence[Person], by: Person
 ) -> CallIn:
-    """The clerk writes down a request on the day it comes. One that came in time suspends the decision until it is
-    answered, valid or not."""
+    """Log a call-in request. One received in time suspends the decision until it is resolved, valid or not."""
     with chain.write_transaction():
         decision = Decision.objects.select_for_update().get(pk=decision.pk)
-        raise_if_errors(refusals(decision=decision, by=by, received_at=received_at))
+        raise_if_errors(validate_request(decision=decision, by=by, received_at=received_at))
         call_in = CallIn(
             decision=decision,
             received_at=received_at,
             grounds=grounds,
             signatories=sorted({person.pk for person in signatories}),
         )
-        return _enter(call_in, "call_in.received", by=by)
+        return _save(call_in, "call_in.received", by=by)
 
 
-def refusals(*, decision: Decision, by: Person, received_at: datetime | None = None) -> list[str]:
-    """Why no request can be written down. Whether it is valid is judged apart."""
-    found = permissions.lacks(by, post=Post.CLERK, body=decision.body, on=timezone.localdate())
-    found += effective_dates.validate_can_be_called_in(decision)
+def validate_request(*, decision: Decision, by: Person, received_at: datetime | None = None) -> list[str]:
+    """Check that a request can be logged. `validate_acceptance()` checks whether it is valid."""
+    errors = permissions.lacks(by, post=Post.CLERK, body=decision.body, on=timezone.localdate())
+    errors += effective_dates.validate_can_be_called_in(decision)
     if Decision.objects.filter(replaces=decision).exists():
-        found.append(
+        errors.append(
             ErrorDetail(
                 "This decision has been re-recorded. Log the call-in against the new record.",
                 code="decision_re_recorded",
             )
         )
     if effective_dates.granted_by(decision) != decision:
-        found.append(
+        errors.append(
             ErrorDetail(
                 "This record corrects an earlier decision. Log the call-in against that decision.",
                 code="decision_is_correction",
             )
         )
     if decision.call_ins.exclude(state=CallInState.REFUSED).exists():
-        found.append(
+        errors.append(
             ErrorDetail(
                 "This decision has already been called in, and can only be called in once.", code="already_called_in"
             )
         )
     if received_at is not None and received_at > timezone.now():
-        found.append(ErrorDetail("The date and time cannot be in the future.", code="date_in_future"))
-    return found
+        errors.append(ErrorDetail("The date and time cannot be in the future.", code="date_in_future"))
+    return errors
 
 
 def accept_call_in(*, call_in: CallIn, by: Person) -> CallIn:
-    """The request is valid: the decision is called in."""
+    """Accept the request as valid."""
     with chain.write_transaction():
         call_in = CallIn.objects.select_for_update().get(pk=call_in.pk)
-        raise_if_errors(refusals_to_accept(call_in=call_in, by=by))
+        raise_if_errors(validate_acceptance(call_in=call_in, by=by))
         call_in.state = CallInState.ACCEPTED
-        return _enter(call_in, "call_in.accepted", by=by)
+        return _save(call_in, "call_in.accepted", by=by)
 
 
-def refusals_to_accept(*, call_in: CallIn, by: Person) -> list[str]:
-    """Why the request is not valid: too late, too few, or without grounds."""
+def validate_acceptance(*, call_in: CallIn, by: Person) -> list[str]:
+    """Check that the request was in time and has grounds and enough signatories."""
     decision = call_in.decision
-    found = _may_become(call_in, CallInState.ACCEPTED)
-    found += permissions.lacks(by, post=Post.CLERK, body=decision.body, on=timezone.localdate())
-    found += _out_of_time(call_in)
+    errors = _validate_transition(call_in, CallInState.ACCEPTED)
+    errors += permissions.lacks(by, post=Post.CLERK, body=decision.body, on=timezone.localdate())
+    errors += _validate_in_time(call_in)
     if not call_in.grounds.strip():
-        found.append(ErrorDetail("A call-in must give its grounds.", code="grounds_required"))
-    found += _too_few(call_in)
+        errors.append(ErrorDetail("A call-in must give its grounds.", code="grounds_required"))
+    errors += _validate_signatories(call_in)
     if decision.submission and decision.submission.passage.edition.state not in (
         EditionState.IN_GOVERNANCE,
         EditionState.ADOPTED,
         EditionState.IN_FORCE,
     ):
-        found.append(
+        errors.append(
             ErrorDetail(
                 "The document has since been withdrawn or replaced, so there is nothing to reconsider.",
                 code="edition_ended",
             )
         )
-    return found
+    return errors
 
 
 def refuse_call_in(*, call_in: CallIn, reason: str, by: Person) -> CallIn:
-    """The request is not valid; the decision goes on."""
-    return _close(call_in, CallInState.REFUSED, reason, refusals_to_refuse, "call_in.refused", by=by)
+    """Rule the request invalid, so that the decision can proceed."""
+    return _close_without_hearing(call_in, CallInState.REFUSED, reason, validate_refusal, "call_in.refused", by=by)
 
 
-def refusals_to_refuse(*, call_in: CallIn, by: Person, reason: str | None = None) -> list[str]:
-    """Why the request is not refused."""
-    found = _may_become(call_in, CallInState.REFUSED)
-    found += permissions.lacks(by, post=Post.CLERK, body=call_in.decision.body, on=timezone.localdate())
+def validate_refusal(*, call_in: CallIn, by: Person, reason: str | None = None) -> list[str]:
+    errors = _validate_transition(call_in, CallInState.REFUSED)
+    errors += permissions.lacks(by, post=Post.CLERK, body=call_in.decision.body, on=timezone.localdate())
     if reason is not None and not reason.strip():
-        found.append(ErrorDetail("Enter why the request is not valid.", code="reason_required"))
-    return found
+        errors.append(ErrorDetail("Enter why the request is not valid.", code="reason_required"))
+    return errors
 
 
 def answer_call_in(*, call_in: CallIn, state: CallInState, heard_at: Meeting, answer: str, by: Person) -> CallIn:
-    """What the meeting that heard it resolved: the decision stands (`UPHELD`), its decision-maker decides again
-    (`REFERRED_BACK`), or it goes to full Council (`TO_COUNCIL`), which then answers the same way."""
+    """Record the result of the hearing: `UPHELD`, `REFERRED_BACK` to the decision maker, or `TO_COUNCIL`.
+
+    Full Council's result is then recorded in the same way.
+    """
     with chain.write_transaction():
         call_in = CallIn.objects.select_for_update().get(pk=call_in.pk)
-        raise_if_errors(refusals_to_answer(call_in=call_in, by=by, state=state, heard_at=heard_at, answer=answer))
+        raise_if_errors(validate_hearing(call_in=call_in, by=by, state=state, heard_at=heard_at, answer=answer))
         call_in.state, call_in.heard_at, call_in.answer = state, heard_at, answer
-        _enter(call_in, f"call_in.{state.value}", by=by)
+        _save(call_in, f"call_in.{state.value}", by=by)
         if state == CallInState.REFERRED_BACK:
             advance.resubmit_after_call_in(decision=call_in.decision, by=by, why=answer)
         return call_in
 
 
-def refusals_to_answer(
+def validate_hearing(
     *,
     call_in: CallIn,
     by: Person,
@@ -135,80 +137,80 @@ def refusals_to_answer(
     heard_at: Meeting | None = None,
     answer: str | None = None,
 ) -> list[str]:
-    """Why that is not the answer: a meeting that was held hears it, and its clerk writes down what it resolved."""
-    found = _may_become(call_in, state or CallInState.UPHELD)
+    """Validate the result of a hearing, which the hearing body's clerk records after the meeting is held."""
+    errors = _validate_transition(call_in, state or CallInState.UPHELD)
     if answer is not None and not answer.strip():
-        found.append(ErrorDetail("Enter what the meeting resolved.", code="resolution_required"))
+        errors.append(ErrorDetail("Enter what the meeting resolved.", code="resolution_required"))
     if heard_at is None:
-        return found
-    found += permissions.lacks(by, post=Post.CLERK, body=heard_at.body, on=timezone.localdate())
+        return errors
+    errors += permissions.lacks(by, post=Post.CLERK, body=heard_at.body, on=timezone.localdate())
     if heard_at.state not in HAS_MET:
-        found.append(ErrorDetail("Mark the meeting as held first.", code="meeting_not_held"))
-    if not _hears(heard_at, call_in):
-        found.append(
+        errors.append(ErrorDetail("Mark the meeting as held first.", code="meeting_not_held"))
+    if not _can_hear(heard_at, call_in):
+        errors.append(
             ErrorDetail(
                 f"The {heard_at.body} cannot hear this call-in at this stage. Choose the meeting "
-                f"{whose_meeting(call_in)} that heard it.",
+                f"{hearing_body_phrase(call_in)} that heard it.",
                 code="wrong_body",
             )
         )
     if heard_at.starts_at < call_in.received_at:
-        found.append(
+        errors.append(
             ErrorDetail(
                 "That meeting was before the request was received. Choose the meeting that heard it.",
                 code="meeting_before_request",
             )
         )
-    return found
+    return errors
 
 
-def whose_meeting(call_in: CallIn) -> str:
-    """Who hears the call-in now, for a sentence about its meeting."""
+def hearing_body_phrase(call_in: CallIn) -> str:
+    """Return the phrase that follows "the meeting" to name who hears the call-in next."""
     return "of the Council" if call_in.state == CallInState.TO_COUNCIL else "of scrutiny"
 
 
-def _hears(meeting: Meeting, call_in: CallIn) -> bool:
-    """Whether its body is of the kind that hears the call-in now: by its terms of that day, or by those of today, since the
-    kind may have been entered wrongly and terms under which something is confirmed stand."""
+def _can_hear(meeting: Meeting, call_in: CallIn) -> bool:
+    """Return whether the meeting's body is the kind that hears the call-in at this stage.
+
+    Today's terms of reference count too, because a wrong kind cannot be edited once a decision is confirmed under
+    it.
+    """
     days = (timezone.localdate(meeting.starts_at), timezone.localdate())
-    kinds = {agreed.legal_kind for day in days if (agreed := terms_of_reference.in_force(meeting.body, day))}
-    return HEARS.get(CallInState(call_in.state)) in kinds
+    kinds = {terms.legal_kind for day in days if (terms := terms_of_reference.in_force(meeting.body, day))}
+    return HEARING_BODY_KINDS.get(CallInState(call_in.state)) in kinds
 
 
 def end_call_in(*, call_in: CallIn, reason: str, by: Person) -> CallIn:
-    """Nobody hears it any more, and the decision stands: who signed it withdrew it, the time in which scrutiny had to meet
-    went by, or the body took the decision back."""
-    return _close(call_in, CallInState.UPHELD, reason, refusals_to_end, "call_in.ended", by=by)
+    """End a call-in without a hearing, because it was withdrawn or lapsed, or the decision was rescinded."""
+    return _close_without_hearing(call_in, CallInState.UPHELD, reason, validate_end, "call_in.ended", by=by)
 
 
-def refusals_to_end(*, call_in: CallIn, by: Person, reason: str | None = None) -> list[str]:
-    """Why it still waits for a meeting that hears it."""
-    found = _may_become(call_in, CallInState.UPHELD)
-    found += permissions.lacks(by, post=Post.CLERK, body=call_in.decision.body, on=timezone.localdate())
+def validate_end(*, call_in: CallIn, by: Person, reason: str | None = None) -> list[str]:
+    errors = _validate_transition(call_in, CallInState.UPHELD)
+    errors += permissions.lacks(by, post=Post.CLERK, body=call_in.decision.body, on=timezone.localdate())
     if reason is not None and not reason.strip():
-        found.append(
+        errors.append(
             ErrorDetail(
                 "Enter why there will be no hearing, such as who withdrew the call-in or the rule under "
                 "which it lapsed.",
                 code="reason_required",
             )
         )
-    return found
+    return errors
 
 
-def _close(
-    call_in: CallIn, state: CallInState, reason: str, refusals: Callable[..., list[str]], action: str, *, by: Person
+def _close_without_hearing(
+    call_in: CallIn, state: CallInState, reason: str, validate: Callable[..., list[str]], action: str, *, by: Person
 ) -> CallIn:
-    """The clerk ends it without a meeting."""
     with chain.write_transaction():
         call_in = CallIn.objects.select_for_update().get(pk=call_in.pk)
-        raise_if_errors(refusals(call_in=call_in, by=by, reason=reason))
+        raise_if_errors(validate(call_in=call_in, by=by, reason=reason))
         call_in.state, call_in.answer = state, reason
-        return _enter(call_in, action, by=by)
+        return _save(call_in, action, by=by)
 
 
-def _enter(call_in: CallIn, action: str, *, by: Person) -> CallIn:
-    """Writes the call-in; what waits for the decision follows it."""
+def _save(call_in: CallIn, action: str, *, by: Person) -> CallIn:
+    """Save the call-in, and suspend or redate the edition that depends on the decision."""
     chain.save_with_entry(call_in, action=action, by=by)
     if call_in.decision.submission:
         edition = call_in.decision.submission.passage.edition
@@ -219,7 +221,7 @@ def _enter(call_in: CallIn, action: str, *, by: Person) -> CallIn:
     return call_in
 
 
-def _may_become(call_in: CallIn, state: CallInState) -> list[str]:
+def _validate_transition(call_in: CallIn, state: CallInState) -> list[str]:
     if state in CALL_IN_TRANSITIONS[CallInState(call_in.state)]:
         return []
     return [
@@ -230,19 +232,19 @@ def _may_become(call_in: CallIn, state: CallInState) -> list[str]:
     ]
 
 
-def _out_of_time(call_in: CallIn) -> list[str]:
-    open_for = effective_dates.window(call_in.decision)
-    if open_for is None:
+def _validate_in_time(call_in: CallIn) -> list[str]:
+    window = effective_dates.window(call_in.decision)
+    if window is None:
         return [
             ErrorDetail(
                 "The decision has not been published, so the call-in period has not started.",
                 code="decision_unpublished",
             )
         ]
-    if call_in.received_at < open_for.opens:
+    if call_in.received_at < window.opens:
         return [ErrorDetail("The request was received before the decision was published.", code="before_publication")]
-    if not open_for.is_open(call_in.received_at):
-        closed = timezone.localtime(open_for.closes)
+    if not window.is_open(call_in.received_at):
+        closed = timezone.localtime(window.closes)
         return [
             ErrorDetail(
                 f"The request is too late. The call-in period ended on {format_date(closed.date())} at {closed:%H:%M}.",
@@ -252,33 +254,33 @@ def _out_of_time(call_in: CallIn) -> list[str]:
     return []
 
 
-def _too_few(call_in: CallIn) -> list[str]:
-    """How many signed who may: councillors who do not sit on the body whose decision it is, wherever else they sit."""
-    rule = terms_of_reference.in_force(call_in.decision.body, effective_dates.day_of(call_in.decision))
-    needed = rule.call_in_members if rule else 0
+def _validate_signatories(call_in: CallIn) -> list[str]:
+    """Require enough councillors who are not members of the deciding body, whatever other seats they hold."""
+    terms = terms_of_reference.in_force(call_in.decision.body, effective_dates.day_of(call_in.decision))
+    needed = terms.call_in_members if terms else 0
     received_on = timezone.localdate(call_in.received_at)
     deciding = Membership.objects.on(received_on).filter(body=call_in.decision.body_id)
     signed = councillors(received_on).exclude(person__in=deciding.values("person"))
-    those = set(signed.filter(person__in=call_in.signatories).values_list("person", flat=True))
-    found: list[str] = []
-    if strangers := Person.objects.filter(pk__in=set(call_in.signatories) - those):
-        names = ", ".join(str(person) for person in strangers)
-        found.append(
+    eligible = set(signed.filter(person__in=call_in.signatories).values_list("person", flat=True))
+    errors: list[str] = []
+    if ineligible := Person.objects.filter(pk__in=set(call_in.signatories) - eligible):
+        names = ", ".join(str(person) for person in ineligible)
+        errors.append(
             ErrorDetail(
                 f"Only councillors who are not on the {call_in.decision.body} can sign a call-in. Remove: {names}.",
                 code="signatory_not_eligible",
             )
         )
-    if len(those) < needed:
-        found.append(
+    if len(eligible) < needed:
+        errors.append(
             ErrorDetail(
-                f"A call-in needs {needed} councillors’ signatures. This one has {len(those)}.",
+                f"A call-in needs {needed} councillors’ signatures. This one has {len(eligible)}.",
                 code="too_few_signatories",
             )
         )
-    return found
+    return errors
 
 
 def councillors(on: date) -> QuerySet[Membership]:
-    """The seats that councillors hold on a day."""
+    """Return councillors' memberships on the given date."""
     return Membership.objects.on(on).filter(seat=Seat.COUNCILLOR)

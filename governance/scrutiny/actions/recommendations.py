@@ -1,6 +1,8 @@
-"""What scrutiny recommends to whoever decides, and their answer. An executive answers within two months of the day it was
-received (section 9FE of the Local Government Act 2000). It is something that a meeting asked for, and like all of that
-the board that asked closes it at a meeting (`meetings.actions.action_items.close_action`), never who answers."""
+"""Record scrutiny's recommendations and the executive's responses.
+
+An executive must respond within two months of receipt (Local Government Act 2000, section 9FE). A recommendation is
+a meeting action, so the scrutiny board closes it (`meetings.actions.action_items.close_action`), not the responder.
+"""
 
 from datetime import date
 
@@ -16,14 +18,16 @@ from governance.rules import double_submit, notice_periods, terms_of_reference
 from signpost.dates import format_date
 from signpost.errors import ErrorDetail
 
-# Who has an executive's duty to answer.
-ANSWERING = frozenset({LegalKind.EXECUTIVE, LegalKind.INDIVIDUAL_MEMBER})
+# Kinds of body that have a duty to respond.
+RESPONDING_KINDS = frozenset({LegalKind.EXECUTIVE, LegalKind.INDIVIDUAL_MEMBER})
 
 
 def recommend(*, agenda_item: AgendaItem, to: Body, text: str, received_on: date, by: Person) -> MeetingAction:
-    """At an item scrutiny recommends something to `to`, which has two months from `received_on` to answer."""
+    """Record a recommendation to the body `to`, whose response is due two months from `received_on`."""
     with chain.write_transaction():
-        raise_if_errors(refusals(agenda_item=agenda_item, to=to, text=text, received_on=received_on, by=by))
+        raise_if_errors(
+            validate_recommendation(agenda_item=agenda_item, to=to, text=text, received_on=received_on, by=by)
+        )
         recommendation = MeetingAction(
             body=agenda_item.meeting.body,
             agenda_item=agenda_item,
@@ -37,7 +41,7 @@ def recommend(*, agenda_item: AgendaItem, to: Body, text: str, received_on: date
         return chain.save_with_entry(recommendation, action="action.recommended", by=by)
 
 
-def refusals(
+def validate_recommendation(
     *,
     agenda_item: AgendaItem,
     by: Person,
@@ -45,52 +49,49 @@ def refusals(
     text: str | None = None,
     received_on: date | None = None,
 ) -> list[str]:
-    """Why nothing is recommended."""
     scrutiny = agenda_item.meeting.body
     met_on = timezone.localdate(agenda_item.meeting.starts_at)
-    found = action_items.validate_action(by=by, body=scrutiny, agenda_item=agenda_item)
-    if _kind(scrutiny, met_on) != LegalKind.SCRUTINY:
-        found.append(
+    errors = action_items.validate_action(by=by, body=scrutiny, agenda_item=agenda_item)
+    if _legal_kind(scrutiny, met_on) != LegalKind.SCRUTINY:
+        errors.append(
             ErrorDetail(
                 f"The {scrutiny} is not a scrutiny board, so it cannot make a formal recommendation. Add "
                 "an action instead.",
                 code="not_scrutiny",
             )
         )
-    if to and _kind(to, met_on) not in ANSWERING:
-        found.append(
+    if to and _legal_kind(to, met_on) not in RESPONDING_KINDS:
+        errors.append(
             ErrorDetail(
                 f"Signpost tracks formal recommendations to executive bodies only. Add an action for the {to} instead.",
                 code="not_executive",
             )
         )
     if text is not None and not text.strip():
-        found.append(ErrorDetail("Enter the recommendation.", code="text_required"))
+        errors.append(ErrorDetail("Enter the recommendation.", code="text_required"))
     if received_on and received_on < met_on:
-        found.append(
+        errors.append(
             ErrorDetail(
                 f"The date received cannot be before the meeting on {format_date(met_on)}.", code="received_before_made"
             )
         )
     if received_on and received_on > timezone.localdate():
-        found.append(ErrorDetail("The date received cannot be in the future.", code="date_in_future"))
-    return found
+        errors.append(ErrorDetail("The date received cannot be in the future.", code="date_in_future"))
+    return errors
 
 
 def answer(*, action: MeetingAction, answer: str, answered_on: date, by: Person) -> MeetingAction:
-    """What the executive answered, in its words: entered by who answers for it, by its clerk, or by that of the board
-    that asked."""
+    """Record the executive's response verbatim, as its responder, its clerk or the scrutiny board's clerk."""
     with chain.write_transaction():
         action = MeetingAction.objects.select_for_update().get(pk=action.pk)
-        raise_if_errors(refusals_to_answer(action=action, answer=answer, answered_on=answered_on, by=by))
+        raise_if_errors(validate_response(action=action, answer=answer, answered_on=answered_on, by=by))
         action.answer, action.answered_on = answer, answered_on
         return chain.save_with_entry(action, action="action.answered", by=by)
 
 
-def refusals_to_answer(
+def validate_response(
     *, action: MeetingAction, by: Person, answer: str | None = None, answered_on: date | None = None
 ) -> list[str]:
-    """Why no answer is entered."""
     if action.asked_of is None:
         return [
             ErrorDetail(
@@ -99,11 +100,11 @@ def refusals_to_answer(
                 code="not_a_recommendation",
             )
         ]
-    found = action_items.validate_action_open(action)
+    errors = action_items.validate_action_open(action)
     today = timezone.localdate()
-    entering = ((Post.RESPONDER, action.asked_of), (Post.CLERK, action.asked_of), (Post.CLERK, action.body))
-    if not any(permissions.holds(by, post=post, body=body, on=today) for post, body in entering):
-        found.append(
+    allowed_posts = ((Post.RESPONDER, action.asked_of), (Post.CLERK, action.asked_of), (Post.CLERK, action.body))
+    if not any(permissions.holds(by, post=post, body=body, on=today) for post, body in allowed_posts):
+        errors.append(
             ErrorDetail(
                 f"Only the responder or clerk of the {action.asked_of}, or the clerk of the "
                 f"{action.body}, can record the response.",
@@ -111,35 +112,34 @@ def refusals_to_answer(
             )
         )
     if answer is not None and not answer.strip():
-        found.append(ErrorDetail("Enter the exact wording of the response.", code="response_required"))
+        errors.append(ErrorDetail("Enter the exact wording of the response.", code="response_required"))
     if action.received_on and answered_on and not action.received_on <= answered_on <= today:
-        found.append(
+        errors.append(
             ErrorDetail(
                 f"The response date must be between {format_date(action.received_on)} and today.",
                 code="date_out_of_range",
             )
         )
-    return found
+    return errors
 
 
 def unanswered(person: Person, bodies: list[Body], on: date) -> QuerySet[MeetingAction]:
-    """What waits for the answer of `bodies`, or of an executive on which the person has a seat: the first due at the
-    head."""
+    """Return recommendations awaiting a response from `bodies` or a body that `person` sits on, earliest due first."""
     has_a_seat = Body.objects.filter(memberships__in=person.memberships.on(on))
     return _unanswered(Q(asked_of__in=bodies) | Q(asked_of__in=has_a_seat))
 
 
-def answered_by(person: Person, on: date) -> QuerySet[MeetingAction]:
-    """The same of what the person answers as responder."""
+def awaiting_responder(person: Person, on: date) -> QuerySet[MeetingAction]:
+    """Return the unanswered recommendations for which `person` is the responder."""
     posts = person.appointments.on(on).filter(post=Post.RESPONDER)
     return _unanswered(Q(asked_of__in=posts.values("body")))
 
 
-def _unanswered(asked_of_them: Q) -> QuerySet[MeetingAction]:
-    waiting = MeetingAction.objects.filter(asked_of_them, state=MeetingAction.State.OPEN, answered_on=None)
+def _unanswered(addressees: Q) -> QuerySet[MeetingAction]:
+    waiting = MeetingAction.objects.filter(addressees, state=MeetingAction.State.OPEN, answered_on=None)
     return waiting.select_related("body", "asked_of").order_by(F("due_on").asc(nulls_last=True), "pk")
 
 
-def _kind(body: Body, on: date) -> str | None:
+def _legal_kind(body: Body, on: date) -> str | None:
     in_force = terms_of_reference.in_force(body, on)
     return in_force.legal_kind if in_force else None

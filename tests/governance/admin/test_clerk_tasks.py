@@ -83,7 +83,7 @@ def test_the_items_of_a_meeting_called_off_are_due_until_they_are_on_another_age
     assert told(send.clerk) == [("Move items", "Move the items of this cancelled meeting to another agenda")]
 
     onto = schedule.schedule_meeting(body=send.body, starts_at=timezone.now() + timedelta(days=60), by=send.clerk)
-    schedule.relist(meeting=coming, onto=onto, by=send.clerk)
+    schedule.carry_forward(meeting=coming, onto=onto, by=send.clerk)
 
     assert told(send.clerk) == []
 

@@ -70,7 +70,7 @@ def _exempt_item(committee) -> AgendaItem:
     item = making.item(committee, submission, held=False)
     paper = file_actions.keep_file(name=f"{SECRET}.pdf", data=pdf("the contract"), by=committee.clerk)
     papers.attach_paper(agenda_item=item, title=f"What {SECRET} offers", file=paper, by=committee.clerk)
-    private_session.close_item(
+    private_session.make_item_private(
         agenda_item=item,
         access=Access.EXEMPT,
         exempt_paragraph=3,
@@ -199,7 +199,7 @@ def test_a_body_reads_the_text_that_it_changed_also_while_the_one_before_is_aske
     making.submit(edition, making.route(committee, scrutiny), committee)
     private = {"exempt_paragraph": 3, "public_title": "A contract", "closed_reason": "It would harm them."}
     first = making.item(committee, making.waiting(edition))
-    private_session.close_item(agenda_item=first, access=Access.EXEMPT, by=committee.clerk, **private)
+    private_session.make_item_private(agenda_item=first, access=Access.EXEMPT, by=committee.clerk, **private)
     making.settle(committee, making.record(committee, first))
     item = making.item(scrutiny, making.waiting(edition))
     making.write(edition, f"{SECRET} pays less.", author=committee.lead)
@@ -286,7 +286,7 @@ def attached(committee):
     page.save_revision(user=committee.lead.user)
     along = Route.objects.get(name="Health Board")
     item = making.item(committee, making.submit(edition, along, committee), held=False)
-    private_session.close_item(
+    private_session.make_item_private(
         agenda_item=item,
         access=Access.EXEMPT,
         exempt_paragraph=3,
@@ -352,7 +352,7 @@ def test_what_an_officer_may_read_is_asked_in_as_many_queries_however_much_there
     for_little = _queries(OfficerReading(officers.account("before")))
     for name in ("Schools Forum", "Cabinet", "Health Scrutiny"):
         other = making.board(name, kind=LegalKind.COUNCIL_COMMITTEE)
-        private_session.close_item(
+        private_session.make_item_private(
             agenda_item=making.item(other, held=False),
             access=Access.EXEMPT,
             exempt_paragraph=3,
@@ -383,7 +383,7 @@ def test_what_is_private_in_a_change_that_is_taken_back_is_remembered_by_nobody(
 
     with transaction.atomic():
         ground = {"access": Access.NOT_FOR_PUBLICATION, "public_title": "A lease", "closed_reason": "It is not agreed."}
-        private_session.close_item(agenda_item=item, by=send.clerk, **ground)
+        private_session.make_item_private(agenda_item=item, by=send.clerk, **ground)
         assert f"agendaitem:{item.pk}" in OfficerReading(officer).rights.private
         transaction.set_rollback(True)
 

@@ -95,7 +95,7 @@ def test_what_is_asked_in_private_is_read_by_who_is_to_do_it_or_answers_for_the_
     recommendations.recommend(
         agenda_item=item, to=executive.body, text="Pay Larkspur", received_on=today, by=scrutiny.clerk
     )
-    private_session.close_item(
+    private_session.make_item_private(
         agenda_item=item,
         access=Access.EXEMPT,
         exempt_paragraph=3,

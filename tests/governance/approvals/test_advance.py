@@ -1,5 +1,3 @@
-"""What follows from a decision: the next body, another meeting, the authors, adoption, force, or the end."""
-
 from datetime import timedelta
 
 import pytest
@@ -38,18 +36,18 @@ def standing(under_way):
     return under_way
 
 
-def test_the_next_body_is_asked_about_the_approved_text_never_the_latest(send, wellbeing, edition, submission):
+def test_next_body_gets_approved_text_not_latest_draft(send, wellbeing, edition, submission):
     write(edition, "Something nobody has approved.", author=send.lead)
 
     decide(send, edition)
 
-    asked = waiting(edition)
-    assert (asked.body, asked.stage) == (wellbeing.body, 2)
-    assert asked.pin == submission.pin
-    assert "nobody has approved" not in asked.pin.content
+    pending = waiting(edition)
+    assert (pending.body, pending.stage) == (wellbeing.body, 2)
+    assert pending.pin == submission.pin
+    assert "nobody has approved" not in pending.pin.content
 
 
-def test_after_the_last_body_the_edition_is_adopted_and_in_force(send, wellbeing, edition, submission):
+def test_last_approval_adopts_edition_and_brings_it_into_force(send, wellbeing, edition, submission):
     decide(send, edition)
     decide(wellbeing, edition)
 
@@ -60,40 +58,36 @@ def test_after_the_last_body_the_edition_is_adopted_and_in_force(send, wellbeing
 
 
 @pytest.mark.parametrize("outcome", [Outcome.AGREED_IN_PRINCIPLE, Outcome.ENDORSED, Outcome.NOTED])
-def test_what_a_body_resolved_short_of_an_approval_is_recorded_and_the_edition_waits_for_it(
-    send, edition, submission, outcome
-):
+def test_outcome_short_of_approval_leaves_submission_waiting(send, edition, submission, outcome):
     assert decide(send, edition, outcome).outcome == outcome
 
     assert waiting(edition) == submission
 
 
 @pytest.mark.slow
-def test_a_condition_of_what_was_agreed_in_principle_moves_nothing_once_it_is_approved(
-    send, wellbeing, edition, submission
-):
+def test_condition_on_agreement_in_principle_has_no_effect_after_approval(send, wellbeing, edition, submission):
     agreed = decide(send, edition, Outcome.AGREED_IN_PRINCIPLE, conditions=[condition(suspensive=True, **BY_THE_CHAIR)])
     decide(send, edition)
-    asked = waiting(edition)
-    assert asked.body == wellbeing.body
+    pending = waiting(edition)
+    assert pending.body == wellbeing.body
 
     settle(send, record_met(send, agreed.conditions.get()))
 
-    assert waiting(edition) == asked
+    assert waiting(edition) == pending
 
 
 @pytest.mark.parametrize(
     ("outcome", "state"),
     [(Outcome.REFERRED_BACK, EditionState.DRAFTING), (Outcome.REJECTED, EditionState.REJECTED)],
 )
-def test_a_refusal_of_the_body_ends_the_passage(send, edition, submission, outcome, state):
+def test_referral_or_rejection_ends_round(send, edition, submission, outcome, state):
     decide(send, edition, outcome)
 
     assert edition.state == state
     assert edition.passages.get().ended_at is not None
 
 
-def test_w06_a_changed_text_starts_at_the_first_body_again(send, wellbeing, route, edition, submission):
+def test_changed_text_restarts_at_first_body(send, wellbeing, route, edition, submission):
     decide(send, edition)
     decide(wellbeing, edition, Outcome.REFERRED_BACK)
     write(edition, "Every child is heard, and so is every parent.", author=send.lead)
@@ -106,7 +100,7 @@ def test_w06_a_changed_text_starts_at_the_first_body_again(send, wellbeing, rout
 
 @pytest.mark.slow
 @pytest.mark.parametrize("outcome", [Outcome.DEFERRED, Outcome.NOTED])
-def test_what_was_put_off_comes_to_another_meeting(send, edition, submission, outcome):
+def test_deferred_submission_can_be_decided_at_another_meeting(send, edition, submission, outcome):
     decide(send, edition, outcome)
 
     decide(send, edition)
@@ -116,7 +110,7 @@ def test_what_was_put_off_comes_to_another_meeting(send, edition, submission, ou
     assert Decision.objects.filter(submission=submission).count() == 2
 
 
-def test_until_the_chair_confirms_nothing_follows(send, edition, submission):
+def test_unconfirmed_decision_has_no_effect(send, edition, submission):
     record(send, item(send, submission))
 
     edition.refresh_from_db()
@@ -133,10 +127,10 @@ def test_a_cancelled_meeting_leaves_the_edition_waiting(send, edition, submissio
     decide(send, edition)
 
 
-def test_too_few_to_begin_leaves_the_edition_waiting(send, edition, submission):
+def test_inquorate_meeting_leaves_edition_waiting(send, edition, submission):
     agenda_item = item(send, submission, held=False)
 
-    schedule.find_inquorate(meeting=agenda_item.meeting, reason="Three came.", by=send.clerk)
+    schedule.mark_inquorate(meeting=agenda_item.meeting, reason="Three came.", by=send.clerk)
 
     assert waiting(edition) == submission
 
@@ -156,7 +150,7 @@ def test_adoption_needs_every_body_on_the_same_text(send, wellbeing, edition, su
 
 
 @pytest.mark.slow
-def test_a_route_changed_meanwhile_moves_no_passage_under_way(send, wellbeing, route, edition, submission):
+def test_editing_route_does_not_affect_round_in_progress(send, wellbeing, route, edition, submission):
     stage = route.stages.get(number=2)
     stage.body = cabinet().body
     registers.enter(row=stage, by=BY)
@@ -179,8 +173,8 @@ class TestSubmitting:
             submit(edition, route, send)
 
     @pytest.mark.slow
-    def test_what_every_body_adopted_or_one_rejected_no_officer_submits_again(self, send, wellbeing, route):
-        """Else its lead officer alone would undo an adoption that waits for its day."""
+    def test_adopted_or_rejected_edition_cannot_be_resubmitted(self, send, wellbeing, route):
+        """Otherwise the lead officer alone could undo an adoption that awaits its effective date."""
         waits, rejected = (draft(send, slug=slug) for slug in ("2030", "2031"))
         for edition in (waits, rejected):
             submit(edition, route, send)
@@ -193,7 +187,7 @@ class TestSubmitting:
             with raises_code(ActionError, "edition_not_draft"):
                 submit(edition, route, send)
 
-    def test_a_route_names_bodies(self, send):
+    def test_empty_route_is_rejected(self, send):
         with raises_code(ActionError, "route_empty"):
             submit(draft(send, slug="2030"), registers.enter(row=Route(name="Nowhere"), by=BY), send)
 
@@ -211,7 +205,7 @@ class TestSubmitting:
         submission.refresh_from_db()
         assert (withdrawn.state, submission.state) == (EditionState.WITHDRAWN, SubmissionState.WITHDRAWN)
 
-    def test_on_an_agenda_only_the_body_lets_it_go(self, send, edition, submission):
+    def test_cannot_withdraw_while_on_agenda(self, send, edition, submission):
         item(send, submission, held=False)
 
         with raises_code(ActionError, "on_draft_agenda"):
@@ -220,9 +214,7 @@ class TestSubmitting:
     @pytest.mark.slow
     @pytest.mark.parametrize("leave", [submit_actions.withdraw_edition, submit_actions.return_to_draft])
     @pytest.mark.parametrize("outcome", [Outcome.DEFERRED, Outcome.NOTED])
-    def test_put_off_once_it_is_on_the_next_agenda_as_it_was_on_the_first(
-        self, send, edition, submission, leave, outcome
-    ):
+    def test_cannot_withdraw_deferred_submission_once_relisted(self, send, edition, submission, leave, outcome):
         decide(send, edition, outcome)
         agenda_item = item(send, waiting(edition))
 
@@ -238,7 +230,7 @@ class TestSubmitting:
         assert submit_actions.validate_withdrawal(edition=edition, by=send.lead) == []
 
 
-def test_a_draft_never_submitted_can_be_given_up(send):
+def test_unsubmitted_draft_can_be_withdrawn(send):
     edition = draft(send, slug="2030")
 
     assert submit_actions.withdraw_edition(edition=edition, reason="Not needed.", by=send.lead).state == "withdrawn"

@@ -486,7 +486,7 @@ class TestInPrivate:
     def test_it_is_opened_on_its_page_with_a_reason_and_stays_as_it_was_recorded(self, client, send, wellbeing):
         decision = settle(send, decided(send, **self.PRIVATELY))
         before = Decision.objects.filter(pk=decision.pk).values().get()
-        theirs = private_session.refusals_to_open_decision(decision=decision, by=wellbeing.clerk)
+        theirs = private_session.validate_make_decision_public(decision=decision, by=wellbeing.clerk)
         assert "not_clerk_or_monitoring_officer" in error_codes(theirs)
         clerk = officers.signed_in(send.clerk, role="Governance officer")
         address = reverse("governance_admin:act", args=["decision", decision.pk, "open"])
@@ -506,7 +506,7 @@ class TestInPrivate:
         assert Decision.objects.filter(pk=decision.pk).values().get() == before
         assert "The lease is signed." in LedgerEntry.objects.get(action="decision.opened").payload.canonical
         assert integrity.verify().is_whole
-        refused("not_private_decision", private_session.open_decision, decision=decision, reason="Again", by=send.clerk)
+        refused("not_private_decision", private_session.make_decision_public, decision=decision, reason="Again", by=send.clerk)
 
     @pytest.mark.slow
     def test_one_on_a_private_text_is_opened_with_it(self, client, send, submission, monitoring):
@@ -514,8 +514,8 @@ class TestInPrivate:
         assert self.SECRET not in client.get("/decisions.json").content.decode()
         opening = {"edition": submission.passage.edition, "reason": "The lease is signed.", "by": monitoring}
 
-        assert private_session.refusals_to_open_decision(decision=decision, by=monitoring) == []
-        private_session.open_text(**opening)
+        assert private_session.validate_make_decision_public(decision=decision, by=monitoring) == []
+        private_session.make_text_public(**opening)
 
         assert not Decision.objects.get(pk=decision.pk).is_kept_private
         assert self.PRIVATELY["wording"] in client.get(decision.get_absolute_url()).content.decode()

@@ -207,7 +207,7 @@ def test_discharging_a_condition_at_a_meeting_without_papers_needs_a_reason(send
 def test_an_exempt_decision_states_the_shortfall_but_not_the_reason(client):
     board = making.board("Committee", kind=LegalKind.SCRUTINY)
     item = making.item(board, held=False)
-    private_session.close_item(
+    private_session.make_item_private(
         agenda_item=item,
         access=Access.EXEMPT,
         exempt_paragraph=3,

@@ -226,7 +226,7 @@ class TestWhatWasSaidToBeDecidedInPrivate:
         committee = board("Health Board", kind=LegalKind.COUNCIL_COMMITTEE)
         edition = draft(send, slug="2030")
         decision = settle(send, self.decided(send, submit(edition, route(send, committee), send)))
-        private_session.close_item(
+        private_session.make_item_private(
             agenda_item=item(committee, waiting(edition), held=False),
             access=Access.EXEMPT,
             exempt_paragraph=1,
@@ -249,13 +249,13 @@ class TestWhatWasSaidToBeDecidedInPrivate:
 
         submission.refresh_from_db()
         assert submission.access == Access.NOT_FOR_PUBLICATION
-        private_session.open_item(agenda_item=listed, reason="It was the wrong text.", by=send.clerk)
+        private_session.make_item_public(agenda_item=listed, reason="It was the wrong text.", by=send.clerk)
         submission.refresh_from_db()
         assert submission.access == Access.OPEN
 
     def test_a_text_that_something_else_closed_stays_private(self, send, submission, edition):
         deferred = settle(send, decided(send, submission=submission, outcome=Outcome.DEFERRED))
-        private_session.close_item(
+        private_session.make_item_private(
             agenda_item=item(send, waiting(edition), held=False),
             access=Access.NOT_FOR_PUBLICATION,
             public_title="A placement",
@@ -276,10 +276,10 @@ class TestWhatWasSaidToBeDecidedInPrivate:
         submission = submit_actions.submit_edition(edition=edition, by=send.lead, **along)
         decision = self.decided(send, submission)
         undo(send, decision)
-        assert "stays private" in " ".join(private_session.refusals_to_open_decision(decision=decision, by=monitoring))
+        assert "stays private" in " ".join(private_session.validate_make_decision_public(decision=decision, by=monitoring))
         assert edition.title not in text_at(client, edition.document.get_absolute_url())
 
-        private_session.open_text(edition=edition, reason="It can be read now.", by=monitoring)
+        private_session.make_text_public(edition=edition, reason="It can be read now.", by=monitoring)
 
         said = read(client)
         assert where(said, f"On its route: {edition.title}")
@@ -321,7 +321,7 @@ def test_the_body_has_nothing_to_note_unless_it_was_decided_after_all(send):
 def test_off_the_next_agenda_it_returns_to_none(send):
     decision = decided(send)
     meeting = schedule.schedule_meeting(body=send.body, starts_at=timezone.now() + timedelta(30), by=send.clerk)
-    listed = work_programme.list_planned(work_item=WorkItem.objects.get(), meeting=meeting, by=send.clerk)
+    listed = work_programme.add_to_agenda(work_item=WorkItem.objects.get(), meeting=meeting, by=send.clerk)
 
     struck_out(send, decision)
 
@@ -333,7 +333,7 @@ def test_off_the_next_agenda_it_returns_to_none(send):
 def test_on_an_agenda_that_is_out_it_reads_withdrawn(client, send):
     decision = decided(send)
     meeting = schedule.schedule_meeting(body=send.body, starts_at=timezone.now() + timedelta(30), by=send.clerk)
-    work_programme.list_planned(work_item=WorkItem.objects.get(), meeting=meeting, by=send.clerk)
+    work_programme.add_to_agenda(work_item=WorkItem.objects.get(), meeting=meeting, by=send.clerk)
     papers.publish_papers(meeting=meeting, by=send.clerk)
     agendas = [f"/meetings/{meeting.pk}/", f"/meetings/{meeting.pk}/agenda/"]
     assert not any("Withdrawn" in officers.text(client.get(each)) for each in agendas)
@@ -342,11 +342,11 @@ def test_on_an_agenda_that_is_out_it_reads_withdrawn(client, send):
 
     assert all("Withdrawn" in officers.text(client.get(each)) for each in agendas)
     schedule.cancel_meeting(meeting=meeting, reason="Snow.", by=send.clerk)
-    assert schedule.left_undone(meeting) == []
+    assert schedule.outstanding_items(meeting) == []
 
     decided(send, replaces=mistake)
 
-    assert schedule.left_undone(meeting)
+    assert schedule.outstanding_items(meeting)
 
 
 def test_its_conditions_are_owed_by_nobody(send):

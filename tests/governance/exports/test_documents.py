@@ -306,7 +306,7 @@ def test_the_notice_names_the_conditions_of_an_approval(send, item):
 def test_the_agenda_of_a_cancelled_meeting_says_so_and_when_its_items_are_taken(send, submission):
     meeting = making.item(send, submission, held=False).meeting
     schedule.cancel_meeting(meeting=meeting, reason="Snow.", by=send.clerk)
-    schedule.relist_anew(meeting=meeting, starts_at=timezone.now() + timedelta(days=21), by=send.clerk)
+    schedule.carry_forward_to_new_meeting(meeting=meeting, starts_at=timezone.now() + timedelta(days=21), by=send.clerk)
 
     standing = export_registry.KINDS["pack"].outline(meeting).standing
 

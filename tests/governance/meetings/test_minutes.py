@@ -88,7 +88,7 @@ def test_a_later_meeting_confirms_them(send, draft, next_one):
     )
     with raises_code(ActionError, "minutes_confirmed"):
         minutes_actions.write_minutes(meeting=draft.meeting, text="Something else.", by=send.clerk)
-    assert "minutes_confirmed" in error_codes(schedule.refusals_to_adjourn(meeting=draft.meeting, by=send.clerk))
+    assert "minutes_confirmed" in error_codes(schedule.validate_adjournment(meeting=draft.meeting, by=send.clerk))
 
 
 def test_a_meeting_does_not_confirm_its_own_minutes_nor_those_of_others(send, wellbeing, draft):

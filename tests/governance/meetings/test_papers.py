@@ -144,7 +144,7 @@ def test_a_corrected_paper_is_another_and_the_old_one_is_kept(send, meeting, lis
     )
     publish(meeting, send.clerk)
 
-    assert [paper.number for paper in meeting_papers.standing(meeting)] == [corrected.number]
+    assert [paper.number for paper in meeting_papers.current_papers(meeting)] == [corrected.number]
     assert {paper.number for paper in meeting_papers.public(meeting)} == {wrong.number, corrected.number}
     assert storage.is_intact(wrong.file.sha256)
     with raises_code(ActionError, "paper_superseded"):
@@ -234,7 +234,7 @@ def test_papers_go_with_their_item_to_the_meeting_it_is_put_off_to(send, meeting
         meeting=meeting, starts_at=MEETS_AT + timedelta(days=14), reason="The hall is flooded.", by=send.clerk
     )
 
-    assert [(paper.title, paper.published_at) for paper in meeting_papers.standing(later)] == [
+    assert [(paper.title, paper.published_at) for paper in meeting_papers.current_papers(later)] == [
         ("report.txt", None),
         ("Strategy 2026", None),
     ]

@@ -68,7 +68,7 @@ def secret(committee):
 
 
 def close(board, item, **changed):
-    return private_session.close_item(agenda_item=item, by=board.clerk, **EXEMPT | changed)
+    return private_session.make_item_private(agenda_item=item, by=board.clerk, **EXEMPT | changed)
 
 
 def public(client, item):
@@ -253,13 +253,13 @@ def test_that_a_condition_is_met_is_private_when_it_was_written_into_private_min
 def test_what_came_off_an_agenda_in_private_stays_private_in_the_work_programme(committee):
     planned = work_programme.plan_item(body=committee.body, title=SECRET, by=committee.clerk)
     meeting = making.item(committee, held=False).meeting
-    item = work_programme.list_planned(work_item=planned, meeting=meeting, by=committee.clerk)
+    item = work_programme.add_to_agenda(work_item=planned, meeting=meeting, by=committee.clerk)
     close(committee, item)
 
     agenda.remove_item(agenda_item=item, reason="Not ready.", by=committee.clerk)
 
     assert f"workitem:{planned.pk}" in visibility.grounds()
-    again = work_programme.list_planned(work_item=planned, meeting=meeting, by=committee.clerk)
+    again = work_programme.add_to_agenda(work_item=planned, meeting=meeting, by=committee.clerk)
     assert exempt_information.privacy_fields(again) == EXEMPT
 
 
@@ -270,7 +270,7 @@ def test_what_is_referred_from_a_private_item_is_listed_in_private_on_a_ground_o
     referred = work_programme.refer_item(agenda_item=item, to=send.body, by=committee.clerk)
     soon = timezone.now() + timedelta(days=20)
     meeting = schedule.schedule_meeting(body=send.body, starts_at=soon, by=send.clerk)
-    listed = work_programme.list_planned(work_item=referred, meeting=meeting, by=send.clerk)
+    listed = work_programme.add_to_agenda(work_item=referred, meeting=meeting, by=send.clerk)
 
     assert (listed.access, listed.public_title) == (Access.NOT_FOR_PUBLICATION, "A contract")
 
@@ -484,7 +484,7 @@ def test_it_is_private_on_the_agenda_from_which_it_came_and_opened_there_too(cli
         assert SECRET not in client.get(address).content.decode(), address
     assert {client.get(address).status_code for address in papers} == {404}
 
-    private_session.open_item(agenda_item=last.agenda.get(), reason="The contract is signed.", by=committee.clerk)
+    private_session.make_item_public(agenda_item=last.agenda.get(), reason="The contract is signed.", by=committee.clerk)
 
     assert SECRET in client.get(called_off).content.decode()
     assert {client.get(address).status_code for address in papers} == {200}
@@ -493,10 +493,10 @@ def test_it_is_private_on_the_agenda_from_which_it_came_and_opened_there_too(cli
 def test_confirmed_minutes_are_read_as_they_are_when_an_item_is_taken_in_private_at_the_next_meeting(client, committee):
     first = making.item(committee, held=False, days_ago=7).meeting
     agenda.list_item(meeting=first, title=SECRET, by=committee.clerk)
-    schedule.find_inquorate(meeting=first, reason="Two came.", by=committee.clerk)
+    schedule.mark_inquorate(meeting=first, reason="Two came.", by=committee.clerk)
     minutes = minutes_actions.write_minutes(meeting=first, text="Two came, and went home.", by=committee.clerk)
     last = making.item(committee, held=False).meeting
-    schedule.relist(meeting=first, onto=last, by=committee.clerk)
+    schedule.carry_forward(meeting=first, onto=last, by=committee.clerk)
     last = schedule.hold_meeting(meeting=last, by=committee.clerk)
     minutes_actions.confirm_minutes(minutes=minutes, at_meeting=last, by=committee.clerk)
 
@@ -537,7 +537,7 @@ def test_the_agenda_of_a_meeting_called_off_closes_no_text_that_was_decided_on_i
 
 def test_only_the_clerk_closes_an_item(send, committee, secret):
     with raises_code(ActionError, "not_clerk"):
-        private_session.close_item(agenda_item=secret, by=send.clerk, **EXEMPT)
+        private_session.make_item_private(agenda_item=secret, by=send.clerk, **EXEMPT)
 
 
 def test_a_summary_without_the_resolution_to_exclude_is_refused(committee, secret):
@@ -672,17 +672,17 @@ def test_the_lead_officer_opens_what_no_body_has_before_it_yet(client, committee
     edition = making.draft(committee, SECRET, titled=SECRET)
     submission = submit_in_private(committee, edition)
     with raises_code(ActionError, "not_clerk_or_monitoring_officer"):
-        private_session.open_text(edition=edition, reason="The contract is signed.", by=send.lead)
+        private_session.make_text_public(edition=edition, reason="The contract is signed.", by=send.lead)
     with raises_code(ActionError, "reason_required"):
-        private_session.open_text(edition=edition, reason=" ", by=committee.lead)
+        private_session.make_text_public(edition=edition, reason=" ", by=committee.lead)
     item = making.item(committee, submission, held=False)
-    assert private_session.refusals_to_open_text(edition=edition, by=committee.lead)
+    assert private_session.validate_make_text_public(edition=edition, by=committee.lead)
     agenda.remove_item(agenda_item=item, reason="Not ready.", by=committee.clerk)
 
-    private_session.open_text(edition=edition, reason="The contract is signed.", by=committee.lead)
+    private_session.make_text_public(edition=edition, reason="The contract is signed.", by=committee.lead)
 
     assert SECRET in client.get("/strategies/").content.decode()
-    assert error_codes(private_session.refusals_to_open_text(edition=edition, by=committee.lead)) == ["not_private"]
+    assert error_codes(private_session.validate_make_text_public(edition=edition, by=committee.lead)) == ["not_private"]
 
 
 @pytest.mark.slow
@@ -693,8 +693,8 @@ def test_what_a_body_put_off_in_private_its_lead_officer_does_not_open(committee
     making.decide(committee, edition, Outcome.DEFERRED)
 
     with raises_code(ActionError, "not_clerk_or_monitoring_officer"):
-        private_session.open_text(edition=edition, reason="The contract is signed.", by=committee.lead)
-    assert private_session.refusals_to_open_text(edition=edition, by=committee.clerk) == []
+        private_session.make_text_public(edition=edition, reason="The contract is signed.", by=committee.lead)
+    assert private_session.validate_make_text_public(edition=edition, by=committee.clerk) == []
 
 
 @pytest.mark.slow
@@ -705,14 +705,14 @@ def test_a_text_closed_by_a_body_is_opened_by_who_closed_it_or_the_monitoring_of
     decision = in_private(committee, wellbeing)
     edition = decision.submission.passage.edition
     for other in (wellbeing.clerk, committee.lead, committee.chair):
-        assert private_session.refusals_to_open_item(agenda_item=decision.agenda_item, by=other)
+        assert private_session.validate_make_item_public(agenda_item=decision.agenda_item, by=other)
     if who == "its clerk":
         appointments.appoint(
             person=committee.clerk, body=wellbeing.body, post=Post.CLERK, valid_from=making.LONG_AGO, by=making.BY
         )
     by = committee.clerk if who == "its clerk" else monitoring
 
-    opened = private_session.open_item(agenda_item=decision.agenda_item, reason="The contract is signed.", by=by)
+    opened = private_session.make_item_public(agenda_item=decision.agenda_item, reason="The contract is signed.", by=by)
 
     assert opened.access == Access.OPEN
     assert not Submission.objects.filter(passage__edition=edition).exclude(access=Access.OPEN).exists()
@@ -731,12 +731,12 @@ def test_an_item_about_no_edition_is_opened_with_the_papers_closed_on_its_ground
     ]
     item = close(committee, item)
 
-    opened = private_session.open_item(agenda_item=item, reason="It is in the newspaper.", by=committee.clerk)
+    opened = private_session.make_item_public(agenda_item=item, reason="It is in the newspaper.", by=committee.clerk)
 
     assert exempt_information.describe_ground(opened) == ""
     for paper in papers:
         paper.refresh_from_db()
     assert [each.access for each in papers] == [Access.OPEN, Access.CONFIDENTIAL]
-    assert private_session.refusals_to_open_item(agenda_item=opened, by=committee.clerk) == [
+    assert private_session.validate_make_item_public(agenda_item=opened, by=committee.clerk) == [
         "This item is already public."
     ]

@@ -64,7 +64,7 @@ def test_a_meeting_is_held_once_it_has_begun(send):
     assert schedule.hold_meeting(meeting=meeting_of(send, hours=-1), by=send.clerk).state == MeetingState.HELD
 
 
-@pytest.mark.parametrize("act", [schedule.cancel_meeting, schedule.find_inquorate])
+@pytest.mark.parametrize("act", [schedule.cancel_meeting, schedule.mark_inquorate])
 def test_a_meeting_is_called_off_with_a_reason_and_before_it_was_held(send, act):
     meeting = meeting_of(send, hours=-1)
     with raises_code(ActionError, "reason_required"):
@@ -213,11 +213,11 @@ def test_an_agenda_number_is_given_once(send):
 def test_a_meeting_known_from_a_paper_is_past_and_decides_nothing(send, submission):
     known = {"body": send.body, "source": "Briefing note of 13 March 2025", "by": send.clerk}
     with raises_code(ActionError, "source_required"):
-        schedule.report_meeting(**known | {"source": " "}, starts_at=timezone.now() - timedelta(days=99))
+        schedule.record_historic_meeting(**known | {"source": " "}, starts_at=timezone.now() - timedelta(days=99))
     with raises_code(ActionError, "historic_date_in_future"):
-        schedule.report_meeting(**known, starts_at=timezone.now() + timedelta(days=1))
+        schedule.record_historic_meeting(**known, starts_at=timezone.now() + timedelta(days=1))
 
-    reported = schedule.report_meeting(**known, starts_at=timezone.now() - timedelta(days=99))
+    reported = schedule.record_historic_meeting(**known, starts_at=timezone.now() - timedelta(days=99))
     spoken_of = agenda_actions.list_item(
         meeting=reported,
         title="Priorities",
@@ -242,53 +242,53 @@ def called_off(send, submission, by_what=schedule.cancel_meeting):
     return by_what(meeting=meeting, reason="Snow.", by=send.clerk)
 
 
-@pytest.mark.parametrize("act", [schedule.cancel_meeting, schedule.find_inquorate])
+@pytest.mark.parametrize("act", [schedule.cancel_meeting, schedule.mark_inquorate])
 def test_what_a_called_off_meeting_left_undone_goes_onto_another_agenda_in_one_call(send, submission, act):
     meeting, onto = called_off(send, submission, act), meeting_of(send, days=7)
     agenda_actions.list_item(meeting=onto, title="Apologies", by=send.clerk)
 
-    moved = schedule.relist(meeting=meeting, onto=onto, by=send.clerk)
+    moved = schedule.carry_forward(meeting=meeting, onto=onto, by=send.clerk)
 
     meeting.refresh_from_db()
     submission.refresh_from_db()
     assert [(each.title, each.number, each.submission) for each in moved] == [("The strategy", 2, submission)]
     assert (meeting.continued_as, submission.state) == (onto, SubmissionState.SCHEDULED)
     with raises_code(ActionError, "items_already_moved"):
-        schedule.relist(meeting=meeting, onto=onto, by=send.clerk)
+        schedule.carry_forward(meeting=meeting, onto=onto, by=send.clerk)
 
 
 def test_items_are_relisted_for_the_same_body_before_the_papers_are_out(send, wellbeing, submission):
     meeting = called_off(send, submission)
 
     with raises_code(ActionError, "meeting_of_other_body"):
-        schedule.relist(meeting=meeting, onto=meeting_of(wellbeing, days=7), by=send.clerk)
+        schedule.carry_forward(meeting=meeting, onto=meeting_of(wellbeing, days=7), by=send.clerk)
     with raises_code(ActionError, "target_meeting_not_scheduled"):
-        schedule.relist(meeting=meeting, onto=item(send).meeting, by=send.clerk)
+        schedule.carry_forward(meeting=meeting, onto=item(send).meeting, by=send.clerk)
     with raises_code(ActionError, "items_not_movable"):
-        schedule.relist(meeting=meeting_of(send, days=1), onto=meeting_of(send, days=7), by=send.clerk)
+        schedule.carry_forward(meeting=meeting_of(send, days=1), onto=meeting_of(send, days=7), by=send.clerk)
 
 
 def test_a_meeting_is_made_for_what_another_left_undone_or_nothing_changes(send, submission):
     meeting, soon = called_off(send, submission), timezone.now() + timedelta(days=40)
     schedule.schedule_meeting(body=send.body, starts_at=soon, by=send.clerk)
-    assert schedule.refusals_to_relist_anew(meeting=meeting, starts_at=soon, by=send.lead)
+    assert schedule.validate_carry_forward_to_new_meeting(meeting=meeting, starts_at=soon, by=send.lead)
     with raises_code(ActionError, "duplicate_meeting"):
-        schedule.relist_anew(meeting=meeting, starts_at=soon, by=send.clerk)
+        schedule.carry_forward_to_new_meeting(meeting=meeting, starts_at=soon, by=send.clerk)
     assert Meeting.objects.count() == 2
 
-    anew = schedule.relist_anew(meeting=meeting, starts_at=soon + timedelta(hours=1), by=send.clerk)
+    anew = schedule.carry_forward_to_new_meeting(meeting=meeting, starts_at=soon + timedelta(hours=1), by=send.clerk)
 
     submission.refresh_from_db()
     assert [each.title for each in anew.agenda.order_by("number")] == ["The strategy", "Apologies"]
     assert (submission.state, anew.place) == (SubmissionState.SCHEDULED, meeting.place)
     with raises_code(ActionError, "items_already_moved"):
-        schedule.relist_anew(meeting=meeting, starts_at=soon + timedelta(hours=2), by=send.clerk)
+        schedule.carry_forward_to_new_meeting(meeting=meeting, starts_at=soon + timedelta(hours=2), by=send.clerk)
 
 
 def test_a_meeting_with_nothing_left_undone_is_not_made_anew(send):
     meeting = schedule.cancel_meeting(meeting=meeting_of(send, days=7), reason="Snow.", by=send.clerk)
 
-    assert "no_outstanding_items" in error_codes(schedule.refusals_to_relist_anew(meeting=meeting, by=send.clerk))
+    assert "no_outstanding_items" in error_codes(schedule.validate_carry_forward_to_new_meeting(meeting=meeting, by=send.clerk))
 
 
 def test_nothing_is_decided_at_a_meeting_that_was_called_off(send, submission):
@@ -335,7 +335,7 @@ def test_a_time_beside_an_item_keeps_it_on_no_agenda_of_a_meeting_that_did_not_t
     begins = timezone.localtime(began.meeting.starts_at).time()
     attendance.record_item_time(agenda_item=began, taken_at=begins, by=send.clerk)
 
-    schedule.find_inquorate(meeting=began.meeting, reason="Three came.", by=send.clerk)
+    schedule.mark_inquorate(meeting=began.meeting, reason="Three came.", by=send.clerk)
 
     submission.refresh_from_db()
     assert submission.state == SubmissionState.PROPOSED
@@ -411,7 +411,7 @@ def test_an_adjourned_meeting_goes_on_with_what_it_has_not_taken(send, submissio
 
 def test_nobody_knows_before_a_meeting_that_too_few_come(send):
     with raises_code(ActionError, "meeting_not_started"):
-        schedule.find_inquorate(meeting=meeting_of(send, days=1), reason="Holidays.", by=send.clerk)
+        schedule.mark_inquorate(meeting=meeting_of(send, days=1), reason="Holidays.", by=send.clerk)
 
 
 @pytest.mark.parametrize("year", [1, 206, 2206, 9999])
@@ -487,8 +487,8 @@ def test_the_agenda_of_a_meeting_entered_afterwards_is_put_right_until_it_is_dec
 def test_a_meeting_that_was_said_to_be_held_by_mistake_is_called_off(send, submission):
     meeting = item(send, submission).meeting
 
-    schedule.take_back_held(meeting=meeting, reason="The wrong button.", by=send.clerk)
-    schedule.find_inquorate(meeting=meeting, reason="Two of seven came.", by=send.clerk)
+    schedule.undo_hold(meeting=meeting, reason="The wrong button.", by=send.clerk)
+    schedule.mark_inquorate(meeting=meeting, reason="Two of seven came.", by=send.clerk)
 
     submission.refresh_from_db()
     assert submission.state == SubmissionState.PROPOSED
@@ -499,7 +499,7 @@ def test_a_meeting_of_which_something_is_recorded_was_held(send):
     record(send, agenda_item)
 
     with raises_code(ActionError, "meeting_has_records"):
-        schedule.take_back_held(meeting=agenda_item.meeting, reason="A slip.", by=send.clerk)
+        schedule.undo_hold(meeting=agenda_item.meeting, reason="A slip.", by=send.clerk)
 
 
 def test_what_was_decided_on_keeps_the_number_under_which_it_is_known(send):
@@ -553,7 +553,7 @@ def test_an_item_put_on_by_mistake_is_taken_off_with_a_reason_and_those_after_it
 
     agenda = meeting.agenda.order_by("number")
     assert [(each.number, each.title) for each in agenda] == [(1, "Apologies"), (2, "The plan"), (3, "The budget")]
-    assert not meeting_papers.standing(meeting).exists()
+    assert not meeting_papers.current_papers(meeting).exists()
     entry = LedgerEntry.objects.get(action="item.taken_off")
     assert (entry.subject, "school forum" in entry.payload.canonical) == (f"agendaitem:{mistake.pk}", True)
     assert off in meeting.items.all()
@@ -572,12 +572,12 @@ def test_nothing_more_is_done_to_an_item_that_was_taken_off(send):
         agenda_actions.validate_item_amendment,
         papers.validate_paper,
         attendance.validate_item_editable,
-        private_session.refusals,
-        private_session.refusals_to_summarise,
+        private_session.validate_private_item,
+        private_session.validate_summary,
         record_actions.validate_decision,
         duty_overrides.validate_proposal,
         duty_overrides.validate_approval,
-        work_programme.refusals_to_refer,
+        work_programme.validate_referral,
     ):
         assert "item_removed" in error_codes(refusals(agenda_item=off, by=send.clerk)), refusals
     assert "item_removed" in error_codes(action_items.validate_action(by=send.clerk, body=send.body, agenda_item=off))
@@ -625,8 +625,8 @@ def test_once_the_agenda_is_out_an_item_is_withdrawn_as_an_outcome(send, submiss
 
 def test_what_came_from_the_work_programme_stands_there_again(send):
     planned = work_programme.plan_item(body=send.body, title="Short breaks", by=send.clerk)
-    listed = work_programme.list_planned(work_item=planned, meeting=meeting_of(send, days=20), by=send.clerk)
+    listed = work_programme.add_to_agenda(work_item=planned, meeting=meeting_of(send, days=20), by=send.clerk)
 
     agenda_actions.remove_item(agenda_item=listed, reason="Not ready.", by=send.clerk)
 
-    assert work_programme.list_planned(work_item=planned, meeting=meeting_of(send, days=50), by=send.clerk).number == 1
+    assert work_programme.add_to_agenda(work_item=planned, meeting=meeting_of(send, days=50), by=send.clerk).number == 1

@@ -57,7 +57,7 @@ def test_usual_is_what_a_body_took_twice_or_all_where_it_met_once(send, next_one
         meeting = item(send, days_ago=days_ago).meeting
         for title in titles:
             agenda.list_item(meeting=meeting, title=title, by=send.clerk)
-        return [each.title for each in work_programme.taken_before(next_one).usual]
+        return [each.title for each in work_programme.previous_items(next_one).usual]
 
     assert taken("Apologies", "A burst pipe", days_ago=60) == ["The strategy", "Apologies", "A burst pipe"]
     assert taken("Apologies", "A loud bell", days_ago=30) == ["The strategy", "Apologies"]
@@ -101,19 +101,19 @@ def test_what_the_minutes_should_have_called_deferred_waits_in_the_work_programm
 def test_what_is_planned_is_listed_once(send, next_one):
     planned = plan(send)
 
-    listed = work_programme_actions.list_planned(work_item=planned, meeting=next_one, by=send.clerk)
+    listed = work_programme_actions.add_to_agenda(work_item=planned, meeting=next_one, by=send.clerk)
 
     planned.refresh_from_db()
     assert (planned.state, planned.agenda_item, planned.meeting) == (WorkItem.State.LISTED, listed, next_one)
     with raises_code(ActionError, "work_item_on_agenda"):
-        work_programme_actions.list_planned(work_item=planned, meeting=next_one, by=send.clerk)
+        work_programme_actions.add_to_agenda(work_item=planned, meeting=next_one, by=send.clerk)
     with raises_code(ActionError, "work_item_on_agenda"):
         work_programme_actions.drop_planned(work_item=planned, reason="No time.", by=send.clerk)
 
 
 def test_what_is_planned_goes_with_its_item_to_another_meeting(send, next_one):
     planned = plan(send)
-    work_programme_actions.list_planned(work_item=planned, meeting=next_one, by=send.clerk)
+    work_programme_actions.add_to_agenda(work_item=planned, meeting=next_one, by=send.clerk)
 
     later = schedule.postpone_meeting(
         meeting=next_one, starts_at=next_one.starts_at + timedelta(days=7), reason="Snow.", by=send.clerk

@@ -137,7 +137,7 @@ def test_an_exempt_decision_and_its_text_are_nowhere(client, cast):
     meeting = schedule.schedule_meeting(body=cast.board, starts_at=begun(), in_the_past=True, by=cast.clerk)
     item = agenda.list_item(meeting=meeting, submission=submission, by=cast.clerk)
     ground = {"access": Access.NOT_FOR_PUBLICATION, "public_title": "A text", "closed_reason": "It names a child."}
-    private_session.close_item(agenda_item=item, by=cast.clerk, **ground)
+    private_session.make_item_private(agenda_item=item, by=cast.clerk, **ground)
     schedule.hold_meeting(meeting=meeting, by=cast.clerk)
     decision = record_decision(
         agenda_item=item,

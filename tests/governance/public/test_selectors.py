@@ -149,7 +149,7 @@ def test_an_exempt_item_is_in_no_register(send):
     exempt = schedule.schedule_meeting(body=send.body, starts_at=timezone.now(), by=send.clerk)
     private = agenda.list_item(meeting=exempt, title="A child", by=send.clerk)
     ground = {"access": Access.NOT_FOR_PUBLICATION, "public_title": "A person", "closed_reason": "One child."}
-    private_session.close_item(agenda_item=private, by=send.clerk, **ground)
+    private_session.make_item_private(agenda_item=private, by=send.clerk, **ground)
     schedule.hold_meeting(meeting=exempt, by=send.clerk)
     open_decision, private_decision = record(send, listed), record(send, private)
 

@@ -158,7 +158,7 @@ def test_what_is_withheld_of_an_item_stays_so_on_the_next_agenda(client, officer
     next_one = schedule.schedule_meeting(body=send.body, starts_at=timezone.now() + timedelta(30), by=send.clerk)
     redaction_actions.withhold(subject=put_off, part="title", ground=PERSONAL, by=officer)
     making.settle(send, making.record(send, put_off, Outcome.DEFERRED))
-    again = work_programme.list_planned(work_item=WorkItem.objects.get(), meeting=next_one, by=send.clerk)
+    again = work_programme.add_to_agenda(work_item=WorkItem.objects.get(), meeting=next_one, by=send.clerk)
     paper = papers.attach_paper(agenda_item=again, title=SECRET, by=send.clerk)
     redaction_actions.withhold(subject=paper, ground=PERSONAL, by=officer)
 
@@ -191,12 +191,12 @@ def test_what_is_withheld_of_an_item_is_gone_from_the_agendas_from_which_it_came
         for days in (30, 60)
     )
     making.settle(send, making.record(send, put_off, Outcome.DEFERRED))
-    again = work_programme.list_planned(work_item=WorkItem.objects.get(), meeting=soon, by=send.clerk)
+    again = work_programme.add_to_agenda(work_item=WorkItem.objects.get(), meeting=soon, by=send.clerk)
     kept = file_actions.keep_file(name="letter.txt", data=b"Dear all", by=send.clerk)
     papers.attach_paper(agenda_item=again, file=kept, title=SECRET, by=send.clerk)
     papers.publish_papers(meeting=soon, by=send.clerk)
     schedule.cancel_meeting(meeting=soon, reason="Snow.", by=send.clerk)
-    schedule.relist(meeting=soon, onto=later, by=send.clerk)
+    schedule.carry_forward(meeting=soon, onto=later, by=send.clerk)
     pages = [f"/meetings/{each.pk}/" for each in (put_off.meeting, soon, later)]
     last = later.agenda.get()
 

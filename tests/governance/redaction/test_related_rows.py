@@ -64,7 +64,7 @@ def between_meetings(send, **changed):
 def on_the_next_agenda(send):
     """The meeting by which the body hears what was decided for it, with its papers out."""
     meeting = schedule.schedule_meeting(body=send.body, starts_at=timezone.now() + timedelta(30), by=send.clerk)
-    work_programme.list_planned(work_item=WorkItem.objects.get(), meeting=meeting, by=send.clerk)
+    work_programme.add_to_agenda(work_item=WorkItem.objects.get(), meeting=meeting, by=send.clerk)
     return papers.publish_papers(meeting=meeting, by=send.clerk)
 
 
@@ -189,7 +189,7 @@ def test_recorded_anew_in_private_it_is_named_by_its_public_title_on_the_agenda_
     chain.export(tmp_path / "chain")
     assert NAME not in (tmp_path / "chain").read_text()
 
-    private_session.open_decision(decision=making.settle(send, decision), reason="The family agreed.", by=send.clerk)
+    private_session.make_decision_public(decision=making.settle(send, decision), reason="The family agreed.", by=send.clerk)
 
     assert SECRET in client.get(f"/meetings/{meeting.pk}/").content.decode()
 

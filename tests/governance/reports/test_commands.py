@@ -88,7 +88,7 @@ def test_the_pack_links_to_every_file_and_stops_at_its_date(send, tmp_path):
 
 def test_the_pack_has_no_exempt_text_and_its_ledger_verifies(send, tmp_path):
     item = making.item(send)
-    private_session.close_item(
+    private_session.make_item_private(
         agenda_item=item,
         access=Access.NOT_FOR_PUBLICATION,
         public_title="A placement",

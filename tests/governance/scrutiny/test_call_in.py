@@ -196,7 +196,7 @@ class TestBeforeAnyCallIn:
         publish.publish_notice(decision=approved, by=executive.clerk)
 
         assert effective_dates.starts_on(approved) > timezone.localdate()
-        assert call_in_actions.refusals(decision=approved, by=executive.clerk) == []
+        assert call_in_actions.validate_request(decision=approved, by=executive.clerk) == []
 
     def test_it_is_published_once_by_the_clerk(self, executive, scrutiny, published):
         assert "30 April 2026" in refused(
@@ -282,11 +282,11 @@ class TestARequest:
 
     def test_it_is_answered_once_it_is_found_valid(self, executive, published):
         call_in = called_in(executive, published, may(6, 10))
-        assert call_in_actions.refusals_to_answer(call_in=call_in, by=executive.clerk)
+        assert call_in_actions.validate_hearing(call_in=call_in, by=executive.clerk)
 
         accepted = call_in_actions.accept_call_in(call_in=call_in, by=executive.clerk)
 
-        assert call_in_actions.refusals_to_answer(call_in=accepted, by=executive.clerk) == []
+        assert call_in_actions.validate_hearing(call_in=accepted, by=executive.clerk) == []
 
     def test_it_gives_grounds(self, executive, published):
         call_in = called_in(executive, published, may(6, 10), grounds=" ")

@@ -123,7 +123,7 @@ def test_a_recommendation_shows_the_plan_action_once_the_plan_is_approved(
 
 def test_a_question_on_an_exempt_item_is_not_public(client, committee, item):
     ask(item, committee.clerk)
-    private_session.close_item(
+    private_session.make_item_private(
         agenda_item=item,
         access=Access.EXEMPT,
         exempt_paragraph=3,

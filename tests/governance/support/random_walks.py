@@ -174,7 +174,7 @@ class RandomWalk(RuleBasedStateMachine):
         which=which,
         lately=lately,
         who=who,
-        how=st.sampled_from([schedule_actions.cancel_meeting, schedule_actions.find_inquorate]),
+        how=st.sampled_from([schedule_actions.cancel_meeting, schedule_actions.mark_inquorate]),
         reason=st.sampled_from(["Snow.", "Snow.", ""]),
     )
     def call_off(self, which: int, lately: bool, who: str, how: Callable[..., Meeting], reason: str) -> None:

@@ -90,7 +90,7 @@ DECISION = {
         "Call-in recorded: {about}.",
         call_in.receive_call_in,
         "decision",
-        call_in.refusals,
+        call_in.validate_request,
         form=act_forms.CallInForm,
     ),
     "amend": GovernanceAction(
@@ -119,9 +119,9 @@ DECISION = {
     "open": GovernanceAction(
         "Make public",
         "Made public: {about}.",
-        private_session.open_decision,
+        private_session.make_decision_public,
         "decision",
-        private_session.refusals_to_open_decision,
+        private_session.validate_make_decision_public,
         form=act_forms.MakePublicForm,
     ),
 }
@@ -149,14 +149,14 @@ CONDITION = {
 
 CALL_IN = {
     "accept": GovernanceAction(
-        "Accept call-in", "Accepted as valid: {about}.", call_in.accept_call_in, "call_in", call_in.refusals_to_accept
+        "Accept call-in", "Accepted as valid: {about}.", call_in.accept_call_in, "call_in", call_in.validate_acceptance
     ),
     "refuse": GovernanceAction(
         "Reject call-in",
         "Rejected as invalid: {about}.",
         call_in.refuse_call_in,
         "call_in",
-        call_in.refusals_to_refuse,
+        call_in.validate_refusal,
         form=ReasonForm,
     ),
     "answer": GovernanceAction(
@@ -164,7 +164,7 @@ CALL_IN = {
         "Outcome recorded: {about}.",
         call_in.answer_call_in,
         "call_in",
-        call_in.refusals_to_answer,
+        call_in.validate_hearing,
         form=act_forms.CallInOutcomeForm,
     ),
     "end": GovernanceAction(
@@ -172,7 +172,7 @@ CALL_IN = {
         "Closed without a hearing: {about}.",
         call_in.end_call_in,
         "call_in",
-        call_in.refusals_to_end,
+        call_in.validate_end,
         form=ReasonForm,
     ),
 }

@@ -20,7 +20,7 @@ from governance.states import MeetingState
 
 
 def _validate_add_to_programme(*, agenda_item: AgendaItem, by: Person) -> list[str]:
-    return [*agenda.validate_on_agenda(agenda_item), *work_programme.refusals(body=agenda_item.meeting.body, by=by)]
+    return [*agenda.validate_on_agenda(agenda_item), *work_programme.validate_work_item(body=agenda_item.meeting.body, by=by)]
 
 
 def _add_to_programme(*, agenda_item: AgendaItem, by: Person, **values: Any) -> WorkItem:
@@ -37,7 +37,7 @@ def _validate_make_exempt(*, agenda_item: AgendaItem, by: Person) -> list[str]:
     return [
         *agenda.validate_on_agenda(agenda_item),
         *clerk,
-        *private_session.refusals_of_what_is_public(agenda_item=agenda_item),
+        *private_session.validate_not_already_public(agenda_item=agenda_item),
     ]
 
 
@@ -51,7 +51,7 @@ def _validate_summarise(*, agenda_item: AgendaItem, by: Person) -> list[str]:
 
 
 def _call_off_validator(state: MeetingState) -> partial[list[str]]:
-    return partial(schedule.refusals_to_call_off, state=state)
+    return partial(schedule.validate_call_off, state=state)
 
 
 def _start_time_warning(data: dict[str, Any]) -> str:
@@ -72,7 +72,7 @@ MEETING = {
         "Date and venue updated.",
         schedule.amend_meeting,
         "meeting",
-        schedule.refusals_to_amend_meeting,
+        schedule.validate_meeting_amendment,
         form=forms.AmendMeetingForm,
         cautions=_start_time_warning,
     ),
@@ -81,7 +81,7 @@ MEETING = {
         "Meeting postponed: {about}.",
         schedule.postpone_meeting,
         "meeting",
-        schedule.refusals_to_postpone,
+        schedule.validate_postponement,
         form=forms.RescheduleForm,
         cautions=_start_time_warning,
     ),
@@ -96,7 +96,7 @@ MEETING = {
     "inquorate": GovernanceAction(
         "Record as inquorate",
         "Recorded as inquorate: {about}.",
-        schedule.find_inquorate,
+        schedule.mark_inquorate,
         "meeting",
         _call_off_validator(MeetingState.INQUORATE),
         form=ReasonForm,
@@ -104,9 +104,9 @@ MEETING = {
     "not-held": GovernanceAction(
         "Mark as not held",
         "Marked as not held: {about}.",
-        schedule.take_back_held,
+        schedule.undo_hold,
         "meeting",
-        schedule.refusals_to_take_back_held,
+        schedule.validate_undo_hold,
         form=ReasonForm,
     ),
     "adjourn": GovernanceAction(
@@ -114,24 +114,24 @@ MEETING = {
         "Meeting adjourned: {about}.",
         schedule.adjourn_meeting,
         "meeting",
-        schedule.refusals_to_adjourn,
+        schedule.validate_adjournment,
         form=forms.RescheduleForm,
         cautions=_start_time_warning,
     ),
     "relist": GovernanceAction(
         "Move items to another meeting",
         "Items moved to another meeting: {about}.",
-        schedule.relist,
+        schedule.carry_forward,
         "meeting",
-        schedule.refusals_to_relist,
+        schedule.validate_carry_forward,
         form=forms.RelistForm,
     ),
     "relist-anew": GovernanceAction(
         "Move items to a new meeting",
         "Items moved to a new meeting: {about}.",
-        schedule.relist_anew,
+        schedule.carry_forward_to_new_meeting,
         "meeting",
-        schedule.refusals_to_relist_anew,
+        schedule.validate_carry_forward_to_new_meeting,
         form=forms.MeetingDateForm,
         cautions=_start_time_warning,
     ),
@@ -140,15 +140,15 @@ MEETING = {
         "Planned items added to {about}.",
         work_programme.draft_agenda,
         "meeting",
-        work_programme.refusals_to_draft,
+        work_programme.validate_draft_agenda,
         form=DraftAgendaForm,
     ),
     "take-again": GovernanceAction(
         "Add recurring items",
         "Recurring items added to {about}.",
-        work_programme.take_again,
+        work_programme.copy_items,
         "meeting",
-        work_programme.refusals_to_take_again,
+        work_programme.validate_copy_items,
         form=RecurringItemsForm,
     ),
     "minutes": GovernanceAction(
@@ -201,7 +201,7 @@ ITEM = {
         "Recommended to an executive: {about}.",
         recommendations.recommend,
         "agenda_item",
-        recommendations.refusals,
+        recommendations.validate_recommendation,
         form=forms.RecommendForm,
     ),
     "refer": GovernanceAction(
@@ -209,7 +209,7 @@ ITEM = {
         "Referred to another board: {about}.",
         work_programme.refer_item,
         "agenda_item",
-        work_programme.refusals_to_refer,
+        work_programme.validate_referral,
         form=forms.ReferForm,
     ),
     "programme": GovernanceAction(
@@ -239,7 +239,7 @@ ITEM = {
     "close": GovernanceAction(
         "Make exempt (Part 2)",
         "Moved to Part 2: {about}.",
-        private_session.close_item,
+        private_session.make_item_private,
         "agenda_item",
         _validate_make_exempt,
         form=forms.CloseItemForm,
@@ -247,9 +247,9 @@ ITEM = {
     "open": GovernanceAction(
         "Make public",
         "Made public: {about}.",
-        private_session.open_item,
+        private_session.make_item_public,
         "agenda_item",
-        private_session.refusals_to_open_item,
+        private_session.validate_make_item_public,
         form=MakePublicForm,
     ),
     "summarise": GovernanceAction(
@@ -332,7 +332,7 @@ ACTION = {
         "Response recorded: {about}.",
         recommendations.answer,
         "action",
-        recommendations.refusals_to_answer,
+        recommendations.validate_response,
         form=forms.AnswerRecommendationForm,
     ),
     "close": GovernanceAction(

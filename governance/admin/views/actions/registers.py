@@ -28,7 +28,7 @@ BODY = {
         "Added to the work programme: {about}.",
         work_programme.plan_item,
         "body",
-        work_programme.refusals,
+        work_programme.validate_work_item,
         form=PlanItemForm,
     ),
     "assign": GovernanceAction(
@@ -89,9 +89,9 @@ EDITION = {
     "open": GovernanceAction(
         "Make public",
         "Made public: {about}.",
-        private_session.open_text,
+        private_session.make_text_public,
         "edition",
-        private_session.refusals_to_open_text,
+        private_session.validate_make_text_public,
         form=MakePublicForm,
     ),
     "take-back": GovernanceAction(
@@ -124,9 +124,9 @@ WORK = {
     "list": GovernanceAction(
         "Add to an agenda",
         "Added to the agenda: {about}.",
-        work_programme.list_planned,
+        work_programme.add_to_agenda,
         "work_item",
-        work_programme.refusals_to_list,
+        work_programme.validate_add_to_agenda,
         form=ListPlannedForm,
     ),
     "drop": GovernanceAction(
@@ -134,7 +134,7 @@ WORK = {
         "Removed from the work programme: {about}.",
         work_programme.drop_planned,
         "work_item",
-        work_programme.refusals_to_drop,
+        work_programme.validate_drop,
         form=ReasonForm,
     ),
 }

@@ -110,7 +110,7 @@ def render_meeting(request: HttpRequest, pk: int, typed: UnsavedInput = NO_INPUT
         # The first decision and the attendance share one form, so that one save records both.
         attendance_with_item=bool(has_open_form and rows and not (recorded or attendance_blockers or is_elsewhere)),
         notice=_notice(meeting),
-        to_hold=get_blocking_errors(schedule.refusals_to_hold, meeting=meeting, by=by),
+        to_hold=get_blocking_errors(schedule.validate_hold, meeting=meeting, by=by),
         acts=[each for each in meeting_actions if not (step and each.url == step.url)],
         relist=_relist_actions(meeting, by),
         official_record=action_registry.get_available("meeting", meeting, by, names=("record",), in_place=True),
@@ -212,7 +212,7 @@ def _recorded_attendance(meeting: Meeting) -> list[Attendance]:
 
 
 def _item_actions(item: AgendaItem, by: Person | None, decision: Decision | None) -> ItemActions:
-    attached = papers.standing(item.meeting).filter(agenda_item=item)
+    attached = papers.current_papers(item.meeting).filter(agenda_item=item)
     declared = item.interests.select_related("membership__person").order_by("pk")
     return ItemActions(
         interests=[
@@ -243,7 +243,7 @@ def _removal_guidance(item: AgendaItem, by: Person | None, decision: Decision | 
 
 def _relist_actions(meeting: Meeting, by: Person | None) -> Sequence[AvailableAction]:
     """Return the actions that move unfinished items to an existing meeting, if there is one, or to a new meeting."""
-    if meeting.state not in {*CALLED_OFF, MeetingState.ADJOURNED} or not schedule.left_undone(meeting):
+    if meeting.state not in {*CALLED_OFF, MeetingState.ADJOURNED} or not schedule.outstanding_items(meeting):
         return ()
     existing = ("relist",) if get_scheduled_meetings(meeting.body).exists() else ()
     return action_registry.get_available("meeting", meeting, by, names=(*existing, "relist-anew"), in_place=True)

@@ -47,7 +47,7 @@ def _after_start(
         if is_waiting and not validate_recording(agenda_item=line.item, by=by):
             url = f"#item-{line.item.pk}" if line.panel else line.address
             yield AvailableAction(f"Record decision for item {line.item.number}", [], url)
-    if not schedule.refusals_to_hold(meeting=meeting, by=by):
+    if not schedule.validate_hold(meeting=meeting, by=by):
         yield AvailableAction("Mark as held", [], reverse("governance_admin:meeting-hold", args=[meeting.pk]), name="held")
     for line in items:
         if line.decision is None:
