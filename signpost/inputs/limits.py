@@ -1,4 +1,4 @@
-"""Size and depth limits for imports and uploads. docs/limits.md lists them for users.
+"""Size and depth limits for imports and uploads.
 
 The settings import this module, so it must not import Django.
 """

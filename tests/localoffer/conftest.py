@@ -1,4 +1,4 @@
-"""What the directory's tests start from."""
+"""Fixtures for the Local Offer tests."""
 
 import shutil
 from collections.abc import Iterator
@@ -14,12 +14,12 @@ from tests.localoffer.support.editors import signed_in
 
 @pytest.fixture
 def directory(db: None) -> None:
-    """An empty directory as every site has it: vocabularies, calendar, pages."""
+    """An empty directory with the default vocabularies, calendar and pages."""
 
 
 @pytest.fixture(scope="module")
-def standing_council(django_db_setup, django_db_blocker, tmp_path_factory) -> Iterator[Path]:
-    """The council of `council.py`, made once for a module; the folder of its index."""
+def module_council(django_db_setup, django_db_blocker, tmp_path_factory) -> Iterator[Path]:
+    """Create the sample council once per module, and yield its search index folder."""
     folder = tmp_path_factory.mktemp("council")
     with django_db_blocker.unblock(), databases.standing():
         with override_settings(DATA_DIR=folder, TODAY=TODAY):
@@ -28,17 +28,19 @@ def standing_council(django_db_setup, django_db_blocker, tmp_path_factory) -> It
 
 
 @pytest.fixture
-def council(standing_council, directory, settings, tmp_path) -> None:
-    """The small council of `council.py`, with an index of its own, on one fixed day. Every test of the module that asks
-    the database begins with it."""
-    shutil.copytree(standing_council, tmp_path, dirs_exist_ok=True)
+def council(module_council, directory, settings, tmp_path) -> None:
+    """The sample council on a fixed date, with a private copy of its index.
+
+    Its rows are visible to every database test in the module.
+    """
+    shutil.copytree(module_council, tmp_path, dirs_exist_ok=True)
     settings.DATA_DIR = tmp_path
     settings.TODAY = TODAY
 
 
 @pytest.fixture
 def new_council(directory, settings, tmp_path) -> None:
-    """The same, for this test alone: others of its module begin with an empty directory."""
+    """The sample council for one test only, so that the rest of the module starts with an empty directory."""
     settings.DATA_DIR = tmp_path
     settings.TODAY = TODAY
     open_council(tmp_path)
@@ -46,5 +48,5 @@ def new_council(directory, settings, tmp_path) -> None:
 
 @pytest.fixture
 def editor(db: None) -> Client:
-    """A signed-in editor, with the rights of that role and no others."""
+    """A client signed in with only the Editor role."""
     return signed_in("Editor")

@@ -1,4 +1,4 @@
-"""Guides out of Markdown files (interchange 2)."""
+"""Importing and exporting guides as Markdown files."""
 
 import re
 from contextlib import suppress
@@ -41,17 +41,17 @@ owner: SEND team
 """
 
 
-def in_folder(folder: Path, **guides: str) -> Path:
+def write_guides(folder: Path, **guides: str) -> Path:
     for slug, text in guides.items():
         (folder / f"{slug.replace('_', '-')}.md").write_text(text)
     return folder
 
 
-def test_a_guide_is_published_at_its_files_name(tmp_path: Path) -> None:
-    said, code = run("import_guides", in_folder(tmp_path, ask_for_a_plan=GUIDE))
+def test_guide_is_published_with_file_name_as_slug(tmp_path: Path) -> None:
+    output, code = run("import_guides", write_guides(tmp_path, ask_for_a_plan=GUIDE))
 
     guide = GuidePage.objects.get()
-    assert (said, code) == (["1 added, 0 changed, 0 unchanged, 0 gone, 0 refused"], 0)
+    assert (output, code) == (["1 added, 0 changed, 0 unchanged, 0 gone, 0 refused"], 0)
     assert guide.live
     assert guide.address == "/local-offer/guides/ask-for-a-plan/"
     assert guide.title == "How to ask for an EHC needs assessment"
@@ -64,8 +64,8 @@ def test_a_guide_is_published_at_its_files_name(tmp_path: Path) -> None:
     assert guide.plain_text == "What you can do now\n\nWrite to the council."
 
 
-def test_twice_is_once(tmp_path: Path) -> None:
-    folder = in_folder(tmp_path, ask_for_a_plan=GUIDE)
+def test_import_is_idempotent(tmp_path: Path) -> None:
+    folder = write_guides(tmp_path, ask_for_a_plan=GUIDE)
     import_guides(folder)
     revisions, notes = Revision.objects.count(), Note.objects.count()
 
@@ -75,14 +75,14 @@ def test_twice_is_once(tmp_path: Path) -> None:
     assert (Revision.objects.count(), Note.objects.count()) == (revisions, notes)
 
 
-def test_guides_are_written_as_they_are_read(tmp_path: Path) -> None:
+def test_export_round_trip(tmp_path: Path) -> None:
     tricky = GUIDE.replace("Your rights and disagreements", '"Home, equipment and housing"')
     tricky = tricky.replace("How to ask for an EHC needs assessment", '"Yes: no # 2026"')
-    run("import_guides", in_folder(tmp_path, ask_for_a_plan=GUIDE, tricky=tricky))
+    run("import_guides", write_guides(tmp_path, ask_for_a_plan=GUIDE, tricky=tricky))
     out = tmp_path / "new" / "folder"
 
-    said, code = run("export_guides", out)
-    assert (said, code) == (["2 added, 0 changed, 0 unchanged, 0 gone, 0 refused"], 0)
+    output, code = run("export_guides", out)
+    assert (output, code) == (["2 added, 0 changed, 0 unchanged, 0 gone, 0 refused"], 0)
     assert run("import_guides", out)[0] == ["0 added, 0 changed, 2 unchanged, 0 gone, 0 refused"]
 
     GuidePage.objects.get(slug="tricky").unpublish()
@@ -91,10 +91,10 @@ def test_guides_are_written_as_they_are_read(tmp_path: Path) -> None:
     assert run("export_guides", tmp_path / "a-file")[1] == 2
 
 
-def test_a_changed_file_is_a_new_revision_that_is_published(tmp_path: Path) -> None:
-    import_guides(in_folder(tmp_path, ask_for_a_plan=GUIDE))
+def test_changed_file_publishes_new_revision(tmp_path: Path) -> None:
+    import_guides(write_guides(tmp_path, ask_for_a_plan=GUIDE))
 
-    outcome = import_guides(in_folder(tmp_path, ask_for_a_plan=GUIDE.replace("needs: [Autism]", "needs: [ADHD]")))
+    outcome = import_guides(write_guides(tmp_path, ask_for_a_plan=GUIDE.replace("needs: [Autism]", "needs: [ADHD]")))
 
     guide = GuidePage.objects.get()
     assert outcome.changed == 1
@@ -124,29 +124,27 @@ def test_a_changed_file_is_a_new_revision_that_is_published(tmp_path: Path) -> N
         ("body", "1. Write to the council.", ">" * 3000 + " Write to the council."),
     ],
 )
-def test_a_bad_file_is_named_with_its_field_and_the_others_come_in(
-    tmp_path: Path, field: str, old: str, new: str
-) -> None:
+def test_invalid_file_is_reported_and_others_are_imported(tmp_path: Path, field: str, old: str, new: str) -> None:
     assert old in GUIDE
-    folder = in_folder(tmp_path, bad=GUIDE.replace(old, new), good=GUIDE)
+    folder = write_guides(tmp_path, bad=GUIDE.replace(old, new), good=GUIDE)
 
-    said, code = run("import_guides", folder)
+    output, code = run("import_guides", folder)
 
     assert code == 1
-    assert said[0].startswith(f"refused bad: {field}: ")
-    assert said[-1] == "1 added, 0 changed, 0 unchanged, 0 gone, 1 refused"
+    assert output[0].startswith(f"refused bad: {field}: ")
+    assert output[-1] == "1 added, 0 changed, 0 unchanged, 0 gone, 1 refused"
     assert GuidePage.objects.get().slug == "good"
 
 
-def test_a_guide_comes_in_without_a_topic_that_is_none_of_ours_until_somebody_says_what_it_means(
+def test_unknown_topic_is_skipped_until_mapped(
     tmp_path: Path,
 ) -> None:
-    folder = in_folder(tmp_path, ask_for_a_plan=GUIDE.replace("topics: [", "topics: [Parents, "))
+    folder = write_guides(tmp_path, ask_for_a_plan=GUIDE.replace("topics: [", "topics: [Parents, "))
 
-    said, code = run("import_guides", folder)
+    output, code = run("import_guides", folder)
 
     assert code == 0
-    assert said[0].startswith("unknown ask-for-a-plan: topics: “Parents” is none of our needs or topics")
+    assert output[0].startswith("unknown ask-for-a-plan: topics: “Parents” is none of our needs or topics")
     assert [term.name for term in GuidePage.objects.get().topics()] == ["Your rights and disagreements"]
     TermMapping.objects.create(theirs="parents", term=Term.objects.get(code="parents-carers-and-siblings"))
     assert run("import_guides", folder) == (["0 added, 1 changed, 0 unchanged, 0 gone, 0 refused"], 0)
@@ -156,65 +154,65 @@ def test_a_guide_comes_in_without_a_topic_that_is_none_of_ours_until_somebody_sa
 def test_a_topic_with_commas_in_its_name_needs_no_quotation_marks(tmp_path: Path) -> None:
     named = "topics: [Home, equipment and housing, Parents, carers and siblings]"
 
-    import_guides(in_folder(tmp_path, ask_for_a_plan=re.sub("topics: .*", named, GUIDE)), say=pytest.fail)
+    import_guides(write_guides(tmp_path, ask_for_a_plan=re.sub("topics: .*", named, GUIDE)), say=pytest.fail)
 
     topics = GuidePage.objects.get().terms.filter(term__vocabulary__code="topic")
     assert {each.term.name for each in topics} == {"Home, equipment and housing", "Parents, carers and siblings"}
 
 
-def test_a_file_that_is_no_text_is_named(tmp_path: Path) -> None:
+def test_non_utf8_file_is_reported(tmp_path: Path) -> None:
     (tmp_path / "bad.md").write_bytes(b"\xff\xfe---")
 
     assert run("import_guides", tmp_path)[0][0] == "refused bad: file: is not UTF-8 text"
 
 
-def test_a_folder_that_is_not_there_is_named(tmp_path: Path) -> None:
-    said, code = run("import_guides", tmp_path / "nowhere")
+def test_missing_folder_is_reported(tmp_path: Path) -> None:
+    output, code = run("import_guides", tmp_path / "nowhere")
 
     assert code == 2
-    assert "nowhere" in said[-1]
+    assert "nowhere" in output[-1]
 
 
 @pytest.mark.parametrize(
     ("body", "reason"),
     [("[" * 20_000, "square brackets"), ("> " * 25 + "deep", "quotations within quotations")],
 )
-def test_a_text_that_would_take_minutes_to_show_is_refused_in_words(tmp_path: Path, body: str, reason: str) -> None:
-    said, _ = run("import_guides", in_folder(tmp_path, slow=GUIDE + body, good=GUIDE))
+def test_pathological_markdown_is_rejected(tmp_path: Path, body: str, reason: str) -> None:
+    output, _ = run("import_guides", write_guides(tmp_path, slow=GUIDE + body, good=GUIDE))
 
-    assert reason in said[0]
-    assert said[-1] == "1 added, 0 changed, 0 unchanged, 0 gone, 1 refused"
+    assert reason in output[0]
+    assert output[-1] == "1 added, 0 changed, 0 unchanged, 0 gone, 1 refused"
 
 
-def test_a_guide_full_of_links_is_no_slow_one() -> None:
+def test_many_links_are_allowed() -> None:
     assert validate_markdown("[a link](https://example.org/)\n" * 500) == []
 
 
 @settings(max_examples=examples(100), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(front=st.text(max_size=60), body=st.text(max_size=20))
-def test_whatever_a_file_holds_it_is_a_guide_or_refused(front: str, body: str) -> None:
+def test_arbitrary_input_parses_or_raises_row_error(front: str, body: str) -> None:
     terms = Terms({})
     with suppress(InvalidRowError):
         assert parse_guide("guide", f"---\n{front}\n---\n{body}", terms).values["title"]
 
 
-def test_a_published_guide_is_found_and_an_unpublished_one_is_not(tmp_path: Path) -> None:
-    import_guides(in_folder(tmp_path, ask_for_a_plan=GUIDE))
-    found = documents.guide_document("ask-for-a-plan")
+def test_only_published_guides_are_indexed(tmp_path: Path) -> None:
+    import_guides(write_guides(tmp_path, ask_for_a_plan=GUIDE))
+    document = documents.guide_document("ask-for-a-plan")
     Note.objects.all().delete()
 
     GuidePage.objects.get().unpublish()
 
-    assert found is not None
-    assert (found.kind, found.url) == ("guide", "/local-offer/guides/ask-for-a-plan/")
-    assert found.codes["need"] == {"autism", "communication-and-interaction"}
-    assert "Write to the council." in found.body
+    assert document is not None
+    assert (document.kind, document.url) == ("guide", "/local-offer/guides/ask-for-a-plan/")
+    assert document.codes["need"] == {"autism", "communication-and-interaction"}
+    assert "Write to the council." in document.body
     assert documents.guide_document("ask-for-a-plan") is None
     assert ("guide", "ask-for-a-plan") in Note.objects.values_list("source", "document_id")
 
 
-def test_a_guide_with_a_new_address_is_taken_from_the_old_one(tmp_path: Path) -> None:
-    import_guides(in_folder(tmp_path, ask_for_a_plan=GUIDE))
+def test_slug_change_reindexes_old_and_new_slugs(tmp_path: Path) -> None:
+    import_guides(write_guides(tmp_path, ask_for_a_plan=GUIDE))
     Note.objects.all().delete()
     guide = GuidePage.objects.get()
     guide.slug = "ehc-needs-assessment"
@@ -225,7 +223,7 @@ def test_a_guide_with_a_new_address_is_taken_from_the_old_one(tmp_path: Path) ->
 
 
 def test_control_characters_and_lines_in_front_matter_never_reach_the_database(tmp_path: Path) -> None:
-    run("import_guides", in_folder(tmp_path, odd='---\ntitle: "a\\0b\\nc"\nsummary: "S\\x07"\n---\nText.\n'))
+    run("import_guides", write_guides(tmp_path, odd='---\ntitle: "a\\0b\\nc"\nsummary: "S\\x07"\n---\nText.\n'))
 
     guide = GuidePage.objects.get()
     assert (guide.title, guide.summary) == ("ab c", "S")

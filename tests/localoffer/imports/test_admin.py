@@ -1,4 +1,4 @@
-"""An editor reads a source, says what its columns hold, chooses, applies and undoes; nobody else may."""
+"""The import admin: uploading, mapping columns, reviewing, applying and undoing."""
 
 from datetime import date, timedelta
 from typing import Any
@@ -11,7 +11,7 @@ from django.urls import reverse
 
 from localoffer.imports import sources
 from localoffer.imports.actions import plan as plan_actions
-from localoffer.imports.actions.plan import create_plan, purge_old_import_data, populate_plan, plan_scheduled_imports
+from localoffer.imports.actions.plan import create_plan, plan_scheduled_imports, populate_plan, purge_old_import_data
 from localoffer.imports.actions.run import import_services
 from localoffer.imports.forms import NewImportForm
 from localoffer.models import ImportPlan, PlanState, Rhythm, Service, Source, SourceRecord, Term, TermMapping
@@ -71,31 +71,29 @@ def test_a_table_is_mapped_once_applied_and_undone(editor: Client, source: Sourc
     assert "To add (1)" in page.content.decode()
 
 
-def test_a_source_keeps_the_name_by_which_its_listings_know_it(editor: Client, source: Source) -> None:
-    address = reverse("source:edit", args=[source.pk])
+def test_source_name_cannot_be_changed(editor: Client, source: Source) -> None:
+    url = reverse("source:edit", args=[source.pk])
 
-    editor.post(address, form_of(editor, address) | {"name": "Elsewhere", "title": "Avonford’s directory"})
+    editor.post(url, form_of(editor, url) | {"name": "Elsewhere", "title": "Avonford’s directory"})
 
     source.refresh_from_db()
     assert (source.name, source.title) == ("Avonford", "Avonford’s directory")
 
 
-def test_what_a_column_was_taken_for_by_mistake_is_said_anew(editor: Client, source: Source) -> None:
+def test_columns_can_be_remapped(editor: Client, source: Source) -> None:
     Source.objects.update(columns={"What": "name", "Who": "eligibility"})
     file = SimpleUploadedFile("clubs.csv", b"What,Who\nSunbeams,Jo Lee\n")
 
     page = editor.post(reverse("imports:read"), {"source": source.pk, "file": file, "asks_again": "on"}, follow=True)
     columns = BeautifulSoup(page.content, "html.parser").select("main select option[selected]")
-    assert [each["value"] for each in columns] == ["name", "eligibility"]
+    assert [option["value"] for option in columns] == ["name", "eligibility"]
     editor.post(page.request["PATH_INFO"], {"column-0": "name", "column-1": "skip"})
 
     source.refresh_from_db()
     assert source.columns == {"What": "name", "Who": "skip"}
 
 
-def test_the_columns_of_a_table_behind_an_address_are_named_on_screen(
-    editor: Client, source: Source, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_remote_csv_columns_can_be_mapped(editor: Client, source: Source, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(sources, "_fetch", lambda address: b"What,Where from\nSunbeams,CV1 1AA\n")
     Source.objects.update(feed="https://example.org/clubs.csv")
 
@@ -122,22 +120,22 @@ def test_fields_are_chosen_one_by_one(editor: Client, source: Source) -> None:
     assert (service.fees, service.description) == ("£4", "Music")
 
 
-def test_all_of_a_part_is_left_or_taken_at_once_but_for_what_a_person_checked(editor: Client, source: Source) -> None:
+def test_bulk_choice_does_not_overwrite_local_edits(editor: Client, source: Source) -> None:
     import_services([a_service(fees="£3")], source="Avonford")
     service = Service.objects.get()
     service.fees, service._history_user = "£3.50", editor.get("/admin/").wsgi_request.user
     service.save()
     plan = populate_plan(create_plan(source=source), [a_service(fees="£4"), a_service("Two")])
-    address = reverse("imports:plan", args=[plan.pk])
+    url = reverse("imports:plan", args=[plan.pk])
 
-    editor.post(address, {"show": "add", "all": "leave"})
-    editor.post(address, {"show": "guarded", "all": "take"})
+    editor.post(url, {"show": "add", "all": "leave"})
+    editor.post(url, {"show": "guarded", "all": "take"})
     editor.post(reverse("imports:apply", args=[plan.pk]))
 
     assert [(each.name, each.fees) for each in Service.objects.all()] == [("Saturday Sunbeams", "£3.50")]
 
 
-def test_a_duplicate_is_joined_on_screen(editor: Client, source: Source) -> None:
+def test_duplicate_can_be_linked(editor: Client, source: Source) -> None:
     import_services([a_service()], source="ours")
     plan = populate_plan(
         create_plan(source=source), [a_service("Saturday Sunbeams") | {"id": "7d0f4d0c-2f0e-5d53-9a0b-0b3f5f3a1c01"}]
@@ -153,9 +151,7 @@ def test_a_duplicate_is_joined_on_screen(editor: Client, source: Source) -> None
     assert Service.objects.get().sources.count() == 2
 
 
-def test_a_new_listing_is_shown_as_it_was_understood_with_a_postcode_that_cannot_be(
-    editor: Client, source: Source
-) -> None:
+def test_preview_summarises_new_listing_and_flags_bad_postcode(editor: Client, source: Source) -> None:
     KnownPlace.objects.create(key="cv6", name="CV6", kind="outcode", latitude=52.43, longitude=-1.51)
     headings = {"Name": "name", "Ages": "ages", "Day": "day", "From": "opens", "Postcode": "postcode", "Price": "fees"}
     Source.objects.filter(pk=source.pk).update(columns=headings)
@@ -163,8 +159,11 @@ def test_a_new_listing_is_shown_as_it_was_understood_with_a_postcode_that_cannot
     table = f"{','.join(headings)}\nSunbeams,5-11 yrs,Mon-Tues,4pm,CV56 9ZZ,3.5\n"
     page = upload(editor, source, "clubs.csv", table)
 
-    said = [" ".join(each.get_text(" ").split()) for each in BeautifulSoup(page.content, "html.parser").select("dl dd")]
-    assert said == [
+    values = [
+        " ".join(element.get_text(" ").split())
+        for element in BeautifulSoup(page.content, "html.parser").select("dl dd")
+    ]
+    assert values == [
         "Ages 5 to 11",
         "CV56 9ZZ. No postcode starts with CV56. Check for a typing error.",
         "Every Monday and Tuesday, 4pm",
@@ -172,7 +171,7 @@ def test_a_new_listing_is_shown_as_it_was_understood_with_a_postcode_that_cannot
     ]
 
 
-def test_a_file_that_is_none_is_said_and_nothing_is_kept(editor: Client, source: Source) -> None:
+def test_unreadable_file_shows_error(editor: Client, source: Source) -> None:
     page = upload(editor, source, "clubs.json", "<html>")
 
     assert "The source could not be read: it is not JSON" in page.content.decode()
@@ -180,16 +179,14 @@ def test_a_file_that_is_none_is_said_and_nothing_is_kept(editor: Client, source:
 
 
 @pytest.mark.parametrize(("name", "says"), [("clubs.exe", "must end with one of"), ("", "has no feed URL")])
-def test_what_cannot_be_read_at_all_is_refused_in_the_form(
-    editor: Client, source: Source, name: str, says: str
-) -> None:
-    sent = {"source": source.pk} | ({"file": SimpleUploadedFile(name, b"x")} if name else {})
+def test_form_rejects_missing_or_unsupported_file(editor: Client, source: Source, name: str, says: str) -> None:
+    data = {"source": source.pk} | ({"file": SimpleUploadedFile(name, b"x")} if name else {})
 
-    assert says in editor.post(reverse("imports:read"), sent).content.decode()
+    assert says in editor.post(reverse("imports:read"), data).content.decode()
     assert not ImportPlan.objects.exists()
 
 
-def test_what_changes_nothing_leaves_no_plan(editor: Client, source: Source) -> None:
+def test_import_without_changes_leaves_no_plan(editor: Client, source: Source) -> None:
     import_services([], source="Avonford")
 
     page = upload(editor, source, "clubs.ndjson", "\n")
@@ -199,17 +196,17 @@ def test_what_changes_nothing_leaves_no_plan(editor: Client, source: Source) -> 
 
 
 @pytest.mark.parametrize("screen", ["plan", "apply", "undo", "ask_again", "discard", "columns"])
-def test_nobody_but_an_editor_sees_an_import(editor: Client, source: Source, screen: str) -> None:
+def test_only_editors_can_access_imports(editor: Client, source: Source, screen: str) -> None:
     plan = populate_plan(create_plan(source=source), [a_service()])
 
     for role in ("Moderator", "Auditor"):
-        answer = signed_in(role).post(reverse(f"imports:{screen}", args=[plan.pk]))
-        assert answer.status_code == 302
-        assert answer["Location"] == reverse("wagtailadmin_home")
+        response = signed_in(role).post(reverse(f"imports:{screen}", args=[plan.pk]))
+        assert response.status_code == 302
+        assert response["Location"] == reverse("wagtailadmin_home")
     assert not Service.objects.exists()
 
 
-def test_a_plan_that_was_applied_is_not_thrown_away(editor: Client, source: Source) -> None:
+def test_applied_plan_cannot_be_discarded(editor: Client, source: Source) -> None:
     import_services([a_service()], source="Avonford")
 
     editor.post(reverse("imports:discard", args=[ImportPlan.objects.get().pk]))
@@ -217,7 +214,7 @@ def test_a_plan_that_was_applied_is_not_thrown_away(editor: Client, source: Sour
     assert ImportPlan.objects.exists()
 
 
-def test_an_unknown_word_leads_to_saying_what_it_means(editor: Client) -> None:
+def test_unmapped_category_links_to_mapping_form(editor: Client) -> None:
     import_services([a_service(attributes=[{"taxonomy_term": {"name": "Older people"}}])], source="feed")
 
     page = BeautifulSoup(editor.get(reverse("words:unknown")).content, "html.parser")
@@ -231,12 +228,12 @@ def test_an_unknown_word_leads_to_saying_what_it_means(editor: Client) -> None:
     assert TermMapping.objects.get().term.code == "autism"
 
 
-# By itself, once a day
+# Scheduled imports
 
 
 @pytest.fixture
-def fed(monkeypatch: pytest.MonkeyPatch, source: Source) -> list[Any]:
-    """The rows the feed of `source`, which is read every week, has today."""
+def feed_rows(monkeypatch: pytest.MonkeyPatch, source: Source) -> list[Any]:
+    """Give `source` a weekly feed, and return its mutable list of rows."""
     feed: list[Any] = [a_service()]
 
     def rows(place: str, **how: Any) -> list[Any]:
@@ -249,7 +246,7 @@ def fed(monkeypatch: pytest.MonkeyPatch, source: Source) -> list[Any]:
     return feed
 
 
-def test_a_source_is_read_when_its_week_is_over_and_waits(fed: list[Any], settings: Any) -> None:
+def test_weekly_source_is_planned_when_due(feed_rows: list[Any], settings: Any) -> None:
     settings.TODAY = date(2026, 11, 2)
     [plan] = plan_scheduled_imports(today=settings.TODAY)
 
@@ -260,22 +257,22 @@ def test_a_source_is_read_when_its_week_is_over_and_waits(fed: list[Any], settin
     assert ImportPlan.objects.count() == 1
 
 
-def test_what_an_editor_began_to_choose_from_is_not_read_anew(fed: list[Any], editor: Client, settings: Any) -> None:
+def test_plan_under_review_is_not_replaced(feed_rows: list[Any], editor: Client, settings: Any) -> None:
     settings.TODAY = date(2026, 11, 2)
     [plan] = plan_scheduled_imports(today=settings.TODAY)
-    address = reverse("imports:plan", args=[plan.pk])
+    url = reverse("imports:plan", args=[plan.pk])
 
-    editor.post(address, {"show": "add", "all": "leave"})
+    editor.post(url, {"show": "add", "all": "leave"})
 
     assert plan_scheduled_imports(today=settings.TODAY + timedelta(days=7)) == []
     assert set(plan.rows.values_list("choice", flat=True)) == {"leave"}
 
 
-def test_a_feed_that_does_not_answer_is_said_and_makes_nothing_gone(fed: list[Any], source: Source) -> None:
-    import_services(fed, source="Avonford")
+def test_failed_feed_marks_nothing_as_removed(feed_rows: list[Any], source: Source) -> None:
+    import_services(feed_rows, source="Avonford")
     ImportPlan.objects.all().delete()
     Source.objects.update(last_read_on=None)
-    fed.clear()
+    feed_rows.clear()
 
     [plan] = plan_scheduled_imports(today=date(2026, 11, 2))
 
@@ -283,7 +280,7 @@ def test_a_feed_that_does_not_answer_is_said_and_makes_nothing_gone(fed: list[An
     assert not SourceRecord.objects.gone().exists()
 
 
-def test_old_imports_lose_what_they_read_and_cannot_be_undone(editor: Client, source: Source) -> None:
+def test_old_imports_are_purged_and_cannot_be_undone(editor: Client, source: Source) -> None:
     import_services([a_service()], source="Avonford")
     plan = ImportPlan.objects.get()
     ImportPlan.objects.update(applied_at=plan.applied_at - timedelta(days=91))
