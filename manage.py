@@ -1,5 +1,5 @@
 #!/usr/bin/env python
-"""Runs the project's commands: `python manage.py help` lists them."""
+"""Django's command-line utility. Run `python manage.py help` to list the commands."""
 
 import os
 import sys

@@ -1,5 +1,4 @@
-"""Every setting of the site. What differs from place to place comes from the environment or a
-`.env` file; docs/settings.md lists each variable with its default."""
+"""Django settings. Values that differ between deployments come from environment variables or a `.env` file."""
 
 import os
 import re
@@ -16,18 +15,18 @@ from signpost.inputs import limits
 BASE_DIR = Path(__file__).resolve().parent.parent
 env = environ.Env()
 env.read_env(BASE_DIR / ".env")
-# Requests have threads of their own. If each multiplied its matrices in several, they would mostly wait for each other. Numpy
-# reads this when it is first imported, which is after this.
+# Each request already has its own thread, so multithreaded matrix multiplication only adds contention. NumPy reads
+# this on first import, which happens later.
 os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
 
-# Where state lives, and who we are
+# Data directory and site identity
 
 DATA_DIR = Path(env("DATA_DIR", default=str(BASE_DIR / "var"))).resolve()
 DATA_DIR.mkdir(parents=True, exist_ok=True)
 
 
-def _kept_secret(path: Path) -> str:
-    """The secret key in `path`, made on the first run and readable by its owner only."""
+def _get_or_create_secret(path: Path) -> str:
+    """Return the secret key in `path`, generating an owner-only file on the first run."""
     try:
         with os.fdopen(os.open(path, os.O_CREAT | os.O_EXCL | os.O_WRONLY, 0o600), "w") as file:
             file.write(secrets.token_urlsafe(50))
@@ -36,7 +35,7 @@ def _kept_secret(path: Path) -> str:
     return path.read_text()
 
 
-SECRET_KEY = env("SECRET_KEY", default="") or _kept_secret(DATA_DIR / "secret_key")
+SECRET_KEY = env("SECRET_KEY", default="") or _get_or_create_secret(DATA_DIR / "secret_key")
 DEBUG = env.bool("DEBUG", default=False)
 PORT = env.int("PORT", default=8000)
 SITE_URL = env("SITE_URL", default=f"http://127.0.0.1:{PORT}").rstrip("/")
@@ -45,12 +44,12 @@ IS_HTTPS = _site.scheme == "https"
 ALLOWED_HOSTS = env.list("ALLOWED_HOSTS", default=[_site.hostname, "127.0.0.1", "localhost"])
 CSRF_TRUSTED_ORIGINS = [f"{_site.scheme}://{_site.netloc}"]
 
-# The day that search and freshness use; None is the clock. The ledger always uses the clock.
+# Overrides the date for search and freshness checks. The ledger always uses the real date.
 TODAY = date.fromisoformat(env("TODAY")) if env("TODAY", default="") else None
 if TODAY and IS_HTTPS:
     raise ImproperlyConfigured("TODAY is for tests and demonstrations. Remove it, or serve SITE_URL without https.")
 
-# The program
+# Applications
 
 INSTALLED_APPS = [
     "cms",
@@ -135,25 +134,25 @@ TEMPLATES = [
     },
 ]
 
-# Databases: ours, and search's own file beside it
+# Database, search and background tasks
 
 DATABASES = {"default": env.db("DATABASE_URL", default=f"sqlite:///{DATA_DIR / 'signpost.sqlite3'}")}
 if DATABASES["default"]["ENGINE"].endswith("sqlite3"):
     DATABASES["default"]["OPTIONS"] = {
-        # A write takes its lock at once, so that two officers cannot both read "undecided".
+        # Take the write lock at the start, so that two officers cannot both see an item as undecided.
         "transaction_mode": "IMMEDIATE",
         "timeout": 20,
         # With NORMAL, a power cut can undo a commit that the user has already seen succeed.
         "init_command": "PRAGMA journal_mode=WAL; PRAGMA synchronous=FULL;",
     }
 else:
-    # PostgreSQL would compile our longest question (whose private texts an officer reads) for up to a minute, and then
-    # answer it in milliseconds.
+    # PostgreSQL's JIT can spend up to a minute compiling the query for an officer's exempt items, which then runs in
+    # milliseconds.
     DATABASES["default"].setdefault("OPTIONS", {}).setdefault("options", "-c jit=off")
 SEARCH_URL = env.list("SEARCH_URL", default=[])
 if not all(url.startswith(("http://", "https://")) for url in SEARCH_URL):
     raise ImproperlyConfigured("Each address of SEARCH_URL has to begin with http:// or https://.")
-# Two sites may share a cluster, and all web machines of one site share its index.
+# Unique per site, because sites may share a cluster. All of a site's web servers use the same index.
 SEARCH_INDEX = env("SEARCH_INDEX", default="") or re.sub(r"[^a-z0-9.]+", "-", f"signpost-{_site.netloc}".lower())
 SEARCH_API_KEY = env("SEARCH_API_KEY", default="")
 SEARCH_CA_FILE = env("SEARCH_CA_FILE", default="")
@@ -167,7 +166,7 @@ TASKS = {
     }
 }
 
-# The ledger's checkpoints: the name they carry, the key that signs them, and the keys of those who co-sign
+# Ledger checkpoints: the origin name, the signing key and the co-signers' keys
 
 CHECKPOINT_ORIGIN = env("CHECKPOINT_ORIGIN", default="") or f"{_site.netloc}/ledger"
 CHECKPOINT_KEY = env("CHECKPOINT_KEY", default="")
@@ -191,7 +190,7 @@ STORAGES = {
 }
 WHITENOISE_USE_FINDERS = DEBUG
 
-# People
+# Authentication
 
 AUTH_USER_MODEL = "cms.User"
 AUTHENTICATION_BACKENDS = ["allauth.account.auth_backends.AuthenticationBackend"]
@@ -225,7 +224,7 @@ globals().update(_email)
 MAIL_FROM = env("MAIL_FROM", default="")
 DEFAULT_FROM_EMAIL = SERVER_EMAIL = MAIL_FROM or "signpost@localhost"
 
-# Safety
+# Security
 
 SECURE_SSL_REDIRECT = IS_HTTPS
 SECURE_HSTS_SECONDS = 31_536_000 if IS_HTTPS else 0
@@ -254,16 +253,16 @@ CONTENT_SECURITY_POLICY = {
 WAGTAIL_SITE_NAME = "Signpost"
 WAGTAILADMIN_BASE_URL = SITE_URL
 WAGTAILADMIN_LOGIN_URL = "account_login"
-WAGTAIL_PASSWORD_RESET_ENABLED = False  # allauth's stands in its place
+WAGTAIL_PASSWORD_RESET_ENABLED = False  # allauth handles password resets
 WAGTAIL_EMAIL_MANAGEMENT_ENABLED = False  # an address changed there would leave the old one able to reset the password
 WAGTAIL_GRAVATAR_PROVIDER_URL = None
-WAGTAIL_USER_TIME_ZONES = [TIME_ZONE]  # meetings and deadlines are read in the time of the place
-WAGTAIL_ENABLE_UPDATE_CHECK = False  # it would ask a third party from each editor's browser
+WAGTAIL_USER_TIME_ZONES = [TIME_ZONE]  # meetings and deadlines use local time
+WAGTAIL_ENABLE_UPDATE_CHECK = False  # it would call a third party from each editor's browser
 WAGTAILDOCS_SERVE_METHOD = "serve_view"
 WAGTAILDOCS_MAX_UPLOAD_SIZE = limits.MAX_DOCUMENT_BYTES
 WAGTAILIMAGES_MAX_UPLOAD_SIZE = limits.MAX_IMAGE_BYTES
 WAGTAILIMAGES_MAX_IMAGE_PIXELS = limits.MAX_IMAGE_PIXELS
-# Each of Wagtail's workflows is the passage of an edition, and what a private one is called goes to nobody by mail.
+# Every workflow is an edition's approval round, and exempt titles must not be emailed.
 WAGTAILADMIN_NOTIFICATION_INCLUDE_SUPERUSERS = False
 WAGTAIL_FINISH_WORKFLOW_ACTION = "governance.documents.publishing.publish_adopted"
 WAGTAILSEARCH_BACKENDS = {"default": {"BACKEND": "wagtail.search.backends.database"}}
@@ -275,7 +274,7 @@ LIVE_BLOCKS = {
 }
 SIMPLE_HISTORY_REVERT_DISABLED = True
 
-# What is written down: never a query string, which may hold a child's need and postcode
+# Logging. Never log query strings: they may contain a child's needs and postcode.
 
 LOGGING = {
     "version": 1,
@@ -284,7 +283,7 @@ LOGGING = {
     "root": {"handlers": ["console"], "level": "WARNING"},
     "loggers": {
         "django": {"handlers": ["console"], "level": "WARNING", "propagate": False},
-        # It prints a traceback for each try at a node; search says in one line that the cluster is gone.
+        # It logs a traceback for every failed attempt. The search app logs an outage in one line.
         "elastic_transport": {"level": "ERROR"},
     },
 }

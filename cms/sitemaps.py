@@ -1,5 +1,4 @@
-"""What search engines are told of: what anyone reaches by following links, and nothing else. What a request of the
-public may not read is hidden from it here as everywhere (`governance.middleware`)."""
+"""The sitemap and robots.txt. They list only public pages; `governance.middleware` hides restricted data."""
 
 from django.contrib.sitemaps import Sitemap
 from django.db.models import QuerySet
@@ -12,22 +11,20 @@ from governance.models import Decision
 from localoffer.models import Service
 
 
-class Decisions(Sitemap):
-    """Each decision that anyone may read in full."""
+class DecisionSitemap(Sitemap):
+    """Decisions that are fully public."""
 
     def items(self) -> QuerySet[Decision]:
         return Decision.objects.open().standing()
 
 
-class Listings(Sitemap):
-    """What families can find."""
-
+class ListingSitemap(Sitemap):
     def items(self) -> QuerySet[Service]:
         return Service.objects.published().order_by("pk")
 
 
-class Registers(Sitemap):
-    """The lists that lead on to the rest."""
+class IndexSitemap(Sitemap):
+    """The governance index pages."""
 
     def items(self) -> list[str]:
         names = (
@@ -47,11 +44,16 @@ class Registers(Sitemap):
         return reverse(item)
 
 
-SITEMAPS = {"pages": WagtailSitemap, "registers": Registers, "decisions": Decisions, "listings": Listings}
+SITEMAPS = {
+    "pages": WagtailSitemap,
+    "registers": IndexSitemap,
+    "decisions": DecisionSitemap,
+    "listings": ListingSitemap,
+}
 
 
 @require_safe
 def robots(request: HttpRequest) -> HttpResponse:
-    """Everything public may be read by anyone; the admin is of no use to them (RFC 9309)."""
+    """Allow crawling of everything except the admin (RFC 9309)."""
     lines = ["User-agent: *", "Disallow: /admin/", "", f"Sitemap: {request.build_absolute_uri(reverse('sitemap'))}"]
     return HttpResponse("\n".join(lines) + "\n", content_type="text/plain; charset=utf-8")

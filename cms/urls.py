@@ -1,4 +1,4 @@
-"""Every address of the site; the only place that joins them. Wagtail's pages come last."""
+"""The root URLconf. Wagtail's catch-all comes last."""
 
 from django.conf import settings
 from django.urls import include, path, re_path
@@ -28,7 +28,7 @@ urlpatterns = [
     path("account/email/", change_email),
     path("account/", include("allauth.urls")),
     path("documents/", include(wagtaildocs_urls)),
-    # Pictures only: documents go through Wagtail's view, which asks who may open them.
+    # Images only. Documents go through Wagtail's view, which checks permissions.
     re_path(
         r"^media/(?P<path>(?:images|original_images|avatar_images)/[^/]+)$",
         serve,

@@ -1,4 +1,4 @@
-"""Answers that belong to no page: is the site well, and what to say when something went wrong."""
+"""Health checks, error pages and the brand stylesheet."""
 
 from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.template import loader
@@ -34,23 +34,22 @@ def brand_css(request: HttpRequest) -> HttpResponse:
 @require_safe
 @never_cache
 def live(request: HttpRequest) -> JsonResponse:
-    """The process answers. No database is asked: a restart would not mend one."""
+    """Liveness check. It does not query the database, because restarting the process would not fix that."""
     return JsonResponse({"status": "ok"})
 
 
 @require_safe
 @never_cache
 def ready(request: HttpRequest) -> JsonResponse:
-    """Whether visitors can be sent here: 200, or 503 with the names of the parts that are not well,
-    and nothing more about them, since anyone may ask."""
+    """Readiness check: 200, or 503 if a component fails. The URL is public, so it gives no error details."""
     parts = health.run_checks()
     status = "ok" if all(parts.values()) else "not ready"
-    said = {name: "ok" if well else "not ready" for name, well in parts.items()}
-    return JsonResponse({"status": status, "parts": said}, status=200 if status == "ok" else 503)
+    statuses = {name: "ok" if is_healthy else "not ready" for name, is_healthy in parts.items()}
+    return JsonResponse({"status": status, "parts": statuses}, status=200 if status == "ok" else 503)
 
 
 def bad_request(request: HttpRequest, exception: Exception) -> HttpResponse:
-    """The request may itself be what is wrong (its host, its encoding), so the page is told nothing of it."""
+    """Render without the request, because its host or encoding may be the cause of the error."""
     return HttpResponse(loader.render_to_string("400.html"), status=400)
 
 
@@ -61,7 +60,7 @@ def permission_denied(request: HttpRequest, exception: Exception) -> HttpRespons
 
 @requires_csrf_token
 def csrf_failure(request: HttpRequest, reason: str = "") -> HttpResponse:
-    """A form was sent from a page that had stood open too long, or without cookies."""
+    """Handle a form submitted from an expired page or without cookies."""
     if middleware.is_sent_here(request) and middleware.is_ours(request):
         return middleware.kept(request)
     return HttpResponse(loader.render_to_string("403_form.html", request=request), status=403)
@@ -73,5 +72,5 @@ def page_not_found(request: HttpRequest, exception: Exception) -> HttpResponse:
 
 
 def server_error(request: HttpRequest) -> HttpResponse:
-    """Rendered without request and database: either may be what has just failed."""
+    """Render without the request or the database, because either may have caused the error."""
     return HttpResponse(loader.render_to_string("500.html"), status=500)

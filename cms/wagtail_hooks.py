@@ -1,4 +1,4 @@
-"""What the admin gets from the site as a whole: its name and colours, and the way to one's account."""
+"""Site-wide Wagtail hooks: menus, dashboard panels, branding and account links."""
 
 from typing import Any
 
@@ -32,17 +32,17 @@ def onboarding_urls() -> list[URLResolver]:
 
 
 @hooks.register("insert_global_admin_css")
-def brand() -> SafeString:
+def admin_css() -> SafeString:
     return format_html('<link rel="stylesheet" href="{}">', static("cms/admin.css"))
 
 
 @hooks.register("insert_global_admin_js")
-def starter() -> SafeString:
+def admin_js() -> SafeString:
     return format_html('<script src="{}"></script>', static("cms/admin.js"))
 
 
 @hooks.register("register_account_menu_item")
-def second_step(request: HttpRequest) -> dict[str, Any]:
+def two_factor_menu_item(request: HttpRequest) -> dict[str, Any]:
     return {
         "url": reverse("mfa_index"),
         "label": "Two-factor authentication",

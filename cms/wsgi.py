@@ -1,4 +1,4 @@
-"""The web server's way in."""
+"""The WSGI entry point."""
 
 import os
 from collections.abc import Iterable
@@ -11,7 +11,7 @@ if TYPE_CHECKING:
     from _typeshed.wsgi import StartResponse, WSGIEnvironment
 
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "cms.settings")
-_site = get_wsgi_application()
+_django_application = get_wsgi_application()
 
 from cms import checks  # noqa: E402  these need the settings and models that the line above makes ready
 from search.indexing import daily_refresh  # noqa: E402
@@ -20,13 +20,16 @@ checks.check()
 
 
 def application(environ: "WSGIEnvironment", start_response: "StartResponse") -> Iterable[bytes]:
-    """The site. An answer to HEAD has the headers of the page and no page: neither Django nor Waitress leaves it out, and
-    whoever asks again on the same connection would read it as the next answer (RFC 9110, 9.3.2)."""
+    """Serve the site, dropping the body of responses to HEAD.
+
+    Neither Django nor Waitress drops it, and a keep-alive client would read it as the next response (RFC 9110,
+    9.3.2).
+    """
     if settings.SEARCH_RENEWS_ITSELF:
         daily_refresh.started_in(os.getpid())
-    answer: Iterable[bytes] = _site(environ, start_response)
+    response: Iterable[bytes] = _django_application(environ, start_response)
     if environ["REQUEST_METHOD"] != "HEAD":
-        return answer
-    if close := getattr(answer, "close", None):
+        return response
+    if close := getattr(response, "close", None):
         close()
     return []

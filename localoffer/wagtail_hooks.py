@@ -18,7 +18,7 @@ from localoffer.admin.viewsets import (
 from localoffer.admin_base.saved_filters import SavedViewViewSet
 from localoffer.feedback.admin.comments import ACTIONS
 from localoffer.feedback.admin.safeguarding import AlertListView
-from localoffer.reports.admin.annual_reports import ACTS as REPORT_ACTS
+from localoffer.reports.admin.annual_reports import ACTIONS as REPORT_ACTS
 
 hooks.register("construct_homepage_panels", dashboard.add_work_panel)
 for action in BULK_ACTIONS:

@@ -1,5 +1,9 @@
-"""A search cluster on this machine, without Docker: OpenSearch from its Java packages, each node a process. For tests
-and for trying it out; it listens on 127.0.0.1 and asks nobody for a password. `python -m ops.cluster [NODES]`."""
+"""Run a local OpenSearch cluster without Docker, with one Java process per node.
+
+    python -m ops.cluster [NODES] [COMMAND ...]
+
+For tests and trials only: it listens on 127.0.0.1 and has no authentication.
+"""
 
 import os
 import shutil
@@ -18,29 +22,31 @@ from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 JARS = HERE.parent / ".cache" / "cluster"
-SECONDS_TO_START = 180
-SECONDS_TO_STOP = 20
-MEGABYTES_OF_HEAP = 400
+START_TIMEOUT = 180
+STOP_TIMEOUT = 20
+HEAP_MEGABYTES = 400
 
 
 @dataclass(frozen=True, slots=True)
 class Node:
-    """One node: its name, address, and process."""
+    """A cluster node and its process."""
 
     name: str
     url: str
     process: subprocess.Popen[bytes]
 
     def kill(self) -> None:
-        """Ends it as a power cut would."""
+        """Kill the node without a clean shutdown."""
         self.process.kill()
         self.process.wait()
 
 
 @contextmanager
 def cluster(nodes: int = 1) -> Iterator[list[Node]]:
-    """A cluster of so many nodes, which is gone afterwards with all it held. Raises RuntimeError when it does not
-    start, or Java or Maven is not there."""
+    """Start a temporary cluster, and delete it and its data on exit.
+
+    Raises RuntimeError if it does not start, or if Java or Maven is missing.
+    """
     java = _java()
     jars = _jars()
     folder = Path(tempfile.mkdtemp(prefix="signpost-cluster-"))
@@ -51,12 +57,12 @@ def cluster(nodes: int = 1) -> Iterator[list[Node]]:
     try:
         for name, http, transport in zip(names, https, transports, strict=True):
             command = [
-                java, f"-Xms{MEGABYTES_OF_HEAP}m", f"-Xmx{MEGABYTES_OF_HEAP}m", "-XX:+UseSerialGC", "-cp", f"{jars}/*",
+                java, f"-Xms{HEAP_MEGABYTES}m", f"-Xmx{HEAP_MEGABYTES}m", "-XX:+UseSerialGC", "-cp", f"{jars}/*",
                 str(HERE / "SearchNode.java"), name, str(folder / name), str(http), str(transport),
                 ",".join(f"127.0.0.1:{port}" for port in transports), ",".join(names),
             ]  # fmt: skip
             with (folder / f"{name}.log").open("wb") as log:
-                # A session of its own: Ctrl-C is for us, and we stop the nodes in order.
+                # Use a new process session, so that Ctrl-C reaches only this process, which stops the nodes cleanly.
                 process = subprocess.Popen(command, stdout=log, stderr=log, cwd=folder, start_new_session=True)  # noqa: S603 our own words
             started.append(Node(name, f"http://127.0.0.1:{http}", process))
         _wait_for(started, folder)
@@ -66,28 +72,28 @@ def cluster(nodes: int = 1) -> Iterator[list[Node]]:
             node.process.terminate()
         for node in started:
             try:
-                node.process.wait(SECONDS_TO_STOP)
+                node.process.wait(STOP_TIMEOUT)
             except subprocess.TimeoutExpired:
                 node.kill()
         shutil.rmtree(folder, ignore_errors=True)
 
 
 def _wait_for(nodes: list[Node], folder: Path) -> None:
-    """Until all nodes have found each other."""
-    until = time.monotonic() + SECONDS_TO_START
+    """Wait until all nodes have joined the cluster."""
+    deadline = time.monotonic() + START_TIMEOUT
     health = f"{nodes[0].url}/_cluster/health?wait_for_nodes={len(nodes)}&timeout=5s"
-    while time.monotonic() < until:
+    while time.monotonic() < deadline:
         for node in nodes:
             if node.process.poll() is not None:
-                end = (folder / f"{node.name}.log").read_text(errors="replace")[-2000:]
-                raise RuntimeError(f"{node.name} of the search cluster ended:\n{end}")
+                log_tail = (folder / f"{node.name}.log").read_text(errors="replace")[-2000:]
+                raise RuntimeError(f"{node.name} of the search cluster ended:\n{log_tail}")
         try:
-            with urllib.request.urlopen(health, timeout=10) as answer:  # noqa: S310 our own address
-                if answer.status == 200:
+            with urllib.request.urlopen(health, timeout=10) as response:  # noqa: S310 our own address
+                if response.status == 200:
                     return
         except (urllib.error.URLError, TimeoutError, ConnectionError):
             time.sleep(0.5)
-    raise RuntimeError(f"The search cluster did not start within {SECONDS_TO_START} seconds.")
+    raise RuntimeError(f"The search cluster did not start within {START_TIMEOUT} seconds.")
 
 
 def _java() -> str:
@@ -99,13 +105,15 @@ def _java() -> str:
 
 
 def _jars() -> Path:
-    """The folder of OpenSearch's packages, fetched by Maven the first time and when ops/pom.xml changed. OPENSEARCH names
-    another version of them (3.3.2.0 needs Java 21)."""
+    """Return the folder of OpenSearch JARs, fetching them with Maven on first use or when ops/pom.xml changes.
+
+    The OPENSEARCH environment variable selects another version (3.3.2.0 needs Java 21).
+    """
     pom = (HERE / "pom.xml").read_bytes()
     version = os.environ.get("OPENSEARCH", "")
     jars = JARS / (version or "default")
-    done = jars / "pom.xml"
-    if not done.exists() or done.read_bytes() != pom:
+    marker = jars / "pom.xml"
+    if not marker.exists() or marker.read_bytes() != pom:
         maven = shutil.which("mvn")
         if not maven:
             raise RuntimeError("Fetching the search cluster needs Maven (on Debian: maven).")
@@ -113,23 +121,23 @@ def _jars() -> Path:
         command = [maven, "-q", "-B", "-f", str(HERE / "pom.xml"), "dependency:copy-dependencies"]
         chosen = [f"-Dopensearch={version}"] if version else []
         subprocess.run([*command, *chosen, f"-DoutputDirectory={jars}"], check=True, stdout=sys.stderr)  # noqa: S603 our own words
-        done.write_bytes(pom)
+        marker.write_bytes(pom)
     return jars
 
 
 def _free_ports(number: int) -> list[int]:
     sockets = [socket.socket() for _ in range(number)]
     try:
-        for each in sockets:
-            each.bind(("127.0.0.1", 0))
-        return [each.getsockname()[1] for each in sockets]
+        for sock in sockets:
+            sock.bind(("127.0.0.1", 0))
+        return [sock.getsockname()[1] for sock in sockets]
     finally:
-        for each in sockets:
-            each.close()
+        for sock in sockets:
+            sock.close()
 
 
 def main(nodes: int, command: list[str]) -> int:
-    """Runs `command` with TEST_SEARCH_URL naming a new cluster; without one, shows its address until Ctrl-C."""
+    """Run `command` with TEST_SEARCH_URL set to a new cluster. With no command, print its URL and wait for Ctrl-C."""
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     try:
         with cluster(nodes) as started:
@@ -141,8 +149,8 @@ def main(nodes: int, command: list[str]) -> int:
             signal.pause()
     except KeyboardInterrupt:
         pass
-    except RuntimeError as trouble:
-        print(trouble, file=sys.stderr)  # noqa: T201
+    except RuntimeError as error:
+        print(error, file=sys.stderr)  # noqa: T201
         return 1
     return 0
 

@@ -22,7 +22,7 @@ from governance.models import Document, Edition
 from governance.states import EditionState
 from localoffer.lib.outline import Bullets, Heading, Paper, Paragraph, Part, CommentExtract, Table
 from localoffer.reports import governance_port
-from localoffer.reports.governance_port import NotPlacedError, Standing
+from localoffer.reports.governance_port import NotPlacedError, ApprovalStatus
 
 # The system creates the draft, and the document's lead officer submits it.
 BY = System("local-offer")
@@ -72,15 +72,15 @@ class GovernanceBoards:
             raise NotPlacedError(str(error)) from error
         return page
 
-    def standing(self, page: Page) -> Standing:
+    def standing(self, page: Page) -> ApprovalStatus:
         edition = Edition.objects.filter(page_id=page.pk).select_related("document").first()
         if edition is None or edition.state == EditionState.DRAFTING:
-            return Standing("Not yet submitted for approval.")
+            return ApprovalStatus("Not yet submitted for approval.")
         if approval_status.is_public(edition):
-            return Standing("Approved.", edition.get_absolute_url())
+            return ApprovalStatus("Approved.", edition.get_absolute_url())
         if edition.state == EditionState.IN_GOVERNANCE:
-            return Standing("Awaiting approval.")
-        return Standing("")
+            return ApprovalStatus("Awaiting approval.")
+        return ApprovalStatus("")
 
     def pdf(self, paper: Paper, standing: str, request: HttpRequest) -> bytes | None:
         if not PDF.is_possible():

@@ -13,7 +13,7 @@ from wagtail.models import Page
 from localoffer.feedback.selectors import get_latest_change
 from localoffer.listings.sessions import group_by_day, first_per_listing, get_week, get_weekend_sessions
 from localoffer.schedules.school_calendar import school_calendar
-from localoffer.search.browse import ages, areas_of_need, first_needs
+from localoffer.search.browse import get_age_links, get_need_area_links, get_common_need_links
 from search.crisis import detection as crisis_detection
 from search.lib import dates
 from search.lib.request_cache import while_answering
@@ -108,9 +108,9 @@ class HomePage(Page):
         this_weekend = get_weekend_sessions(days, now.date())[:MAX_WEEKEND_SESSIONS]
         return context | {
             "ways_on": get_navigation_links(things_this_week=len(tuple(first_per_listing(this_week)))),
-            "ages": ages(),
-            "needs": first_needs(),
-            "areas": areas_of_need(),
+            "ages": get_age_links(),
+            "needs": get_common_need_links(),
+            "areas": get_need_area_links(),
             "weekend": this_weekend,
             "public_holidays": [day.on for day in group_by_day(this_weekend) if day.is_public_holiday],
             "last_change": get_latest_change(),

@@ -86,8 +86,8 @@ def _submit(request: HttpRequest, form: Form, save: Callable[[], list[User]], su
         return False
     try:
         accounts = save()
-    except ActionError as refused:
-        for reason in refused.reasons:
+    except ActionError as error:
+        for reason in error.reasons:
             form.add_error(None, reason)
         return False
     failed = [account.email for account in accounts if not emails.send_password_link(account)]

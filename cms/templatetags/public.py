@@ -1,4 +1,4 @@
-"""Lets the account pages, which are in Django's template language, look like the public ones."""
+"""Template tags that give the account pages, which use Django templates, the public site's design."""
 
 from typing import Any
 
@@ -15,13 +15,13 @@ register = template.Library()
 
 @register.simple_tag(takes_context=True)
 def site(context: template.Context) -> SiteSettings:
-    """The names and contacts of this site."""
+    """Return the site settings."""
     return site_settings(context.get("request"))
 
 
 @register.simple_tag(takes_context=True)
 def public_part(context: template.Context, name: str) -> SafeString:
-    """A part of the public pages: `{% public_part "components/site_header.html" %}`."""
+    """Render a public Jinja template: `{% public_part "components/site_header.html" %}`."""
     request = context.get("request")
     rendered = render_to_string(name, {"site": site_settings(request)}, request)
     return mark_safe(rendered)  # noqa: S308 (rendered by a template, which has escaped what it shows)
@@ -29,8 +29,7 @@ def public_part(context: template.Context, name: str) -> SafeString:
 
 @register.filter
 def govuk_input(field: BoundField) -> SafeString:
-    """The field's input with the Design System's classes, and without a placeholder, which would vanish
-    just when it is needed."""
+    """Render the field with GOV.UK Design System classes. Placeholders are removed because they vanish on input."""
     field.field.widget.attrs.pop("placeholder", None)
     extra: dict[str, Any] = {"class": "govuk-checkboxes__input" if is_checkbox(field) else "govuk-input"}
     if field.errors and not is_checkbox(field):

@@ -1,4 +1,4 @@
-"""What every public template can use: the GOV.UK macros, addresses, formats, the site's own names."""
+"""The Jinja environment for public pages: GOV.UK macros, global functions and filters."""
 
 from typing import Any
 
@@ -16,70 +16,71 @@ from wagtail.jinja2tags import WagtailCoreExtension
 
 from cms.models import SiteSettings
 from cms.templating import filters, navigation
-from cms.templating.linkify import with_ways_to_reach
+from cms.templating.linkify import linkify_contacts
 from governance.files import snapshot_html
 from localoffer.listings.related import get_listings_for_guide
 from localoffer.search import browse
 from localoffer.shortlist.cookie import MyList, my_list
 from signpost.blocks import contents
 
-LAST_KNOWN = "cms.site-settings"
+CACHE_KEY = "cms.site-settings"
 
 
 def site_settings(request: HttpRequest | None) -> SiteSettings:
-    """The names and contacts of the site `request` asks for. Without a request, or a database to ask,
-    the ones last seen: an error page must never depend on what has just failed."""
+    """Return the settings for the request's site.
+
+    Falls back to the last cached settings without a request or a database, so that error pages still render.
+    """
     if request is not None:
         try:
-            known = SiteSettings.for_request(request)
+            current = SiteSettings.for_request(request)
         except (DatabaseError, DisallowedHost, SiteSettings.DoesNotExist):
             pass
         else:
-            cache.set(LAST_KNOWN, known, timeout=None)
-            return known
-    return cache.get(LAST_KNOWN) or SiteSettings()
+            cache.set(CACHE_KEY, current, timeout=None)
+            return current
+    return cache.get(CACHE_KEY) or SiteSettings()
 
 
 @pass_context
-def _site_settings_of_page(context: Context) -> SiteSettings:
+def _context_site_settings(context: Context) -> SiteSettings:
     return site_settings(context.get("request"))
 
 
 @pass_context
-def _my_list_of_page(context: Context) -> MyList:
-    """An error page may have no request."""
+def _context_my_list(context: Context) -> MyList:
+    """Return the visitor's list. Error pages may have no request."""
     return my_list(context.get("request"))
 
 
-def address(name: str, /, *args: Any, **kwargs: Any) -> str:
-    """The address called `name`: `url("localoffer:service", slug=service.slug)`."""
+def reverse_url(name: str, /, *args: Any, **kwargs: Any) -> str:
+    """Reverse a URL: `url("localoffer:service", slug=service.slug)`."""
     return reverse(name, args=args, kwargs=kwargs)
 
 
 def environment(**options: Any) -> Environment:
-    """The Jinja environment of the public pages."""
     options["loader"] = ChoiceLoader(
         [options["loader"], PrefixLoader({"govuk_frontend_jinja": PackageLoader("govuk_frontend_jinja")})]
     )
     env = Environment(**options, trim_blocks=True, lstrip_blocks=True)  # noqa: S701 (Django sets autoescape)
     env.add_extension(WagtailCoreExtension)
     env.add_extension(WagtailImagesExtension)
-    globals_of_ours: dict[str, Any] = {
+    template_globals: dict[str, Any] = {
         "static": static,
-        "url": address,
-        "site_settings": _site_settings_of_page,
+        "url": reverse_url,
+        "site_settings": _context_site_settings,
         "header_links": navigation.header_links,
         "footer_links": navigation.footer_links,
         "contents": contents,
         "json_script": json_script,
-        "my_list": _my_list_of_page,
-        "browse_links": browse.front,
-        "guides_by_topic": browse.shelves,
+        "my_list": _context_my_list,
+        "browse_links": browse.get_browse_links,
+        "guides_by_topic": browse.group_guides_by_topic,
         "services_that_help": get_listings_for_guide,
         "snapshot_html": snapshot_html.with_linked_images,
         "snapshot_attachments": snapshot_html.list_attachments,
         "with_contents": snapshot_html.with_contents,
     }
-    env.globals.update(globals_of_ours)
-    env.filters.update(filters.FILTERS | {"with_ways_to_reach": with_ways_to_reach})
+    env.globals.update(template_globals)
+    env.filters.update(filters.FILTERS | {"with_ways_to_reach": linkify_contacts})
     return env

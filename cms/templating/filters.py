@@ -1,5 +1,7 @@
-"""How dates, times, miles and numbers are said on public pages: pure functions, values in, words out. What
-the directory says of itself (times of day, money) it says in `localoffer.lib.formatting`, and search how far it is."""
+"""Template filters that format dates, times, distances and numbers.
+
+Times of day and money use `localoffer.lib.formatting`, and distances use the search app's formatting.
+"""
 
 import re
 from collections.abc import Callable
@@ -23,35 +25,37 @@ def _local(value: Moment) -> Moment:
 
 
 def long_date(value: date | datetime | None) -> str:
-    """`14 October 2026`; nothing for no date."""
+    """Format as `14 October 2026`. None gives an empty string."""
     return format_date(_local(value)) if value else ""
 
 
 def day_date(value: date | datetime | None) -> str:
-    """`Saturday 28 November`: for dates soon enough to need no year."""
+    """Format as `Saturday 28 November`, for dates near enough to need no year."""
     return format_weekday_day_month(_local(value)) if value else ""
 
 
 def short_day(value: date) -> str:
-    """`Sat 28`: for days side by side."""
+    """Format as `Sat 28`."""
     return f"{value:%a} {value.day}"
 
 
 def clock(value: time | datetime | None) -> str:
-    """`10am`, `2:30pm`, `midday`, `midnight`, in local time."""
+    """Format in local time as `10am`, `2:30pm`, `midday` or `midnight`."""
     if value is None:
         return ""
     return directory_wording.clock(_local(value).time() if isinstance(value, datetime) else value)
 
 
 def when(value: datetime | None) -> str:
-    """`Saturday 28 November, 10am`."""
+    """Format as `Saturday 28 November, 10am`."""
     return f"{day_date(value)}, {clock(value)}" if value else ""
 
 
 def ago(value: date | datetime | None, today: date) -> str:
-    """How long before `today`: `today`, `yesterday`, `5 days ago`, `3 weeks ago`, `4 months ago`, `2 years ago`.
-    A day still to come is said as a date."""
+    """Format relative to `today`: `today`, `yesterday`, `5 days ago`, `3 weeks ago`, `4 months ago`, `2 years ago`.
+
+    A future day is formatted as a date.
+    """
     if value is None:
         return ""
     day = _local(value)
@@ -62,7 +66,7 @@ def ago(value: date | datetime | None, today: date) -> str:
     if days < 2:
         return ("today", "yesterday")[days]
     for length, name in ((365, "year"), (30, "month"), (7, "week"), (1, "day")):
-        # Up to two of a larger unit, the smaller one says more: 10 days, 6 weeks.
+        # Below two of a unit, the next smaller unit is more informative: 10 days, 6 weeks.
         if days >= length * (2 if length > 1 else 1):
             count = days // length
             return f"{count} {name}{'s' if count > 1 else ''} ago"
@@ -70,13 +74,13 @@ def ago(value: date | datetime | None, today: date) -> str:
 
 
 def text_number(value: str | None) -> str:
-    """The five-digit number that words such as `Text SHOUT to 85258` tell people to text, if there is one."""
-    found = re.search(r"(?<!\d)\d{5}(?!\d)", value or "")
-    return found.group() if found else ""
+    """Return the five-digit SMS short code in text such as `Text SHOUT to 85258`, or an empty string."""
+    match = re.search(r"(?<!\d)\d{5}(?!\d)", value or "")
+    return match.group() if match else ""
 
 
 def plural(count: int, one: str, many: str = "") -> str:
-    """`1 result`, `23 results`."""
+    """Format as `1 result` or `23 results`."""
     return f"{count:,} {one if count == 1 else many or one + 's'}"
 
 

@@ -10,7 +10,7 @@ from django.urls import reverse
 from wagtail.admin.ui.components import Component
 
 from localoffer.admin import todo
-from localoffer.coverage.selectors import Standing, checklist
+from localoffer.coverage.selectors import CoverageStatus, get_checklist
 from localoffer.imports.actions.plan import UNDECIDED
 from localoffer.models import Comment, ImportPlan, PaperRequest, SafeguardingAlert
 from search.crisis import checks as crisis_checks
@@ -88,8 +88,8 @@ def _editor_lines(today: date) -> Iterator[Line]:
         yield count, noun, description, reverse(url_name)
     for what, description, url_name in todo.find_overdue_reports(today=today):
         yield 1, what, description, reverse(url_name)
-    for status, count in checklist().counts.items():
-        if count and status != Standing.COVERED:
+    for status, count in get_checklist().counts.items():
+        if count and status != CoverageStatus.COVERED:
             yield (
                 count,
                 "requirement",

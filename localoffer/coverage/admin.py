@@ -1,4 +1,4 @@
-"""The editors' screens of the coverage checklist: what to write next, and the rows with what each needs."""
+"""Admin views for the coverage checklist and its requirements."""
 
 from typing import Any
 
@@ -11,14 +11,14 @@ from wagtail.admin.viewsets.model import ModelViewSet
 from wagtail.admin.widgets.button import HeaderButton
 
 from localoffer.admin_base.views import AdminScreen
-from localoffer.coverage.selectors import checklist
+from localoffer.coverage.selectors import get_checklist
 from localoffer.models import CoverageRow
 
 
 class WriteNextView(AdminScreen, TemplateView):
-    """What is missing, what is thin, and what each row needs beside what it has."""
+    """List the missing and partly covered requirements, with the content that each needs."""
 
-    model = CoverageRow  # whose permissions guard the screen
+    model = CoverageRow  # for permission checks
     page_title = "Coverage checklist"
     header_icon = "tasks"
     template_name = "localoffer/admin/coverage/index.html"
@@ -30,14 +30,19 @@ class WriteNextView(AdminScreen, TemplateView):
         return [HeaderButton("Edit requirements", reverse(self.rows_url_name), icon_name="list-ul")]
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        found = checklist()
+        result = get_checklist()
         may_change = self.permission_policy.user_has_permission(self.request.user, "change")
-        held = {"lines": found.lines, "counts": found.counts, "to_write": found.to_write, "may_change": may_change}
-        return super().get_context_data(**held, **kwargs)
+        context = {
+            "lines": result.lines,
+            "counts": result.counts,
+            "to_write": result.to_write,
+            "may_change": may_change,
+        }
+        return super().get_context_data(**context, **kwargs)
 
 
 class RowForm(WagtailAdminModelForm):
-    """A row. Its code stays as it is: listings and guides count by it."""
+    """Edit a requirement. Its code cannot change, because listings and guides refer to it."""
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

@@ -15,34 +15,37 @@ from localoffer.privacy.masking import get_text_masker
 from search.lib import dates
 from search.lib.dates import AcademicYear
 
-# Rows of the checklist that each page is about.
-OF_THE_REPORT = ("LO48", "LO52")
-OF_THE_STATEMENT = ("LO53",)
-A_YEAR = timedelta(days=365)  # as often as the law asks for one
+# The checklist rows that each generated page covers.
+REPORT_ROWS = ("LO48", "LO52")
+STATEMENT_ROWS = ("LO53",)
+REPORT_INTERVAL = timedelta(days=365)  # the law requires a report every year
 
 
-def counted() -> Iterator[tuple[str, str, str]]:
-    """(code, name, address): last school year's report once it is frozen, and until then the one before for the year that
-    it holds; the statement while it says what it has to and its review is not overdue."""
+def get_generated_pages() -> Iterator[tuple[str, str, str]]:
+    """Yield (row code, name, URL) for the generated pages that count towards the checklist.
+
+    Last academic year's report counts once published; the one before counts for a year from its publication. The
+    short breaks statement counts while it is complete and not overdue for review.
+    """
     today = dates.today()
     last = AcademicYear.of(today).before
-    holds = Q(begins=last.begins) | Q(begins=last.before.begins, frozen_on__gt=today - A_YEAR)
-    report = AnnualReport.objects.latest_versions().filter(holds).first()
+    is_current = Q(begins=last.begins) | Q(begins=last.before.begins, frozen_on__gt=today - REPORT_INTERVAL)
+    report = AnnualReport.objects.latest_versions().filter(is_current).first()
     if report:
-        yield from ((code, str(report), report.get_absolute_url()) for code in OF_THE_REPORT)
+        yield from ((code, str(report), report.get_absolute_url()) for code in REPORT_ROWS)
     statement = ShortBreaksStatement.objects.first()
     if statement and statement.is_written() and not statement.is_overdue(today):
-        yield from ((code, str(statement), reverse("localoffer:short-breaks-statement")) for code in OF_THE_STATEMENT)
+        yield from ((code, str(statement), reverse("localoffer:short-breaks-statement")) for code in STATEMENT_ROWS)
 
 
-class Standing(StrEnum):
+class CoverageStatus(StrEnum):
     COVERED = "covered"
     THIN = "thin"
     MISSING = "missing"
 
 
 @dataclass(frozen=True, slots=True)
-class Counted:
+class CoveringItem:
     """A public listing or guide that counts towards a row."""
 
     name: str
@@ -50,16 +53,16 @@ class Counted:
 
 
 @dataclass(frozen=True, slots=True)
-class Line:
-    """One row with what counts towards it."""
+class RowCoverage:
+    """A checklist row with the listings and guides that count towards it."""
 
     row: CoverageRow
-    listings: tuple[Counted, ...]
-    guides: tuple[Counted, ...]
+    listings: tuple[CoveringItem, ...]
+    guides: tuple[CoveringItem, ...]
 
     @property
-    def standing(self) -> Standing:
-        return standing(
+    def standing(self) -> CoverageStatus:
+        return get_coverage_status(
             listings=len(self.listings),
             guides=len(self.guides),
             listings_needed=self.row.listings_needed,
@@ -68,7 +71,7 @@ class Line:
 
     @property
     def lacks(self) -> str:
-        """What to write next: “2 more listings and 1 more guide”; nothing when it is covered."""
+        """The shortfall, such as “2 more listings and 1 more guide”. Empty if the row is covered."""
         short = (
             (self.row.listings_needed - len(self.listings), "listing"),
             (self.row.guides_needed - len(self.guides), "guide"),
@@ -78,67 +81,69 @@ class Line:
 
 @dataclass(frozen=True, slots=True)
 class Checklist:
-    """Every row, in order."""
+    """The coverage of every row, in order."""
 
-    lines: tuple[Line, ...]
+    lines: tuple[RowCoverage, ...]
 
-    def of(self, standing: Standing) -> tuple[Line, ...]:
+    def of(self, standing: CoverageStatus) -> tuple[RowCoverage, ...]:
         return tuple(line for line in self.lines if line.standing == standing)
 
     @property
     def counts(self) -> dict[str, int]:
-        return {each.value: len(self.of(each)) for each in Standing}
+        return {status.value: len(self.of(status)) for status in CoverageStatus}
 
     @property
-    def groups(self) -> tuple[tuple[str, tuple[Line, ...]], ...]:
-        """The rows under the names of their groups."""
-        ordered = sorted(self.lines, key=lambda line: self._first(line.row.group))
+    def groups(self) -> tuple[tuple[str, tuple[RowCoverage, ...]], ...]:
+        """The rows as (group name, rows) pairs."""
+        ordered = sorted(self.lines, key=lambda line: self._group_position(line.row.group))
         return tuple((group, tuple(lines)) for group, lines in groupby(ordered, key=lambda line: line.row.group))
 
     @property
-    def to_write(self) -> tuple[Line, ...]:
-        """What is missing, then what is thin; what the law requires before what it advises."""
-        wanting = (*self.of(Standing.MISSING), *self.of(Standing.THIN))
-        return tuple(sorted(wanting, key=lambda line: (line.row.duty != "must", line.standing != Standing.MISSING)))
+    def to_write(self) -> tuple[RowCoverage, ...]:
+        """The rows that need content: statutory duties before guidance, and missing before partly covered."""
+        incomplete = (*self.of(CoverageStatus.MISSING), *self.of(CoverageStatus.THIN))
+        return tuple(
+            sorted(incomplete, key=lambda line: (line.row.duty != "must", line.standing != CoverageStatus.MISSING))
+        )
 
-    def _first(self, group: str) -> int:
-        return next(at for at, line in enumerate(self.lines) if line.row.group == group)
+    def _group_position(self, group: str) -> int:
+        return next(position for position, line in enumerate(self.lines) if line.row.group == group)
 
 
-def standing(*, listings: int, guides: int, listings_needed: int, guides_needed: int) -> Standing:
-    """Covered when there are enough of both, missing when there is neither, else thin."""
+def get_coverage_status(*, listings: int, guides: int, listings_needed: int, guides_needed: int) -> CoverageStatus:
+    """Return COVERED if there are enough listings and guides, MISSING if there are none, and otherwise THIN."""
     if listings >= listings_needed and guides >= guides_needed:
-        return Standing.COVERED
-    return Standing.THIN if listings or guides else Standing.MISSING
+        return CoverageStatus.COVERED
+    return CoverageStatus.THIN if listings or guides else CoverageStatus.MISSING
 
 
-def checklist() -> Checklist:
-    """As the public records stand now, in as many queries however many there are."""
-    listings, guides = _listings(), _guides()
+def get_checklist() -> Checklist:
+    """Return the current coverage, in a fixed number of queries."""
+    listings, guides = _listings_by_row(), _guides_by_row()
     return Checklist(
         tuple(
-            Line(row, tuple(listings.get(row.code, ())), tuple(guides.get(row.code, ())))
+            RowCoverage(row, tuple(listings.get(row.code, ())), tuple(guides.get(row.code, ())))
             for row in CoverageRow.objects.all()
         )
     )
 
 
-def _listings() -> dict[str, list[Counted]]:
-    found: dict[str, list[Counted]] = defaultdict(list)
+def _listings_by_row() -> dict[str, list[CoveringItem]]:
+    items: dict[str, list[CoveringItem]] = defaultdict(list)
     public = Service.objects.published().not_over(dates.today()).exclude(statutory=[]).order_by("name", "pk")
-    masked = {each.pk: get_text_masker(each)(each.name) for each in public.needing_masking().with_secrets()}
+    masked = {service.pk: get_text_masker(service)(service.name) for service in public.needing_masking().with_secrets()}
     for key, name, slug, codes in public.values_list("pk", "name", "slug", "statutory"):
         for code in dict.fromkeys(codes):
-            found[code].append(Counted(masked.get(key, name), reverse("localoffer:service", args=[slug])))
-    return found
+            items[code].append(CoveringItem(masked.get(key, name), reverse("localoffer:service", args=[slug])))
+    return items
 
 
-def _guides() -> dict[str, list[Counted]]:
-    """Guides, and the pages made from the records, which explain as guides do."""
-    found: dict[str, list[Counted]] = defaultdict(list)
+def _guides_by_row() -> dict[str, list[CoveringItem]]:
+    """Return guides by row code. Generated pages count as guides."""
+    items: dict[str, list[CoveringItem]] = defaultdict(list)
     for guide in GuidePage.objects.live().public().exclude(statutory=[]).order_by("title", "pk"):
         for code in dict.fromkeys(guide.statutory):
-            found[code].append(Counted(guide.title, guide.address))
-    for code, name, address in counted():
-        found[code].append(Counted(name, address))
-    return found
+            items[code].append(CoveringItem(guide.title, guide.address))
+    for code, name, url in get_generated_pages():
+        items[code].append(CoveringItem(name, url))
+    return items

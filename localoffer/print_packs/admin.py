@@ -1,4 +1,4 @@
-"""The log of what people without the internet asked for, each with the pack to print, until it is sent."""
+"""Admin views for logging and fulfilling requests for printed copies."""
 
 from typing import Any
 
@@ -12,17 +12,17 @@ from wagtail.admin.widgets.button import HeaderButton
 from localoffer.admin_base.tables import DayColumn
 from localoffer.admin_base.views import ListViewSet
 from localoffer.models import PaperRequest
-from localoffer.print_packs.selectors import asked_by
+from localoffer.print_packs.selectors import filters_for_request
 
 
 class PaperEditView(generic.EditView):
-    """One request, with the way to its pack."""
+    """Edit a request, with a link to its print pack."""
 
     @cached_property
     def header_more_buttons(self) -> list[Any]:
         return [
             *super().header_more_buttons,
-            HeaderButton("Print pack", asked_by(self.object).href, icon_name="doc-full"),
+            HeaderButton("Print pack", filters_for_request(self.object).href, icon_name="doc-full"),
         ]
 
 

@@ -1,5 +1,7 @@
-"""Packs for print: the public listings about a need or a topic, for an age, in an area, on one page without links to follow; for
-people without the internet, and for who helps them (users, L9)."""
+"""Print packs: public listings filtered by need, topic, age and area, on one self-contained page.
+
+They are for people without internet access, and those who support them.
+"""
 
 import re
 from dataclasses import dataclass, replace
@@ -13,17 +15,19 @@ from django.urls import reverse
 from localoffer.listings.freshness import load_rules
 from localoffer.models import PaperRequest, Reach, Service
 from localoffer.privacy.masking import masked
-from localoffer.search.presenters import Step
-from localoffer.shortlist.presenters import Saved, saved
+from localoffer.search.presenters import SearchLink
+from localoffer.shortlist.presenters import SavedListing, build_saved_listing
 
-MOST = 60
-DAYS_KEPT = 28
+MAX_LISTINGS = 60
+ADDRESS_RETENTION_DAYS = 28
 
 
 @dataclass(frozen=True, slots=True)
-class Asked:
-    """For whom a pack is: a need or a topic with all below it, an age, a postcode district; each may be left open. `part`
-    is the number of a part of it; whatever else stands there is the first."""
+class PackFilters:
+    """A pack's optional filters: need or topic (including child terms), age and postcode district.
+
+    `part` is the page number. An invalid value selects the first page.
+    """
 
     need: str = ""
     topic: str = ""
@@ -34,7 +38,7 @@ class Asked:
 
     @property
     def href(self) -> str:
-        given = {
+        values = {
             "need": self.need,
             "topic": self.topic,
             "age": self.age,
@@ -42,55 +46,55 @@ class Asked:
             "large": "yes" if self.large else "",
             "part": self.part,
         }
-        said = {name: value for name, value in given.items() if value not in ("", None)}
-        return f"{reverse('localoffer:print-pack')}?{urlencode(said)}"
+        parameters = {name: value for name, value in values.items() if value not in ("", None)}
+        return f"{reverse('localoffer:print-pack')}?{urlencode(parameters)}"
 
 
 @dataclass(frozen=True, slots=True)
 class Pack:
-    """At most `MOST` listings by name, how many there are in all, and, where these are more, the parts to print."""
+    """Up to `MAX_LISTINGS` listings in name order, the total count, and links to each part if there are several."""
 
-    saved: tuple[Saved, ...]
+    saved: tuple[SavedListing, ...]
     count: int
-    parts: tuple[Step, ...]
+    parts: tuple[SearchLink, ...]
 
 
-def pack(asked: Asked, *, today: date) -> Pack:
-    """What `asked` finds on the day `today`. Who gives help everywhere is in the pack of every area."""
-    found = Service.objects.published().not_over(today)
+def build_pack(asked: PackFilters, *, today: date) -> Pack:
+    """Return the pack as of `today`. Listings that are not tied to a place appear in every area's pack."""
+    services = Service.objects.published().not_over(today)
     for vocabulary, code in (("need", asked.need), ("topic", asked.topic)):
         if code:
-            found = found.about(vocabulary, [code])
+            services = services.about(vocabulary, [code])
     if asked.age is not None:
-        found = found.for_age(asked.age)
+        services = services.for_age(asked.age)
     if asked.area:
-        here = Q(places__location__postal_code__iregex=rf"^\s*{re.escape(asked.area)}\s*([0-9][A-Za-z]{{2}})?\s*$")
-        found = found.filter(here | Q(places=None) | ~Q(reach=Reach.PLACE))
-    parts = Paginator(found.order_by("name", "pk").distinct().with_parts(), MOST)
-    shown = parts.get_page(asked.part)
-    held = load_rules()
+        in_area = Q(places__location__postal_code__iregex=rf"^\s*{re.escape(asked.area)}\s*([0-9][A-Za-z]{{2}})?\s*$")
+        services = services.filter(in_area | Q(places=None) | ~Q(reach=Reach.PLACE))
+    parts = Paginator(services.order_by("name", "pk").distinct().with_parts(), MAX_LISTINGS)
+    page = parts.get_page(asked.part)
+    review_rules = load_rules()
     steps = (
-        Step(
+        SearchLink(
             f"{part.start_index()} to {part.end_index()}",
             replace(asked, part=str(part.number)).href,
-            is_here=part.number == shown.number,
+            is_here=part.number == page.number,
         )
         for part in parts
     )
     return Pack(
-        saved=tuple(saved(masked(each), held, today) for each in shown),
+        saved=tuple(build_saved_listing(masked(service), review_rules, today) for service in page),
         count=parts.count,
         parts=tuple(steps) if parts.num_pages > 1 else (),
     )
 
 
-def asked_by(request: PaperRequest) -> Asked:
-    """The pack that answers a request."""
+def filters_for_request(request: PaperRequest) -> PackFilters:
+    """Return the pack filters for a print request."""
     need = request.need.code if request.need else ""
-    return Asked(need=need, age=request.age, area=request.area.upper(), large=request.large_print)
+    return PackFilters(need=need, age=request.age, area=request.area.upper(), large=request.large_print)
 
 
-def forget_addresses(*, today: date) -> int:
-    """Erases where things were sent, 28 days after; how many."""
-    old = PaperRequest.objects.filter(sent_on__lte=today - timedelta(days=DAYS_KEPT)).exclude(send_to="")
+def erase_expired_addresses(*, today: date) -> int:
+    """Erase postal addresses 28 days after the pack was sent. Return the number erased."""
+    old = PaperRequest.objects.filter(sent_on__lte=today - timedelta(days=ADDRESS_RETENTION_DAYS)).exclude(send_to="")
     return old.update(send_to="")

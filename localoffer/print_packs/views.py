@@ -1,21 +1,21 @@
-"""A pack for print."""
+"""The print pack page."""
 
 from django import forms
 from django.http import HttpRequest, HttpResponse, QueryDict
 from django.shortcuts import render
 from django.views.decorators.http import require_safe
 
-from localoffer.print_packs.selectors import Asked, pack
+from localoffer.print_packs.selectors import PackFilters, build_pack
 from search import registry
 from search.lib import dates
 from search.lib.request_cache import while_answering
 
-# The vocabularies to choose from, with what stands for all of each.
+# The vocabularies to filter by, each with the label of its empty choice.
 CHOICES = {"need": "Any need", "topic": "Anything"}
 
 
 class PackForm(forms.Form):
-    """For whom it is."""
+    """The filters for a print pack."""
 
     need = forms.ChoiceField(label="What kind of need?", required=False)
     topic = forms.ChoiceField(label="What are you looking for?", required=False)
@@ -38,26 +38,26 @@ class PackForm(forms.Form):
     def __init__(self, data: QueryDict) -> None:
         data, terms = data.copy(), {name: registry.vocabulary(name) for name in CHOICES}
         for name in CHOICES:
-            merged = {before: term.code for term in terms[name] for before in term.formerly}
+            merged = {old_code: term.code for term in terms[name] for old_code in term.formerly}
             code = data.get(name, "")
-            data[name] = merged.get(str(code), code)  # an address that somebody saved
+            data[name] = merged.get(str(code), code)  # a bookmarked URL may use a merged term's code
         super().__init__(data)
-        for name, any_of_them in CHOICES.items():
+        for name, empty_label in CHOICES.items():
             self.fields[name].choices = [  # type: ignore[attr-defined]  # a choice field's
-                ("", any_of_them),
+                ("", empty_label),
                 *((term.code, term.name) for term in terms[name]),
             ]
 
     @property
-    def asked(self) -> Asked:
-        """What was asked for, as far as it can be read."""
-        given = self.cleaned_data
-        return Asked(
-            need=given.get("need", ""),
-            topic=given.get("topic", ""),
-            age=given.get("age"),
-            area=given.get("area", "").strip().upper(),
-            large=given.get("large", False),
+    def asked(self) -> PackFilters:
+        """The valid filters."""
+        data = self.cleaned_data
+        return PackFilters(
+            need=data.get("need", ""),
+            topic=data.get("topic", ""),
+            age=data.get("age"),
+            area=data.get("area", "").strip().upper(),
+            large=data.get("large", False),
             part=self.data.get("part", ""),
         )
 
@@ -66,8 +66,8 @@ class PackForm(forms.Form):
 @while_answering()
 def print_pack(request: HttpRequest) -> HttpResponse:
     form = PackForm(request.GET)
-    is_asked = bool(request.GET) and form.is_valid()
-    found = pack(form.asked, today=dates.today()) if is_asked else None
-    asked = form.asked if is_asked else Asked()
-    context = {"form": form, "pack": found, "asked": asked, "today": dates.today()}
+    is_submitted = bool(request.GET) and form.is_valid()
+    result = build_pack(form.asked, today=dates.today()) if is_submitted else None
+    asked = form.asked if is_submitted else PackFilters()
+    context = {"form": form, "pack": result, "asked": asked, "today": dates.today()}
     return render(request, "localoffer/print_packs/print_pack.html", context)

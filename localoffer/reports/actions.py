@@ -1,4 +1,7 @@
-"""Freezing a report: from then on it says what it said on that day, whatever becomes of the records."""
+"""Publish and correct annual reports, and create drafts for board approval.
+
+Publishing freezes a report: later changes to the underlying records do not affect it.
+"""
 
 from typing import Any
 
@@ -10,25 +13,25 @@ from localoffer.exceptions import ActionError
 from localoffer.lib.outline import as_values
 from localoffer.lib.personal_data import find_personal_data
 from localoffer.models import AnnualReport, OfferReview
-from localoffer.reports.annual_report import annual_report
-from localoffer.reports.governance_port import NotPlacedError, boards
-from localoffer.reports.short_breaks import ShortBreaks, short_breaks, statement_paper
+from localoffer.reports.annual_report import build_annual_report
+from localoffer.reports.governance_port import NotPlacedError, get_boards
+from localoffer.reports.short_breaks import ShortBreaks, build_statement_paper, get_short_breaks
 from search.lib import dates
 from search.lib.dates import AcademicYear
 from signpost.errors import ErrorDetail
 
-# As the boards' side knows them.
+# Values of governance's `Document.Kind`.
 REPORT = "local_offer_report"
 STATEMENT = "short_breaks"
 
 
-def refusals_to_freeze(year: AcademicYear) -> list[str]:
-    """Why the report of `year` cannot be frozen now."""
-    reasons: list[str] = []
+def validate_freeze(year: AcademicYear) -> list[str]:
+    """Return the errors that prevent publishing the report for `year`."""
+    errors: list[str] = []
     if AnnualReport.objects.filter(begins=year.begins).exists():
         return [ErrorDetail(f"The report for {year} has already been published.", code="already_published")]
     if dates.today() <= year.last:
-        reasons.append(
+        errors.append(
             ErrorDetail(
                 f"The school year {year} ends on {year.last:%-d %B %Y}. You can publish its report after that date.",
                 code="year_not_ended",
@@ -36,17 +39,17 @@ def refusals_to_freeze(year: AcademicYear) -> list[str]:
         )
     review = OfferReview.objects.filter(begins=year.begins).first()
     if review is None or review.reviewed_on is None:
-        reasons.append(
+        errors.append(
             ErrorDetail("Complete the Local Offer review first, including the review date.", code="review_required")
         )
-    return reasons
+    return errors
 
 
 @transaction.atomic
-def freeze(year: AcademicYear, *, by: AbstractBaseUser) -> AnnualReport:
-    """Keeps the report as the records make it now; the public can read it from then on. Raises ActionError."""
-    if reasons := refusals_to_freeze(year):
-        raise ActionError.from_errors(reasons)
+def freeze_report(year: AcademicYear, *, by: AbstractBaseUser) -> AnnualReport:
+    """Save and publish a snapshot of the year's report. Raises ActionError."""
+    if errors := validate_freeze(year):
+        raise ActionError.from_errors(errors)
     return _freeze(year, by=by)
 
 
@@ -55,7 +58,7 @@ def _freeze(year: AcademicYear, *, by: AbstractBaseUser, **correction: Any) -> A
     report = AnnualReport.objects.create(
         begins=year.begins,
         **correction,
-        values=as_values(annual_report(year, today=today)),
+        values=as_values(build_annual_report(year, today=today)),
         frozen_on=today,
         frozen_by=by.pk,
     )
@@ -63,8 +66,8 @@ def _freeze(year: AcademicYear, *, by: AbstractBaseUser, **correction: Any) -> A
     return report
 
 
-def refusals_to_correct(report: AnnualReport, *, wrong: str | None = None) -> list[str]:
-    """Why no corrected version can take the place of this one; `wrong` is what was wrong in it, once that is written."""
+def validate_correction(report: AnnualReport, *, wrong: str | None = None) -> list[str]:
+    """Return the errors that prevent correcting `report`. The reason, `wrong`, is validated if it is given."""
     if report.after:
         return [
             ErrorDetail(
@@ -81,40 +84,42 @@ def refusals_to_correct(report: AnnualReport, *, wrong: str | None = None) -> li
 
 
 @transaction.atomic
-def correct(report: AnnualReport, *, wrong: str, by: AbstractBaseUser, withholds: bool = False) -> AnnualReport:
-    """Freezes the report of that year anew, as the records make it now; the old version stays at its address and says so,
-    and says nothing else where this `withholds` it. Raises ActionError."""
-    held = AnnualReport.objects.select_for_update(of=("self",)).get(pk=report.pk)
-    if reasons := refusals_to_correct(held, wrong=wrong):
-        raise ActionError.from_errors(reasons)
-    return _freeze(held.year, by=by, version=held.version + 1, corrects=wrong.strip(), withholds=withholds)
+def correct_report(report: AnnualReport, *, wrong: str, by: AbstractBaseUser, withholds: bool = False) -> AnnualReport:
+    """Publish a new version of the report from the current records. Raises ActionError.
+
+    The old version keeps its URL and shows a notice. If `withholds` is true, it shows only the notice.
+    """
+    locked = AnnualReport.objects.select_for_update(of=("self",)).get(pk=report.pk)
+    if errors := validate_correction(locked, wrong=wrong):
+        raise ActionError.from_errors(errors)
+    return _freeze(locked.year, by=by, version=locked.version + 1, corrects=wrong.strip(), withholds=withholds)
 
 
-def refusals_to_place(report: AnnualReport) -> list[str]:
-    """Why boards cannot be given this report now."""
+def validate_report_draft(report: AnnualReport) -> list[str]:
+    """Return the errors that prevent creating a draft of `report` for approval."""
     return (
         [ErrorDetail("A draft for approval has already been created.", code="draft_exists")] if report.page_id else []
     )
 
 
 @transaction.atomic
-def place(report: AnnualReport, *, by: AbstractBaseUser) -> None:
-    """Makes a draft of its text on which boards can decide. Raises ActionError."""
-    held = AnnualReport.objects.select_for_update(of=("self",)).get(pk=report.pk)
-    if reasons := refusals_to_place(held):
-        raise ActionError.from_errors(reasons)
+def create_report_draft(report: AnnualReport, *, by: AbstractBaseUser) -> None:
+    """Create a draft edition of the report for board approval. Raises ActionError."""
+    locked = AnnualReport.objects.select_for_update(of=("self",)).get(pk=report.pk)
+    if errors := validate_report_draft(locked):
+        raise ActionError.from_errors(errors)
     try:
-        period = str(held.year) if held.version == 1 else f"{held.year}, version {held.version}"
-        follows = held.before.page if held.before else None
-        held.page = boards().place(REPORT, period, held.paper, by, follows=follows)
+        period = str(locked.year) if locked.version == 1 else f"{locked.year}, version {locked.version}"
+        follows = locked.before.page if locked.before else None
+        locked.page = get_boards().place(REPORT, period, locked.paper, by, follows=follows)
     except NotPlacedError as error:
         raise ActionError(str(error), code="draft_not_created") from error
-    held.save(update_fields=["page"])
-    log(instance=held, action="localoffer.report.place", user=by)
+    locked.save(update_fields=["page"])
+    log(instance=locked, action="localoffer.report.place", user=by)
 
 
-def refusals_to_place_statement(held: ShortBreaks) -> list[str]:
-    """Why boards cannot be given the short breaks statement now."""
+def validate_statement_draft(held: ShortBreaks) -> list[str]:
+    """Return the errors that prevent creating a draft of the short breaks statement for approval."""
     if held.statement.is_written():
         return []
     return [
@@ -127,16 +132,18 @@ def refusals_to_place_statement(held: ShortBreaks) -> list[str]:
 
 
 @transaction.atomic
-def place_statement(*, by: AbstractBaseUser) -> None:
-    """Makes a draft of the short breaks statement as it stands, on which boards can decide: one for each month in
-    which it was looked at. Raises ActionError."""
-    held = short_breaks()
-    if reasons := refusals_to_place_statement(held):
-        raise ActionError.from_errors(reasons)
+def create_statement_draft(*, by: AbstractBaseUser) -> None:
+    """Create a draft edition of the short breaks statement for board approval. Raises ActionError.
+
+    There can be one draft for each review month.
+    """
+    breaks = get_short_breaks()
+    if errors := validate_statement_draft(breaks):
+        raise ActionError.from_errors(errors)
     try:
-        period = f"{held.statement.reviewed_on:%B %Y}"
-        held.statement.page = boards().place(STATEMENT, period, statement_paper(held), by)
+        period = f"{breaks.statement.reviewed_on:%B %Y}"
+        breaks.statement.page = get_boards().place(STATEMENT, period, build_statement_paper(breaks), by)
     except NotPlacedError as error:
         raise ActionError(str(error), code="draft_not_created") from error
-    held.statement.save()
-    log(instance=held.statement, action="localoffer.report.place", user=by)
+    breaks.statement.save()
+    log(instance=breaks.statement, action="localoffer.report.place", user=by)

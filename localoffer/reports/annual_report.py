@@ -1,6 +1,8 @@
-"""The annual report of the Local Offer, from the records as they stand: what families said and what came of it, how
-complete and how true the Offer is, what families could not find, and the review of it (Children and Families Act 2014,
-section 30(5) and (6); SEND Regulations 2014, regulations 54 to 57)."""
+"""Build the Local Offer's annual report from the current records.
+
+It covers comments and responses, coverage, freshness, unmet needs and the review (Children and Families Act 2014,
+section 30(5) and (6); SEND Regulations 2014, regulations 54 to 57).
+"""
 
 from collections import Counter
 from collections.abc import Iterator
@@ -8,8 +10,8 @@ from datetime import date
 
 from django.db.models import Count, QuerySet
 
-from localoffer.coverage.selectors import Checklist, Standing, checklist
-from localoffer.lib.outline import Bullets, Heading, Paper, Paragraph, Part, CommentExtract, Table
+from localoffer.coverage.selectors import Checklist, CoverageStatus, get_checklist
+from localoffer.lib.outline import Bullets, CommentExtract, Heading, Paper, Paragraph, Part, Table
 from localoffer.listings.freshness import load_rules
 from localoffer.models import Comment, CommentState, ConsultedGroup, Ground, OfferReview
 from localoffer.privacy.masking import masked_comment
@@ -19,14 +21,14 @@ from search.unmet_needs.disclosure_control import SMALLEST_TOLD
 from search.unmet_needs.report import FACETS, HELD_BACK, unmet_needs
 from signpost.dates import format_date
 
-FACETS_TOLD = ("need", "topic")
+REPORTED_FACETS = ("need", "topic")
 YOU_SAID = "You said"
-TOO_FEW = f"fewer than {SMALLEST_TOLD}, or held back"
+SUPPRESSED_LABEL = f"fewer than {SMALLEST_TOLD}, or held back"
 
 
-def annual_report(year: AcademicYear, *, today: date) -> Paper:
-    """The report of `year` as it is on `today`: comments are those of the year, all else is as it stands."""
-    comments, held = _CommentsOf(year), checklist()
+def build_annual_report(year: AcademicYear, *, today: date) -> Paper:
+    """Return the report for `year`. Comments and unmet needs cover that year; the rest is as of `today`."""
+    comments, coverage = _CommentsSection(year), get_checklist()
     return Paper(
         title=f"Local Offer annual report {year}",
         subtitle=f"School year {year}: {format_date(year.first)} to {format_date(year.last)}",
@@ -38,7 +40,7 @@ def annual_report(year: AcademicYear, *, today: date) -> Paper:
                 "guides are counted as they stood on that day."
             ),
             *comments.parts(),
-            *_coverage(held),
+            *_coverage(coverage),
             *_freshness(today),
             *_unmet_need(year),
             *_review(year),
@@ -46,8 +48,8 @@ def annual_report(year: AcademicYear, *, today: date) -> Paper:
     )
 
 
-class _CommentsOf:
-    """What came in, what was answered and what changed, all in one year."""
+class _CommentsSection:
+    """The comments received, answered and acted on in one year."""
 
     def __init__(self, year: AcademicYear) -> None:
         self.year = year
@@ -58,32 +60,32 @@ class _CommentsOf:
 
     def parts(self) -> Iterator[Part]:
         answered = self.answered.filter(state=CommentState.ANSWERED).order_by("answered_on", "pk")
-        published = [masked_comment(each) for each in answered.with_secrets()]
+        published = [masked_comment(comment) for comment in answered.with_secrets()]
         yield Heading("What you told us")
         yield Table("Comments of the school year", ("What happened", "Comments"), tuple(self._figures(len(published))))
-        yield from map(_said, published)
+        yield from map(_response_part, published)
         yield Heading("What changed")
-        changed = [masked_comment(each) for each in self.changed.with_secrets()]
-        yield from map(_changed, changed)
+        changed = [masked_comment(comment) for comment in self.changed.with_secrets()]
+        yield from map(_change_part, changed)
         if not changed:
             yield Paragraph("Nothing was changed because of a comment this year.")
 
     def _figures(self, published: int) -> Iterator[tuple[str, str]]:
         yield "Came in", str(self.received.count())
         yield "Answered and published", str(published)
-        grounds = _counted(self.answered.filter(state=CommentState.NOT_PUBLISHED), "ground")
+        grounds = _count_by(self.answered.filter(state=CommentState.NOT_PUBLISHED), "ground")
         for code, label in Ground.choices:
             yield f"Answered, not published: {label[0].lower()}{label[1:]}", str(grounds[code])
-        state = _counted(self.received, "state")
+        state = _count_by(self.received, "state")
         yield "Taken back by whoever wrote it", str(state[CommentState.WITHDRAWN])
         yield "Came in and not answered yet", str(state[CommentState.WAITING] + state[CommentState.REFERRED])
 
 
-def _counted(found: QuerySet[Comment], field: str) -> Counter[str]:
-    return Counter(dict(found.order_by().values_list(field).annotate(Count("pk"))))
+def _count_by(comments: QuerySet[Comment], field: str) -> Counter[str]:
+    return Counter(dict(comments.order_by().values_list(field).annotate(Count("pk"))))
 
 
-def _said(comment: Comment) -> CommentExtract:
+def _response_part(comment: Comment) -> CommentExtract:
     by = f" By {format_date(comment.act_by)}." if comment.act_by else ""
     return CommentExtract(
         comment.pk,
@@ -96,40 +98,40 @@ def _said(comment: Comment) -> CommentExtract:
     )
 
 
-def _changed(comment: Comment) -> CommentExtract:
+def _change_part(comment: Comment) -> CommentExtract:
     where = (("See it at", comment.changed_address),) if comment.changed_address else ()
     return CommentExtract(
         comment.pk, comment.about_name, ((f"We did on {format_date(comment.changed_on)}", comment.changed), *where)
     )
 
 
-def _coverage(held: Checklist) -> Iterator[Part]:
-    counts = held.counts
+def _coverage(coverage: Checklist) -> Iterator[Part]:
+    counts = coverage.counts
     yield Heading("What the Local Offer covers")
     yield Paragraph(
-        f"The checklist has {len(held.lines)} lines of what a Local Offer has to tell. Covered: {counts['covered']}. "
+        f"The checklist has {len(coverage.lines)} lines of what a Local Offer has to tell. Covered: {counts['covered']}. "
         f"Not much yet: {counts['thin']}. Missing: {counts['missing']}. It counts what can be read, not how good it is."
     )
     rows = [
-        (group, *(str(sum(line.standing == each for line in lines)) for each in Standing))
-        for group, lines in held.groups
+        (group, *(str(sum(line.standing == status for line in lines)) for status in CoverageStatus))
+        for group, lines in coverage.groups
     ]
     yield Table("Lines of the checklist", ("Part", "Covered", "Not much yet", "Missing"), tuple(rows))
-    if to_write := held.to_write:
+    if to_write := coverage.to_write:
         yield Heading("What we have to write next", 3)
         yield Bullets(tuple(f"{line.row.plain_words}: {line.lacks}." for line in to_write))
 
 
 def _freshness(today: date) -> Iterator[Part]:
-    found = standing(load_rules(), today=today)
-    whole = found.whole
+    summary = standing(load_rules(), today=today)
+    whole = summary.whole
     yield Heading("How true it is")
     yield Paragraph(
         f"{whole.overdue} of {whole.listings} listings ({whole.percent_overdue}%) were not confirmed by a person for too "
         "long, or never."
     )
     rows = tuple(
-        (share.name, str(share.listings), str(share.overdue), f"{share.percent_overdue}%") for share in found.topics
+        (share.name, str(share.listings), str(share.overdue), f"{share.percent_overdue}%") for share in summary.topics
     )
     if rows:
         yield Table("Listings that are overdue, by topic", ("Topic", "Listings", "Overdue", "Share overdue"), rows)
@@ -137,30 +139,30 @@ def _freshness(today: date) -> Iterator[Part]:
 
 def _unmet_need(year: AcademicYear) -> Iterator[Part]:
     yield Heading("What families could not find")
-    tables = {facet: unmet_needs(facet=facet, by="year", only={}) for facet in FACETS_TOLD}
-    column = next((at for at, name in enumerate(tables["need"].headings) if name == str(year)), None)
+    tables = {facet: unmet_needs(facet=facet, by="year", only={}) for facet in REPORTED_FACETS}
+    column = next((index for index, name in enumerate(tables["need"].headings) if name == str(year)), None)
     if column is None:
         yield Paragraph("Nobody told us this year that they could not find what they needed.")
         return
     yield Paragraph(
-        f"Families pressed “I could not find what I needed” this often: {_told(tables['need'].lines[0].numbers[column])}. We count what was asked for, "
+        f"Families pressed “I could not find what I needed” this often: {_format_count(tables['need'].lines[0].numbers[column])}. We count what was asked for, "
         f"never words or people. Numbers under {SMALLEST_TOLD}, and those that would give one away, are not told."
     )
     for facet, table in tables.items():
-        told = ((line.name, line.numbers[column]) for line in table.lines[1:] if line.numbers[column])
-        rows = tuple((name, _told(number)) for name, number in sorted(told, key=_most))
+        counts = ((line.name, line.numbers[column]) for line in table.lines[1:] if line.numbers[column])
+        rows = tuple((name, _format_count(number)) for name, number in sorted(counts, key=_sort_key))
         if rows:
             yield Table(f"What they looked for: {FACETS[facet].lower()}", (FACETS[facet], "Times"), rows)
 
 
-def _most(told: tuple[str, int | str]) -> tuple[int, str]:
-    """Those asked for most first; what is held back last, in no order of its own."""
-    name, number = told
+def _sort_key(row: tuple[str, int | str]) -> tuple[int, str]:
+    """Sort by descending count. Suppressed counts come last, by name, so that the order reveals nothing."""
+    name, number = row
     return (-number if isinstance(number, int) else 1, name)
 
 
-def _told(number: int | str) -> str:
-    return TOO_FEW if number == HELD_BACK else str(number)
+def _format_count(number: int | str) -> str:
+    return SUPPRESSED_LABEL if number == HELD_BACK else str(number)
 
 
 def _review(year: AcademicYear) -> Iterator[Part]:
@@ -170,29 +172,29 @@ def _review(year: AcademicYear) -> Iterator[Part]:
         yield Paragraph("The review of this school year is not written yet.")
         return
     if review.reviewed_on:
-        again = f" It will be looked at again by {format_date(review.next_on)}." if review.next_on else ""
-        yield Paragraph(f"It was looked at on {format_date(review.reviewed_on)}.{again}")
-    for title, words in (
+        next_review = f" It will be looked at again by {format_date(review.next_on)}." if review.next_on else ""
+        yield Paragraph(f"It was looked at on {format_date(review.reviewed_on)}.{next_review}")
+    for title, text in (
         ("How families took part", review.how_families_took_part),
         ("What is different now", review.what_changed),
         ("Without the internet", review.without_the_internet),
     ):
-        if lines := [line.strip() for line in words.splitlines() if line.strip()]:
+        if lines := [line.strip() for line in text.splitlines() if line.strip()]:
             yield Heading(title, 3)
             yield from map(Paragraph, lines)
-    yield from _asked(review)
+    yield from _consultation_parts(review)
 
 
-def _asked(review: OfferReview) -> Iterator[Part]:
-    asked = list(review.consultations.all())
+def _consultation_parts(review: OfferReview) -> Iterator[Part]:
+    consultations = list(review.consultations.all())
     rows = tuple(
-        (each.group.plain_words, format_date(each.asked_on) if each.asked_on else "", each.how, each.said)
-        for each in asked
+        (item.group.plain_words, format_date(item.asked_on) if item.asked_on else "", item.how, item.said)
+        for item in consultations
     )
     yield Heading("Who was asked", 3)
     if rows:
         yield Table("Who was asked, and what they said", ("Who", "When", "How", "What they said"), rows)
-    named = {each.group_id for each in asked}
-    if left := [group.plain_words for group in ConsultedGroup.objects.all() if group.pk not in named]:
+    consulted = {item.group_id for item in consultations}
+    if not_consulted := [group.plain_words for group in ConsultedGroup.objects.all() if group.pk not in consulted]:
         yield Paragraph("The law lists these too, and they were not asked this year:")
-        yield Bullets(tuple(left))
+        yield Bullets(tuple(not_consulted))

@@ -1,4 +1,4 @@
-"""A report as a file: a table for a spreadsheet, or a PDF."""
+"""Export a report as CSV or PDF."""
 
 import csv
 import io
@@ -7,14 +7,14 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.utils.text import slugify
 
 from localoffer.lib.outline import Paper, as_rows
-from localoffer.reports.governance_port import boards
+from localoffer.reports.governance_port import get_boards
 from signpost.csv_safety import escape_formula
 
 COLUMNS = ("part", "what", "column", "value")
 
 
 def as_csv(paper: Paper) -> str:
-    """One figure or text a row, with a heading row."""
+    """Return CSV with a heading row, then one figure or text per row."""
     file = io.StringIO()
     rows = csv.writer(file)
     rows.writerow(COLUMNS)
@@ -22,19 +22,19 @@ def as_csv(paper: Paper) -> str:
     return file.getvalue()
 
 
-def csv_file(paper: Paper) -> HttpResponse:
-    return _saved(paper, as_csv(paper).encode("utf-8-sig"), "csv", "text/csv; charset=utf-8")
+def csv_response(paper: Paper) -> HttpResponse:
+    return _attachment_response(paper, as_csv(paper).encode("utf-8-sig"), "csv", "text/csv; charset=utf-8")
 
 
-def pdf_file(paper: Paper, worth: str, request: HttpRequest) -> HttpResponse:
-    """Raises Http404 where this machine cannot print."""
-    written = boards().pdf(paper, worth, request)
-    if written is None:
+def pdf_response(paper: Paper, worth: str, request: HttpRequest) -> HttpResponse:
+    """Return the report as a PDF download. Raises Http404 if PDF rendering is unavailable."""
+    content = get_boards().pdf(paper, worth, request)
+    if content is None:
         raise Http404
-    return _saved(paper, written, "pdf", "application/pdf")
+    return _attachment_response(paper, content, "pdf", "application/pdf")
 
 
-def _saved(paper: Paper, content: bytes, ending: str, media_type: str) -> HttpResponse:
+def _attachment_response(paper: Paper, content: bytes, extension: str, media_type: str) -> HttpResponse:
     response = HttpResponse(content, content_type=media_type)
-    response["Content-Disposition"] = f'attachment; filename="{slugify(paper.title)}.{ending}"'
+    response["Content-Disposition"] = f'attachment; filename="{slugify(paper.title)}.{extension}"'
     return response

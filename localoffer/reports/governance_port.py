@@ -1,5 +1,7 @@
-"""What a report needs of the boards' side of the site, which the Local Offer does not know: the app that joins both
-registers it (`cms.integrations.report_approval`)."""
+"""The interface through which reports reach governance, which the Local Offer does not import.
+
+`cms.integrations.report_approval` registers the implementation.
+"""
 
 from dataclasses import dataclass
 from typing import Protocol
@@ -12,12 +14,12 @@ from localoffer.lib.outline import Paper
 
 
 class NotPlacedError(ValueError):
-    """The text could not be put where boards decide on it; says why and what to do."""
+    """The draft could not be created. The message gives the reason and the fix."""
 
 
 @dataclass(frozen=True, slots=True)
-class Standing:
-    """How far the boards are with a text, in a sentence, and where the public reads of it, if it does."""
+class ApprovalStatus:
+    """A draft's approval status as a sentence, and its public URL if it has one."""
 
     words: str
     address: str = ""
@@ -25,29 +27,28 @@ class Standing:
 
 class Boards(Protocol):
     def place(self, kind: str, period: str, paper: Paper, by: AbstractBaseUser, *, follows: Page | None = None) -> Page:
-        """A draft on which boards can decide, with the paper's text; `follows` is the one that it corrects. Raises
-        NotPlacedError."""
+        """Create a draft of `paper` for approval. `follows` is the version that it corrects. Raises NotPlacedError."""
 
-    def standing(self, page: Page) -> Standing:
-        """Of such a draft."""
+    def standing(self, page: Page) -> ApprovalStatus:
+        """Return the approval status of a draft."""
 
     def pdf(self, paper: Paper, standing: str, request: HttpRequest) -> bytes | None:
-        """The paper on the council's own, `standing` said first; None where this machine cannot print."""
+        """Render `paper` on the council's letterhead, with `standing` first. Return None if PDFs are unavailable."""
 
     def can_print(self) -> bool:
-        """Whether this machine makes PDFs."""
+        """Return whether PDF rendering is available."""
 
 
 _registered: list[Boards] = []
 
 
 def register(boards: Boards) -> None:
-    """From now on asks `boards`; the last one registered counts."""
+    """Register an implementation. The last one registered is used."""
     _registered.append(boards)
 
 
-def boards() -> Boards:
-    """Raises LookupError where none is registered."""
+def get_boards() -> Boards:
+    """Return the registered implementation. Raises LookupError if there is none."""
     if not _registered:
         raise LookupError("No app has said where boards decide.")
     return _registered[-1]

@@ -1,5 +1,7 @@
-"""The short breaks statement: what there is, of each kind and for each tier, from the listings; with what the council
-writes beside it, and what is missing (Breaks for Carers of Disabled Children Regulations 2011, SI 2011/707)."""
+"""Build the short breaks statement from the listings and the council's text, and find its gaps.
+
+See the Breaks for Carers of Disabled Children Regulations 2011 (SI 2011/707).
+"""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -12,7 +14,7 @@ from search.lib import dates
 
 EVENING_BEGINS = time(17)
 WEEKEND = ("SA", "SU")
-# The words for each tier, in the statement's own fields.
+# Each tier's heading, and the statement field that holds its eligibility criteria.
 TIERS = {
     Tier.UNIVERSAL: ("Open to all", "universal"),
     Tier.TARGETED: ("Some extra help", "targeted"),
@@ -31,8 +33,8 @@ class Break:
 
 
 @dataclass(frozen=True, slots=True)
-class Range:
-    """What there is of one kind, or for one tier; `words` say who may come."""
+class BreakGroup:
+    """The short breaks of one type or tier. `words` holds a tier's eligibility criteria."""
 
     name: str
     breaks: tuple[Break, ...]
@@ -41,86 +43,88 @@ class Range:
 
 @dataclass(frozen=True, slots=True)
 class ShortBreaks:
-    """The statement as it stands today."""
+    """The statement and the current short break listings."""
 
     statement: ShortBreaksStatement
     breaks: tuple[Break, ...]
 
     @property
-    def by_kind(self) -> tuple[Range, ...]:
+    def by_kind(self) -> tuple[BreakGroup, ...]:
         return tuple(
-            Range(str(label), tuple(each for each in self.breaks if code in each.kinds))
+            BreakGroup(str(label), tuple(item for item in self.breaks if code in item.kinds))
             for code, label in ShortBreakKind.choices
         )
 
     @property
-    def by_tier(self) -> tuple[Range, ...]:
+    def by_tier(self) -> tuple[BreakGroup, ...]:
         return tuple(
-            Range(name, tuple(each for each in self.breaks if each.tier == tier), getattr(self.statement, words))
-            for tier, (name, words) in TIERS.items()
+            BreakGroup(
+                name, tuple(item for item in self.breaks if item.tier == tier), getattr(self.statement, field_name)
+            )
+            for tier, (name, field_name) in TIERS.items()
         )
 
     @property
     def gaps(self) -> tuple[str, ...]:
-        """The kinds of which there is nothing."""
-        return tuple(each.name for each in self.by_kind if not each.breaks)
+        """The types of break that have no listing."""
+        return tuple(group.name for group in self.by_kind if not group.breaks)
 
     @property
     def said(self) -> tuple[tuple[str, tuple[str, ...]], ...]:
-        """What the council writes: each heading with its lines; those that are empty are left out."""
-        held = self.statement
+        """The council's text as (heading, lines) pairs, omitting empty sections."""
+        statement = self.statement
         parts = (
-            ("How to ask", held.how_to_ask),
-            ("How this suits carers here", held.how_it_suits_carers),
-            ("What carers told us", held.carers_said),
-            ("If we say no", held.if_we_say_no),
+            ("How to ask", statement.how_to_ask),
+            ("How this suits carers here", statement.how_it_suits_carers),
+            ("What carers told us", statement.carers_said),
+            ("If we say no", statement.if_we_say_no),
         )
-        return tuple((title, lines(words)) for title, words in parts if lines(words))
+        return tuple((title, split_lines(text)) for title, text in parts if split_lines(text))
 
     def to_do(self, *, today: date) -> Iterator[str]:
-        """What an editor has to see to, in sentences."""
-        held = self.statement
+        """Yield a message for each thing that an editor needs to fix."""
+        statement = self.statement
         yield from (f"No short break is listed: {gap[0].lower()}{gap[1:]}." for gap in self.gaps)
-        for name, words in TIERS.values():
-            if not getattr(held, words):
+        for name, value in TIERS.values():
+            if not getattr(statement, value):
                 yield f"Add the eligibility criteria: {name[0].lower()}{name[1:]}."
-        for name, words in (
-            ("how to apply", held.how_to_ask),
-            ("how the services meet local carers’ needs", held.how_it_suits_carers),
-            ("how carers were consulted", held.carers_said),
+        for name, value in (
+            ("how to apply", statement.how_to_ask),
+            ("how the services meet local carers’ needs", statement.how_it_suits_carers),
+            ("how carers were consulted", statement.carers_said),
         ):
-            if not words:
+            if not value:
                 yield f"Add {name}."
-        if held.reviewed_on is None:
+        if statement.reviewed_on is None:
             yield "Add the review date."
-        elif held.is_overdue(today):
+        elif statement.is_overdue(today):
             yield "The statement is overdue for review."
         yield from (
-            f"Choose the type of short break on this listing: {each.name}." for each in self.breaks if not each.kinds
+            f"Choose the type of short break on this listing: {item.name}." for item in self.breaks if not item.kinds
         )
 
 
-def short_breaks() -> ShortBreaks:
-    """As the public listings and the council's words stand now."""
-    found = (
+def get_short_breaks() -> ShortBreaks:
+    services = (
         Service.objects.published().not_over(dates.today()).filter(short_break=True).with_parts().order_by("name", "pk")
     )
     return ShortBreaks(
-        ShortBreaksStatement.objects.select_related("page").first() or ShortBreaksStatement(), tuple(map(_break, found))
+        ShortBreaksStatement.objects.select_related("page").first() or ShortBreaksStatement(),
+        tuple(map(_build_break, services)),
     )
 
 
-def kinds_of(service: Service) -> frozenset[str]:
-    """As ticked, else as its times, school terms and kind of listing say."""
+def get_break_kinds(service: Service) -> frozenset[str]:
+    """Return the selected types of break, or infer them from the listing's schedules and kind."""
     if service.short_break_kinds:
         return frozenset(service.short_break_kinds)
     parts = (service.schedules.all(), *(place.schedules.all() for place in service.places.all()))
-    found = {code for schedules in parts for each in schedules for code in kinds_of_schedule(each)}
-    return frozenset(found | ({ShortBreakKind.ACTIVITY} if service.kind == Kind.ACTIVITY else set()))
+    kinds = {code for schedules in parts for schedule in schedules for code in infer_break_kinds(schedule)}
+    return frozenset(kinds | ({ShortBreakKind.ACTIVITY} if service.kind == Kind.ACTIVITY else set()))
 
 
-def kinds_of_schedule(schedule: Schedule) -> Iterator[str]:
-    """What one row of a timetable says."""
+def infer_break_kinds(schedule: Schedule) -> Iterator[str]:
+    """Yield the types of break that one schedule implies."""
     begins, ends, days = schedule.opens_at, schedule.closes_at, schedule.byday.split(",")
     is_on_weekends = any(day.strip().endswith(WEEKEND) for day in days)
     if schedule.season == Season.SCHOOL_HOLIDAYS:
@@ -135,8 +139,8 @@ def kinds_of_schedule(schedule: Schedule) -> Iterator[str]:
         yield ShortBreakKind.DAY
 
 
-def statement_paper(held: ShortBreaks) -> Paper:
-    """The same as a text on which boards can decide."""
+def build_statement_paper(held: ShortBreaks) -> Paper:
+    """Return the statement as a document for approval or printing."""
     statement = held.statement
     day = f"{statement.reviewed_on:%-d %B %Y}" if statement.reviewed_on else ""
     return Paper(
@@ -147,32 +151,32 @@ def statement_paper(held: ShortBreaks) -> Paper:
     )
 
 
-def _parts(held: ShortBreaks) -> Iterator[Part]:
-    yield from map(Paragraph, lines(held.statement.about))
+def _parts(breaks: ShortBreaks) -> Iterator[Part]:
+    yield from map(Paragraph, split_lines(breaks.statement.about))
     yield Heading("What there is")
-    for each in held.by_kind:
-        yield from _range(each)
+    for group in breaks.by_kind:
+        yield from _group_parts(group)
     yield Heading("Who can come")
-    for each in held.by_tier:
-        yield from _range(each)
-    for title, words in held.said:
+    for group in breaks.by_tier:
+        yield from _group_parts(group)
+    for title, paragraphs in breaks.said:
         yield Heading(title)
-        yield from map(Paragraph, words)
+        yield from map(Paragraph, paragraphs)
 
 
-def _range(found: Range) -> Iterator[Part]:
-    yield Heading(found.name, 3)
-    yield from map(Paragraph, lines(found.words))
-    if found.breaks:
-        yield Bullets(tuple(each.name for each in found.breaks))
+def _group_parts(group: BreakGroup) -> Iterator[Part]:
+    yield Heading(group.name, 3)
+    yield from map(Paragraph, split_lines(group.words))
+    if group.breaks:
+        yield Bullets(tuple(item.name for item in group.breaks))
     else:
         yield Paragraph("We have nothing here yet.")
 
 
-def lines(words: str) -> tuple[str, ...]:
-    """The lines that say something."""
+def split_lines(words: str) -> tuple[str, ...]:
+    """Return the non-empty lines, stripped."""
     return tuple(line.strip() for line in words.splitlines() if line.strip())
 
 
-def _break(service: Service) -> Break:
-    return Break(masked(service).name, service.get_absolute_url(), service.tier, kinds_of(service))
+def _build_break(service: Service) -> Break:
+    return Break(masked(service).name, service.get_absolute_url(), service.tier, get_break_kinds(service))

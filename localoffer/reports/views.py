@@ -6,10 +6,10 @@ from django.views.decorators.http import require_safe
 
 from localoffer.models import AnnualReport
 from localoffer.models.reports import VERSION
-from localoffer.reports.exports import csv_file, pdf_file
-from localoffer.reports.governance_port import boards
-from localoffer.reports.selectors import PublicReport, public_report
-from localoffer.reports.short_breaks import lines, short_breaks, statement_paper
+from localoffer.reports.exports import csv_response, pdf_response
+from localoffer.reports.governance_port import get_boards
+from localoffer.reports.selectors import PublicReport, get_public_report
+from localoffer.reports.short_breaks import build_statement_paper, get_short_breaks, split_lines
 from search.lib import dates
 from search.lib.dates import AcademicYear
 
@@ -23,41 +23,43 @@ def annual_reports(request: HttpRequest) -> HttpResponse:
 @require_safe
 def annual_report(request: HttpRequest, slug: str) -> HttpResponse:
     return render(
-        request, "localoffer/reports/annual_report.html", {"page": _public(slug), "can_print": boards().can_print()}
+        request,
+        "localoffer/reports/annual_report.html",
+        {"page": _get_report_or_404(slug), "can_print": get_boards().can_print()},
     )
 
 
 @require_safe
 def annual_report_csv(request: HttpRequest, slug: str) -> HttpResponse:
-    return csv_file(_public(slug).paper)
+    return csv_response(_get_report_or_404(slug).paper)
 
 
 @require_safe
 def annual_report_pdf(request: HttpRequest, slug: str) -> HttpResponse:
-    found = _public(slug)
-    return pdf_file(found.paper, found.worth, request)
+    report = _get_report_or_404(slug)
+    return pdf_response(report.paper, report.worth, request)
 
 
-def _public(slug: str) -> PublicReport:
+def _get_report_or_404(slug: str) -> PublicReport:
     year, _, version = slug.partition(VERSION)
     try:
-        wanted = {"begins": AcademicYear.from_slug(year).begins, "version": int(version or 1)}
+        lookup = {"begins": AcademicYear.from_slug(year).begins, "version": int(version or 1)}
     except ValueError as error:
         raise Http404 from error
-    report = get_object_or_404(AnnualReport.objects.select_related("page"), **wanted)
+    report = get_object_or_404(AnnualReport.objects.select_related("page"), **lookup)
     if report.slug != slug:
-        raise Http404  # one address each
-    return public_report(report)
+        raise Http404  # each version has one canonical URL
+    return get_public_report(report)
 
 
 @require_safe
 def short_breaks_statement(request: HttpRequest) -> HttpResponse:
-    held = short_breaks()
+    held = get_short_breaks()
     page = held.statement.page
-    context = {"held": held, "lines": lines, "standing": boards().standing(page) if page else None}
-    return render(request, "localoffer/reports/short_breaks.html", context | {"can_print": boards().can_print()})
+    context = {"held": held, "lines": split_lines, "standing": get_boards().standing(page) if page else None}
+    return render(request, "localoffer/reports/short_breaks.html", context | {"can_print": get_boards().can_print()})
 
 
 @require_safe
 def short_breaks_pdf(request: HttpRequest) -> HttpResponse:
-    return pdf_file(statement_paper(short_breaks()), "", request)
+    return pdf_response(build_statement_paper(get_short_breaks()), "", request)

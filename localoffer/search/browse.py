@@ -1,5 +1,7 @@
-"""The ways into the Local Offer: by topic, need, age and kind, each a search that is already narrowed; and
-guides under their topics. The needs and ages of the site's first page are these too."""
+"""Browse links by topic, need, age and kind, and guides grouped by topic.
+
+Each link is a filtered search. The home page uses the need and age links too.
+"""
 
 from collections.abc import Hashable, Iterable
 from dataclasses import dataclass
@@ -7,7 +9,7 @@ from functools import lru_cache
 
 from localoffer.listings.related import GUIDE_KINDS
 from localoffer.models import GuidePage
-from localoffer.search.query_string import Question
+from localoffer.search.query_string import QueryString
 from search import registry
 from search.backends import engine
 from search.lib.request_cache import while_answering
@@ -15,8 +17,8 @@ from search.pipeline.more_like_this import explaining
 from search.query import Hit, SearchRequest
 
 AGES = (("0 to 4", "0-4"), ("5 to 10", "5-10"), ("11 to 15", "11-15"), ("16 to 25", "16-25"))
-# The needs most families come with.
-FIRST_NEEDS = (
+# The most common needs.
+COMMON_NEEDS = (
     "autism",
     "adhd",
     "learning-disability",
@@ -24,8 +26,8 @@ FIRST_NEEDS = (
     "social-emotional-and-mental-health",
     "no-diagnosis-needed",
 )
-# What most families ask first, in words that guides have for it.
-FIRST_QUESTIONS = (
+# The most common queries, phrased as the guides phrase them.
+COMMON_QUERIES = (
     "help at school without a plan SEN support",
     "ask for an EHC needs assessment",
     "claim disability living allowance DLA",
@@ -35,27 +37,27 @@ FIRST_QUESTIONS = (
 
 
 @dataclass(frozen=True, slots=True)
-class Entry:
-    """A narrowed search: its words, its address, how much it finds, and narrower ones under it."""
+class BrowseLink:
+    """A link to a filtered search, with its result count and child links."""
 
     text: str
     href: str
     count: int | None = None
-    parts: tuple["Entry", ...] = ()
+    parts: tuple["BrowseLink", ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
-class Front:
-    """What the front page offers."""
+class BrowseLinks:
+    """The links on the Local Offer's landing page."""
 
-    topics: tuple[Entry, ...]
-    needs: tuple[Entry, ...]
-    ages: tuple[Entry, ...]
-    kinds: tuple[Entry, ...]
+    topics: tuple[BrowseLink, ...]
+    needs: tuple[BrowseLink, ...]
+    ages: tuple[BrowseLink, ...]
+    kinds: tuple[BrowseLink, ...]
 
 
 @dataclass(frozen=True, slots=True)
-class Shelf:
+class GuideGroup:
     """The guides about one topic, by title."""
 
     topic: str
@@ -63,67 +65,66 @@ class Shelf:
 
 
 @while_answering()
-def front() -> Front:
-    """The front page's ways in. Topics and needs always stand; kinds only where there is something."""
+def get_browse_links() -> BrowseLinks:
+    """Return the landing page's links. Topics and needs always appear; kinds appear only if they have results."""
     counts = {
-        facet: {each.value: each.count for each in values}
+        facet: {item.value: item.count for item in values}
         for facet, values in engine().search(SearchRequest()).facets.items()
     }
-    return Front(
-        topics=_entries("topic", counts.get("topic", {})),
-        needs=_entries("need", counts.get("need", {})),
-        ages=ages(),
-        kinds=tuple(entry for entry in _entries("kind", counts.get("kind", {})) if entry.count),
+    return BrowseLinks(
+        topics=_build_links("topic", counts.get("topic", {})),
+        needs=_build_links("need", counts.get("need", {})),
+        ages=get_age_links(),
+        kinds=tuple(entry for entry in _build_links("kind", counts.get("kind", {})) if entry.count),
     )
 
 
-def ages() -> tuple[Entry, ...]:
-    """The ranges of age."""
-    return tuple(Entry(text, Question((("age", age),)).href) for text, age in AGES)
+def get_age_links() -> tuple[BrowseLink, ...]:
+    return tuple(BrowseLink(text, QueryString((("age", age),)).href) for text, age in AGES)
 
 
-def first_needs() -> tuple[Entry, ...]:
-    """A few needs to begin with, and the way to all of them."""
+def get_common_need_links() -> tuple[BrowseLink, ...]:
+    """Return links to the most common needs, then a link to all needs."""
     names = {term.code: term.name for term in registry.vocabulary("need")}
-    needs = (Entry(names[code], Question((("need", code),)).href) for code in FIRST_NEEDS if code in names)
-    return (*needs, Entry("All needs", Question().href))
+    needs = (BrowseLink(names[code], QueryString((("need", code),)).href) for code in COMMON_NEEDS if code in names)
+    return (*needs, BrowseLink("All needs", QueryString().href))
 
 
-def first_guides() -> tuple[Hit, ...]:
-    """The guide that answers each of the first questions best."""
-    return _first_guides(engine().version())
+def get_common_guides() -> tuple[Hit, ...]:
+    """Return the best guide for each of `COMMON_QUERIES`."""
+    return _get_common_guides(engine().version())
 
 
 @lru_cache(maxsize=1)
-def _first_guides(version: Hashable) -> tuple[Hit, ...]:
-    """The same for everybody, so these searches are made once for each version of the index."""
-    found = [explaining(SearchRequest(question), kinds=GUIDE_KINDS)[:1] for question in FIRST_QUESTIONS]
-    return tuple({hit.id: hit for hits in found for hit in hits}.values())
+def _get_common_guides(version: Hashable) -> tuple[Hit, ...]:
+    """Cached per index version, because the results are the same for everyone."""
+    results = [explaining(SearchRequest(query), kinds=GUIDE_KINDS)[:1] for query in COMMON_QUERIES]
+    return tuple({hit.id: hit for hits in results for hit in hits}.values())
 
 
-def areas_of_need() -> tuple[Entry, ...]:
-    """The areas of need, each with the needs in it."""
-    return tuple(entry for entry in _entries("need", {}) if entry.parts)
+def get_need_area_links() -> tuple[BrowseLink, ...]:
+    """Return links to the broad areas of need, each with its needs as children."""
+    return tuple(entry for entry in _build_links("need", {}) if entry.parts)
 
 
-def shelves(guides: Iterable[GuidePage]) -> tuple[Shelf, ...]:
-    """`guides` (their terms fetched) under each of their topics, both from A to Z; the rest come last."""
+def group_guides_by_topic(guides: Iterable[GuidePage]) -> tuple[GuideGroup, ...]:
+    """Group guides under each of their topics, A to Z, with untagged guides last. Prefetch their terms first."""
     by_topic: dict[str, list[GuidePage]] = {}
     for guide in guides:
         for topic in [term.public_name for term in guide.topics()] or [""]:
             by_topic.setdefault(topic, []).append(guide)
-    ordered = sorted(by_topic.items(), key=lambda shelf: (not shelf[0], shelf[0].lower()))
+    ordered = sorted(by_topic.items(), key=lambda item: (not item[0], item[0].lower()))
     return tuple(
-        Shelf(topic or "Other guides", tuple(sorted(held, key=lambda guide: guide.title.lower())))
-        for topic, held in ordered
+        GuideGroup(topic or "Other guides", tuple(sorted(members, key=lambda guide: guide.title.lower())))
+        for topic, members in ordered
     )
 
 
-def _entries(facet: str, counts: dict[str, int]) -> tuple[Entry, ...]:
+def _build_links(facet: str, counts: dict[str, int]) -> tuple[BrowseLink, ...]:
     terms = registry.vocabulary(facet)
 
-    def entry(term: registry.Term) -> Entry:
+    def entry(term: registry.Term) -> BrowseLink:
         parts = tuple(entry(part) for part in terms if part.parent == term.code)
-        return Entry(term.name, Question(((facet, term.code),)).href, counts.get(term.code, 0), parts)
+        return BrowseLink(term.name, QueryString(((facet, term.code),)).href, counts.get(term.code, 0), parts)
 
     return tuple(entry(term) for term in terms if not term.parent)

@@ -1,4 +1,4 @@
-"""A listing or a guide as search knows it. The only module that gives search its documents."""
+"""Build search documents for listings and guides. This is the Local Offer's only source of search documents."""
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from datetime import date, datetime
@@ -38,11 +38,11 @@ from search.semantic import listing_kind
 
 SERVICE, GUIDE = "service", "guide"
 NamedTerms = Mapping[str, tuple[registry.Term, ...]]
-CHUNK = 200
-MOST_OCCURRENCES = 200
+CHUNK_SIZE = 200
+MAX_OCCURRENCES = 200
 
-# What the terms of a facet are called, where they are no vocabulary of the database.
-FIXED: dict[str, tuple[tuple[str, str], ...]] = {
+# Term names for the facets that have no vocabulary in the database.
+FIXED_FACETS: dict[str, tuple[tuple[str, str], ...]] = {
     "kind": (
         *((str(code), str(label)) for code, label in Kind.choices),
         *((str(code), str(label)) for code, label in GuideKind.choices),
@@ -56,15 +56,15 @@ FIXED: dict[str, tuple[tuple[str, str], ...]] = {
     "diagnosis": tuple((str(code), str(label)) for code, label in Diagnosis.choices if code != Diagnosis.NOT_ASKED),
     "delivery": tuple((str(code), str(label)) for code, label in Delivery.choices),
 }  # fmt: skip
-HELD = ("need", "topic", "access", "language")
+STORED_FACETS = ("need", "topic", "access", "language")
 
 
 def register() -> None:
-    """Tell search of our vocabularies and of where its documents come from."""
-    for facet in FIXED:
-        registry.register_vocabulary(facet, _fixed(facet))
-    for facet in HELD:
-        registry.register_vocabulary(facet, _held(facet))
+    """Register the vocabularies, school holidays and document sources with the search app."""
+    for facet in FIXED_FACETS:
+        registry.register_vocabulary(facet, _fixed_loader(facet))
+    for facet in STORED_FACETS:
+        registry.register_vocabulary(facet, _stored_loader(facet))
     registry.register_school_breaks(school_breaks)
     registry.register_source(
         registry.DocumentSource(SERVICE, service_documents, service_document, service_documents_of)
@@ -74,37 +74,42 @@ def register() -> None:
 
 @cache
 def _fixed_terms(facet: str) -> tuple[registry.Term, ...]:
-    return tuple(registry.Term(code, name) for code, name in FIXED[facet])
+    return tuple(registry.Term(code, name) for code, name in FIXED_FACETS[facet])
 
 
-def _fixed(facet: str) -> Callable[[], Iterable[registry.Term]]:
+def _fixed_loader(facet: str) -> Callable[[], Iterable[registry.Term]]:
     return lambda: _fixed_terms(facet)
 
 
-def _held(facet: str) -> Callable[[], Iterable[registry.Term]]:
-    return lambda: _terms_of_an_answer()[facet]
+def _stored_loader(facet: str) -> Callable[[], Iterable[registry.Term]]:
+    return lambda: _cached_stored_terms()[facet]
 
 
 @once_an_answer
-def _terms_of_an_answer() -> dict[str, list[registry.Term]]:
-    """Those that questions are read with. Documents are always made with the newest: they may have been noted since."""
-    return _held_terms()
+def _cached_stored_terms() -> dict[str, list[registry.Term]]:
+    """Return the terms for query parsing, cached per request.
+
+    Indexing bypasses this cache, because a document may have been queued after the terms changed.
+    """
+    return _load_stored_terms()
 
 
-def _held_terms() -> dict[str, list[registry.Term]]:
-    """The terms of all vocabularies that are held, each in its order."""
-    terms: dict[str, list[Term]] = {facet: [] for facet in HELD}
-    for term in Term.everything.filter(vocabulary__code__in=HELD).select_related("vocabulary", "parent", "merged_into"):
+def _load_stored_terms() -> dict[str, list[registry.Term]]:
+    """Return the terms of each database vocabulary, in order."""
+    terms: dict[str, list[Term]] = {facet: [] for facet in STORED_FACETS}
+    for term in Term.everything.filter(vocabulary__code__in=STORED_FACETS).select_related(
+        "vocabulary", "parent", "merged_into"
+    ):
         terms[term.vocabulary.code].append(term)
-    return {facet: _as_search_knows(its) for facet, its in terms.items()}
+    return {facet: _to_search_terms(facet_terms) for facet, facet_terms in terms.items()}
 
 
-def _as_search_knows(terms: list[Term]) -> list[registry.Term]:
+def _to_search_terms(terms: list[Term]) -> list[registry.Term]:
     formerly: dict[int, tuple[str, ...]] = {}
     for term in terms:
         if term.merged_into_id is not None:
-            now = term.current.pk
-            formerly[now] = (*formerly.get(now, ()), term.code)
+            current_pk = term.current.pk
+            formerly[current_pk] = (*formerly.get(current_pk, ()), term.code)
     return [
         registry.Term(
             term.code,
@@ -122,20 +127,20 @@ def _as_search_knows(terms: list[Term]) -> list[registry.Term]:
 
 
 def service_documents() -> Iterator[SearchDocument]:
-    """Every listing the public may find."""
+    """Yield a document for every public listing."""
     calendar, terms = school_calendar(), _named_terms()
-    for service in _to_be_found().order_by("pk").iterator(chunk_size=CHUNK):
-        yield document_of(service, calendar, terms)
+    for service in _searchable_services().order_by("pk").iterator(chunk_size=CHUNK_SIZE):
+        yield build_service_document(service, calendar, terms)
 
 
 def service_documents_of(ids: Collection[str]) -> Iterator[SearchDocument]:
-    """Those of `ids` that are still to be found."""
+    """Yield documents for those of `ids` that are still public."""
     calendar, terms = school_calendar(), _named_terms()
-    for service in _to_be_found().filter(pk__in=[key for key in map(_uuid, ids) if key]):
-        yield document_of(service, calendar, terms)
+    for service in _searchable_services().filter(pk__in=[key for key in map(_uuid, ids) if key]):
+        yield build_service_document(service, calendar, terms)
 
 
-def _to_be_found() -> ServiceQuerySet:
+def _searchable_services() -> ServiceQuerySet:
     return Service.objects.published().not_over(dates.today()).with_parts()
 
 
@@ -150,10 +155,13 @@ def _uuid(text: str) -> UUID | None:
         return None
 
 
-def document_of(service: Service, calendar: SchoolCalendar, terms: NamedTerms) -> SearchDocument:
-    """`service` (fetched `with_parts`) as search keeps it. Of a masked place it holds the district alone."""
+def build_service_document(service: Service, calendar: SchoolCalendar, terms: NamedTerms) -> SearchDocument:
+    """Build the search document for a listing fetched with `with_parts()`.
+
+    For a confidential address, only the postcode district is indexed.
+    """
     service, today = masked(service), dates.today()
-    known = get_facet_codes(service, on=today, calendar=calendar)
+    facet_codes = get_facet_codes(service, on=today, calendar=calendar)
     places = tuple(_places(service, today, calendar))
     sessions = _sessions(service, get_schedules(service), today, calendar)
     return SearchDocument(
@@ -162,12 +170,14 @@ def document_of(service: Service, calendar: SchoolCalendar, terms: NamedTerms) -
         url=service.get_absolute_url(),
         title=service.name,
         summary=summarise(service.description),
-        other_names=_joined([service.alternate_name, *service.also_called]),
-        terms=_joined(_terms(service)),
-        body=_joined(_body(service)),
-        codes=known,
-        # That no diagnosis is needed does not say which needs it is for.
-        told=_told(service, terms, but={facet for facet, its in known.items() if its != {NO_DIAGNOSIS}}),
+        other_names=_join_lines([service.alternate_name, *service.also_called]),
+        terms=_join_lines(_terms(service)),
+        body=_join_lines(_body(service)),
+        codes=facet_codes,
+        # "No diagnosis needed" alone does not identify any needs.
+        told=_infer_codes(
+            service, terms, exclude={facet for facet, values in facet_codes.items() if values != {NO_DIAGNOSIS}}
+        ),
         places=places,
         reach=service.reach,
         minimum_age=service.minimum_age,
@@ -176,29 +186,37 @@ def document_of(service: Service, calendar: SchoolCalendar, terms: NamedTerms) -
         ends={start: end for start, end in sessions.items() if end},
         confirmed_on=service.checked_on,
         closed=service.is_closed,
-        card={**build_card(service, on=today), **({} if places or service.reaches_anywhere else {"far": DISTANCE_UNKNOWN})},
+        card={
+            **build_card(service, on=today),
+            **({} if places or service.reaches_anywhere else {"far": DISTANCE_UNKNOWN}),
+        },
         signs=get_match_keys(service),
     )
 
 
-def _told(service: Service, terms: NamedTerms, *, but: Collection[str]) -> Mapping[str, frozenset[str]]:
-    """What its own words tell of it, `but` of those facets that somebody set. To be a service is no kind that was set."""
-    said = told(_joined((service.name, service.description, service.eligibility_description, service.fees)), terms)
-    known = {facet: its for facet, its in said.items() if facet not in but}
+def _infer_codes(service: Service, terms: NamedTerms, *, exclude: Collection[str]) -> Mapping[str, frozenset[str]]:
+    """Infer facet codes from the listing's text, except for the facets in `exclude`, which an editor has set.
+
+    The kind "service" is the default, so it counts as unset.
+    """
+    inferred = told(
+        _join_lines((service.name, service.description, service.eligibility_description, service.fees)), terms
+    )
+    result = {facet: values for facet, values in inferred.items() if facet not in exclude}
     if service.kind != Kind.SERVICE:
-        return known
-    return known | {
-        "kind": listing_kind.told(_joined((service.name, *service.also_called, summarise(service.description))))
+        return result
+    return result | {
+        "kind": listing_kind.told(_join_lines((service.name, *service.also_called, summarise(service.description))))
     }
 
 
 def _named_terms() -> NamedTerms:
-    """The terms whose names are looked for in what a listing says of itself."""
-    held = _held_terms()
-    return {facet: tuple(held[facet]) for facet in NAMED}
+    """Return the terms whose names are matched against a listing's text."""
+    stored = _load_stored_terms()
+    return {facet: tuple(stored[facet]) for facet in NAMED}
 
 
-def _joined(texts: Iterable[str]) -> str:
+def _join_lines(texts: Iterable[str]) -> str:
     return "\n".join(text for text in texts if text)
 
 
@@ -213,7 +231,7 @@ def _terms(service: Service) -> Iterator[str]:
 
 
 def _names(term: Term) -> Iterable[str]:
-    """What officials and what families call it."""
+    """Return the term's official and plain English names."""
     return dict.fromkeys((term.name, term.public_name))
 
 
@@ -252,15 +270,17 @@ def _body(service: Service) -> Iterator[str]:
 
 
 def _places(service: Service, today: date, calendar: SchoolCalendar) -> Iterator[DocumentPlace]:
-    """Where one can go, each with its own times where there are several. A place without a point is placed
-    by its postcode, if we know it."""
-    held: dict[tuple[Point, str], list[ServiceAtLocation]] = {}
+    """Yield the listing's venues, each with its own times if there are several.
+
+    A venue without coordinates is located by its postcode, if that is known.
+    """
+    by_point: dict[tuple[Point, str], list[ServiceAtLocation]] = {}
     for place in service.places.all():
         point = place.location.measured_to()
         if point is not None:
-            held.setdefault((point, place.location.label), []).append(place)
+            by_point.setdefault((point, place.location.label), []).append(place)
     several = len(service.places.all()) > 1
-    for (point, label), places in held.items():
+    for (point, label), places in by_point.items():
         if several:
             starts = tuple(_sessions(service, get_schedules(service, places), today, calendar))
             yield DocumentPlace(point, label, starts, build_venue_card(service, places, on=today))
@@ -271,15 +291,15 @@ def _places(service: Service, today: date, calendar: SchoolCalendar) -> Iterator
 def _sessions(
     service: Service, timetable: Collection[Schedule], today: date, calendar: SchoolCalendar
 ) -> dict[datetime, datetime | None]:
-    """The starts to come of a timetable, in order, each with its end; none while it is closed or said to have ended."""
+    """Return upcoming sessions as an ordered {start: end} dict. Empty if the listing is closed or has ended."""
     if service.is_closed or service.has_ended:
         return {}
-    coming = occurrences(timetable, on=today, calendar=calendar, days=HORIZON_DAYS)
-    sessions = {each.starts: each.ends for each in coming[:MOST_OCCURRENCES]}
-    # What is on many times a day is known of each later day as one session, from the first to the last.
-    for _, of_a_day in groupby(coming[MOST_OCCURRENCES:], key=lambda each: each.starts.date()):
-        its = list(of_a_day)
-        sessions[its[0].starts] = its[-1].ends
+    upcoming = occurrences(timetable, on=today, calendar=calendar, days=HORIZON_DAYS)
+    sessions = {occurrence.starts: occurrence.ends for occurrence in upcoming[:MAX_OCCURRENCES]}
+    # Beyond the limit, merge each day's sessions into one, from the first start to the last end.
+    for _, group in groupby(upcoming[MAX_OCCURRENCES:], key=lambda occurrence: occurrence.starts.date()):
+        day_sessions = list(group)
+        sessions[day_sessions[0].starts] = day_sessions[-1].ends
     return sessions
 
 
@@ -287,14 +307,14 @@ def _sessions(
 
 
 def guide_documents() -> Iterator[SearchDocument]:
-    """Every guide the public may read."""
-    for guide in _guides().iterator(chunk_size=CHUNK):
-        yield document_of_guide(guide)
+    """Yield a document for every public guide."""
+    for guide in _guides().iterator(chunk_size=CHUNK_SIZE):
+        yield build_guide_document(guide)
 
 
 def guide_documents_of(slugs: Collection[str]) -> Iterator[SearchDocument]:
     for guide in _guides().filter(slug__in=list(slugs)):
-        yield document_of_guide(guide)
+        yield build_guide_document(guide)
 
 
 def guide_document(slug: str) -> SearchDocument | None:
@@ -310,25 +330,25 @@ def _guides() -> PageQuerySet:
     )
 
 
-def document_of_guide(guide: GuidePage) -> SearchDocument:
-    """`guide` as search keeps it; it has no place and reaches everyone."""
-    found: dict[str, set[str]] = {"kind": {guide.kind}}
+def build_guide_document(guide: GuidePage) -> SearchDocument:
+    """Build a guide's search document. Guides have no venue and apply to the whole area."""
+    facet_codes: dict[str, set[str]] = {"kind": {guide.kind}}
     for link in guide.terms.all():
-        found.setdefault(link.term.vocabulary.code, set()).update(link.term.codes)
-    words = {"ages": ages(guide.min_age, guide.max_age), "organisation": guide.looked_after_by}
+        facet_codes.setdefault(link.term.vocabulary.code, set()).update(link.term.codes)
+    card_fields = {"ages": ages(guide.min_age, guide.max_age), "organisation": guide.looked_after_by}
     return SearchDocument(
         id=guide.slug,
         kind=guide.kind,
         url=guide.address,
         title=guide.title,
         summary=guide.summary,
-        other_names=_joined(guide.also_called),
-        terms=_joined(name for link in guide.terms.all() for name in _names(link.term)),
-        body=_joined((guide.summary, guide.plain_text)),
-        codes={facet: frozenset(values) for facet, values in found.items()},
+        other_names=_join_lines(guide.also_called),
+        terms=_join_lines(name for link in guide.terms.all() for name in _names(link.term)),
+        body=_join_lines((guide.summary, guide.plain_text)),
+        codes={facet: frozenset(values) for facet, values in facet_codes.items()},
         reach="city",
         minimum_age=guide.min_age,
         maximum_age=guide.max_age,
         confirmed_on=guide.reviewed_on,
-        card={name: text for name, text in words.items() if text},
+        card={name: text for name, text in card_fields.items() if text},
     )

@@ -1,4 +1,4 @@
-"""A saved search as an Atom feed (RFC 4287), so that a feed reader tells a family of what is new."""
+"""A saved search as an Atom feed (RFC 4287)."""
 
 from collections.abc import Mapping, Sequence
 from datetime import date, datetime, time
@@ -9,20 +9,20 @@ from django.utils.feedgenerator import Atom1Feed, get_tag_uri
 
 from localoffer.lib.text import strip_control_characters
 from localoffer.models import GuidePage, Kind, Service
-from localoffer.search.query_string import Question, without_postcodes
+from localoffer.search.query_string import QueryString, without_postcodes
 from search.crisis.detection import Urgent
 from search.lib.dates import LONDON
 from search.pipeline.parameters import Asked
 from search.pipeline.run import Answer, all_that_fits
 from search.query import Hit
 
-AUTHOR = "The Local Offer"  # Atom asks for one
-# Of what nobody knows when it was added: a day that stays the same, or a reader would call it new again.
-LONG_AGO = datetime(2000, 1, 1, tzinfo=LONDON)
+AUTHOR = "The Local Offer"  # required by Atom
+# Used when the creation date is unknown. It must be constant, or feed readers would show the entry as new again.
+FALLBACK_DATE = datetime(2000, 1, 1, tzinfo=LONDON)
 
 
 class Feed(Atom1Feed):
-    """An Atom feed without the characters that XML cannot hold: they come along with what is copied from a PDF."""
+    """An Atom feed that strips characters which are invalid in XML. They often arrive in text pasted from PDFs."""
 
     def add_item(self, title: str, link: str, description: str, *more: Any, **named: Any) -> None:
         super().add_item(strip_control_characters(title), link, strip_control_characters(description), *more, **named)
@@ -33,40 +33,40 @@ class Feed(Atom1Feed):
         handler.addQuickElement("summary", item["description"], {"type": "text"})
 
 
-def feed(asked: Asked, answer: Answer, *, site: str, today: date) -> str:
-    """All that fits a search, what was added last first. What to do in danger stands before them, unaltered, as on the page."""
-    question = Question.of(asked).shared
-    made = Feed(
+def render_feed(asked: Asked, answer: Answer, *, site: str, today: date) -> str:
+    """Return all full matches as Atom, newest first. Crisis contacts come first and unaltered, as on the page."""
+    query_string = QueryString.of(asked).shared
+    atom = Feed(
         title=strip_control_characters(f"Local Offer: {_heading(asked, answer)}"),
-        link=site + question.href,
-        feed_url=site + question.feed,
+        link=site + query_string.href,
+        feed_url=site + query_string.feed,
         description="",
         author_name=AUTHOR,
         language="en-gb",
     )
     if answer.urgent:
-        made.add_item(
+        atom.add_item(
             title=answer.urgent.title,
-            link=site + question.href,
+            link=site + query_string.href,
             description=_contacts(answer.urgent),
-            unique_id=get_tag_uri(site + question.href, None) + ":urgent",
-            updateddate=_morning(today),
+            unique_id=get_tag_uri(site + query_string.href, None) + ":urgent",
+            updateddate=_start_of_day(today),
         )
     hits = list(all_that_fits(answer))
-    added = _added(hits)
-    for hit in sorted(hits, key=lambda hit: added.get(hit.id, LONG_AGO), reverse=True):
-        made.add_item(
+    added = _get_creation_dates(hits)
+    for hit in sorted(hits, key=lambda hit: added.get(hit.id, FALLBACK_DATE), reverse=True):
+        atom.add_item(
             title=hit.title,
             link=site + hit.url,
             description=hit.summary,
             unique_id=get_tag_uri(f"{site}/local-offer/{hit.id}", None),
-            updateddate=added.get(hit.id, LONG_AGO),
+            updateddate=added.get(hit.id, FALLBACK_DATE),
         )
-    return made.writeString("utf-8")
+    return atom.writeString("utf-8")
 
 
-def _added(hits: Sequence[Hit]) -> Mapping[str, datetime]:
-    """When each listing and guide was first there, by the ids of their hits."""
+def _get_creation_dates(hits: Sequence[Hit]) -> Mapping[str, datetime]:
+    """Return when each listing or guide was first added, by hit ID."""
     listings = Service.history.filter(id__in=[hit.id for hit in hits if hit.kind in Kind.values]).order_by()
     guides = GuidePage.objects.filter(slug__in=[hit.id for hit in hits]).exclude(first_published_at=None)
     return {
@@ -76,16 +76,16 @@ def _added(hits: Sequence[Hit]) -> Mapping[str, datetime]:
 
 
 def _heading(asked: Asked, answer: Answer) -> str:
-    """A reader shows it to whoever looks: nothing of what somebody in danger wrote."""
+    """Return the feed's title. Anyone may see it in a feed reader, so it never repeats a crisis query."""
     return "search" if answer.urgent else without_postcodes(asked.query) or "everything"
 
 
 def _contacts(urgent: Urgent) -> str:
     return "\n".join(
-        " ".join(filter(None, (f"{each.name}:", each.phone, each.text, each.url, each.hours)))
-        for each in urgent.contacts
+        " ".join(filter(None, (f"{contact.name}:", contact.phone, contact.text, contact.url, contact.hours)))
+        for contact in urgent.contacts
     )
 
 
-def _morning(day: date) -> datetime:
+def _start_of_day(day: date) -> datetime:
     return datetime.combine(day, time(), LONDON)

@@ -1,9 +1,8 @@
-"""What the search says of itself to programs: its public addresses, their parameters and the shapes of their answers, as
-OpenAPI 3.1 has it. Codes are those that this directory has now."""
+"""The OpenAPI 3.1 description of the search API. Its enums use the directory's current codes."""
 
 from django.urls import reverse
 
-from localoffer.oruk.openapi import LICENCE, NUMBER, TEXT, INTEGER, Values
+from localoffer.oruk.openapi import INTEGER, LICENCE, NUMBER, TEXT, Values
 from search import registry
 from search.documents import FACETS, FACETS_THAT_ADD_UP
 from search.parser import NAMES_OF_OURS, REFUSED
@@ -16,14 +15,14 @@ ABOUT = (
     "Nothing that is asked is an error: what cannot be used is left out, and `problems` says so in words. Keys without a value "
     "are left out. Whoever shows these results elsewhere must show `urgent` above them, unaltered."
 )
-ADDRESS = TEXT | {"format": "uri-reference"}
+URL = TEXT | {"format": "uri-reference"}
 
 
-def description(server: str) -> Values:
-    """The whole of it; `server` is the site's own address."""
+def build_description(server: str) -> Values:
+    """Return the OpenAPI document. `server` is the site's base URL."""
     parameters = _parameters()
-    asked = [{"$ref": f"#/components/parameters/{name}"} for name in parameters]
-    typed = {"name": "q", "in": "query", "schema": TEXT, "description": "What was typed so far."}
+    references = [{"$ref": f"#/components/parameters/{name}"} for name in parameters]
+    query = {"name": "q", "in": "query", "schema": TEXT, "description": "What was typed so far."}
     slug = {"name": "slug", "in": "path", "required": True, "schema": TEXT | {"pattern": "^[A-Za-z0-9_-]+$"}}
     like = reverse("localoffer:like-json", args=["slug"]).replace("/slug/", "/{slug}/")
     return {
@@ -37,13 +36,13 @@ def description(server: str) -> Values:
         },
         "servers": [{"url": server}],
         "paths": {
-            reverse("localoffer:search"): _get("Results as a page", asked, "text/html"),
-            reverse("localoffer:search-json"): _get("What the page shows", asked, "application/json", "Answer"),
+            reverse("localoffer:search"): _get("Results as a page", references, "text/html"),
+            reverse("localoffer:search-json"): _get("What the page shows", references, "application/json", "Answer"),
             reverse("localoffer:search-atom"): _get(
-                "All that fits, what was added last first", asked, "application/atom+xml"
+                "All that fits, what was added last first", references, "application/atom+xml"
             ),
             reverse("localoffer:suggestions"): _get(
-                "What may be meant by what is being typed", [typed], "application/json", "Suggestions"
+                "What may be meant by what is being typed", [query], "application/json", "Suggestions"
             ),
             like: _get("Listings like this one", [slug], "application/json", "Alike", missing=True),
         },
@@ -52,7 +51,7 @@ def description(server: str) -> Values:
 
 
 def _parameters() -> dict[str, Values]:
-    """All that a search can be asked, by name."""
+    """Return the search parameters by name."""
     single: dict[str, tuple[Values, str]] = {
         "q": (TEXT, f"What a family types. The first {LONGEST_QUESTION} letters are looked for."),
         "near": (TEXT, "A postcode, the first half of one, or a place that is known here."),
@@ -69,38 +68,38 @@ def _parameters() -> dict[str, Values]:
         ),
         HELP_NOW[0]: (TEXT | {"enum": [HELP_NOW[1]]}, "Somebody is in danger: `urgent` comes whatever q says."),
     }
-    repeated = {facet: (_codes(facet), _how_codes_join(facet)) for facet in FACETS} | {
+    repeated = {facet: (_codes(facet), _describe_combination(facet)) for facet in FACETS} | {
         **{
-            name: (TEXT | {"enum": [*names]}, f"{'. '.join(f'{code}: {said}' for code, said in names.items())}.")
+            name: (TEXT | {"enum": [*names]}, f"{'. '.join(f'{code}: {label}' for code, label in names.items())}.")
             for name, names in NAMES_OF_OURS.items()
         },
         WORDS: (TEXT | {"pattern": f"^{REFUSED}.+"}, f"Does not name this: {REFUSED}swimming."),
         "without": (TEXT, "A part understood from q that is switched off: `filter:value`, such as day:saturday."),
     }
     lists = {
-        name: ({"type": "array", "items": each, "maxItems": CHOICES_READ}, words)
-        for name, (each, words) in repeated.items()
+        name: ({"type": "array", "items": item, "maxItems": CHOICES_READ}, text)
+        for name, (item, text) in repeated.items()
     }
     return {
-        name: {"name": name, "in": "query", "schema": schema, "description": words}
-        for name, (schema, words) in (single | lists).items()
+        name: {"name": name, "in": "query", "schema": schema, "description": text}
+        for name, (schema, text) in (single | lists).items()
     }
 
 
 def _codes(facet: str) -> Values:
-    """Each code of the facet, and each refused."""
+    """Return a schema that accepts each of the facet's codes and its negation."""
     codes = [term.code for term in registry.vocabulary(facet)]
     return TEXT | {"enum": [*codes, *(REFUSED + code for code in codes)]} if codes else TEXT
 
 
-def _how_codes_join(facet: str) -> str:
+def _describe_combination(facet: str) -> str:
     joined = "All of them" if facet in FACETS_THAT_ADD_UP else "Any of them"
     return f"{joined}; with {REFUSED} before it, a code is not wanted."
 
 
-def _get(summary: str, parameters: list[Values], kind: str, schema: str = "", *, missing: bool = False) -> Values:
-    shape = {"schema": {"$ref": f"#/components/schemas/{schema}"}} if schema else {}
-    responses: Values = {"200": {"description": summary, "content": {kind: shape}}}
+def _get(summary: str, parameters: list[Values], media_type: str, schema: str = "", *, missing: bool = False) -> Values:
+    media = {"schema": {"$ref": f"#/components/schemas/{schema}"}} if schema else {}
+    responses: Values = {"200": {"description": summary, "content": {media_type: media}}}
     if missing:
         responses["404"] = {"description": "There is none of this name", "content": {"text/html": {}}}
     return {"get": {"summary": summary, "parameters": parameters, "responses": responses}}
@@ -127,17 +126,17 @@ SCHEMAS: dict[str, Values] = {
                 {}, **{facet: _list(_object({"value": TEXT, "name": TEXT, "count": INTEGER})) for facet in FACETS}
             ),
         },
-        understood=_list(_object({"filter": TEXT, "value": TEXT, "text": TEXT, "without": ADDRESS})),
+        understood=_list(_object({"filter": TEXT, "value": TEXT, "text": TEXT, "without": URL})),
         corrected=TEXT | {"description": "q as it was taken, where its spelling was mended."},
         urgent=_object(
             {"title": TEXT, "contacts": _list(_object({"name": TEXT}, phone=TEXT, text=TEXT, url=TEXT, hours=TEXT))}
         ),
         problems=_list(TEXT),
         decisions=_RESULTS,
-        relaxations=_list(_object({"without": TEXT, "total": INTEGER, "url": ADDRESS})),
+        relaxations=_list(_object({"without": TEXT, "total": INTEGER, "url": URL})),
     ),
     "Result": _object(
-        {"kind": TEXT, "id": TEXT, "title": TEXT, "url": ADDRESS, "reach": TEXT | {"enum": ["place", "city", "national"]}},
+        {"kind": TEXT, "id": TEXT, "title": TEXT, "url": URL, "reach": TEXT | {"enum": ["place", "city", "national"]}},
         summary=TEXT,
         distance_miles=NUMBER,
         next=TEXT | {"format": "date-time"},
@@ -146,5 +145,5 @@ SCHEMAS: dict[str, Values] = {
         why=_list(TEXT),
     ),
     "Alike": _object({"results": _RESULTS}),
-    "Suggestions": _object({"query": TEXT, "suggestions": _list(_object({"text": TEXT, "kind": TEXT}, url=ADDRESS))}),
+    "Suggestions": _object({"query": TEXT, "suggestions": _list(_object({"text": TEXT, "kind": TEXT}, url=URL))}),
 }  # fmt: skip

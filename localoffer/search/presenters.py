@@ -1,6 +1,4 @@
-"""What a page of search results shows: an answer of search, with the links and words around it.
-
-Everything comes from the question and the answer. No record is read for a result."""
+"""Build the search results page from the parsed query and its results, without a database query per result."""
 
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, replace
@@ -13,8 +11,8 @@ from django.utils.text import Truncator
 from localoffer.listings.freshness import Freshness, Rules, freshness, load_rules
 from localoffer.listings.related import GUIDE_KINDS, INFORMATION_KINDS
 from localoffer.schedules.occurrences import SchoolCalendar
-from localoffer.search.browse import Entry, first_guides, first_needs
-from localoffer.search.query_string import Question, without_postcodes
+from localoffer.search.browse import BrowseLink, get_common_guides, get_common_need_links
+from localoffer.search.query_string import QueryString, without_postcodes
 from search import registry
 from search.crisis.detection import Urgent
 from search.lib import dates
@@ -27,7 +25,7 @@ from search.pipeline.run import Answer
 from search.query import Hit
 from search.unmet_needs.summary import come_down, sealed
 
-# Facets in the order families decide by, with the words over them (the order of the filters column).
+# Facet headings, in the order of the filters column: the most important to families first.
 FACET_NAMES = {
     "need": "Need",
     "topic": "What it is about",
@@ -42,9 +40,9 @@ FACET_NAMES = {
     "delivery": "How it is given",
     "language": "Language",
 }
-FACETS_OPEN_AT_FIRST = 1
-WORDS_OF_HEADING = 9
-WIDEST_SHOWN = 2
+INITIALLY_OPEN_FACETS = 1
+MAX_HEADING_WORDS = 9
+MAX_PROMINENT_RELAXATIONS = 2
 DISTANCES = (1, 2, 3, 5, 10, 20)
 SORT_NAMES = {"best": "best match", "near": "nearest", "soonest": "soonest", "az": "A to Z"}
 
@@ -53,18 +51,18 @@ Terms = Mapping[str, Mapping[str, registry.Term]]
 
 @dataclass(frozen=True, slots=True)
 class Choice:
-    """A way to narrow the results: choosing a chosen one takes it away."""
+    """A facet value. Its link toggles the filter."""
 
     text: str
     href: str
     count: int | None
     selected: bool
-    is_part: bool = False  # of the choice above it
+    is_part: bool = False  # a child of the preceding choice
 
 
 @dataclass(frozen=True, slots=True)
 class Facet:
-    """The choices of one sort; `is_open` where the family should see them at once."""
+    """A facet and its choices. `is_open` means that it starts expanded."""
 
     name: str
     title: str
@@ -73,8 +71,8 @@ class Facet:
 
 
 @dataclass(frozen=True, slots=True)
-class Step:
-    """A link to a search that is one step away; `is_here` for the one we are on."""
+class SearchLink:
+    """A link to a related search. `is_here` marks the current one."""
 
     text: str
     href: str
@@ -83,8 +81,7 @@ class Step:
 
 @dataclass(frozen=True, slots=True)
 class Card:
-    """One result: what the index holds of it, how far its details can be relied on, and what of the question it
-    has and has not."""
+    """A result: the hit, its freshness, and the parts of the query that it does and does not match."""
 
     hit: Hit
     kind_name: str
@@ -92,9 +89,9 @@ class Card:
     why: tuple[str, ...] = ()
     lacks: tuple[str, ...] = ()
     lacks_words: bool = False
-    is_public_holiday: bool = False  # when it is next on
-    has_begun: bool = False  # on the day that was asked for, so that its times say more than its next date
-    like_it: tuple["Card", ...] = ()  # near duplicates, folded under this one
+    is_public_holiday: bool = False  # the next session is on a public holiday
+    has_begun: bool = False  # on the requested day, so show its times instead of its next date
+    like_it: tuple["Card", ...] = ()  # near-duplicates, grouped under this card
 
     @property
     def can_be_confirmed(self) -> bool:
@@ -103,12 +100,12 @@ class Card:
 
 @dataclass(frozen=True, slots=True)
 class Results:
-    """A page of results, from top to bottom."""
+    """The context for a results page."""
 
     query: str
     heading: str
     total: int
-    is_filled: bool  # with what comes close, and is not counted
+    is_filled: bool  # padded with partial matches that `total` does not count
     page: int
     pages: int
     near: str
@@ -116,51 +113,51 @@ class Results:
     age: str
     problems: tuple[str, ...]
     urgent: Urgent | None
-    sorts: tuple[Step, ...]
+    sorts: tuple[SearchLink, ...]
     distances: tuple[tuple[str, str], ...]
     hidden: tuple[tuple[str, str], ...]
-    corrected: tuple[tuple[str, bool], ...]  # each word of the question as we read it, and whether it was mended
-    understood: tuple[Step, ...]
+    corrected: tuple[tuple[str, bool], ...]  # (word, was corrected) for each query word
+    understood: tuple[SearchLink, ...]
     exactly: str
-    see_also: tuple[Step, ...]
-    chosen: tuple[Step, ...]
+    see_also: tuple[SearchLink, ...]
+    chosen: tuple[SearchLink, ...]
     chosen_count: int
     facets: tuple[Facet, ...]
     support: tuple[Card, ...]  # listed first under the urgent panel
     cards: tuple[Card, ...]
     anywhere: tuple[Card, ...]
-    anywhere_number: int  # with those that are folded
-    unplaced: tuple[Card, ...]  # given at a place, and we do not know how far it is
+    anywhere_number: int  # includes grouped near-duplicates
+    unplaced: tuple[Card, ...]  # at a venue whose distance is unknown
     partly: tuple[Card, ...]
     decisions: tuple[Card, ...]
-    wider: tuple[Step, ...]
-    widest: tuple[Step, ...]  # the first few of them that find anything, where nothing was found
-    needs: tuple[Entry, ...]  # to begin anew with, where nothing was found
+    wider: tuple[SearchLink, ...]
+    widest: tuple[SearchLink, ...]  # with no results: the first relaxed searches that have some
+    needs: tuple[BrowseLink, ...]  # with no results: needs to browse instead
     start_again: str
-    could_not_find: str  # what the form says when this was not it; nothing that was typed
-    guides: tuple[Hit, ...]  # that explain what was asked for, or what most families ask, where nothing was found
-    question: Question
+    could_not_find: str  # signed token for the "could not find" form; contains no typed text
+    guides: tuple[Hit, ...]  # with no results: guides about the query, or the common ones
+    question: QueryString
 
 
-def results(asked: Asked, answer: Answer, *, today: date, calendar: SchoolCalendar) -> Results:
-    """The page for `asked` and its `answer` on the day `today`."""
-    question, request, result = Question.of(asked), answer.request, answer.result
+def build_results(asked: Asked, answer: Answer, *, today: date, calendar: SchoolCalendar) -> Results:
+    """Return the results page for a parsed query and its search result."""
+    query_string, request, result = QueryString.of(asked), answer.request, answer.result
     terms = {facet: {term.code: term for term in registry.vocabulary(facet)} for facet in FACET_NAMES}
-    held = load_rules()
-    cards = [_card(hit, asked, terms, held, today, calendar) for hit in result.hits]
+    review_rules = load_rules()
+    cards = [_build_card(hit, asked, terms, review_rules, today, calendar) for hit in result.hits]
     support = tuple(
         replace(card, why=(), lacks=(), lacks_words=False) for card in cards if card.hit.id in answer.support_ids
     )
     cards = [card for card in cards if card.hit.id not in answer.support_ids]
-    # Below the first that lacks something, the order mixes what merely fits with what is about the words.
-    whole = {card.hit.id for card in takewhile(lambda card: card.hit.fits_all, cards)}
-    folded = _folded(cards, lambda card: card.hit.id in whole and not _stands_apart(card, answer))
-    apart = [card for card in folded if card.hit.id in whole and _stands_apart(card, answer)]
-    anywhere = tuple(card for card in apart if "far" not in card.hit.card)
-    chosen = _chosen(question, asked, terms)
+    # After the first partial match, the ranking mixes results that only pass the filters with text matches.
+    full_match_ids = {card.hit.id for card in takewhile(lambda card: card.hit.fits_all, cards)}
+    grouped = _group_duplicates(cards, lambda card: card.hit.id in full_match_ids and not _lacks_distance(card, answer))
+    without_distance = [card for card in grouped if card.hit.id in full_match_ids and _lacks_distance(card, answer)]
+    anywhere = tuple(card for card in without_distance if "far" not in card.hit.card)
+    chosen = _active_filters(query_string, asked, terms)
     # Relaxed queries are counted without the limits that apply under the urgent panel, so their totals would be wrong.
-    with_less = () if answer.urgent else relaxations(asked, result)
-    wider = _wider(question, asked, with_less, terms)
+    relaxed = () if answer.urgent else relaxations(asked, result)
+    wider = _relaxed_links(query_string, asked, relaxed, terms)
     return Results(
         query=asked.query,
         heading=_heading(asked, answer),
@@ -173,40 +170,42 @@ def results(asked: Asked, answer: Answer, *, today: date, calendar: SchoolCalend
         age=dict(asked.parameters).get("age", ""),
         problems=(*(problem.text for problem in asked.problems), *answer.notices),
         urgent=answer.urgent,
-        sorts=_sorts(question, asked),
+        sorts=_sorts(query_string, asked),
         distances=_distances(asked),
-        hidden=question.hidden("q", "near", "miles", "age") + _about(asked),
+        hidden=query_string.hidden("q", "near", "miles", "age") + _about_parameter(asked),
         corrected=_corrected(asked),
-        understood=tuple(Step(part.name, Question(asked.less(part)).href) for part in _parts(asked)),
-        exactly=question.changed("literal", "1").without("without").href,
-        see_also=tuple(Step(term, Question((("q", term),)).href) for term in asked.related),
+        understood=tuple(SearchLink(part.name, QueryString(asked.less(part)).href) for part in _unique_parts(asked)),
+        exactly=query_string.changed("literal", "1").without("without").href,
+        see_also=tuple(SearchLink(term, QueryString((("q", term),)).href) for term in asked.related),
         chosen=chosen,
         chosen_count=sum(len(codes) for codes in request.filters.values())
         + (request.age is not None)
         + len(asked.demanded),
-        facets=_facets(question, answer, terms),
+        facets=_facets(query_string, answer, terms),
         support=support,
-        cards=tuple(card for card in folded if card.hit.id in whole and not _stands_apart(card, answer)),
+        cards=tuple(card for card in grouped if card.hit.id in full_match_ids and not _lacks_distance(card, answer)),
         anywhere=anywhere,
-        anywhere_number=sum(_stands_apart(each, answer) for card in anywhere for each in (card, *card.like_it)),
-        unplaced=tuple(card for card in apart if "far" in card.hit.card),
-        partly=tuple(card for card in folded if card.hit.id not in whole),
-        decisions=tuple(_card(hit, asked, terms, held, today, calendar) for hit in result.decisions),
+        anywhere_number=sum(_lacks_distance(member, answer) for card in anywhere for member in (card, *card.like_it)),
+        unplaced=tuple(card for card in without_distance if "far" in card.hit.card),
+        partly=tuple(card for card in grouped if card.hit.id not in full_match_ids),
+        decisions=tuple(_build_card(hit, asked, terms, review_rules, today, calendar) for hit in result.decisions),
         wider=wider,
-        widest=() if result.total else wider[: min(len(with_less), WIDEST_SHOWN)],
-        needs=() if result.total else first_needs(),
-        start_again=Question().href,
+        widest=() if result.total else wider[: min(len(relaxed), MAX_PROMINENT_RELAXATIONS)],
+        needs=() if result.total else get_common_need_links(),
+        start_again=QueryString().href,
         could_not_find="" if answer.urgent else sealed(come_down(asked)),
-        guides=() if result.total else explaining(request, kinds=GUIDE_KINDS) or first_guides(),
-        question=question,
+        guides=() if result.total else explaining(request, kinds=GUIDE_KINDS) or get_common_guides(),
+        question=query_string,
     )
 
 
-def _card(hit: Hit, asked: Asked, terms: Terms, held: Rules, today: date, calendar: SchoolCalendar) -> Card:
+def _build_card(
+    hit: Hit, asked: Asked, terms: Terms, review_rules: Rules, today: date, calendar: SchoolCalendar
+) -> Card:
     return Card(
         hit,
-        _name(terms, "kind", hit.kind),
-        freshness(hit.confirmed_on, today=today, rule=held.of(hit.kind), is_flagged="doubt" in hit.card),
+        _term_name(terms, "kind", hit.kind),
+        freshness(hit.confirmed_on, today=today, rule=review_rules.of(hit.kind), is_flagged="doubt" in hit.card),
         why=reasons(hit, asked) if asked.query else (),
         lacks=lacking(hit, asked),
         lacks_words=lacks_words(hit, asked),
@@ -216,68 +215,75 @@ def _card(hit: Hit, asked: Asked, terms: Terms, held: Rules, today: date, calend
 
 
 def _has_begun(hit: Hit, today: date) -> bool:
-    """Whether it is on now, and starts no more on the days that were wished for."""
-    is_for_today = any(wish.dates and wish.dates[-1][1] == today for wish in hit.fits)
+    """Return whether a session is under way, or there are no more starts on the requested days."""
+    is_for_today = any(boost.dates and boost.dates[-1][1] == today for boost in hit.fits)
     return hit.next is not None and (hit.next < dates.now() or (is_for_today and timezone.localdate(hit.next) > today))
 
 
-def _folded(cards: Iterable[Card], stands_first: Callable[[Card], bool]) -> tuple[Card, ...]:
-    """The cards, near duplicates under the best of them that `stands_first`, else under the best: one source may know the
-    place that another left out. All of them are still counted."""
-    together: list[list[Card]] = []
-    having: dict[int, list[Card]] = {}
+def _group_duplicates(cards: Iterable[Card], is_preferred: Callable[[Card], bool]) -> tuple[Card, ...]:
+    """Group near-duplicates under their best preferred card, or else their best card.
+
+    The preference matters because one source may have a venue that another lacks. All cards still count in the
+    total.
+    """
+    groups: list[list[Card]] = []
+    group_by_key: dict[int, list[Card]] = {}
     for card in cards:
-        its = next((having[key] for key in card.hit.alike if key in having), None)
-        if its is None:
-            together.append(its := [])
-        its.append(card)
+        group = next((group_by_key[key] for key in card.hit.alike if key in group_by_key), None)
+        if group is None:
+            groups.append(group := [])
+        group.append(card)
         for key in card.hit.alike:
-            having.setdefault(key, its)
-    return tuple(_under(next(filter(stands_first, its), its[0]), its) for its in together)
+            group_by_key.setdefault(key, group)
+    return tuple(_with_duplicates(next(filter(is_preferred, group), group[0]), group) for group in groups)
 
 
-def _under(top: Card, together: Iterable[Card]) -> Card:
-    return replace(top, like_it=tuple(card for card in together if card is not top))
+def _with_duplicates(top: Card, group: Iterable[Card]) -> Card:
+    return replace(top, like_it=tuple(card for card in group if card is not top))
 
 
-def _about(asked: Asked) -> tuple[tuple[str, str], ...]:
-    """What tells, once the form is sent, whether how to read the question is still about the same one."""
-    is_told = asked.literal or asked.without or asked.request.in_danger
-    return (("about", asked.query[:LONGEST_QUESTION]),) if is_told else ()
+def _about_parameter(asked: Asked) -> tuple[tuple[str, str], ...]:
+    """Return the hidden field that detects a changed query, so that the parsing overrides can be dropped."""
+    has_overrides = asked.literal or asked.without or asked.request.in_danger
+    return (("about", asked.query[:LONGEST_QUESTION]),) if has_overrides else ()
 
 
 def _corrected(asked: Asked) -> tuple[tuple[str, bool], ...]:
-    typed = set(asked.query.split())
-    return tuple((word, word not in typed) for word in asked.corrected.text.split()) if asked.corrected else ()
+    original = set(asked.query.split())
+    return tuple((word, word not in original) for word in asked.corrected.text.split()) if asked.corrected else ()
 
 
-def _parts(asked: Asked) -> Iterable[Part]:
-    """What was understood, each once."""
+def _unique_parts(asked: Asked) -> Iterable[Part]:
+    """Return the parsed filters without duplicates."""
     return {part.key: part for part in asked.understood}.values()
 
 
 def _heading(asked: Asked, answer: Answer) -> str:
-    """What was searched for, as much of it as leaves the results in sight. A title stays in the browser's history, for anyone to
-    see who picks up the phone: it names neither a postcode nor what somebody in danger wrote."""
+    """Return the query, truncated so that the results stay in view.
+
+    Titles remain in the browser's history, so this never includes a full postcode or a crisis query.
+    """
     if answer.urgent:
         return "Search"
-    said = Truncator(without_postcodes(asked.corrected.text if asked.corrected else asked.query)).words(
-        WORDS_OF_HEADING
+    heading = Truncator(without_postcodes(asked.corrected.text if asked.corrected else asked.query)).words(
+        MAX_HEADING_WORDS
     )
-    return said or "Everything in the Local Offer"
+    return heading or "Everything in the Local Offer"
 
 
-def _stands_apart(card: Card, answer: Answer) -> bool:
-    """Whether it has no distance to be in order by: only where a place was given. Pages that explain keep their place in the
-    ranking wherever the family is."""
+def _lacks_distance(card: Card, answer: Answer) -> bool:
+    """Return whether the search has a location but the card has no distance.
+
+    Guides are exempt: they keep their rank wherever the family is.
+    """
     return bool(answer.request.near) and card.hit.distance_miles is None and card.hit.kind not in INFORMATION_KINDS
 
 
-def _sorts(question: Question, asked: Asked) -> tuple[Step, ...]:
+def _sorts(query_string: QueryString, asked: Asked) -> tuple[SearchLink, ...]:
     return tuple(
-        Step(
+        SearchLink(
             name,
-            (question.without("sort") if sort == "best" else question.changed("sort", sort)).href,
+            (query_string.without("sort") if sort == "best" else query_string.changed("sort", sort)).href,
             is_here=asked.request.sort == sort,
         )
         for sort, name in SORT_NAMES.items()
@@ -286,100 +292,110 @@ def _sorts(question: Question, asked: Asked) -> tuple[Step, ...]:
 
 
 def _distances(asked: Asked) -> tuple[tuple[str, str], ...]:
-    """What the list of distances offers, and the one in use, whatever was typed."""
+    """Return the distance options, including a custom distance that is in use."""
     offered = {str(miles): f"within {miles} mile{'s' if miles > 1 else ''}" for miles in DISTANCES}
     if asked.request.miles is not None and asked.miles not in offered:
         offered[asked.miles] = f"within {asked.request.miles:g} miles"
     return (("", "any distance"), *offered.items())
 
 
-def _chosen(question: Question, asked: Asked, terms: Terms) -> tuple[Step, ...]:
-    """Every filter in use, with the address that takes it away."""
+def _active_filters(query_string: QueryString, asked: Asked, terms: Terms) -> tuple[SearchLink, ...]:
+    """Return each active filter, with the URL that removes it."""
     request = asked.request
-    steps = []
+    links = []
     if asked.literal:
-        steps.append(Step("Exactly these words", question.without("literal").href))
+        links.append(SearchLink("Exactly these words", query_string.without("literal").href))
     if request.age is not None:
-        steps.append(Step(f"Age {request.age:g}", question.without("age").href))
+        links.append(SearchLink(f"Age {request.age:g}", query_string.without("age").href))
     if request.near and request.miles is not None:
         text = f"Within {request.miles:g} mile{'' if request.miles == 1 else 's'} of {request.near.label}"
-        steps.append(Step(text, question.without("miles").href))
-    for demand in asked.demanded:
-        steps.append(Step(demand.name, question.without(demand.filter, demand.value).href))
+        links.append(SearchLink(text, query_string.without("miles").href))
+    for hard_filter in asked.demanded:
+        links.append(SearchLink(hard_filter.name, query_string.without(hard_filter.filter, hard_filter.value).href))
     for facet in FACET_NAMES:
         for code in request.filters.get(facet, ()):
-            steps.append(Step(_name(terms, facet, code), question.without(facet, code).href))
-    return tuple(steps)
+            links.append(SearchLink(_term_name(terms, facet, code), query_string.without(facet, code).href))
+    return tuple(links)
 
 
-def _facets(question: Question, answer: Answer, terms: Terms) -> tuple[Facet, ...]:
+def _facets(query_string: QueryString, answer: Answer, terms: Terms) -> tuple[Facet, ...]:
     facets = [
         Facet(
             name,
             title,
-            tuple(_choices(question, answer, name, terms)),
-            is_open=position < FACETS_OPEN_AT_FIRST or name in answer.request.filters,
+            tuple(_choices(query_string, answer, name, terms)),
+            is_open=position < INITIALLY_OPEN_FACETS or name in answer.request.filters,
         )
         for position, (name, title) in enumerate(FACET_NAMES.items())
     ]
     return tuple(facet for facet in facets if facet.choices)
 
 
-def _choices(question: Question, answer: Answer, facet: str, terms: Terms) -> Iterable[Choice]:
-    """The facet's choices in their own order: those with results, and those that are chosen."""
-    counts = {each.value: each.count for each in answer.result.facets.get(facet, ())}
+def _choices(query_string: QueryString, answer: Answer, facet: str, terms: Terms) -> Iterable[Choice]:
+    """Yield the facet's choices that have results or are selected, in vocabulary order."""
+    counts = {item.value: item.count for item in answer.result.facets.get(facet, ())}
     chosen = answer.request.filters.get(facet, ())
     for code in dict.fromkeys((*terms[facet], *counts, *chosen)):
         if code not in chosen and not counts.get(code):
             continue
         term = terms[facet].get(code)
         yield Choice(
-            text=_name(terms, facet, code),
-            href=(question.without(facet, code) if code in chosen else question.having(facet, code)).href,
+            text=_term_name(terms, facet, code),
+            href=(query_string.without(facet, code) if code in chosen else query_string.having(facet, code)).href,
             count=counts.get(code, 0),
             selected=code in chosen,
             is_part=bool(term and term.parent),
         )
 
 
-def _wider(question: Question, asked: Asked, found: tuple[Relaxation, ...], terms: Terms) -> tuple[Step, ...]:
-    """Searches that ask for less, for when too little was found; those `found` first, with how much each would find."""
-    chosen = {step.href: step.text for step in _narrower_taken_away(question, asked, terms)}
+def _relaxed_links(
+    query_string: QueryString, asked: Asked, relaxed: tuple[Relaxation, ...], terms: Terms
+) -> tuple[SearchLink, ...]:
+    """Return links to broader searches. Those in `relaxed` come first, with their result counts."""
+    chosen = {step.href: step.text for step in _filter_removal_links(query_string, asked, terms)}
     counted = []
-    for each in found:
-        href = Question(each.parameters).href
-        text = chosen.pop(href, "Without " + " and ".join(f"“{name}”" for name in each.names))
-        counted.append(Step(f"{text}: {each.total}", href))
-    return (*counted, *(Step(text, href) for href, text in chosen.items()))
+    for relaxation in relaxed:
+        href = QueryString(relaxation.parameters).href
+        text = chosen.pop(href, "Without " + " and ".join(f"“{name}”" for name in relaxation.names))
+        counted.append(SearchLink(f"{text}: {relaxation.total}", href))
+    return (*counted, *(SearchLink(text, href) for href, text in chosen.items()))
 
 
-def _narrower_taken_away(question: Question, asked: Asked, terms: Terms) -> list[Step]:
-    """Searches without one of the parameters that narrow this one."""
+def _filter_removal_links(query_string: QueryString, asked: Asked, terms: Terms) -> list[SearchLink]:
+    """Return links to searches that each drop or widen one filter."""
     request = asked.request
-    steps = []
+    links = []
     if request.near and request.miles is not None:
         farther = next((miles for miles in DISTANCES if miles > request.miles), None)
         if farther:
-            steps.append(Step(f"Within {farther} miles", question.changed("miles", str(farther)).href))
-        steps.append(Step("Any distance", question.without("miles").href))
+            links.append(SearchLink(f"Within {farther} miles", query_string.changed("miles", str(farther)).href))
+        links.append(SearchLink("Any distance", query_string.without("miles").href))
     if request.age is not None:
-        steps.append(Step("Any age", question.without("age").href))
-    for demand in asked.demanded:
-        steps.append(Step(f"Without “{demand.name}”", question.without(demand.filter, demand.value).href))
-    for facet, codes in request.filters.items():
-        for code in codes:
-            steps.append(Step(f"Without “{_name(terms, facet, code)}”", question.without(facet, code).href))
-    if asked.query and (request.filters or asked.demanded):
-        steps.append(
-            Step(
-                f"Only the words “{Truncator(asked.query).words(WORDS_OF_HEADING)}”",
-                Question(tuple(each for each in question.parameters if each[0] in ("q", HELP_NOW[0]))).href,
+        links.append(SearchLink("Any age", query_string.without("age").href))
+    for hard_filter in asked.demanded:
+        links.append(
+            SearchLink(
+                f"Without “{hard_filter.name}”", query_string.without(hard_filter.filter, hard_filter.value).href
             )
         )
-    return steps
+    for facet, codes in request.filters.items():
+        for code in codes:
+            links.append(
+                SearchLink(f"Without “{_term_name(terms, facet, code)}”", query_string.without(facet, code).href)
+            )
+    if asked.query and (request.filters or asked.demanded):
+        links.append(
+            SearchLink(
+                f"Only the words “{Truncator(asked.query).words(MAX_HEADING_WORDS)}”",
+                QueryString(
+                    tuple(parameter for parameter in query_string.parameters if parameter[0] in ("q", HELP_NOW[0]))
+                ).href,
+            )
+        )
+    return links
 
 
-def _name(terms: Terms, facet: str, code: str) -> str:
-    """The words of a code; a code nobody gave a name is spelled out."""
+def _term_name(terms: Terms, facet: str, code: str) -> str:
+    """Return a term's name, or a readable form of its code if it is unknown."""
     term = terms[facet].get(code)
     return term.name if term else code.replace("_", " ").replace("-", " ").capitalize()

@@ -1,5 +1,7 @@
-"""A question's own address, and the addresses one step from it: a filter added or taken away, another
-order, another page. State lives in the address alone, so that every search is a link."""
+"""Build search URLs: add or remove a filter, or change the sort order or page.
+
+All state is in the URL, so every search can be linked to.
+"""
 
 import re
 from dataclasses import dataclass, replace
@@ -15,53 +17,53 @@ _POSTCODE = re.compile(rf"\b([A-Z]{{1,2}}\d[A-Z\d]?)\s*{INWARD}\b(?!(?<=YR) OLDS
 
 
 @dataclass(frozen=True, slots=True)
-class Question:
-    """The parameters of a search page, in the order they stand in its address."""
+class QueryString:
+    """The parameters of a search URL, in order."""
 
     parameters: tuple[tuple[str, str], ...] = ()
 
     @classmethod
-    def of(cls, asked: Asked) -> "Question":
-        """What was asked, less what could not be used."""
+    def of(cls, asked: Asked) -> "QueryString":
+        """Return the valid parameters of a parsed query."""
         return cls(asked.parameters)
 
     @property
     def href(self) -> str:
-        address = reverse("localoffer:search")
-        return f"{address}?{urlencode(self.parameters)}" if self.parameters else address
+        url = reverse("localoffer:search")
+        return f"{url}?{urlencode(self.parameters)}" if self.parameters else url
 
-    def without(self, name: str, value: str | None = None) -> "Question":
-        """Without the parameter, or only without one of its values."""
-        kept = ((n, v) for n, v in self.parameters if n != name or (value is not None and v != value))
-        return replace(self, parameters=tuple(kept))
+    def without(self, name: str, value: str | None = None) -> "QueryString":
+        """Remove a parameter, or only one of its values."""
+        remaining = ((n, v) for n, v in self.parameters if n != name or (value is not None and v != value))
+        return replace(self, parameters=tuple(remaining))
 
-    def having(self, name: str, value: str) -> "Question":
-        """With this value beside any others of the parameter."""
+    def having(self, name: str, value: str) -> "QueryString":
+        """Add a value, keeping the parameter's other values."""
         return replace(self, parameters=(*self.parameters, (name, value)))
 
-    def changed(self, name: str, value: str) -> "Question":
-        """With this value in place of any other of the parameter."""
+    def changed(self, name: str, value: str) -> "QueryString":
+        """Replace the parameter's values with this one."""
         return self.without(name).having(name, value)
 
     def page(self, number: int) -> str:
-        """The address of that page of its results."""
+        """Return the URL of a page of results."""
         return (self.changed("page", str(number)) if number > 1 else self.without("page")).href
 
     @property
-    def shared(self) -> "Question":
-        """The question as it may be given away: each full postcode cut to its district."""
-        return Question(tuple((name, without_postcodes(value)) for name, value in self.parameters if name != "page"))
+    def shared(self) -> "QueryString":
+        """A copy that is safe to share, with full postcodes reduced to districts."""
+        return QueryString(tuple((name, without_postcodes(value)) for name, value in self.parameters if name != "page"))
 
     @property
     def feed(self) -> str:
-        """The address of its newest results for a feed reader, which keeps what it is given."""
+        """The Atom feed's URL. Feed readers store it, so it has no full postcode."""
         return f"{reverse('localoffer:search-atom')}?{urlencode(self.shared.parameters)}"
 
     def hidden(self, *typed: str) -> tuple[tuple[str, str], ...]:
-        """What a form must carry along that does not itself ask for the parameters `typed`."""
+        """Return the parameters to send as hidden fields in a form whose visible fields are `typed`."""
         return tuple((name, value) for name, value in self.parameters if name not in typed)
 
 
 def without_postcodes(text: str) -> str:
-    """`text` with each full postcode cut to its district, for titles, which others may see."""
+    """Reduce each full postcode in `text` to its district, for text that others may see."""
     return _POSTCODE.sub(lambda match: match[1].upper(), text)

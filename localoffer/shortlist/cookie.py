@@ -1,8 +1,8 @@
-"""A family's own list of listings, kept by their browser alone: a cookie of ids, set only when something is added.
+"""Store a visitor's list as a cookie of listing IDs, set only when they add something.
 
-The cookie is ours (first party), lasts KEPT_FOR from the last change, and is HttpOnly: no script of the page needs
-it, and none that got in by mistake may read a child's interests. It is sent over https only where the site has it,
-and not along with another site's form (SameSite=Lax)."""
+The cookie is first-party and expires MAX_AGE after the last change. It is HttpOnly, so that an injected script
+cannot read a child's interests. It is also SameSite=Lax, and Secure on an https site.
+"""
 
 import re
 from collections.abc import Iterable
@@ -17,69 +17,69 @@ from django.http.response import HttpResponseBase
 from django.urls import reverse
 
 COOKIE = "my_list"
-KEPT_FOR = timedelta(days=30)
-# As many ids as fit into the 4096 bytes that every browser keeps of a cookie (RFC 6265, section 6.1).
-MOST = 100
+MAX_AGE = timedelta(days=30)
+# As many IDs as fit in the 4096 bytes that browsers must allow for a cookie (RFC 6265, section 6.1).
+MAX_ITEMS = 100
 _ID = re.compile(r"[0-9a-f]{8}-?(?:[0-9a-f]{4}-?){3}[0-9a-f]{12}", re.IGNORECASE)
 
 
 @dataclass(frozen=True, slots=True)
 class MyList:
-    """The ids on a list, in the order they were added."""
+    """Listing IDs, in the order they were added."""
 
     ids: tuple[UUID, ...] = ()
 
     @classmethod
     def read(cls, text: str) -> "MyList":
-        """The first MOST ids that stand in `text`, each once. What is not an id is passed over."""
-        longest = MOST * 40
-        return cls.of(UUID(found) for found in _ID.findall(text[:longest]))
+        """Parse up to MAX_ITEMS distinct IDs from `text`, ignoring anything else."""
+        max_length = MAX_ITEMS * 40
+        return cls.of(UUID(match) for match in _ID.findall(text[:max_length]))
 
     @classmethod
     def of(cls, ids: Iterable[UUID]) -> "MyList":
-        return cls(tuple(dict.fromkeys(ids))[:MOST])
+        return cls(tuple(dict.fromkeys(ids))[:MAX_ITEMS])
 
     def __len__(self) -> int:
         return len(self.ids)
 
     def holds(self, listing: str) -> bool:
-        """Whether the listing with this id, as text, is on it."""
-        return any(str(each) == listing for each in self.ids)
+        """Return whether the list contains this ID, given as a string."""
+        return any(str(pk) == listing for pk in self.ids)
 
     @property
     def is_full(self) -> bool:
-        return len(self) >= MOST
+        return len(self) >= MAX_ITEMS
 
     def having(self, ids: Iterable[UUID]) -> "MyList":
         return MyList.of((*self.ids, *ids))
 
     def without(self, ids: Iterable[UUID]) -> "MyList":
-        left = set(ids)
-        return MyList(tuple(each for each in self.ids if each not in left))
+        removed = set(ids)
+        return MyList(tuple(pk for pk in self.ids if pk not in removed))
 
     @property
     def text(self) -> str:
-        return ".".join(each.hex for each in self.ids)
+        return ".".join(pk.hex for pk in self.ids)
 
     @property
     def href(self) -> str:
-        """The address of a copy of it, for others to see."""
+        """The URL of a shareable copy."""
         return f"{reverse('localoffer:my-list')}?ids={self.text}"
 
     @property
     def letter(self) -> str:
-        """A `mailto:` address that opens a letter with the list's address in one's own mail program (RFC 6068)."""
+        """A `mailto:` URL for emailing the list's link (RFC 6068)."""
         return f"mailto:?subject={quote('My Local Offer list')}&body={quote(settings.SITE_URL + self.href)}"
 
 
 def my_list(request: HttpRequest | None) -> MyList:
-    """The list that the browser of `request` keeps; an empty one where it keeps none."""
+    """Return the list in the request's cookie, or an empty list."""
     return MyList.read(request.COOKIES.get(COOKIE, "")) if request is not None else MyList()
 
 
-def keep(response: HttpResponseBase, kept: MyList) -> None:
-    """Has the browser keep the list, or forget it when it is empty."""
+def set_cookie(response: HttpResponseBase, kept: MyList) -> None:
+    """Save the list in the cookie, or delete the cookie if the list is empty."""
     if not kept.ids:
         response.delete_cookie(COOKIE, samesite="Lax")
         return
-    response.set_cookie(COOKIE, kept.text, max_age=KEPT_FOR, secure=settings.IS_HTTPS, httponly=True, samesite="Lax")
+    response.set_cookie(COOKIE, kept.text, max_age=MAX_AGE, secure=settings.IS_HTTPS, httponly=True, samesite="Lax")

@@ -1,4 +1,4 @@
-"""The page of a list: its listings in the order they were added, and which are no longer there."""
+"""Build the My list page: saved listings in the order added, and those no longer available."""
 
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass
@@ -17,8 +17,8 @@ from localoffer.shortlist.cookie import MyList
 
 
 @dataclass(frozen=True, slots=True)
-class Saved:
-    """A listing on a list: the words of its card, where it is, and every way to reach it."""
+class SavedListing:
+    """A saved listing's card text, venues and contact details."""
 
     id: str
     name: str
@@ -39,30 +39,34 @@ class Saved:
 
 @dataclass(frozen=True, slots=True)
 class MyListPage:
-    """A list as its page shows it. `is_copy` where it came with the address: then nothing of it is kept yet.
-    `gone` are addresses of what was public once and is not now, each of which says what else there is; an empty one
-    stands for a listing that was deleted."""
+    """The context for the My list page.
+
+    `is_copy` means that the list came from a shared URL and has not been saved. `gone` has the slugs of listings
+    that are no longer public, whose pages suggest alternatives; a deleted listing has an empty slug.
+    """
 
     kept: MyList
     is_copy: bool
-    saved: tuple[Saved, ...]
+    saved: tuple[SavedListing, ...]
     gone: tuple[str, ...]
     gone_ids: MyList
 
 
-def my_list_page(kept: MyList, *, is_copy: bool, today: date) -> MyListPage:
-    """The page of the list `kept` on the day `today`. Ids that never were a listing are passed over."""
-    found = {each.pk: masked(each) for each in Service.objects.published().with_parts().filter(pk__in=kept.ids)}
-    held = load_rules()
-    listed = tuple(saved(found[key], held, today) for key in kept.ids if key in found)
-    gone = _gone([key for key in kept.ids if key not in found])
-    known = MyList(tuple(key for key in kept.ids if key in found or key in gone))
+def build_my_list_page(kept: MyList, *, is_copy: bool, today: date) -> MyListPage:
+    """Return the page for a list. IDs that never belonged to a listing are ignored."""
+    services = {
+        service.pk: masked(service) for service in Service.objects.published().with_parts().filter(pk__in=kept.ids)
+    }
+    review_rules = load_rules()
+    listed = tuple(build_saved_listing(services[key], review_rules, today) for key in kept.ids if key in services)
+    gone = _get_former_slugs([key for key in kept.ids if key not in services])
+    known = MyList(tuple(key for key in kept.ids if key in services or key in gone))
     return MyListPage(known, is_copy, listed, tuple(gone.values()), MyList(tuple(gone)))
 
 
-def saved(service: Service, held: Rules, today: date) -> Saved:
-    """What a list says of a listing (fetched `with_parts`, masked)."""
-    return Saved(
+def build_saved_listing(service: Service, held: Rules, today: date) -> SavedListing:
+    """Present a listing that has been fetched with `with_parts()` and masked."""
+    return SavedListing(
         id=str(service.pk),
         name=service.name,
         summary=summarise(service.description),
@@ -74,19 +78,19 @@ def saved(service: Service, held: Rules, today: date) -> Saved:
         notice=service.alert,
         said=build_card(service, on=today),
         cancelled=cancelled(service, today),
-        places=tuple(dict.fromkeys(filter(None, (_where(at.location) for at in service.places.all())))),
+        places=tuple(dict.fromkeys(filter(None, (_describe_location(at.location) for at in service.places.all())))),
         ways=get_contact_methods(service),
         freshness=held.freshness(service, today=today),
         confirmed=present_listing_confirmation(service),
     )
 
 
-def _where(location: Location) -> str:
+def _describe_location(location: Location) -> str:
     return ", ".join((*filter(None, [location.public_name]), *location.public_address))
 
 
-def _gone(ids: Collection[UUID]) -> dict[UUID, str]:
-    """The address of each of `ids` that was ever a listing; none of one that was deleted."""
+def _get_former_slugs(ids: Collection[UUID]) -> dict[UUID, str]:
+    """Return the slug for each ID that was ever a listing, or an empty string if it was deleted."""
     deleted = ServiceSlug.objects.filter(service_id__in=ids).values_list("service_id", flat=True)
-    addresses = dict.fromkeys(deleted, "") | dict(Service.objects.filter(pk__in=ids).values_list("pk", "slug"))
-    return {key: addresses[key] for key in ids if key in addresses}
+    slugs = dict.fromkeys(deleted, "") | dict(Service.objects.filter(pk__in=ids).values_list("pk", "slug"))
+    return {key: slugs[key] for key in ids if key in slugs}

@@ -1,4 +1,4 @@
-"""What is on, by date: a page to read, and the same days for a phone's calendar."""
+"""The What's on page and its calendar file."""
 
 from django.conf import settings
 from django.http import HttpRequest, HttpResponse
@@ -8,8 +8,8 @@ from django.views.decorators.http import require_safe
 from localoffer.listings.ical import CONTENT_TYPE, build_calendar
 from localoffer.listings.sessions import get_sessions_with_cancelled
 from localoffer.schedules.school_calendar import school_breaks, school_calendar
-from localoffer.whats_on.filters import read_selection
-from localoffer.whats_on.presenters import whats_on_page
+from localoffer.whats_on.filters import parse_selection
+from localoffer.whats_on.presenters import build_whats_on_page
 from search.lib import dates
 from search.lib.request_cache import while_answering
 
@@ -18,17 +18,19 @@ from search.lib.request_cache import while_answering
 @while_answering()
 def whats_on(request: HttpRequest) -> HttpResponse:
     breaks = tuple(school_breaks())
-    read = read_selection(request.GET, today=dates.today(), breaks=breaks)
-    page = whats_on_page(read, now=dates.now(), calendar=school_calendar(), breaks=breaks)
+    parsed = parse_selection(request.GET, today=dates.today(), breaks=breaks)
+    page = build_whats_on_page(parsed, now=dates.now(), calendar=school_calendar(), breaks=breaks)
     return render(request, "localoffer/whats_on/index.html", {"results": page, "today": dates.today()})
 
 
 @require_safe
 @while_answering()
 def whats_on_calendar(request: HttpRequest) -> HttpResponse:
-    read = read_selection(request.GET, today=dates.today(), breaks=tuple(school_breaks()))
-    first, last = read.span.first, read.span.last
-    sessions = get_sessions_with_cancelled(first, last, now=dates.now(), calendar=school_calendar(), narrowed=read.narrowed)
-    name = f"What's on: {read.span.name}" if read.span.name else "What's on"
+    parsed = parse_selection(request.GET, today=dates.today(), breaks=tuple(school_breaks()))
+    first, last = parsed.span.first, parsed.span.last
+    sessions = get_sessions_with_cancelled(
+        first, last, now=dates.now(), calendar=school_calendar(), narrowed=parsed.narrowed
+    )
+    name = f"What's on: {parsed.span.name}" if parsed.span.name else "What's on"
     file = build_calendar(name, sessions, site=settings.SITE_URL, now=dates.now())
     return HttpResponse(file, content_type=CONTENT_TYPE)

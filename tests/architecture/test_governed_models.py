@@ -1,5 +1,4 @@
-"""Over the whole program: every model of the record is classed, every write of it is in its place, and
-every write says who did it."""
+"""Every governance model is registered, and every write goes through an action that records its actor."""
 
 import ast
 import inspect
@@ -34,7 +33,7 @@ def action_modules():
 
 
 def governed_models():
-    """The models written in governance itself, without the histories that simple-history makes of them."""
+    """Return governance's models by name, excluding simple-history's."""
     return {
         model.__name__: model
         for model in apps.get_app_config("governance").get_models()
@@ -42,16 +41,16 @@ def governed_models():
     }
 
 
-def entered_names():
+def ledger_model_names():
     return {model.__name__ for model in ledger_registry.recorded_models()} | {"LedgerEntry", "LedgerPayload"}
 
 
-def test_every_model_is_classed():
+def test_every_model_is_registered():
     assert set(ledger_registry.POLICIES) == set(governed_models())
 
 
 @pytest.mark.parametrize(("kept", "base"), [(Mutability.APPEND_ONLY, AppendOnly), (Mutability.LEDGERED, Ledgered)])
-def test_a_models_class_is_also_its_base(kept, base):
+def test_registry_matches_base_class(kept, base):
     named = {name for name, how in ledger_registry.POLICIES.items() if how.kept is kept}
     derived = {
         name
@@ -62,14 +61,14 @@ def test_a_models_class_is_also_its_base(kept, base):
     assert named == derived
 
 
-def test_querysets_of_the_record_refuse_what_leaves_no_trace():
+def test_ledgered_models_use_governed_queryset():
     for model in governed_models().values():
         if issubclass(model, Ledgered):
             assert isinstance(model._default_manager.all(), GovernedQuerySet), model
             assert isinstance(model.objects.all(), GovernedQuerySet), model
 
 
-def test_what_changes_has_a_history_and_no_bare_many_to_many():
+def test_ledgered_models_have_history_and_no_many_to_many():
     for name, model in governed_models().items():
         if ledger_registry.POLICIES[name].kept is not Mutability.LEDGERED:
             continue
@@ -79,26 +78,27 @@ def test_what_changes_has_a_history_and_no_bare_many_to_many():
         assert users.remote_field is None, f"{name}: deleting an account would change its history"
 
 
-# A wheel of Wagtail's, which the record makes again whenever it is missing: the boards' stages.
-WHEELS = {"BoardStageTask"}
+# Wagtail workflow tasks, which are recreated from the governance data when missing.
+UNPROTECTED = {"BoardStageTask"}
 # Bulk data: each import or edit is recorded in the ledger against the indicator.
-WHEELS |= {"Reading"}
+UNPROTECTED |= {"Reading"}
 # The public's own text: moderation is recorded in the ledger against the consultation.
-WHEELS |= {"ConsultationComment"}
+UNPROTECTED |= {"ConsultationComment"}
 
 
-def test_every_table_of_the_record_and_of_its_histories_is_guarded():
-    """Over what Django itself knows of the app, histories and tables between tables too: a new one that is forgotten is
-    named here."""
-    guarded = {model._meta.db_table for model in (*ledger_registry.append_only_models(), *ledger_registry.mutable_models())}
+def test_every_governance_table_has_triggers():
+    """Covers history and through tables too, so that a forgotten new table fails here."""
+    guarded = {
+        model._meta.db_table for model in (*ledger_registry.append_only_models(), *ledger_registry.mutable_models())
+    }
     models = apps.get_app_config("governance").get_models(include_auto_created=True)
 
     unguarded = {model.__name__ for model in models if model._meta.db_table not in guarded}
-    assert unguarded == {*WHEELS, "ConsultationComment_themes"}
-    assert {name for name, how in ledger_registry.POLICIES.items() if how.kept is Mutability.FREE} == WHEELS
+    assert unguarded == {*UNPROTECTED, "ConsultationComment_themes"}
+    assert {name for name, how in ledger_registry.POLICIES.items() if how.kept is Mutability.FREE} == UNPROTECTED
 
 
-def test_every_history_is_append_only_and_no_table_of_another_app():
+def test_history_tables_are_append_only():
     tables = {model._meta.db_table for model in ledger_registry.append_only_models()}
     histories = {
         model._meta.db_table
@@ -119,28 +119,28 @@ def public_functions(module):
     ]
 
 
-def is_rule(function):
+def is_validator(function):
     return function.__name__.startswith(("refusals", "validate_"))
 
 
 @pytest.mark.parametrize("name", action_modules())
-def test_every_write_names_its_arguments_and_takes_who_did_it(name):
+def test_actions_are_keyword_only_and_take_an_actor(name):
     for function in public_functions(import_module(f"governance.{name}")):
-        if "chain." not in inspect.getsource(function) or is_rule(function):
+        if "chain." not in inspect.getsource(function) or is_validator(function):
             continue
         parameters = inspect.signature(function).parameters
-        assert all(each.kind is each.KEYWORD_ONLY for each in parameters.values()), function
+        assert all(parameter.kind is parameter.KEYWORD_ONLY for parameter in parameters.values()), function
         assert "by" in parameters, function
         assert not {"recorded_at", "confirmed_at", "pinned_at", "at"} & set(parameters), "the clock says when"
 
 
 @pytest.mark.parametrize("name", action_modules())
-def test_every_module_of_writes_says_beforehand_what_stands_in_the_way(name):
+def test_every_action_module_has_a_validator(name):
     functions = public_functions(import_module(f"governance.{name}"))
 
-    # What follows from a decision was judged already; a table is tried beforehand by a dry run.
+    # Advancing follows an already validated decision, and the CSV import validates with a dry run.
     if name not in ("approvals.actions.advance", "imports.actions.decisions_csv"):
-        assert any(is_rule(function) for function in functions)
+        assert any(is_validator(function) for function in functions)
 
 
 def sources():
@@ -155,32 +155,32 @@ def snake(name):
 
 
 def imported_from_elsewhere(tree, app):
-    """Names a module takes from other apps than governance: the directory has rows of the same names."""
+    """Yield names imported from apps other than governance. The Local Offer has models with the same names."""
     for node in ast.walk(tree):
         if isinstance(node, ast.ImportFrom):
             source = app if node.level else (node.module or "").split(".")[0]
             if source != "governance":
-                yield from (each.asname or each.name for each in node.names)
+                yield from (alias.asname or alias.name for alias in node.names)
 
 
-def writes_past_the_ledger(path):
-    """Calls of a writing method on a governed model, its manager, or a variable that is named for it."""
+def find_direct_writes(path):
+    """Yield write calls on a governed model, its manager, or a variable named after it."""
     tree = ast.parse(path.read_text())
-    names = entered_names() - set(imported_from_elsewhere(tree, path.relative_to(ROOT).parts[0]))
+    names = ledger_model_names() - set(imported_from_elsewhere(tree, path.relative_to(ROOT).parts[0]))
     variables = {snake(name) for name in names}
     for node in ast.walk(tree):
         if not (isinstance(node, ast.Call) and isinstance(node.func, ast.Attribute) and node.func.attr in WRITES):
             continue
-        mentioned = {each.id for each in ast.walk(node.func.value) if isinstance(each, ast.Name)}
+        mentioned = {child.id for child in ast.walk(node.func.value) if isinstance(child, ast.Name)}
         is_row = isinstance(node.func.value, ast.Name) and node.func.value.id in variables
         if mentioned & names or is_row:
             yield f"{path.relative_to(ROOT)}:{node.lineno}: .{node.func.attr}()"
 
 
-def test_nothing_but_the_ledger_saves_a_row_of_the_record():
-    found = [call for path in sources() if path != LEDGER for call in writes_past_the_ledger(path)]
+def test_only_the_ledger_saves_governed_rows():
+    calls = [call for path in sources() if path != LEDGER for call in find_direct_writes(path)]
 
-    assert found == []
+    assert calls == []
 
 
 def test_only_action_modules_write_to_the_ledger():
@@ -190,12 +190,12 @@ def test_only_action_modules_write_to_the_ledger():
     assert [path for path in writers if not is_action_module(path)] == []
 
 
-def test_the_walk_finds_what_it_looks_for(tmp_path):
+def test_direct_writes_are_detected(tmp_path):
     path = ROOT / "tests" / "architecture" / "__init__.py"
-    caught = "Decision.objects.filter(pk=1).update(outcome='x')\nedition.save()\nPin.objects.create()\n"
+    source = "Decision.objects.filter(pk=1).update(outcome='x')\nedition.save()\nPin.objects.create()\n"
 
-    class Pretended(type(path)):
+    class FakePath(type(path)):
         def read_text(self, *args, **kwargs):
-            return caught
+            return source
 
-    assert len(list(writes_past_the_ledger(Pretended(path)))) == 3
+    assert len(list(find_direct_writes(FakePath(path)))) == 3

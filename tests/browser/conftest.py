@@ -1,9 +1,9 @@
-"""A real browser against a real server, on a database copy in which commits are real.
+"""Fixtures that run a real browser against a live server, on a database copy with real commits.
 
-`live_demonstration` is the address of the demonstration council's site; `phone` and `desktop` are pages
-of a new browser session that notes every script error, every breach of the content security policy, every file that
-is missing and every request to somebody else, and fails the test that caused one. Without Chromium the
-tests are skipped on a laptop and fail where CI is set."""
+`live_demonstration` is the demo site's URL. `phone` and `desktop` are pages in new browser contexts, which fail the
+test on a script error, a Content Security Policy violation, a missing asset or a third-party request. Without
+Chromium the tests are skipped, or fail if CI is set.
+"""
 
 import os
 import shutil
@@ -31,9 +31,9 @@ from waitress.server import create_server
 
 from tests.conftest import fresh_copy
 
-pytest.register_assert_rewrite("tests.browser.support.checks")  # so that a failure says what was found
+pytest.register_assert_rewrite("tests.browser.support.checks")  # for detailed assertion messages
 
-# The shell draws no window around each page, which takes a browser half of its time.
+# The headless shell draws no window, which halves the browser's time.
 CHROMIUM = ("chromium-headless-shell", "chromium", "chromium-browser")
 ARGUMENTS = [
     "--no-sandbox",
@@ -44,11 +44,11 @@ ARGUMENTS = [
     "--no-first-run",
 ]
 BACKEND = "allauth.account.auth_backends.AuthenticationBackend"
-# Milliseconds until something that does not come is a failure: long, since a busy machine is none.
-PATIENCE = 60_000
-expect.set_options(timeout=PATIENCE)
+# In milliseconds. Generous, so that a busy machine does not cause failures.
+TIMEOUT = 60_000
+expect.set_options(timeout=TIMEOUT)
 SIZES = {"phone": {"width": 360, "height": 740}, "desktop": {"width": 1280, "height": 900}}
-NOTE_BREACHES = """
+REPORT_CSP_VIOLATIONS = """
 document.addEventListener("securitypolicyviolation", (event) => window.noteBreach(
     `${event.effectiveDirective} forbids ${event.blockedURI} (${event.sourceFile}:${event.lineNumber})`));
 """
@@ -64,23 +64,23 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
 
 @pytest.fixture
 def live_demonstration(demonstration: None) -> Iterator[str]:
-    """The address of the demonstration council's site, served as `make run` serves it."""
-    with served() as address:
-        yield address
+    """The URL of the demo site, served as `make run` serves it."""
+    with live_server() as url:
+        yield url
 
 
 @pytest.fixture(scope="module")
-def demonstration_to_read(
+def read_only_demo(
     django_db_setup: None, demonstration_template: str, django_db_blocker: pytest.FixtureRequest
 ) -> Iterator[str]:
-    """The same address for all tests of a module that change nothing: its `live_demonstration`."""
-    with fresh_copy(demonstration_template, django_db_blocker), served() as address:
-        yield address
+    """A demo site URL shared by a whole module. Read-only modules use it as their `live_demonstration`."""
+    with fresh_copy(demonstration_template, django_db_blocker), live_server() as url:
+        yield url
 
 
 @contextmanager
-def served() -> Iterator[str]:
-    """Serves the site from the database in use, and says at which address."""
+def live_server() -> Iterator[str]:
+    """Serve the site from the current database, and yield its URL."""
     from cms.wsgi import application
 
     sockets: dict[int, object] = {}
@@ -89,7 +89,7 @@ def served() -> Iterator[str]:
     thread.start()
     yield f"http://127.0.0.1:{server.effective_port}"
     server.task_dispatcher.shutdown()
-    # Its loop ends when no socket is left; they are closed in its own thread.
+    # The server's loop ends when it has no sockets left. They must be closed in its own thread.
     server.trigger.pull_trigger(lambda: wasyncore.close_all(sockets, ignore_all=True))
     thread.join(timeout=5)
 
@@ -103,8 +103,8 @@ def browser() -> Iterator[Browser]:
     """
     chromium = next(filter(None, map(shutil.which, CHROMIUM)), None)
     if chromium is None:
-        say = pytest.fail if os.environ.get("CI") else pytest.skip
-        say("Chromium is not installed. On Debian: apt-get install chromium-headless-shell")
+        stop = pytest.fail if os.environ.get("CI") else pytest.skip
+        stop("Chromium is not installed. On Debian: apt-get install chromium-headless-shell")
     with sync_playwright() as playwright:
         browser = playwright.chromium.launch(executable_path=chromium, args=ARGUMENTS)
         yield browser
@@ -112,43 +112,42 @@ def browser() -> Iterator[Browser]:
 
 
 @contextmanager
-def opening(browser: Browser) -> Iterator[Callable[..., Page]]:
-    """A way to open pages, each of a new browser session; what went wrong in any of them is raised at the end."""
-    wrong: list[str] = []
+def page_factory(browser: Browser) -> Iterator[Callable[..., Page]]:
+    """Yield a function that opens a page in a new context. Problems in any page are raised on exit."""
+    problems: list[str] = []
     contexts: list[BrowserContext] = []
 
-    def opened(size: str = "desktop", **options: object) -> Page:
+    def new_page(size: str = "desktop", **options: object) -> Page:
         context = browser.new_context(viewport=SIZES[size], locale="en-GB", timezone_id="Europe/London", **options)
-        context.expose_binding("noteBreach", lambda source, text: wrong.append(f"policy: {text}"))
-        context.add_init_script(NOTE_BREACHES)
-        context.set_default_timeout(PATIENCE)
+        context.expose_binding("noteBreach", lambda source, text: problems.append(f"policy: {text}"))
+        context.add_init_script(REPORT_CSP_VIOLATIONS)
+        context.set_default_timeout(TIMEOUT)
         contexts.append(context)
         page = context.new_page()
-        page.on("console", lambda message: wrong.extend(f"{page.url}: {error}" for error in _errors(message)))
-        page.on("pageerror", lambda error: wrong.append(f"{page.url}: script: {error}"))
-        page.on("response", lambda response: wrong.extend(_missing(response)))
-        page.on("request", lambda request: wrong.extend(_foreign(request)))
+        page.on("console", lambda message: problems.extend(f"{page.url}: {error}" for error in _errors(message)))
+        page.on("pageerror", lambda error: problems.append(f"{page.url}: script: {error}"))
+        page.on("response", lambda response: problems.extend(_missing_assets(response)))
+        page.on("request", lambda request: problems.extend(_third_party_requests(request)))
         return page
 
-    yield opened
+    yield new_page
     for context in contexts:
         context.close()
-    assert wrong == []
+    assert problems == []
 
 
 @pytest.fixture
 def open_page(browser: Browser) -> Iterator[Callable[..., Page]]:
-    """Opens a page of a new browser session; what goes wrong in it fails the test at its end."""
-    with opening(browser) as opened:
-        yield opened
+    """Open a page in a new browser context. Any problem in it fails the test at teardown."""
+    with page_factory(browser) as new_page:
+        yield new_page
 
 
 @pytest.fixture(scope="module")
-def open_page_to_read(browser: Browser) -> Iterator[Callable[..., Page]]:
-    """The same for a page that many tests of a module go on with, as one does who looks around: what it has loaded once
-    is there. What goes wrong in it fails the last of them."""
-    with opening(browser) as opened:
-        yield opened
+def open_shared_page(browser: Browser) -> Iterator[Callable[..., Page]]:
+    """Like `open_page`, but shared by a module so that assets stay cached. Problems fail the module's last test."""
+    with page_factory(browser) as new_page:
+        yield new_page
 
 
 @pytest.fixture
@@ -161,37 +160,37 @@ def desktop(open_page: Callable[..., Page]) -> Page:
     return open_page("desktop")
 
 
-def let_in(page: Page, site: str, email: str) -> None:
-    """Signs a page in as that person, without the form."""
+def force_login(page: Page, site: str, email: str) -> None:
+    """Sign the page in as this user, bypassing the form."""
     client = Client()
     client.force_login(get_user_model().objects.get(email=email), backend=BACKEND)
     page.context.add_cookies([{"name": "sessionid", "value": client.cookies["sessionid"].value, "url": site}])
 
 
 def _errors(message: ConsoleMessage) -> list[str]:
-    # A page that answers 404 on purpose is also "Failed to load resource"; missing files are noted by `_missing`.
+    # An expected 404 page also logs "Failed to load resource". `_missing_assets` reports missing files.
     is_error = message.type == "error" and not message.text.startswith("Failed to load resource")
     return [f"console: {message.text}"] if is_error else []
 
 
-def _missing(response: Response) -> list[str]:
+def _missing_assets(response: Response) -> list[str]:
     is_file = response.request.resource_type not in ("document", "fetch", "xhr")
     return [f"{response.status}: {response.url}"] if is_file and response.status >= 400 else []
 
 
-def _foreign(request: Request) -> list[str]:
-    address = urlsplit(request.url)
-    is_ours = address.scheme in ("data", "blob", "about") or address.hostname == "127.0.0.1"
+def _third_party_requests(request: Request) -> list[str]:
+    url = urlsplit(request.url)
+    is_ours = url.scheme in ("data", "blob", "about") or url.hostname == "127.0.0.1"
     return [] if is_ours else [f"asked somebody else: {request.url}"]
 
 
 @pytest.fixture
 def officer(live_demonstration: str, open_page: Callable[..., Page]) -> Callable[..., Page]:
-    """A page in which somebody of the demonstration's cast is signed in."""
+    """Open a page that is signed in as one of the demo accounts."""
 
     def signed_in(name: str, size: str = "desktop") -> Page:
         page = open_page(size, base_url=live_demonstration)
-        let_in(page, live_demonstration, f"{name}@example.org")
+        force_login(page, live_demonstration, f"{name}@example.org")
         return page
 
     return signed_in
@@ -199,5 +198,5 @@ def officer(live_demonstration: str, open_page: Callable[..., Page]) -> Callable
 
 @pytest.fixture
 def editor(officer: Callable[..., Page]) -> Page:
-    """A page in which the demonstration's editor is signed in."""
+    """A page that is signed in as the demo editor."""
     return officer("editor")

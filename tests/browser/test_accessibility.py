@@ -10,14 +10,14 @@ from tests.browser.support.urls import ALIKE, LAST_YEAR, NOT_RIGHT, PUBLIC
 
 
 @pytest.fixture(scope="module")
-def live_demonstration(demonstration_to_read):
-    return demonstration_to_read
+def live_demonstration(read_only_demo):
+    return read_only_demo
 
 
 @pytest.fixture(scope="module")
-def reader(open_page_to_read):
+def reader(open_shared_page):
     """Somebody who looks at one page after another on a phone."""
-    return open_page_to_read("phone")
+    return open_shared_page("phone")
 
 
 @pytest.mark.parametrize("address", [*PUBLIC, *ALIKE])

@@ -11,14 +11,14 @@ from hypothesis import strategies as st
 
 from governance.public.presenters.decision_list import FILTERS
 from localoffer.feedback.forms import CommentForm
-from localoffer.whats_on.filters import NARROWING
+from localoffer.whats_on.filters import SEARCH_PARAMETERS
 from tests.properties import examples
 
 pytestmark = pytest.mark.slow
 
 SEARCH = ("q", "near", "miles", "age", "need", "topic", "kind", "day", "time", "cost", "access", "sort", "page", "without",
           "literal", "told", "language", "delivery", "season")  # fmt: skip
-WHATS_ON = ("from", "to", "when", "page", *NARROWING)
+WHATS_ON = ("from", "to", "when", "page", *SEARCH_PARAMETERS)
 ORUK = ("page", "per_page", "search", "format", "full", "full_service", "minimal", "modified_after", "taxonomy_term_id",
         "taxonomy_id", "parent_id", "top_only", "organization_id", "minimum_age", "maximum_age", "start_time", "end_time",
         "day", "postcode", "proximity")  # fmt: skip

@@ -15,7 +15,7 @@ from cms.models import StandardPage, StrategiesPage
 from cms.models.home import get_navigation_links
 from cms.templating.filters import long_date
 from localoffer.models import Term
-from localoffer.search.browse import ages, first_needs
+from localoffer.search.browse import get_age_links, get_common_need_links
 from search import registry
 from search.bootstrap import set_up_crisis_contacts
 from search.models import CrisisContact
@@ -103,7 +103,7 @@ def test_a_site_of_its_own_does_not_call_itself_a_demonstration(client, home):
 def test_no_way_on_asks_what_the_search_does_not_know(home):
     facets = {facet: {term.code for term in registry.vocabulary(facet)} for facet in ("topic", "kind", "need")}
 
-    for address in (*(way.href for way in get_navigation_links(0)), *(entry.href for entry in (*ages(), *first_needs()))):
+    for address in (*(way.href for way in get_navigation_links(0)), *(entry.href for entry in (*get_age_links(), *get_common_need_links()))):
         asked = parse_qs(urlsplit(address).query)
         assert set(asked) <= {"age", *facets}, address
         for facet, known in facets.items():

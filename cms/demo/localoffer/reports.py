@@ -43,7 +43,7 @@ def load(day: date) -> None:
         by=Command("demo"),
     )
     editor = User.objects.get(email="editor@example.org")
-    report_actions.place(report_actions.freeze(year, by=editor), by=editor)
+    report_actions.create_report_draft(report_actions.freeze_report(year, by=editor), by=editor)
 
 
 def _build_comment(row: dict[str, Any], year: AcademicYear) -> Comment:

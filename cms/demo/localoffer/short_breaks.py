@@ -7,7 +7,7 @@ from governance.documents.actions import editions
 from governance.ledger.actors import Command
 from governance.models import Body, Document
 from localoffer.models import Service, ShortBreakKind, ShortBreaksStatement
-from localoffer.reports.actions import place_statement
+from localoffer.reports.actions import create_statement_draft
 
 KINDS = {
     "Thistledown House overnight stays": [ShortBreakKind.OVERNIGHT, ShortBreakKind.WEEKEND],
@@ -52,4 +52,4 @@ def load(day: date) -> None:
         review_months=12,
         by=Command("demo"),
     )
-    place_statement(by=User.objects.get(email="editor@example.org"))
+    create_statement_draft(by=User.objects.get(email="editor@example.org"))

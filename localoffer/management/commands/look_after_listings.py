@@ -6,7 +6,7 @@ from django.core.management.base import BaseCommand
 
 from localoffer.feedback.actions.respond import erase_expired_contacts
 from localoffer.imports.actions.plan import plan_scheduled_imports, purge_old_import_data
-from localoffer.print_packs.selectors import forget_addresses
+from localoffer.print_packs.selectors import erase_expired_addresses
 from localoffer.providers.actions.claims import forget_claims, forget_providers
 from localoffer.providers.auth import forget_links
 from localoffer.reviews.actions.hide import hide
@@ -30,7 +30,7 @@ class Command(BaseCommand):
         send_crisis_contact_reminders(today=today)
         self.stdout.write(str(ask(today=today)))
         self.stdout.write(f"{hide(today=today)} listings hidden")
-        erased = erase_expired_contacts(today=today) + forget_addresses(today=today)
+        erased = erase_expired_contacts(today=today) + erase_expired_addresses(today=today)
         self.stdout.write(f"{erased} contacts erased")
         self.stdout.write(f"{forget_links()} links to sign in deleted, {forget_claims(today=today)} old claims erased")
         self.stdout.write(f"{forget_providers(today=today)} addresses of former providers erased")

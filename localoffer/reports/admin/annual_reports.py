@@ -1,5 +1,4 @@
-"""The editors' screens of the annual reports: every year, one year's report in the making or frozen, and the review of
-the Offer that belongs to it."""
+"""Admin views for annual reports, Local Offer reviews and consultees."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -24,69 +23,70 @@ from localoffer.exceptions import ActionError
 from localoffer.lib.outline import Paper
 from localoffer.models import AnnualReport, Comment, ConsultedGroup, OfferReview
 from localoffer.reports.actions import (
-    correct,
-    freeze,
-    place,
-    refusals_to_correct,
-    refusals_to_freeze,
-    refusals_to_place,
+    correct_report,
+    create_report_draft,
+    freeze_report,
+    validate_correction,
+    validate_freeze,
+    validate_report_draft,
 )
-from localoffer.reports.annual_report import annual_report
-from localoffer.reports.exports import csv_file, pdf_file
-from localoffer.reports.governance_port import boards
-from localoffer.reports.selectors import public_report
+from localoffer.reports.annual_report import build_annual_report
+from localoffer.reports.exports import csv_response, pdf_response
+from localoffer.reports.governance_port import get_boards
+from localoffer.reports.selectors import get_public_report
 from search.lib import dates
 from search.lib.dates import AcademicYear
 from signpost.admin_actions import AdminAction
 
-IN_THE_MAKING = "Draft. The figures update automatically until you publish the report."
+DRAFT_NOTICE = "Draft. The figures update automatically until you publish the report."
 
 
 @dataclass(frozen=True, slots=True)
-class Line:
-    """One school year in the list: its report, where it is frozen, and whether its review is written."""
+class YearRow:
+    """An academic year with its published report and its review, if they exist."""
 
     year: AcademicYear
     report: AnnualReport | None
     review: OfferReview | None
 
 
-def lines() -> list[Line]:
-    """From this school year back to the first of which there is a comment, a review or a report; the two years before
-    this one always."""
-    reports = {each.begins: each for each in AnnualReport.objects.latest_versions()}
-    reviews = {each.begins: each for each in OfferReview.objects.all()}
-    this = AcademicYear.of(dates.today()).begins
+def get_year_rows() -> list[YearRow]:
+    """Return rows from this academic year back to the first with a comment, review or report.
+
+    The previous two years are always included.
+    """
+    reports = {item.begins: item for item in AnnualReport.objects.latest_versions()}
+    reviews = {item.begins: item for item in OfferReview.objects.all()}
+    current = AcademicYear.of(dates.today()).begins
     first_comment = Comment.objects.aggregate(first=Min("received_on"))["first"]
     known = [*reports, *reviews, *([AcademicYear.of(first_comment).begins] if first_comment else ())]
-    first = min([this - 2, *known])
+    first = min([current - 2, *known])
     return [
-        Line(AcademicYear(begins), reports.get(begins), reviews.get(begins)) for begins in range(this, first - 1, -1)
+        YearRow(AcademicYear(begins), reports.get(begins), reviews.get(begins))
+        for begins in range(current, first - 1, -1)
     ]
 
 
-class OnReports(AdminScreen):
-    """A screen for those who look after the Local Offer."""
-
+class BaseReportView(AdminScreen):
     model = AnnualReport
     header_icon = "doc-full"
     permission_required = "view"
 
 
-class YearsView(OnReports, TemplateView):
-    """Every school year, with how far its report is."""
+class YearsView(BaseReportView, TemplateView):
+    """List the academic years and the status of their reports."""
 
     page_title = "Annual reports"
     template_name = "localoffer/admin/reports/annual_reports.html"
     year_url_name = ""
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        found = [(line, reverse(self.year_url_name, args=[line.year.slug])) for line in lines()]
-        return super().get_context_data(lines=found, today=dates.today(), **kwargs)
+        rows = [(line, reverse(self.year_url_name, args=[line.year.slug])) for line in get_year_rows()]
+        return super().get_context_data(lines=rows, today=dates.today(), **kwargs)
 
 
-class OneYear(OnReports):
-    """The report of one school year: as it was frozen, or as the records make it now."""
+class BaseYearView(BaseReportView):
+    """Base view for one year's report, either as published or built from the current records."""
 
     index_url_name = ""
     year_url_name = ""
@@ -115,32 +115,32 @@ class OneYear(OnReports):
 
     @cached_property
     def shown(self) -> AnnualReport | None:
-        """The frozen report; none where somebody wants to read what a corrected one would say."""
+        """The published report, or None when previewing a correction."""
         return None if "now" in self.request.GET else self.report
 
     @cached_property
     def paper(self) -> Paper:
-        return self.shown.paper if self.shown else annual_report(self.year, today=dates.today())
+        return self.shown.paper if self.shown else build_annual_report(self.year, today=dates.today())
 
     @property
     def worth(self) -> str:
-        return public_report(self.shown).worth if self.shown else IN_THE_MAKING
+        return get_public_report(self.shown).worth if self.shown else DRAFT_NOTICE
 
     def address(self, name: str, *more: str) -> str:
         return reverse(name, args=[self.year.slug, *more])
 
 
-class ReportView(OneYear, TemplateView):
-    """What the report says, with what can be done now, or why not yet."""
+class ReportView(BaseYearView, TemplateView):
+    """Show the report, the available actions and any errors that block them."""
 
     template_name = "localoffer/admin/reports/annual_report.html"
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         review = OfferReview.objects.filter(begins=self.year.begins).first()
         acts = [
-            (act, self.address(self.act_url_name, code), act.refusals(self))
-            for code, act in ACTS.items()
-            if act.is_offered(self)
+            (action, self.address(self.act_url_name, code), action.refusals(self))
+            for code, action in ACTIONS.items()
+            if action.is_offered(self)
         ]
         return super().get_context_data(
             report=self.report,
@@ -151,7 +151,7 @@ class ReportView(OneYear, TemplateView):
             review_url=self._review_url(review),
             review=review,
             files=[("CSV", self.address(self.file_url_name, "csv"))]
-            + ([("PDF", self.address(self.file_url_name, "pdf"))] if boards().can_print() else []),
+            + ([("PDF", self.address(self.file_url_name, "pdf"))] if get_boards().can_print() else []),
             **kwargs,
         )
 
@@ -164,16 +164,16 @@ class ReportView(OneYear, TemplateView):
         return f"{reverse('offer_reviews:add')}?begins={self.year.begins}"
 
 
-class ReportFileView(OneYear, TemplateView):
-    """The same as a file."""
+class ReportFileView(BaseYearView, TemplateView):
+    """Download the report as CSV or PDF."""
 
     http_method_names = ["get", "head"]
 
     def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
         if kwargs["ending"] == "csv":
-            return csv_file(self.paper)
+            return csv_response(self.paper)
         if kwargs["ending"] == "pdf":
-            return pdf_file(self.paper, self.worth, request)
+            return pdf_response(self.paper, self.worth, request)
         raise Http404
 
 
@@ -181,49 +181,49 @@ class ReportFileView(OneYear, TemplateView):
 class ReportAction(AdminAction):
     """An action on an annual report. `run` takes the view and the user."""
 
-    is_offered: Callable[[OneYear], bool]
-    refusals: Callable[[OneYear], list[str]]
-    # What has to be written for it.
+    is_offered: Callable[[BaseYearView], bool]
+    refusals: Callable[[BaseYearView], list[str]]
+    # The label of the text field, if the action needs one.
     asks: str = ""
 
 
-def _report(screen: OneYear) -> AnnualReport:
-    if screen.report is None:
+def _get_report(view: BaseYearView) -> AnnualReport:
+    if view.report is None:
         raise ActionError("Publish the report first.", code="not_published")
-    return screen.report
+    return view.report
 
 
-def _read(screen: OneYear) -> AnnualReport:
-    """The version that somebody had before them, who may have pressed twice."""
-    version = screen.request.POST.get("version", "")
-    found = AnnualReport.objects.filter(begins=screen.year.begins, version=int(version) if version.isdecimal() else 0)
-    if (report := found.first()) is None:
+def _get_submitted_version(view: BaseYearView) -> AnnualReport:
+    """Return the version that the user was viewing, so that a double submission is detected."""
+    version = view.request.POST.get("version", "")
+    reports = AnnualReport.objects.filter(begins=view.year.begins, version=int(version) if version.isdecimal() else 0)
+    if (report := reports.first()) is None:
         raise ActionError("Read the report before you correct it.", code="version_required")
     return report
 
 
-ACTS = {
+ACTIONS = {
     "freeze": ReportAction(
         "Publish report",
         "The report has been published.",
-        lambda screen, by: freeze(screen.year, by=by),
+        lambda screen, by: freeze_report(screen.year, by=by),
         help_text="Check the report below first. It will be public immediately and cannot be edited afterwards.",
         is_offered=lambda screen: screen.report is None,
-        refusals=lambda screen: refusals_to_freeze(screen.year),
+        refusals=lambda screen: validate_freeze(screen.year),
     ),
     "place": ReportAction(
         "Create draft for approval",
         "Draft created under Strategies. The lead officer can now submit it for approval.",
-        lambda screen, by: place(_report(screen), by=by),
+        lambda screen, by: create_report_draft(_get_report(screen), by=by),
         help_text="Copies the report to a draft under Strategies, for the lead officer to submit for approval.",
         is_offered=lambda screen: screen.report is not None and screen.report.page is None,
-        refusals=lambda screen: refusals_to_place(_report(screen)),
+        refusals=lambda screen: validate_report_draft(_get_report(screen)),
     ),
     "correct": ReportAction(
         "Publish a corrected version",
         "The corrected version has been published. The previous version links to it.",
-        lambda screen, by: correct(
-            _read(screen),
+        lambda screen, by: correct_report(
+            _get_submitted_version(screen),
             wrong=screen.request.POST.get("said", ""),
             withholds="withholds" in screen.request.POST,
             by=by,
@@ -234,30 +234,30 @@ ACTS = {
             "notice and a link to the correction."
         ),
         is_offered=lambda screen: screen.report is not None,
-        refusals=lambda screen: refusals_to_correct(_report(screen)),
+        refusals=lambda screen: validate_correction(_get_report(screen)),
         asks="Reason for correction (this will be published)",
     ),
 }
 
 
-class ReportActView(ReportView):
-    """One act, by its button; then back to the report. What was written for it stays where it is refused."""
+class ReportActionView(ReportView):
+    """Run an action and redirect to the report. If it fails, the user's input is shown again."""
 
     http_method_names = ["post"]
     permission_required = "add"
 
     def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
-        if kwargs["act"] not in ACTS:
+        if kwargs["act"] not in ACTIONS:
             raise Http404
         if not isinstance(request.user, AbstractBaseUser):
             raise PermissionDenied
-        act = ACTS[kwargs["act"]]
+        action = ACTIONS[kwargs["act"]]
         try:
-            act.run(self, request.user)
-            messages.success(request, act.success_message)
-        except ActionError as refused:
-            messages.error(request, str(refused))
-            if act.asks:
+            action.run(self, request.user)
+            messages.success(request, action.success_message)
+        except ActionError as error:
+            messages.error(request, str(error))
+            if action.asks:
                 return self.render_to_response(
                     self.get_context_data(said=request.POST.get("said", ""), withholds="withholds" in request.POST)
                 )
@@ -265,7 +265,7 @@ class ReportActView(ReportView):
 
 
 class AnnualReportViewSet(WorkListViewSet):
-    """Reports are made from the records and frozen, never written by hand."""
+    """Reports are generated from the records, so there is no add or edit view."""
 
     model = AnnualReport
     name = "annual_reports"
@@ -279,12 +279,12 @@ class AnnualReportViewSet(WorkListViewSet):
             path("", self.construct_view(YearsView, year_url_name=self.get_url_name("year")), name="index"),
             path("<slug:year>/", self.screen(ReportView), name="year"),
             path("<slug:year>/file/<slug:ending>/", self.screen(ReportFileView), name="file"),
-            path("<slug:year>/<slug:act>/", self.screen(ReportActView), name="act"),
+            path("<slug:year>/<slug:act>/", self.screen(ReportActionView), name="act"),
         ]
 
 
 class OfferReviewViewSet(ModelViewSet):
-    """The review of the Offer, a year at a time."""
+    """The yearly reviews of the Local Offer."""
 
     model = OfferReview
     name = "offer_reviews"
@@ -323,7 +323,7 @@ class OfferReviewViewSet(ModelViewSet):
 
 
 class _NewReviewView(ModelViewSet.add_view_class):
-    """Begins with the school year that the address names."""
+    """Prefill the academic year from the query string."""
 
     def get_initial(self) -> dict[str, Any]:
         begins = self.request.GET.get("begins", "")

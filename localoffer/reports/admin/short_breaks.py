@@ -1,4 +1,4 @@
-"""The editors' screen of the short breaks statement: what is missing in it, its words, and putting it before boards."""
+"""Admin views for checking the short breaks statement and creating a draft for approval."""
 
 from typing import Any
 
@@ -13,17 +13,15 @@ from wagtail.admin import messages
 from localoffer.admin_base.views import AdminScreen, WorkListViewSet
 from localoffer.exceptions import ActionError
 from localoffer.models import ShortBreaksStatement
-from localoffer.reports.actions import place_statement, refusals_to_place_statement
-from localoffer.reports.governance_port import boards
-from localoffer.reports.short_breaks import short_breaks
+from localoffer.reports.actions import create_statement_draft, validate_statement_draft
+from localoffer.reports.governance_port import get_boards
+from localoffer.reports.short_breaks import get_short_breaks
 from search.lib import dates
 
-WORDS = "localoffer", "shortbreaksstatement"
+SETTING = "localoffer", "shortbreaksstatement"
 
 
-class OnStatement(AdminScreen):
-    """A screen for those who look after the statement."""
-
+class BaseStatementView(AdminScreen):
     model = ShortBreaksStatement
     page_title = "Short breaks statement"
     header_icon = "home"
@@ -32,28 +30,28 @@ class OnStatement(AdminScreen):
     place_url_name = ""
 
 
-class StatementView(OnStatement, TemplateView):
-    """What there is, what is missing, and what can be done."""
+class StatementView(BaseStatementView, TemplateView):
+    """Show the statement, its gaps and the available actions."""
 
     template_name = "localoffer/admin/reports/short_breaks.html"
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        held = short_breaks()
+        held = get_short_breaks()
         page = held.statement.page
         return super().get_context_data(
             held=held,
             to_do=list(held.to_do(today=dates.today())),
             may_change=self.permission_policy.user_has_permission(self.request.user, "change"),
-            words_url=reverse("wagtailsettings:edit", args=WORDS),
+            words_url=reverse("wagtailsettings:edit", args=SETTING),
             place_url=reverse(self.place_url_name),
-            refusals=refusals_to_place_statement(held),
-            standing=boards().standing(page) if page else None,
+            refusals=validate_statement_draft(held),
+            standing=get_boards().standing(page) if page else None,
             **kwargs,
         )
 
 
-class PlaceView(OnStatement, TemplateView):
-    """Puts the statement before the boards, as it stands."""
+class CreateDraftView(BaseStatementView, TemplateView):
+    """Create a draft of the current statement for approval."""
 
     http_method_names = ["post"]
     permission_required = "change"
@@ -62,17 +60,17 @@ class PlaceView(OnStatement, TemplateView):
         if not isinstance(request.user, AbstractBaseUser):
             raise PermissionDenied
         try:
-            place_statement(by=request.user)
+            create_statement_draft(by=request.user)
             messages.success(
                 request, "Draft created under Strategies. The lead officer can now submit it for approval."
             )
-        except ActionError as refused:
-            messages.error(request, str(refused))
+        except ActionError as error:
+            messages.error(request, str(error))
         return redirect(self.index_url_name)
 
 
 class ShortBreaksViewSet(WorkListViewSet):
-    """There is one statement; its words are kept under Settings."""
+    """There is a single statement, whose text is edited under Settings."""
 
     model = ShortBreaksStatement
     name = "short_breaks"
@@ -84,5 +82,5 @@ class ShortBreaksViewSet(WorkListViewSet):
     def get_urlpatterns(self) -> list[URLPattern]:
         return [
             path("", self.screen(StatementView), name="index"),
-            path("place/", self.screen(PlaceView), name="place"),
+            path("place/", self.screen(CreateDraftView), name="place"),
         ]

@@ -9,7 +9,7 @@ from datetime import date, timedelta
 
 from django.db.models import QuerySet
 
-from localoffer.coverage.selectors import Line, checklist, standing
+from localoffer.coverage.selectors import RowCoverage, get_checklist, get_coverage_status
 from localoffer.models import Kind, ReviewRule, Sector, Service, ServiceTerm, Term
 from signpost.transactions import batch_transaction
 
@@ -121,14 +121,14 @@ def _owner_is_exempt(service: Service) -> str:
 def _rows(hides: Collection[Service]) -> Iterator[Emptied]:
     """The rows of the checklist that stand worse without `hides`."""
     fewer = Counter(code for service in hides for code in dict.fromkeys(service.statutory))
-    for line in checklist().lines if fewer else ():
+    for line in get_checklist().lines if fewer else ():
         after = _standing_without(line, fewer[line.row.code])
         if after != line.standing:
             yield Emptied(line.row.code, line.row.plain_words, line.standing.value, after)
 
 
-def _standing_without(line: Line, fewer: int) -> str:
-    return standing(
+def _standing_without(line: RowCoverage, fewer: int) -> str:
+    return get_coverage_status(
         listings=len(line.listings) - fewer,
         guides=len(line.guides),
         listings_needed=line.row.listings_needed,

@@ -1,5 +1,4 @@
-"""The admin under the content security policy: everything in it still works, and nothing is forbidden
-that it needs. A breach anywhere fails the test (see conftest.py)."""
+"""The admin works under the Content Security Policy. Any violation fails the test (see conftest.py)."""
 
 import base64
 import re
@@ -10,7 +9,7 @@ from playwright.sync_api import expect
 
 from cms.models import HomePage, StandardPage, StrategyPage
 from localoffer.models import OfferReview
-from tests.browser.conftest import let_in
+from tests.browser.conftest import force_login
 from tests.browser.support import checks
 from tests.browser.support.navigation import follow
 from tests.browser.support.urls import ADMIN
@@ -25,22 +24,22 @@ PASSWORD = "correct horse battery"
 
 @pytest.fixture
 def ada(live_demonstration):
-    """Somebody who may do everything."""
+    """A superuser."""
     return get_user_model().objects.create_superuser("ada@example.org", PASSWORD)
 
 
 @pytest.fixture
 def admin(live_demonstration, desktop, ada):
-    """A page in which she is signed in."""
-    let_in(desktop, live_demonstration, ada.email)
+    """A page that is signed in as the superuser."""
+    force_login(desktop, live_demonstration, ada.email)
     return desktop
 
 
-def test_the_main_screens_break_no_rule(live_demonstration, admin):
-    for address in ADMIN:
-        response = admin.goto(live_demonstration + address)
+def test_main_admin_pages_have_no_csp_violations(live_demonstration, admin):
+    for url in ADMIN:
+        response = admin.goto(live_demonstration + url)
 
-        assert response.status == 200, address
+        assert response.status == 200, url
 
 
 @pytest.mark.journey
@@ -63,7 +62,7 @@ def test_an_editor_writes_and_publishes_a_page(live_demonstration, admin):
     assert "Clubs for the summer." in str(page.body)
 
 
-def test_a_date_is_picked_from_a_calendar(live_demonstration, admin):
+def test_date_picker_initialises(live_demonstration, admin):
     page = StandardPage.objects.first()
     admin.goto(f"{live_demonstration}/admin/pages/{page.pk}/edit/")
 
@@ -72,7 +71,7 @@ def test_a_date_is_picked_from_a_calendar(live_demonstration, admin):
     assert started
 
 
-def test_a_typed_day_is_never_turned_into_today(live_demonstration, admin):
+def test_typed_date_is_not_replaced_with_today(live_demonstration, admin):
     for begins, typed in ((2017, "12/07/2025"), (2018, "2025-07-12"), (2019, "31/02/2025")):
         admin.goto(f"{live_demonstration}/admin/offer_reviews/new/?begins={begins}")
         day = admin.get_by_label("Review date")
@@ -88,7 +87,7 @@ def test_a_typed_day_is_never_turned_into_today(live_demonstration, admin):
     assert [str(each) for each in reviewed[:2]] == ["2025-07-12", "2025-07-12"]
 
 
-def test_a_page_is_chosen_from_the_tree(live_demonstration, admin):
+def test_page_chooser_works(live_demonstration, admin):
     admin.goto(f"{live_demonstration}/admin/redirects/add/")
 
     admin.get_by_role("button", name="Choose a page").click()
@@ -98,14 +97,14 @@ def test_a_page_is_chosen_from_the_tree(live_demonstration, admin):
     assert admin.locator("#id_redirect_page").input_value() == str(HomePage.objects.get().pk)
 
 
-def test_a_strategy_is_written_from_blocks(live_demonstration, admin):
+def test_strategy_editor_shows_blocks(live_demonstration, admin):
     strategy = StrategyPage.objects.first()
     admin.goto(f"{live_demonstration}/admin/pages/{strategy.pk}/edit/")
 
     assert admin.locator("[data-streamfield-block-container], .w-panel").count() > 0
 
 
-def test_a_picture_is_shown_before_it_is_sent(live_demonstration, admin):
+def test_image_upload_shows_preview(live_demonstration, admin):
     admin.goto(f"{live_demonstration}/admin/images/multiple/add/")
 
     admin.locator("input[type=file]").set_input_files({"name": "a.png", "mimeType": "image/png", "buffer": PICTURE})
@@ -113,7 +112,7 @@ def test_a_picture_is_shown_before_it_is_sent(live_demonstration, admin):
     admin.get_by_role("button", name="Update").wait_for()
 
 
-def test_the_second_factor_is_set_up_by_anyone(live_demonstration, admin):
+def test_two_factor_setup_is_accessible(live_demonstration, admin):
     admin.goto(f"{live_demonstration}/account/2fa/totp/activate/")
     admin.get_by_label("Password").fill(PASSWORD)
     admin.get_by_role("button", name="Confirm").click()
@@ -122,7 +121,7 @@ def test_the_second_factor_is_set_up_by_anyone(live_demonstration, admin):
     checks.all_of_them(admin)
 
 
-def test_a_wrong_password_is_explained_where_it_was_typed(live_demonstration, phone):
+def test_login_error_links_to_its_field(live_demonstration, phone):
     phone.goto(live_demonstration + "/account/login/")
     phone.get_by_label("Email").fill("not an address")
     phone.get_by_role("button", name="Sign in").click()
@@ -133,16 +132,16 @@ def test_a_wrong_password_is_explained_where_it_was_typed(live_demonstration, ph
     checks.all_of_them(phone)
 
 
-# The rich-text editor writes into its form field a quarter of a second after the last key: here, never.
-NEVER_LATER = """
+# The rich text editor updates its form field 250 ms after the last key. This script disables that update.
+DISABLE_DEBOUNCE = """
 const later = window.setTimeout;
 window.setTimeout = (then, wait, ...rest) => wait === 250 ? 0 : later(then, wait, ...rest);
 """
 
 
-def test_words_typed_just_before_saving_are_kept(live_demonstration, admin):
+def test_text_typed_just_before_saving_is_saved(live_demonstration, admin):
     page = StandardPage.objects.first()
-    admin.add_init_script(NEVER_LATER)
+    admin.add_init_script(DISABLE_DEBOUNCE)
     admin.goto(f"{live_demonstration}/admin/pages/{page.pk}/edit/")
     admin.locator(".public-DraftEditor-content").first.click()
 
@@ -155,7 +154,7 @@ def test_words_typed_just_before_saving_are_kept(live_demonstration, admin):
     assert "The last words." in str(page.get_latest_revision_as_object().body)
 
 
-def test_one_signs_in_with_the_keyboard_without_passing_by_a_link(live_demonstration, desktop, ada):
+def test_keyboard_login_tabs_straight_to_password(live_demonstration, desktop, ada):
     desktop.goto(live_demonstration + "/account/login/")
     desktop.get_by_label("Email").focus()
 

@@ -1,4 +1,4 @@
-"""An editor reads a neighbour's feed, chooses from what it would change, applies it, and takes it back."""
+"""An editor previews an import, chooses the changes, applies it and undoes it."""
 
 import json
 from pathlib import Path
@@ -11,14 +11,14 @@ from tests.browser.support.navigation import follow
 from tests.databases import ROOT
 
 
-def test_from_a_feed_to_undoing_it(editor: Page, tmp_path: Path) -> None:
+def test_preview_apply_and_undo_import(editor: Page, tmp_path: Path) -> None:
     feed = json.loads((ROOT / "cms/demo/data/neighbour.json").read_text())["now"]
     feed[1]["fees"] = "£1"
     file = tmp_path / "avonford.json"
     file.write_text(json.dumps(feed))
     page = editor
 
-    # The plan that waits in the demonstration is replaced by a new reading.
+    # A new upload replaces the demo's pending import.
     page.goto("/admin/imports/")
     follow(page.get_by_role("link", name="New import"))
     page.get_by_label("Source").select_option(label="Avonford’s directory (invented)")

@@ -1,5 +1,4 @@
-"""What an editor and a moderator do all day, by keyboard alone: with Tab, Space, Enter, the arrow keys and what they
-type."""
+"""Editors and moderators can do their everyday tasks with only a keyboard."""
 
 import re
 from collections.abc import Callable
@@ -12,7 +11,7 @@ from tests.browser.support.keyboard import open_by_tab, tab_to, type_by_tab
 
 
 def choose(choice: Locator) -> None:
-    """Goes to the choice that stands and from there by arrow key to another one of the same question."""
+    """Tab to the checked radio button in the group, then use the arrow keys to select `choice`."""
     group = choice.page.locator(f"input[name='{choice.get_attribute('name')}']")
     tab_to(group.and_(choice.page.locator(":checked")))
     for _ in range(group.count()):
@@ -22,7 +21,7 @@ def choose(choice: Locator) -> None:
     raise AssertionError(f"The arrow keys do not lead to {choice}.")
 
 
-def test_an_editor_finds_corrects_and_confirms_a_listing_by_keyboard_alone(editor: Page) -> None:
+def test_edit_and_confirm_listing_by_keyboard(editor: Page) -> None:
     editor.goto("/admin/service/")
     open_by_tab(editor.get_by_role("button", name="Show filters"))
     open_by_tab(editor.get_by_role("button", name="To do"))
@@ -48,7 +47,7 @@ def test_an_editor_finds_corrects_and_confirms_a_listing_by_keyboard_alone(edito
     assert listing.checked_role == "Local Offer officer"
 
 
-def test_an_editor_closes_a_listing_and_says_why_by_keyboard_alone(editor: Page) -> None:
+def test_close_listing_by_keyboard(editor: Page) -> None:
     editor.goto("/admin/service/?q=Quiet+swim")
     row = editor.get_by_role("row").filter(has_text="Quiet swim").first
 
@@ -65,15 +64,15 @@ def test_an_editor_closes_a_listing_and_says_why_by_keyboard_alone(editor: Page)
     assert swim.history.latest().history_change_reason == "The boiler is broken"
 
 
-def test_a_moderator_splits_a_change_field_by_field_by_keyboard_alone(officer: Callable[..., Page]) -> None:
+def test_moderate_individual_fields_by_keyboard(officer: Callable[..., Page]) -> None:
     moderator = officer("moderator")
     moderator.goto("/admin/changes/?to_do=waiting")
     open_by_tab(moderator.locator("table.listing tbody .title a").first)
     moderator.wait_for_url(re.compile(r"/admin/changes/\d+/$"))
-    words = moderator.get_by_role("region", name="What happens there?")
+    description = moderator.get_by_role("region", name="What happens there?")
     price = moderator.get_by_role("region", name=re.compile("^Price"))
 
-    choose(words.get_by_label("Accept", exact=True))
+    choose(description.get_by_label("Accept", exact=True))
     choose(price.get_by_label("Reject"))
     type_by_tab(price.get_by_label("Reason"), "Our leaflet says £3.20")
     open_by_tab(moderator.get_by_role("button", name="Save decisions"))
@@ -81,4 +80,4 @@ def test_a_moderator_splits_a_change_field_by_field_by_keyboard_alone(officer: C
     expect(moderator.get_by_text("Decisions saved.")).to_be_visible()
     swim = Service.objects.get(name__startswith="Quiet swim")
     assert "somebody is always there to work it" in swim.description
-    assert {str(each.amount) for each in swim.cost_options.all()}.isdisjoint({"3.50"})
+    assert {str(option.amount) for option in swim.cost_options.all()}.isdisjoint({"3.50"})

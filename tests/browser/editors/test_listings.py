@@ -1,4 +1,4 @@
-"""What those who look after the directory do on a screen, up to what the public or another program reads of it."""
+"""Directory admin tasks, and their effect on public pages and feeds."""
 
 import json
 import re
@@ -9,7 +9,7 @@ from django.core.management import call_command
 from django.db.models import Count
 from playwright.sync_api import Page, expect
 
-from localoffer.coverage.selectors import checklist
+from localoffer.coverage.selectors import get_checklist
 from localoffer.lib import safe_http
 from localoffer.listings.link_checker import get_broken_links
 from localoffer.models import Service, Term, WebLink
@@ -21,9 +21,9 @@ from tests.localoffer.support.local_server import serving
 SWIM = "/local-offer/services/quiet-swim-with-hoist-and-pool-lift/"
 
 
-def test_a_word_is_merged_once_its_effect_is_read_its_code_leads_on_and_it_is_undone(editor: Page) -> None:
+def test_merge_term_and_undo(editor: Page) -> None:
     used = Term.objects.of("need").filter(children=None).annotate(listings=Count("services")).filter(listings__gt=0)
-    old = used.order_by("listings", "pk")[0]  # each of its listings is indexed anew, twice
+    old = used.order_by("listings", "pk")[0]  # the least used term, because its listings are reindexed twice
     into = old.vocabulary.terms.exclude(pk__in=[old.pk, old.parent_id]).order_by("-pk")[0]
 
     editor.goto("/admin/term/tree/")
@@ -51,9 +51,7 @@ def test_a_word_is_merged_once_its_effect_is_read_its_code_leads_on_and_it_is_un
     assert Term.objects.filter(pk=old.pk).exists()
 
 
-def test_a_webhook_is_made_told_of_a_change_and_its_answer_is_read_in_the_log(
-    officer: Callable[..., Page], monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_webhook_delivery_appears_in_log(officer: Callable[..., Page], monkeypatch: pytest.MonkeyPatch) -> None:
     administrator = officer("admin")
     administrator.goto("/admin/webhooks/")
     checks.accessibility(administrator)
@@ -69,9 +67,11 @@ def test_a_webhook_is_made_told_of_a_change_and_its_answer_is_read_in_the_log(
     service.alert = "Bring a towel"
     service.save()
     ask = safe_http.send_request
-    with serving() as receiver:  # it stands on this machine, which no address outside the tests may do
+    with serving() as receiver:  # the receiver is on localhost, which is blocked outside tests
         monkeypatch.setattr(safe_http, "is_public", lambda address: address == "127.0.0.1")
-        monkeypatch.setattr(safe_http, "send_request", lambda method, address, **more: ask(method, receiver.address, **more))
+        monkeypatch.setattr(
+            safe_http, "send_request", lambda method, address, **more: ask(method, receiver.address, **more)
+        )
         call_command("share_changes")
     assert json.loads(receiver.asked[-1].body)["data"]["id"] == str(service.pk)
     assert receiver.asked[-1].headers["webhook-signature"].startswith("v1,")
@@ -90,8 +90,8 @@ def test_a_webhook_is_made_told_of_a_change_and_its_answer_is_read_in_the_log(
     assert f"Changed: {service.name}" in feed
 
 
-def test_an_editor_sees_what_to_write_next_and_families_read_what_is_covered(editor: Page) -> None:
-    line = next(each for each in checklist().to_write if each.listings or each.guides)
+def test_edit_coverage_requirement(editor: Page) -> None:
+    line = next(each for each in get_checklist().to_write if each.listings or each.guides)
     editor.goto("/admin/")
     follow(editor.get_by_role("link", name=re.compile("on the coverage checklist")).first)
     looked_at(editor, "coverage")
@@ -101,14 +101,14 @@ def test_an_editor_sees_what_to_write_next_and_families_read_what_is_covered(edi
     looked_at(editor, "coverage-row")
     follow(editor.get_by_role("button", name="Save"))
     editor.goto("/admin/coverage_rows/write-next/")
-    expect(editor.get_by_role("link", name=re.compile(f"^{line.row.code}"))).to_have_count(1)  # with what it needs
+    expect(editor.get_by_role("link", name=re.compile(f"^{line.row.code}"))).to_have_count(1)  # only in the full table
     follow(editor.get_by_role("link", name="View live"))
 
     expect(editor.get_by_text(line.row.plain_words).first).to_be_visible()
     looked_at(editor, "coverage-public")
 
 
-def test_an_editor_changes_the_words_of_the_short_breaks_statement_and_families_read_them(editor: Page) -> None:
+def test_edit_short_breaks_statement(editor: Page) -> None:
     editor.goto("/admin/short_breaks/")
     checks.accessibility(editor)
     looked_at(editor, "short-breaks")
@@ -123,9 +123,7 @@ def test_an_editor_changes_the_words_of_the_short_breaks_statement_and_families_
     looked_at(editor, "short-breaks-public")
 
 
-def test_a_listing_is_suspended_at_once_families_read_no_reason_and_it_is_lifted(
-    officer: Callable[..., Page], phone: Page, live_demonstration: str
-) -> None:
+def test_suspend_and_restore_listing(officer: Callable[..., Page], phone: Page, live_demonstration: str) -> None:
     moderator = officer("moderator")
     moderator.goto("/admin/service/?q=Quiet+swim")
     moderator.get_by_role("row").filter(has_text="Quiet swim").first.get_by_role("button").click()
@@ -153,7 +151,7 @@ def test_a_listing_is_suspended_at_once_families_read_no_reason_and_it_is_lifted
     expect(phone.get_by_role("heading", name="Quiet swim").first).to_be_visible()
 
 
-def test_a_link_that_leads_nowhere_is_shown_to_the_editor_who_mends_it(editor: Page) -> None:
+def test_editor_fixes_broken_link(editor: Page) -> None:
     link = WebLink.objects.broken().order_by("pk")[0]
     service = Service.objects.published().filter(url=link.address).order_by("name")[0]
 

@@ -1,5 +1,4 @@
-"""The editors' screens of the Local Offer, as the demonstration shows them: each can be read and used by anyone, at a
-desk and on a phone."""
+"""The Local Offer's admin views are accessible on desktop and mobile."""
 
 from collections.abc import Callable
 
@@ -7,20 +6,20 @@ import pytest
 from playwright.sync_api import Page
 
 from localoffer.models import Service
-from tests.browser.conftest import SIZES, let_in
+from tests.browser.conftest import SIZES, force_login
 from tests.browser.support import checks
 
 
 @pytest.fixture(scope="module")
-def live_demonstration(demonstration_to_read: str) -> str:
-    return demonstration_to_read
+def live_demonstration(read_only_demo: str) -> str:
+    return read_only_demo
 
 
 @pytest.fixture(scope="module")
-def editor(live_demonstration: str, open_page_to_read: Callable[..., Page]) -> Page:
-    """An editor who looks at one screen after another."""
-    page = open_page_to_read(base_url=live_demonstration)
-    let_in(page, live_demonstration, "editor@example.org")
+def editor(live_demonstration: str, open_shared_page: Callable[..., Page]) -> Page:
+    """One signed-in page shared by the module."""
+    page = open_shared_page(base_url=live_demonstration)
+    force_login(page, live_demonstration, "editor@example.org")
     return page
 
 
@@ -49,19 +48,19 @@ SCREENS = (
 
 
 @pytest.mark.parametrize("screen", SCREENS)
-def test_a_screen_can_be_used_by_anyone(editor: Page, screen: str) -> None:
+def test_admin_view_is_accessible(editor: Page, screen: str) -> None:
     editor.goto(f"/admin/{screen}")
 
-    usable_in_every_size(editor)
+    assert_usable_at_every_size(editor)
 
 
-def test_every_part_of_a_listings_form_can_be_used_by_anyone(editor: Page) -> None:
+def test_every_listing_form_tab_is_accessible(editor: Page) -> None:
     swim = Service.objects.get(name__startswith="Quiet swim")
     editor.goto(f"/admin/service/edit/{swim.pk}/")
 
     for part in editor.get_by_role("tab").all():
         part.click()
-        usable_in_every_size(editor)
+        assert_usable_at_every_size(editor)
 
 
 def test_the_nested_menus_are_accessible(editor: Page) -> None:
@@ -76,7 +75,7 @@ def test_the_nested_menus_are_accessible(editor: Page) -> None:
     editor.wait_for_url("**/admin/location/")
 
 
-def usable_in_every_size(page: Page) -> None:
+def assert_usable_at_every_size(page: Page) -> None:
     for size in SIZES.values():
         page.set_viewport_size(size)
         checks.in_the_window(page, "main", but=checks.WAGTAILS_STRIPS)

@@ -1,4 +1,4 @@
-"""The annual report, from the review an editor writes to what families read."""
+"""The annual report, from the editor's review to the public page."""
 
 from collections.abc import Callable
 
@@ -11,10 +11,8 @@ from tests.browser.support.navigation import follow
 from tests.browser.support.screenshots import looked_at
 
 
-def test_an_editor_makes_the_report_freezes_it_and_a_family_reads_it(
-    live_demonstration: str, open_page: Callable[..., Page], editor: Page
-) -> None:
-    last = AcademicYear.of(dates.today()).before  # frozen in the demonstration
+def test_publish_and_read_annual_report(live_demonstration: str, open_page: Callable[..., Page], editor: Page) -> None:
+    last = AcademicYear.of(dates.today()).before  # already published in the demo
     year = last.before
 
     # The editor

@@ -1,4 +1,4 @@
-"""A comment from a phone without JavaScript to its answer, published, and what changed."""
+"""A comment sent without JavaScript is answered, published and acted on."""
 
 import re
 from collections.abc import Callable
@@ -12,7 +12,7 @@ from tests.browser.support.navigation import follow
 from tests.browser.support.screenshots import looked_at
 
 
-def test_a_family_comments_an_editor_answers_and_everybody_reads_what_changed(
+def test_comment_is_answered_and_published(
     live_demonstration: str, open_page: Callable[..., Page], editor: Page, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(antispam, "MIN_AGE_SECONDS", 0)
@@ -27,7 +27,7 @@ def test_a_family_comments_an_editor_answers_and_everybody_reads_what_changed(
     family.get_by_label("Something is missing").check()
     family.get_by_label("Your comment").fill("Is there a changing bench for an adult?")
     follow(family.get_by_role("button", name="Send your comment"))
-    own = family.url
+    status_url = family.url
     expect(family.get_by_text("We will answer by")).to_be_visible()
     looked_at(family, "own-comment")
 
@@ -51,17 +51,17 @@ def test_a_family_comments_an_editor_answers_and_everybody_reads_what_changed(
     follow(editor.get_by_role("link", name="View live"))
     looked_at(editor, "published")
 
-    # Everybody
+    # The public
     family.goto("/local-offer/comments/")
     expect(family.get_by_text("There is a bench now.")).to_be_visible()
     looked_at(family, "you-said")
     follow(family.get_by_role("link", name="See what changed").first)
     expect(family).to_have_url(re.compile("/local-offer/services/quiet-swim-with-hoist-and-pool-lift/$"))
-    family.goto(own)
+    family.goto(status_url)
     expect(family.get_by_text("We have answered.")).to_be_visible()
 
 
-def test_ones_own_comment_can_be_read_by_anyone_and_taken_back(
+def test_comment_status_page_is_accessible_and_allows_withdrawal(
     live_demonstration: str, phone: Page, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(antispam, "MIN_AGE_SECONDS", 0)

@@ -1,5 +1,4 @@
-"""A family whose connection drops still reads the numbers on its list; whoever else uses the phone finds nothing but what
-was saved, and nothing at all once the list is forgotten."""
+"""My list works offline. Only saved listings are cached, and clearing the list clears the cache."""
 
 import pytest
 from playwright.sync_api import Error, Page, expect
@@ -8,8 +7,8 @@ from tests.browser.support import checks
 
 SWIM = "/local-offer/services/quiet-swim-with-hoist-and-pool-lift/"
 MY_LIST = "/local-offer/my-list/"
-# The paths of all that this browser keeps for the site, and whether a script waits to show it.
-KEPT = f"""async () => {{
+# Returns the cached paths, and whether the service worker is active.
+CACHE_STATE = f"""async () => {{
     const copies = await Promise.all((await caches.keys()).map((name) => caches.open(name)));
     const kept = (await Promise.all(copies.map((copy) => copy.keys()))).flat();
     const worker = await navigator.serviceWorker.getRegistration("{MY_LIST}");
@@ -17,13 +16,13 @@ KEPT = f"""async () => {{
 }}"""
 
 
-def wait_until_kept(page: Page, *paths: str) -> None:
-    wanted = [sorted(paths), bool(paths)]
+def wait_until_cached(page: Page, *paths: str) -> None:
+    expected = [sorted(paths), bool(paths)]
     for _ in range(600):
-        if page.evaluate(KEPT) == wanted:
+        if page.evaluate(CACHE_STATE) == expected:
             return
         page.wait_for_timeout(100)
-    assert page.evaluate(KEPT) == wanted
+    assert page.evaluate(CACHE_STATE) == expected
 
 
 def save(page: Page, site: str) -> None:
@@ -31,10 +30,10 @@ def save(page: Page, site: str) -> None:
     page.get_by_role("button", name="to My list").click()
     expect(page.get_by_role("link", name="See my list")).to_be_visible()
     style = page.locator("link[rel=stylesheet]").get_attribute("href")
-    wait_until_kept(page, MY_LIST, style or "")
+    wait_until_cached(page, MY_LIST, style or "")
 
 
-def test_what_was_saved_can_be_read_without_a_connection(live_demonstration, phone):
+def test_saved_list_is_readable_offline(live_demonstration, phone):
     phone.goto(f"{live_demonstration}/local-offer/search/?q=i+want+to+die")
     save(phone, live_demonstration)
     phone.context.set_offline(True)
@@ -51,7 +50,7 @@ def test_what_was_saved_can_be_read_without_a_connection(live_demonstration, pho
     checks.no_sideways_scroll(phone)
 
 
-def test_a_copy_is_shown_no_longer_than_a_list_is_kept(live_demonstration, phone):
+def test_expired_offline_copy_is_not_shown(live_demonstration, phone):
     save(phone, live_demonstration)
     phone.evaluate(
         """async (address) => (await caches.open("my-list")).put(address, new Response("Old", { headers: { Date: "Tue, 01 Jan 2019 10:00:00 GMT" } }))""",
@@ -64,7 +63,7 @@ def test_a_copy_is_shown_no_longer_than_a_list_is_kept(live_demonstration, phone
 
 
 @pytest.mark.parametrize("is_offline", [False, True])
-def test_forgetting_the_list_takes_the_copy_away(live_demonstration, phone, is_offline):
+def test_clearing_list_removes_offline_copy(live_demonstration, phone, is_offline):
     save(phone, live_demonstration)
     phone.context.set_offline(is_offline)
     phone.goto(live_demonstration + MY_LIST)
@@ -77,4 +76,4 @@ def test_forgetting_the_list_takes_the_copy_away(live_demonstration, phone, is_o
             phone.goto(live_demonstration + MY_LIST)
     else:
         expect(phone.locator("main")).to_contain_text("Nothing is on your list yet")
-        wait_until_kept(phone)
+        wait_until_cached(phone)

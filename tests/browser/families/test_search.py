@@ -1,4 +1,4 @@
-"""A tired parent with a phone, and one at a desk who uses only the keyboard: from a question to a phone number."""
+"""Search journeys on a phone and by keyboard, from a query to a phone number."""
 
 import re
 
@@ -12,13 +12,13 @@ LISTING = "/local-offer/services/quiet-swim-with-hoist-and-pool-lift/"
 
 
 @pytest.fixture(scope="module")
-def live_demonstration(demonstration_to_read):
-    return demonstration_to_read
+def live_demonstration(read_only_demo):
+    return read_only_demo
 
 
-def press_tab_until(page: Page, name: str, most: int = 150) -> None:
-    """Tab, as far as the link or field called `name`."""
-    for _ in range(most):
+def press_tab_until(page: Page, name: str, max_presses: int = 150) -> None:
+    """Press Tab until the link or field called `name` has focus."""
+    for _ in range(max_presses):
         page.keyboard.press("Tab")
         focused = page.evaluate("() => (document.activeElement.labels?.[0] || document.activeElement).innerText || ''")
         if name in focused:
@@ -30,7 +30,7 @@ def press_tab_until(page: Page, name: str, most: int = 150) -> None:
 def test_a_parent_with_a_phone_searches_filters_and_finds_the_number(live_demonstration, phone):
     phone.goto(live_demonstration + "/local-offer/")
     phone.get_by_label("What do you need?").fill("swimming")
-    expect(phone.get_by_role("listbox")).to_be_visible()  # the suggestions leave the button free
+    expect(phone.get_by_role("listbox")).to_be_visible()  # the suggestions must not cover the button
     phone.get_by_role("button", name="Search").click()
 
     expect(phone.locator("h1")).to_contain_text("swimming:")
@@ -49,7 +49,7 @@ def test_a_parent_with_a_phone_searches_filters_and_finds_the_number(live_demons
     expect(phone.locator(".govuk-summary-list a[href^='tel:']").first).to_be_visible()
 
 
-def test_a_parent_at_a_desk_does_the_same_by_keyboard_alone(live_demonstration, desktop):
+def test_search_and_filter_by_keyboard(live_demonstration, desktop):
     desktop.goto(live_demonstration + "/local-offer/search/")
 
     press_tab_until(desktop, "What do you need?")
@@ -74,7 +74,7 @@ def test_a_parent_at_a_desk_does_the_same_by_keyboard_alone(live_demonstration, 
     expect(desktop.locator("h1")).to_have_text("Quiet swim with hoist and pool lift")
 
 
-def test_a_chosen_filter_is_taken_away_again(live_demonstration, desktop):
+def test_remove_active_filter(live_demonstration, desktop):
     desktop.goto(live_demonstration + "/local-offer/search/?q=swimming&need=autism&age=7")
     before = desktop.locator("h1").inner_text()
 
@@ -107,7 +107,7 @@ def test_results_begin_on_a_phones_first_screen(live_demonstration, phone):
     assert box["y"] + box["height"] < 740
 
 
-def test_where_and_how_old_are_asked_on_a_phone_too(live_demonstration, phone):
+def test_place_and_age_filters_work_on_a_phone(live_demonstration, phone):
     phone.goto(live_demonstration + "/local-offer/search/?q=swimming")
 
     phone.get_by_role("link", name="Place and age").click()
@@ -118,7 +118,7 @@ def test_where_and_how_old_are_asked_on_a_phone_too(live_demonstration, phone):
     expect(phone.locator(".card").first).to_contain_text("miles")
 
 
-def test_who_is_in_danger_sees_whom_to_call_without_scrolling(live_demonstration, phone):
+def test_crisis_contacts_are_visible_without_scrolling(live_demonstration, phone):
     phone.goto(live_demonstration + "/local-offer/search/?q=i+want+to+die")
 
     call = phone.locator(".urgent").get_by_role("link", name="Call 999")
@@ -128,7 +128,7 @@ def test_who_is_in_danger_sees_whom_to_call_without_scrolling(live_demonstration
     expect(phone.get_by_role("button", name="Exit this page")).to_be_visible()
 
 
-def test_a_listing_on_paper_has_the_number_and_the_address(live_demonstration, desktop):
+def test_printed_listing_has_phone_and_address(live_demonstration, desktop):
     desktop.goto(live_demonstration + LISTING)
     desktop.emulate_media(media="print")
 
@@ -137,7 +137,7 @@ def test_a_listing_on_paper_has_the_number_and_the_address(live_demonstration, d
     expect(desktop.get_by_text("Is something wrong or missing?")).to_be_hidden()
 
 
-def test_results_on_paper_have_the_numbers_and_no_filters(live_demonstration, desktop):
+def test_printed_results_have_phone_numbers_and_no_filters(live_demonstration, desktop):
     desktop.goto(f"{live_demonstration}/local-offer/search/?q=quiet+swim+hoist")
     number = desktop.locator(".card").first.get_by_text("Call 01632 960101")
     expect(number).to_be_hidden()
@@ -148,14 +148,14 @@ def test_results_on_paper_have_the_numbers_and_no_filters(live_demonstration, de
     expect(desktop.get_by_role("heading", name="Filters")).to_be_hidden()
 
 
-def test_what_is_folded_away_on_the_screen_is_open_on_paper(live_demonstration, desktop):
+def test_collapsed_content_is_expanded_in_print(live_demonstration, desktop):
     desktop.goto(live_demonstration + LISTING)
     desktop.emulate_media(media="print")
 
     expect(desktop.get_by_text("Can we come and see it first?")).to_be_visible()
 
 
-def test_a_listing_s_name_goes_along_to_the_contact_page(live_demonstration, phone):
+def test_contact_page_names_the_referring_listing(live_demonstration, phone):
     phone.goto(live_demonstration + LISTING)
     name = phone.get_by_role("heading", level=1).inner_text()
 
@@ -166,7 +166,7 @@ def test_a_listing_s_name_goes_along_to_the_contact_page(live_demonstration, pho
     expect(phone.get_by_role("main").get_by_role("link", name="01632 960999")).to_be_visible()
 
 
-def test_from_the_first_page_a_young_person_reaches_the_words_for_them(live_demonstration, phone):
+def test_home_page_links_to_help_for_young_people(live_demonstration, phone):
     phone.goto(live_demonstration)
 
     phone.get_by_role("link", name="I am a young person").click()
@@ -176,7 +176,7 @@ def test_from_the_first_page_a_young_person_reaches_the_words_for_them(live_demo
 
 
 @pytest.mark.parametrize("size", ["phone", "desktop"])
-def test_a_parent_keeps_a_list_without_javascript(live_demonstration, open_page, size):
+def test_my_list_works_without_javascript(live_demonstration, open_page, size):
     page = open_page(size, java_script_enabled=False)
     page.goto(live_demonstration + "/local-offer/search/?q=quiet+swim")
     follow(page.get_by_role("button", name="Add Quiet swim with hoist and pool lift"))
@@ -189,7 +189,7 @@ def test_a_parent_keeps_a_list_without_javascript(live_demonstration, open_page,
     expect(page.get_by_text("Nothing is on your list yet")).to_be_visible()
 
 
-def test_a_kept_list_can_be_used_by_everybody(live_demonstration, desktop):
+def test_my_list_is_accessible(live_demonstration, desktop):
     desktop.goto(live_demonstration + LISTING)
     desktop.get_by_role("button", name="My list").click()
     desktop.get_by_role("link", name="See my list").click()

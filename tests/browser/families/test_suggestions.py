@@ -1,4 +1,4 @@
-"""Suggestions under the search box, by keyboard and by mouse, after the combobox pattern."""
+"""Search suggestions follow the ARIA combobox pattern and work by keyboard and touch."""
 
 import re
 

@@ -1,4 +1,4 @@
-"""An edition from its lead officer to its chair, through the screens and by keyboard alone."""
+"""An edition's approval journey through the admin, using only a keyboard."""
 
 import re
 import zipfile
@@ -23,7 +23,7 @@ BOARD = "SEND and AP Partnership Board"
 
 
 @pytest.fixture
-def tonight(live_demonstration: str) -> Meeting:
+def current_meeting(live_demonstration: str) -> Meeting:
     """A meeting of the board that has just begun."""
     board = Body.objects.get(name=BOARD)
     clerk = Person.objects.get(user__email="clerk@example.org")
@@ -37,12 +37,12 @@ def tonight(live_demonstration: str) -> Meeting:
 def test_an_edition_goes_from_the_lead_officer_to_the_chair(officer):
     """By keyboard alone: from an empty page to a decision with a condition, confirmed, and the minutes as a Word file."""
     lead = officer("lead")
-    begin(lead)
+    create_draft(lead)
     complete_workshop(lead)
     submit(lead)
 
     clerk = officer("clerk")
-    put_on_an_agenda(clerk)
+    add_to_agenda(clerk)
     take_attendance(clerk)
     record(clerk)
 
@@ -54,12 +54,12 @@ def test_an_edition_goes_from_the_lead_officer_to_the_chair(officer):
     decision = Decision.objects.settled().get(submission__passage__edition=edition)
     assert decision.body.name == BOARD
     assert decision.conditions.get().text == "The Head of Finance signs the costs off."
-    assert "Condition 1: The Head of Finance signs the costs off." in words_of(minutes)
+    assert "Condition 1: The Head of Finance signs the costs off." in docx_text(minutes)
     assert edition.state == EditionState.IN_GOVERNANCE
     assert "Current stage" in lead.goto(f"/admin/governance/editions/{edition.pk}/").text()
 
 
-def begin(lead: Page) -> None:
+def create_draft(lead: Page) -> None:
     lead.goto("/admin/governance/editions/new/")
     document = Document.objects.get(kind="strategy")
     lead.get_by_label("Strategy or plan").focus()
@@ -92,7 +92,7 @@ def submit(lead: Page) -> None:
     lead.get_by_text("Awaiting a meeting").wait_for()
 
 
-def put_on_an_agenda(clerk: Page) -> None:
+def add_to_agenda(clerk: Page) -> None:
     """Schedule a meeting that has just started, from the clerk's task list."""
     clerk.goto("/admin/governance/")
     press(
@@ -106,10 +106,10 @@ def put_on_an_agenda(clerk: Page) -> None:
 
 
 def take_attendance(clerk: Page) -> None:
-    """With Tab, the arrow keys and Space; the quorum is said before anything is saved."""
+    """Mark everyone present by keyboard. The quorum is shown before saving."""
     for row in clerk.locator("#attendance tbody tr:has(fieldset)").all():
         row.locator("input[type=radio]:checked").focus()
-        clerk.keyboard.press("ArrowRight")  # from the last choice round to the first: present
+        clerk.keyboard.press("ArrowRight")  # wraps from the last option to the first, "Present"
         assert row.get_by_label("Present").is_checked()
     clerk.locator("[data-quorum-sentence]", has_text=re.compile("If saved:.*was quorate")).wait_for()
 
@@ -138,13 +138,13 @@ def set_a_condition(item: Locator) -> None:
 
 
 def download(page: Page, link: str) -> Path:
-    """What a link hands over when it is pressed."""
-    with page.expect_download() as handed_over:
+    """Follow a download link and return the file's path."""
+    with page.expect_download() as download_info:
         press(page.get_by_role("link", name=link))
-    return Path(handed_over.value.path())
+    return Path(download_info.value.path())
 
 
-def words_of(file: Path) -> str:
+def docx_text(file: Path) -> str:
     with zipfile.ZipFile(file) as archive:
         document = archive.read("word/document.xml").decode()
     return " ".join(re.sub("<[^>]+>", "", document).split())
@@ -160,9 +160,9 @@ def confirm(chair: Page) -> None:
     chair.goto(agenda_item_panel.get_item_url(AgendaItem.objects.get(title="Strategy for the browser")))
 
 
-def test_every_control_of_a_meeting_is_reached_with_the_tab_key(officer, tonight):
+def test_every_control_of_a_meeting_is_reached_with_the_tab_key(officer, current_meeting):
     clerk = officer("clerk")
-    clerk.goto(f"/admin/governance/meetings/{tonight.pk}/")
+    clerk.goto(f"/admin/governance/meetings/{current_meeting.pk}/")
     controls = "a[href], button, input:not([type=hidden]):not([type=radio]), input[type=radio]:checked, select, summary"
     waiting = clerk.evaluate(
         """(controls) => {
@@ -175,7 +175,7 @@ def test_every_control_of_a_meeting_is_reached_with_the_tab_key(officer, tonight
     )
 
     unreached = "() => [...window.waiting].map((each) => each.outerHTML.slice(0, 120))"
-    for number in range(waiting * 5):  # a time has several stops
+    for number in range(waiting * 5):  # a time input has several tab stops
         if number % waiting == 0 and not clerk.evaluate(unreached):
             break
         clerk.keyboard.press("Tab")
@@ -184,29 +184,29 @@ def test_every_control_of_a_meeting_is_reached_with_the_tab_key(officer, tonight
     assert clerk.evaluate(unreached) == []
 
 
-def test_a_long_word_moves_nothing_out_of_the_window(officer, tonight):
+def test_long_word_does_not_overflow(officer, current_meeting):
     long = "Zusammenarbeitsvereinbarung" * 4
     clerk = Person.objects.get(user__email="clerk@example.org")
-    member(tonight.body, Seat.NHS, long)
-    item = agenda.list_item(meeting=tonight, title=long, recommendation=long, by=clerk)
-    schedule.hold_meeting(meeting=tonight, by=clerk)
+    member(current_meeting.body, Seat.NHS, long)
+    item = agenda.list_item(meeting=current_meeting, title=long, recommendation=long, by=clerk)
+    schedule.hold_meeting(meeting=current_meeting, by=clerk)
     page = officer("clerk")
 
-    for address in (agenda_item_panel.get_item_url(item), "/admin/governance/", "/admin/governance/ledger/"):
-        page.goto(address)
+    for url in (agenda_item_panel.get_item_url(item), "/admin/governance/", "/admin/governance/ledger/"):
+        page.goto(url)
         for size in ("phone", "desktop"):
             page.set_viewport_size(SIZES[size])
             checks.in_the_window(page, ".governance")
-    page.goto("/admin/governance/people/")  # on a phone the table is moved sideways
+    page.goto("/admin/governance/people/")  # on a phone the table scrolls horizontally
     checks.in_the_window(page, ".modeladmin main")
 
 
-def test_what_is_typed_outlives_the_session(live_demonstration, officer, tonight):
-    """Signed out in another tab, sent, signed in again, sent again: nothing is lost."""
+def test_form_input_survives_session_expiry(live_demonstration, officer, current_meeting):
+    """Submit after the session ends, sign in again and resubmit without losing anything."""
     clerk = officer("clerk")
-    schedule.hold_meeting(meeting=tonight, by=Person.objects.get(user__email="clerk@example.org"))
-    item = tonight.agenda.get()
-    clerk.goto(f"/admin/governance/meetings/{tonight.pk}/?item={item.pk}")
+    schedule.hold_meeting(meeting=current_meeting, by=Person.objects.get(user__email="clerk@example.org"))
+    item = current_meeting.agenda.get()
+    clerk.goto(f"/admin/governance/meetings/{current_meeting.pk}/?item={item.pk}")
     form = clerk.locator(f"#item-{item.pk}")
     form.get_by_label("Outcome").select_option("noted")
     type_into(form.get_by_role("textbox", name="Resolution"), "Resolved: that the budget be noted.")
@@ -218,37 +218,37 @@ def test_what_is_typed_outlives_the_session(live_demonstration, officer, tonight
     clerk.get_by_role("heading", name="Your session has expired").wait_for()
     expect(clerk.get_by_text("Resolved: that the budget be noted.")).to_be_visible()
     checks.accessible_once_still(clerk)
-    clerk.context.add_cookies([each for each in session if each["name"] == "sessionid"])
+    clerk.context.add_cookies([cookie for cookie in session if cookie["name"] == "sessionid"])
     press(clerk.get_by_role("button", name="Resubmit changes"))
     clerk.get_by_text("Decision recorded").first.wait_for()
 
     assert Decision.objects.get(agenda_item=item).wording == "Resolved: that the budget be noted."
 
 
-def test_attendance_that_is_not_saved_is_not_lost_by_sending_an_item(officer, tonight):
+def test_unsaved_attendance_warns_before_leaving(officer, current_meeting):
     clerk = officer("clerk")
-    schedule.hold_meeting(meeting=tonight, by=Person.objects.get(user__email="clerk@example.org"))
-    clerk.goto(f"/admin/governance/meetings/{tonight.pk}/")
+    schedule.hold_meeting(meeting=current_meeting, by=Person.objects.get(user__email="clerk@example.org"))
+    clerk.goto(f"/admin/governance/meetings/{current_meeting.pk}/")
     clerk.locator("#attendance").get_by_label("Absent").first.check()
     follow(clerk.get_by_role("button", name="Save attendance"))
     clerk.get_by_text("View or edit attendance").click()
     clerk.on("dialog", lambda dialog: dialog.dismiss())
     press(clerk.locator("#attendance input[type=radio]:checked").first, "Space")
 
-    with clerk.expect_event("dialog") as asked:
+    with clerk.expect_event("dialog") as dialog_info:
         press(clerk.get_by_role("button", name="Save time and interests"))
 
-    assert asked.value.type == "beforeunload"
+    assert dialog_info.value.type == "beforeunload"
     assert clerk.locator("#attendance").get_by_label("Present").first.is_checked()
 
 
-def test_a_meeting_is_taken_down_without_any_script(live_demonstration, officer, open_page, tonight):
+def test_attendance_can_be_recorded_without_javascript(live_demonstration, officer, open_page, current_meeting):
     signed_in = officer("clerk")
     clerk = open_page("desktop", java_script_enabled=False, base_url=live_demonstration)
     clerk.context.add_cookies(signed_in.context.cookies())
-    clerk.goto(f"/admin/governance/meetings/{tonight.pk}/")
+    clerk.goto(f"/admin/governance/meetings/{current_meeting.pk}/")
 
     clerk.locator("#attendance").get_by_label("Apologies").first.check()
     follow(clerk.get_by_role("button", name="Save attendance"))
 
-    assert tonight.attendance.get().state == "apologies"
+    assert current_meeting.attendance.get().state == "apologies"

@@ -1,4 +1,4 @@
-"""A chair confirms a decision on a phone, by a link that works once."""
+"""A chair confirms a decision on a phone, using a one-time link."""
 
 import re
 
@@ -16,12 +16,12 @@ def test_a_chair_confirms_by_a_link(live_demonstration: str, phone: Page) -> Non
     linked = board("Link Board", confirming=Terms.Confirming.LINK)
     decision = record(linked, item(linked), reasons="It is needed.")
     confirm.send_link(decision=decision, person=linked.chair, by=linked.clerk)
-    address = re.search(r"/decisions/confirm/\d+/", mail.outbox[-1].body)
+    url = re.search(r"/decisions/confirm/\d+/", mail.outbox[-1].body)
     code = re.search(r"^(\w{4}-){3}\w{4}$", mail.outbox[-1].body, re.MULTILINE)
-    assert address is not None
+    assert url is not None
     assert code is not None
 
-    phone.goto(f"{live_demonstration}{address.group()}")
+    phone.goto(f"{live_demonstration}{url.group()}")
     checks.all_of_them(phone)
     phone.get_by_label("Code from your email").fill(code.group())
     follow(phone.get_by_role("button", name="View decision"))

@@ -3,27 +3,27 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.conftest import let_in
+from tests.browser.conftest import force_login
 from tests.browser.support import checks
 
 
 @pytest.fixture(scope="module")
-def live_demonstration(demonstration_to_read):
-    return demonstration_to_read
+def live_demonstration(read_only_demo):
+    return read_only_demo
 
 
 @pytest.fixture(scope="module")
-def clerk(live_demonstration, open_page_to_read):
+def clerk(live_demonstration, open_shared_page):
     """A clerk who looks at one screen after another on a phone."""
-    page = open_page_to_read("phone", base_url=live_demonstration)
-    let_in(page, live_demonstration, "clerk@example.org")
+    page = open_shared_page("phone", base_url=live_demonstration)
+    force_login(page, live_demonstration, "clerk@example.org")
     return page
 
 
 @pytest.fixture(scope="module")
-def auditor(live_demonstration, open_page_to_read):
-    page = open_page_to_read(base_url=live_demonstration)
-    let_in(page, live_demonstration, "auditor@example.org")
+def auditor(live_demonstration, open_shared_page):
+    page = open_shared_page(base_url=live_demonstration)
+    force_login(page, live_demonstration, "auditor@example.org")
     return page
 
 

@@ -6,7 +6,7 @@ from django.utils.html import strip_tags
 from hypothesis import example, given
 from hypothesis import strategies as st
 
-from cms.templating.linkify import with_ways_to_reach
+from cms.templating.linkify import linkify_contacts
 
 
 @pytest.mark.parametrize(
@@ -22,7 +22,7 @@ from cms.templating.linkify import with_ways_to_reach
     ],
 )  # fmt: skip
 def test_numbers_to_call_and_addresses_to_write_to_are_links(html, links):
-    linked = BeautifulSoup(with_ways_to_reach(html), "html.parser")
+    linked = BeautifulSoup(linkify_contacts(html), "html.parser")
 
     assert [each["href"] for each in linked.find_all("a")] == links
 
@@ -39,4 +39,4 @@ def test_no_word_is_lost_or_added(pieces):
     html = "".join(pieces)
 
     # Not BeautifulSoup: it collapses a text node made only of spaces, such as the one after a new link.
-    assert strip_tags(with_ways_to_reach(html)) == strip_tags(html)
+    assert strip_tags(linkify_contacts(html)) == strip_tags(html)

@@ -103,7 +103,7 @@ def leaking(client: Client, item: AgendaItem, words: str) -> list[str]:
     for address in url_walk.of_the_admin(item, words=words):
         response = client.get(address)
         assert response.status_code < 500, address
-        text = answers.said(response).replace(f"q={quote_plus(words)}", "").replace(f'value="{words}"', "")
+        text = answers.response_text(response).replace(f"q={quote_plus(words)}", "").replace(f'value="{words}"', "")
         text = text.replace(f"“{words}”", "").replace(f"<em>{words}</em>", "")
         if words in text or f"{slugify(words)}-road" in text:
             found.append(address)
@@ -156,7 +156,7 @@ def test_an_auditor_reads_it_and_a_superuser_does_not(item):
     superuser.force_login(administrator)
 
     assert SECRET in officers.text(officers.of_role("Auditor").get(meeting))
-    assert SECRET not in answers.said(superuser.get(meeting))
+    assert SECRET not in answers.response_text(superuser.get(meeting))
 
 
 def test_the_lead_officer_opens_the_draft_and_who_has_no_right_there_does_not(committee, item):
@@ -164,8 +164,8 @@ def test_the_lead_officer_opens_the_draft_and_who_has_no_right_there_does_not(co
     lead = officers.signed_in(committee.lead, role="Lead officer")
 
     assert SECRET in officers.text(lead.get(draft))
-    assert SECRET not in answers.said(stranger("Lead officer", post=Post.LEAD_OFFICER).get(draft))
-    assert SECRET not in answers.said(officers.of_role("Editor").get(draft))
+    assert SECRET not in answers.response_text(stranger("Lead officer", post=Post.LEAD_OFFICER).get(draft))
+    assert SECRET not in answers.response_text(officers.of_role("Editor").get(draft))
 
 
 def test_a_private_text_is_copied_by_nobody(committee, item):
@@ -189,8 +189,8 @@ def test_what_is_changed_in_a_private_text_is_read_by_the_people_of_its_body_alo
         assert f"pin:{pin.pk}" in visibility.grounds()
     page = reverse("governance_admin:edition", args=[edition.pk])
 
-    assert "pays less" in answers.said(officers.signed_in(committee.clerk, role="Governance officer").get(page))
-    assert "pays less" not in answers.said(stranger("Governance officer").get(page))
+    assert "pays less" in answers.response_text(officers.signed_in(committee.clerk, role="Governance officer").get(page))
+    assert "pays less" not in answers.response_text(stranger("Governance officer").get(page))
 
 
 @pytest.mark.slow
@@ -304,7 +304,7 @@ def test_the_file_of_a_private_text_is_opened_and_named_nowhere_without_right(at
     of_the_file = [f"/admin/documents/{act}/{attached.pk}/" for act in ("edit", "usage", "delete")]
 
     assert client.get(attached.url).status_code == 404
-    leaking = [each for each in (*addresses, *of_the_file) if SECRET in answers.said(client.get(each))]
+    leaking = [each for each in (*addresses, *of_the_file) if SECRET in answers.response_text(client.get(each))]
     assert leaking == []
 
 
@@ -312,7 +312,7 @@ def test_the_lead_officer_opens_the_file_of_a_private_text(committee, attached):
     lead = officers.signed_in(committee.lead, role="Lead officer")
 
     assert b"".join(lead.get(attached.url).streaming_content) == b"what it costs"
-    assert SECRET in answers.said(lead.get("/admin/documents/"))
+    assert SECRET in answers.response_text(lead.get("/admin/documents/"))
 
 
 def _of_pages(page: Page) -> Iterator[str]:
@@ -338,13 +338,13 @@ def test_wagtail_names_no_page_whose_text_is_private_to_whoever_asks(item, role)
     edition = item.submission.passage.edition
 
     addresses = [*_of_pages(edition.page), f"/admin/governance/records/edition/{edition.pk}/"]
-    assert [each for each in addresses if SECRET in answers.said(client.get(each))] == []
+    assert [each for each in addresses if SECRET in answers.response_text(client.get(each))] == []
 
 
 def test_the_lead_officer_finds_the_page_of_a_private_text(committee, item):
     lead = officers.signed_in(committee.lead, role="Lead officer")
 
-    assert SECRET in answers.said(lead.get(f"{reverse('wagtailadmin_pages:search')}?q=and"))
+    assert SECRET in answers.response_text(lead.get(f"{reverse('wagtailadmin_pages:search')}?q=and"))
 
 
 def test_what_an_officer_may_read_is_asked_in_as_many_queries_however_much_there_is(committee, item):

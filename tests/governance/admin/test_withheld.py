@@ -63,7 +63,7 @@ def test_who_may_read_what_is_private_there_reads_it(send, withheld, monitoring,
         reverse("governance_admin:meeting", args=[withheld.meeting_id]),
         reverse("governance_admin:record", args=["decision", Decision.objects.get().pk]),
     ):
-        assert SAID in answers.said(client.get(address))
+        assert SAID in answers.response_text(client.get(address))
 
 
 def test_others_read_that_a_part_is_withheld_and_on_which_ground(withheld):
@@ -81,7 +81,7 @@ def test_who_may_not_read_a_title_does_not_read_it_among_the_pages(withheld, fou
     searched = f"{reverse('wagtailadmin_pages:search')}?q=pin+title"
     address = reverse("wagtailadmin_explore", args=[page.get_parent().pk]) if found == "list" else searched
 
-    shown = answers.said(officers.of_role("Editor").get(address))
+    shown = answers.response_text(officers.of_role("Editor").get(address))
 
     assert SAID not in shown
 
@@ -97,7 +97,7 @@ def test_a_withheld_name_is_read_by_the_officers_of_the_bodies_they_sit_on(send,
 
     assert "Bo Ray-Jones" in officers.text(theirs)
     assert "Bo Ray-Jones" not in officers.text(others.get(person))
-    assert "Bo Ray-Jones" not in answers.said(others.get("/admin/governance/people/?q=Bo+Ray"))
+    assert "Bo Ray-Jones" not in answers.response_text(others.get("/admin/governance/people/?q=Bo+Ray"))
 
 
 def test_what_ones_own_body_wrote_is_read_as_it_is_whatever_it_repeats(send, wellbeing, monitoring):
@@ -117,4 +117,4 @@ def test_what_the_clerk_reads_whole_is_still_printed_as_the_public_reads_it(send
 
     printed = clerk.get(reverse("governance_admin:printed", args=[withheld.meeting_id, "minutes"]))
 
-    assert SAID not in answers.said(printed)
+    assert SAID not in answers.response_text(printed)

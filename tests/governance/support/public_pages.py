@@ -41,7 +41,7 @@ def _read_on(client):
     for address in addresses():
         answer = client.get(address)
         if answer.status_code == 200:
-            yield address, answers.said(answer)
+            yield address, answers.response_text(answer)
 
 
 def where(said, words):

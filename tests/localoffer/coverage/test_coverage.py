@@ -12,7 +12,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from localoffer.bootstrap import DATA, set_up
-from localoffer.coverage.selectors import Line, Standing, checklist, standing
+from localoffer.coverage.selectors import RowCoverage, CoverageStatus, get_checklist, get_coverage_status
 from localoffer.models import CoverageRow, Duty, GuidePage, Service, Status
 from tests.localoffer.support.council import page, text
 from tests.localoffer.support.editors import form_of, signed_in
@@ -21,8 +21,8 @@ COVERAGE = "/local-offer/coverage/"
 SOME = st.integers(0, 5)
 
 
-def line(code: str) -> Line:
-    return next(each for each in checklist().lines if each.row.code == code)
+def line(code: str) -> RowCoverage:
+    return next(each for each in get_checklist().lines if each.row.code == code)
 
 
 def needs(code: str, *, listings: int = 0, guides: int = 0) -> None:
@@ -38,15 +38,15 @@ def counts_towards(code: str) -> Service:
 
 @given(SOME, SOME, SOME, SOME)
 def test_it_is_covered_only_with_enough_of_both(listings: int, guides: int, wanted: int, wanted_guides: int) -> None:
-    found = standing(listings=listings, guides=guides, listings_needed=wanted, guides_needed=wanted_guides)
+    found = get_coverage_status(listings=listings, guides=guides, listings_needed=wanted, guides_needed=wanted_guides)
 
-    assert (found == Standing.COVERED) == (listings >= wanted and guides >= wanted_guides)
+    assert (found == CoverageStatus.COVERED) == (listings >= wanted and guides >= wanted_guides)
 
 
 def test_some_is_thin_and_none_is_missing() -> None:
-    assert standing(listings=1, guides=0, listings_needed=2, guides_needed=0) == Standing.THIN
-    assert standing(listings=0, guides=1, listings_needed=2, guides_needed=0) == Standing.THIN
-    assert standing(listings=0, guides=0, listings_needed=2, guides_needed=0) == Standing.MISSING
+    assert get_coverage_status(listings=1, guides=0, listings_needed=2, guides_needed=0) == CoverageStatus.THIN
+    assert get_coverage_status(listings=0, guides=1, listings_needed=2, guides_needed=0) == CoverageStatus.THIN
+    assert get_coverage_status(listings=0, guides=0, listings_needed=2, guides_needed=0) == CoverageStatus.MISSING
 
 
 # The rows
@@ -54,7 +54,7 @@ def test_some_is_thin_and_none_is_missing() -> None:
 
 @pytest.mark.usefixtures("directory")
 def test_the_checklist_has_every_code_from_1_to_53_once() -> None:
-    codes = [each.row.code for each in checklist().lines]
+    codes = [each.row.code for each in get_checklist().lines]
 
     assert codes == [f"LO{number:02}" for number in range(1, 54)]
 
@@ -93,12 +93,12 @@ def test_only_what_the_public_can_read_counts() -> None:
     hidden = counts_towards("LO44")
     hidden.status = Status.INACTIVE
     hidden.save()
-    assert line("LO44").standing == Standing.MISSING
+    assert line("LO44").standing == CoverageStatus.MISSING
 
     hidden.status = Status.ACTIVE
     hidden.save()
 
-    assert line("LO44").standing == Standing.COVERED
+    assert line("LO44").standing == CoverageStatus.COVERED
     assert [each.name for each in line("LO44").listings] == ["For LO44"]
 
 
@@ -106,11 +106,11 @@ def test_only_what_the_public_can_read_counts() -> None:
 def test_a_published_guide_counts_and_a_draft_does_not() -> None:
     needs("LO33", guides=1)
     GuidePage.objects.filter(slug="sleep").update(statutory=["LO33"])
-    assert line("LO33").standing == Standing.COVERED
+    assert line("LO33").standing == CoverageStatus.COVERED
 
     GuidePage.objects.filter(slug="sleep").update(live=False)
 
-    assert line("LO33").standing == Standing.MISSING
+    assert line("LO33").standing == CoverageStatus.MISSING
 
 
 @pytest.mark.usefixtures("directory")
@@ -127,7 +127,7 @@ def test_many_listings_cost_no_more_queries() -> None:
         with CaptureQueriesContext(
             connection,
         ) as made:
-            checklist()
+            get_checklist()
         return len(made)
 
     counts_towards("LO44")
@@ -191,7 +191,7 @@ def test_what_to_write_next_begins_with_what_the_law_requires_and_is_missing() -
     CoverageRow.objects.exclude(code__in=["LO01", "LO02", "LO47"]).delete()
     CoverageRow.objects.filter(code="LO47").update(duty=Duty.SHOULD)
 
-    found = checklist().to_write
+    found = get_checklist().to_write
 
     assert [each.row.code for each in found] == ["LO02", "LO01", "LO47"]
     assert found[1].lacks == "1 more listing and 1 more guide"
@@ -254,7 +254,7 @@ def test_the_code_of_a_row_stays_since_listings_count_by_it(editor: Client) -> N
 
 
 def test_the_first_page_of_the_admin_counts_what_is_missing(editor: Client) -> None:
-    missing = len(checklist().of(Standing.MISSING))
+    missing = len(get_checklist().of(CoverageStatus.MISSING))
 
     said = " ".join(editor.get("/admin/").content.decode().split())
 

@@ -6,7 +6,7 @@ import pytest
 
 from localoffer.imports.actions.run import import_services
 from localoffer.models import GuidePage
-from localoffer.search.query_string import Question, without_postcodes
+from localoffer.search.query_string import QueryString, without_postcodes
 from tests.localoffer.support.council import page, text, titles
 from tests.localoffer.support.feeds import a_service
 
@@ -103,12 +103,12 @@ def test_front_page_and_guides_take_a_bounded_number_of_queries(client, django_a
 
 
 def test_adding_and_removing_a_parameter_restores_the_query():
-    question = Question((("q", "swim"), ("need", "autism"), ("need", "adhd")))
+    question = QueryString((("q", "swim"), ("need", "autism"), ("need", "adhd")))
 
     assert question.having("day", "monday").without("day", "monday") == question
     assert question.without("need", "adhd").having("need", "adhd") == question
     assert question.changed("sort", "az").changed("sort", "near").without("sort") == question
-    assert Question().href == "/local-offer/search/"
+    assert QueryString().href == "/local-offer/search/"
 
 
 @pytest.mark.parametrize(

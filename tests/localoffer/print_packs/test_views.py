@@ -8,7 +8,7 @@ from django.urls import reverse
 
 from localoffer.imports.actions.run import import_services
 from localoffer.models import Location, PaperRequest, Term
-from localoffer.print_packs.selectors import Asked, forget_addresses, pack
+from localoffer.print_packs.selectors import PackFilters, erase_expired_addresses, build_pack
 from tests.localoffer.support.council import TODAY, at, page, text, topics
 from tests.localoffer.support.editors import form_of, work
 from tests.localoffer.support.feeds import a_service
@@ -18,7 +18,7 @@ PRINT = "/local-offer/print/"
 
 
 def names(**asked: object) -> set[str]:
-    return {each.name for each in pack(Asked(**asked), today=TODAY).saved}  # type: ignore[arg-type]  # a test's
+    return {each.name for each in build_pack(PackFilters(**asked), today=TODAY).saved}  # type: ignore[arg-type]  # a test's
 
 
 def test_a_pack_holds_what_fits_the_need_the_age_and_the_area() -> None:
@@ -93,5 +93,5 @@ def test_a_request_waits_until_it_is_sent_and_the_address_is_erased(editor: Clie
     editor.post(edit, form_of(editor, edit) | {"sent_on": TODAY.isoformat()})
 
     assert "1 print request to send" not in work(editor)
-    assert forget_addresses(today=TODAY + timedelta(days=27)) == 0
-    assert forget_addresses(today=TODAY + timedelta(days=28)) == 1
+    assert erase_expired_addresses(today=TODAY + timedelta(days=27)) == 0
+    assert erase_expired_addresses(today=TODAY + timedelta(days=28)) == 1

@@ -147,7 +147,7 @@ def walked(service: Service) -> Iterator[str]:
 
 
 def said(client: Client, address: str) -> str:
-    return answers.said(client.get(address))
+    return answers.response_text(client.get(address))
 
 
 def without_the_question(words: str, address: str) -> str:

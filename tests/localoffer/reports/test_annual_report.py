@@ -21,7 +21,7 @@ from governance.documents.actions import editions
 from governance.ledger.actors import Command
 from governance.models import Body, Document, Edition
 from governance.states import EditionState
-from localoffer.coverage.selectors import checklist
+from localoffer.coverage.selectors import get_checklist
 from localoffer.exceptions import ActionError
 from localoffer.feedback.actions.respond import answer, record_change
 from localoffer.feedback.actions.submit import withdraw
@@ -41,8 +41,8 @@ from localoffer.models import (
     ServiceTerm,
     Term,
 )
-from localoffer.reports.actions import correct, freeze, place
-from localoffer.reports.annual_report import annual_report
+from localoffer.reports.actions import correct_report, freeze_report, create_report_draft
+from localoffer.reports.annual_report import build_annual_report
 from localoffer.reports.exports import as_csv
 from search.lib.dates import AcademicYear
 from search.unmet_needs.actions import count_unmet_need
@@ -96,7 +96,7 @@ def reviewed(year: AcademicYear = LAST) -> OfferReview:
 
 def figures(year: AcademicYear = LAST) -> dict[tuple[str, str, str], str]:
     """Each figure of the report by part, what it is of, and its column."""
-    rows = csv.DictReader(io.StringIO(as_csv(annual_report(year, today=TODAY))))
+    rows = csv.DictReader(io.StringIO(as_csv(build_annual_report(year, today=TODAY))))
     return {(row["part"], row["what"], row["column"]): row["value"] for row in rows}
 
 
@@ -151,7 +151,7 @@ def test_nobody_is_named_and_no_word_that_was_not_published_is_told() -> None:
     a_comment(date(2026, 3, 1), words="Samira Khan of CV6 1AA", contact="samira@example.org")
     a_comment(date(2026, 3, 1), date(2026, 3, 2), words="I am Samira Khan", contact="samira@example.org")
 
-    told = as_csv(annual_report(LAST, today=TODAY))
+    told = as_csv(build_annual_report(LAST, today=TODAY))
 
     assert "Samira" not in told
     assert "samira" not in told
@@ -177,7 +177,7 @@ def test_coverage_and_freshness_are_those_of_their_own_pages() -> None:
     found = figures()
 
     part = "What the Local Offer covers"
-    lines = dict(checklist().groups)["Social care"]
+    lines = dict(get_checklist().groups)["Social care"]
     assert found[part, "Social care", "Covered"] == str(sum(line.standing == "covered" for line in lines)) == "1"
     # Of the two about things to do, one was last confirmed too long ago.
     assert found["How true it is", "Things to do", "Overdue"] == "1"
@@ -203,7 +203,7 @@ def test_what_families_could_not_find_is_told_of_the_year_and_never_in_small_num
 def test_the_review_says_who_was_asked_and_who_of_the_regulation_was_not() -> None:
     reviewed()
 
-    told = annual_report(LAST, today=TODAY)
+    told = build_annual_report(LAST, today=TODAY)
 
     assert figures()["Who was asked", "Parents and carers", "What they said"] == "Fewer short forms."
     left = told.parts[-1].lines
@@ -215,7 +215,7 @@ def test_a_report_comes_back_from_what_is_kept_of_it_as_it_was() -> None:
     reviewed()
     a_comment(date(2026, 3, 1), date(2026, 3, 2))
 
-    paper = annual_report(LAST, today=TODAY)
+    paper = build_annual_report(LAST, today=TODAY)
 
     assert from_values(as_values(paper)) == paper
 
@@ -225,21 +225,21 @@ def test_a_report_comes_back_from_what_is_kept_of_it_as_it_was() -> None:
 
 def test_a_report_is_frozen_once_its_year_is_over_and_its_review_is_written() -> None:
     with raises_code(ActionError, "review_required"):
-        freeze(LAST, by=somebody())
+        freeze_report(LAST, by=somebody())
     reviewed(THIS)
     with raises_code(ActionError, "year_not_ended"):
-        freeze(THIS, by=somebody())
+        freeze_report(THIS, by=somebody())
     reviewed(LAST)
-    freeze(LAST, by=somebody())
+    freeze_report(LAST, by=somebody())
     with raises_code(ActionError, "already_published"):
-        freeze(LAST, by=somebody())
+        freeze_report(LAST, by=somebody())
 
 
 def test_what_is_frozen_stays_whatever_becomes_of_the_records() -> None:
     reviewed()
     a_comment(date(2026, 3, 1), date(2026, 3, 2))
-    before = as_csv(annual_report(LAST, today=TODAY))
-    report = freeze(LAST, by=somebody())
+    before = as_csv(build_annual_report(LAST, today=TODAY))
+    report = freeze_report(LAST, by=somebody())
 
     Comment.objects.update(public_words="Other outcomes.")
     Service.objects.create(name="New", statutory=["LO44"])
@@ -247,7 +247,7 @@ def test_what_is_frozen_stays_whatever_becomes_of_the_records() -> None:
     OfferReview.objects.all().delete()
 
     report.refresh_from_db()
-    assert as_csv(report.paper) == before != as_csv(annual_report(LAST, today=TODAY))
+    assert as_csv(report.paper) == before != as_csv(build_annual_report(LAST, today=TODAY))
     report.values = {}
     with pytest.raises(ValidationError):
         report.save()
@@ -257,9 +257,9 @@ def test_its_text_is_the_draft_of_an_edition_that_can_go_on_its_route() -> None:
     document = a_document()
     reviewed()
     a_comment(date(2026, 3, 1), date(2026, 3, 2), response="One.\nTwo <b>three</b>.")
-    report = freeze(LAST, by=somebody())
+    report = freeze_report(LAST, by=somebody())
 
-    place(report, by=somebody())
+    create_report_draft(report, by=somebody())
     Comment.objects.update(public_words="Other outcomes.")
 
     edition = Edition.objects.get(document=document)
@@ -272,16 +272,16 @@ def test_its_text_is_the_draft_of_an_edition_that_can_go_on_its_route() -> None:
     for *_, value in map(tuple, csv.reader(io.StringIO(as_csv(report.paper)))):
         assert " ".join(value.split()) in told or value == "value"
     with raises_code(ActionError, "draft_exists"):
-        place(report, by=somebody())
+        create_report_draft(report, by=somebody())
 
 
 def test_without_a_document_of_its_kind_the_report_says_whom_to_ask() -> None:
     create_strategies_page(create_home_page())
     reviewed()
-    report = freeze(LAST, by=somebody())
+    report = freeze_report(LAST, by=somebody())
 
     with raises_code(ActionError, "draft_not_created"):
-        place(report, by=somebody())
+        create_report_draft(report, by=somebody())
 
     assert not LocalOfferReportPage.objects.exists()
 
@@ -293,7 +293,7 @@ def test_families_read_a_frozen_report_and_none_that_is_in_the_making(client: Cl
     page(client, ADDRESS, status=404)
     reviewed()
     a_comment(date(2026, 3, 1), date(2026, 3, 2))
-    freeze(LAST, by=somebody())
+    freeze_report(LAST, by=somebody())
 
     soup = page(client, ADDRESS)
 
@@ -312,18 +312,18 @@ def test_families_read_a_frozen_report_and_none_that_is_in_the_making(client: Cl
 @pytest.mark.parametrize(("day", "counts"), [(date(2027, 9, 1), True), (date(2027, 12, 1), False)])
 def test_a_report_counts_for_a_year_while_the_next_is_in_the_making(settings: Any, day: date, counts: bool) -> None:
     reviewed()
-    report = freeze(LAST, by=somebody())
+    report = freeze_report(LAST, by=somebody())
 
     settings.TODAY = day
 
-    line = next(each for each in checklist().lines if each.row.code == "LO48")
+    line = next(each for each in get_checklist().lines if each.row.code == "LO48")
     assert (str(report) in [guide.name for guide in line.guides]) == counts
 
 
 def test_a_comment_that_was_taken_back_is_no_longer_repeated(client: Client) -> None:
     reviewed()
     comment = a_comment(date(2026, 3, 1), date(2026, 3, 2))
-    freeze(LAST, by=somebody())
+    freeze_report(LAST, by=somebody())
 
     withdraw(comment=comment)
 
@@ -341,7 +341,7 @@ def test_what_was_said_to_have_changed_is_no_longer_repeated_once_it_was_taken_b
     reviewed()
     changed = {"changed": "Sam mended the ramp.", "changed_on": date(2026, 3, 9)}
     comment = a_comment(date(2026, 3, 1), date(2026, 3, 2), **changed)
-    freeze(LAST, by=somebody())
+    freeze_report(LAST, by=somebody())
     assert "Sam mended the ramp." in text(page(client, ADDRESS))
 
     record_change(comment=comment, changed=now, changed_address="", by=somebody())
@@ -357,7 +357,7 @@ def test_an_address_that_became_secret_is_no_longer_repeated(client: Client) -> 
     home = Location.objects.create(address_1="12 Quiet Road", postal_code="CV6 1AA")
     ServiceAtLocation.objects.create(service=service, location=home)
     a_comment(date(2026, 3, 1), date(2026, 3, 2), service=service, about_name=service.name)
-    freeze(LAST, by=somebody())
+    freeze_report(LAST, by=somebody())
     assert "12 Quiet Road" in text(page(client, ADDRESS))
 
     home.mask_exact_address = True
@@ -369,7 +369,7 @@ def test_an_address_that_became_secret_is_no_longer_repeated(client: Client) -> 
 def test_a_name_that_was_taken_out_of_a_comment_since_is_no_longer_repeated(client: Client) -> None:
     reviewed()
     named, kept = (a_comment(date(2026, 3, 1), date(2026, 3, 2), public_words=f"{who} fell.") for who in ("Zoe", "He"))
-    freeze(LAST, by=somebody())
+    freeze_report(LAST, by=somebody())
     record_change(comment=kept, changed="The ramp is mended.", changed_address="", by=somebody())
     assert "Zoe fell." in text(page(client, ADDRESS))
 
@@ -381,11 +381,11 @@ def test_a_name_that_was_taken_out_of_a_comment_since_is_no_longer_repeated(clie
 
 def test_a_corrected_version_takes_the_place_of_the_first_which_stays_and_says_why(client: Client) -> None:
     review = reviewed()
-    first = freeze(LAST, by=somebody())
+    first = freeze_report(LAST, by=somebody())
     review.how_families_took_part = "Three evenings."
     review.save()
 
-    second = correct(first, wrong="We met three times, not twice", by=somebody())
+    second = correct_report(first, wrong="We met three times, not twice", by=somebody())
 
     new = "/local-offer/annual-report/2025-26-version-2/"
     old = page(client, ADDRESS)
@@ -403,7 +403,7 @@ def test_a_corrected_version_takes_the_place_of_the_first_which_stays_and_says_w
     for slug in ("2025-26-version-1", "2025-26-version-02", "2025-26-version-3", "2025-26-version-x"):
         page(client, f"/local-offer/annual-report/{slug}/", status=404)
     with raises_code(ActionError, "already_corrected"):
-        correct(first, wrong="Twice", by=somebody())
+        correct_report(first, wrong="Twice", by=somebody())
     assert [second] == list(AnnualReport.objects.latest_versions())
 
 
@@ -411,11 +411,11 @@ def test_a_version_that_named_somebody_is_read_no_more(client: Client) -> None:
     review = reviewed()
     review.how_families_took_part = "Zoe Quill helped."
     review.save()
-    first = freeze(LAST, by=somebody())
-    second = correct(first, wrong="A figure.", by=somebody())
+    first = freeze_report(LAST, by=somebody())
+    second = correct_report(first, wrong="A figure.", by=somebody())
     OfferReview.objects.update(how_families_took_part="A girl helped.")
 
-    correct(second, wrong="It named a child.", withholds=True, by=somebody())
+    correct_report(second, wrong="It named a child.", withholds=True, by=somebody())
 
     for report in (first, second):
         old = page(client, report.get_absolute_url())
@@ -428,10 +428,10 @@ def test_a_version_that_named_somebody_is_read_no_more(client: Client) -> None:
 def test_the_draft_of_a_corrected_version_follows_that_of_the_first() -> None:
     a_document()
     reviewed()
-    first = freeze(LAST, by=somebody())
-    place(first, by=somebody())
+    first = freeze_report(LAST, by=somebody())
+    create_report_draft(first, by=somebody())
 
-    place(correct(first, wrong="A figure.", by=somebody()), by=somebody())
+    create_report_draft(correct_report(first, wrong="A figure.", by=somebody()), by=somebody())
 
     before, after = Edition.objects.order_by("pk")
     assert (after.slug, after.predecessor) == ("2025-26-version-2", before)
@@ -472,7 +472,7 @@ def test_an_editor_writes_the_review_and_freezes_the_report(editor: Client) -> N
 @pytest.mark.slow
 def test_an_editor_corrects_a_frozen_report_once_and_loses_no_word(editor: Client) -> None:
     reviewed()
-    freeze(LAST, by=somebody())
+    freeze_report(LAST, by=somebody())
     assert "The figures update automatically" in text(page(editor, f"{SCREEN}?now"))
     asked = {"version": "1", "said": "Ring 01632 960001 to hear what was wrong."}
 

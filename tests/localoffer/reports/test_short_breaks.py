@@ -13,13 +13,13 @@ from governance.bodies.actions import registers
 from governance.documents.actions import editions
 from governance.ledger.actors import Command
 from governance.models import Body, Document, Edition
-from localoffer.coverage.selectors import Standing, checklist
+from localoffer.coverage.selectors import CoverageStatus, get_checklist
 from localoffer.exceptions import ActionError
 from localoffer.imports.actions.run import import_services
 from localoffer.models import Kind, Schedule, Season, Service, ShortBreaksStatement, Status, Tier
 from localoffer.oruk.send_schema import send_schema
-from localoffer.reports.actions import place_statement
-from localoffer.reports.short_breaks import kinds_of_schedule, short_breaks
+from localoffer.reports.actions import create_statement_draft
+from localoffer.reports.short_breaks import infer_break_kinds, get_short_breaks
 from tests.errors import raises_code
 from tests.localoffer.support.council import TODAY, page, text
 from tests.localoffer.support.editors import form_of, signed_in
@@ -77,7 +77,7 @@ def a_document() -> Document:
     ],
 )
 def test_a_timetable_says_which_kind_of_break_it_is(schedule: Schedule, kinds: set[str]) -> None:
-    assert set(kinds_of_schedule(schedule)) == kinds
+    assert set(infer_break_kinds(schedule)) == kinds
 
 
 def test_what_is_ticked_counts_before_what_the_times_say(offer: None) -> None:
@@ -85,7 +85,7 @@ def test_what_is_ticked_counts_before_what_the_times_say(offer: None) -> None:
     for service in (ticked, timed):
         Schedule.objects.create(service=service, byday="TU", opens_at=EVENING)
 
-    found = {each.name: each.kinds for each in short_breaks().breaks}
+    found = {each.name: each.kinds for each in get_short_breaks().breaks}
 
     assert found == {"Night away": {"overnight"}, "Club": {"evening", "activity"}}
 
@@ -103,7 +103,7 @@ def test_families_read_what_there_is_and_a_kind_of_which_there_is_nothing_is_sai
     assert "No break" not in text(said)
     assert "Overnight We have nothing here yet." in text(said)
     assert "We last looked at this on 1 October 2026." in text(said)
-    assert short_breaks().gaps[0] == "In the day"
+    assert get_short_breaks().gaps[0] == "In the day"
 
 
 def test_the_number_to_ask_on_can_be_pressed(offer: None, client: Client) -> None:
@@ -114,26 +114,26 @@ def test_the_number_to_ask_on_can_be_pressed(offer: None, client: Client) -> Non
 
 
 def test_it_counts_on_the_checklist_while_its_review_is_not_overdue(offer: None, settings) -> None:
-    def standing() -> Standing:
-        return next(each.standing for each in checklist().lines if each.row.code == "LO53")
+    def standing() -> CoverageStatus:
+        return next(each.standing for each in get_checklist().lines if each.row.code == "LO53")
 
-    assert standing() == Standing.MISSING
+    assert standing() == CoverageStatus.MISSING
     written()
-    assert standing() == Standing.COVERED
+    assert standing() == CoverageStatus.COVERED
     settings.TODAY = date(2027, 10, 2)
-    assert standing() == Standing.MISSING
-    assert "The statement is overdue for review." in short_breaks().to_do(today=settings.TODAY)
+    assert standing() == CoverageStatus.MISSING
+    assert "The statement is overdue for review." in get_short_breaks().to_do(today=settings.TODAY)
 
 
 def test_before_the_boards_it_stays_as_it_was(offer: None) -> None:
     editor = User.objects.create_user(email="somebody@example.org")
     document = a_document()
     with raises_code(ActionError, "statement_incomplete"):
-        place_statement(by=editor)
+        create_statement_draft(by=editor)
     written()
     club = a_break("Loft Nights", "evening")
 
-    place_statement(by=editor)
+    create_statement_draft(by=editor)
     club.delete()
 
     edition = Edition.objects.get(document=document)
@@ -142,7 +142,7 @@ def test_before_the_boards_it_stays_as_it_was(offer: None) -> None:
     assert drafted.faults() == []
     assert "Loft Nights" in drafted.readable_html()
     with raises_code(ActionError, "draft_not_created"):  # the same month again
-        place_statement(by=editor)
+        create_statement_draft(by=editor)
     assert ShortBreaksStatementPage.objects.count() == 1
 
 

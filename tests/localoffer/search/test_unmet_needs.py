@@ -2,7 +2,7 @@
 
 import pytest
 
-from localoffer.search.browse import FIRST_QUESTIONS
+from localoffer.search.browse import COMMON_QUERIES
 from search.backends import engine
 from search.backends.embedded.backend import EmbeddedEngine
 from search.documents import SearchDocument
@@ -117,7 +117,7 @@ def test_the_guides_that_most_families_need_are_looked_for_once_until_something_
     monkeypatch.setattr(EmbeddedEngine, "search", noted)
     page(client, q="zzzz", literal="1")
     assert looked_for
-    assert set(looked_for).isdisjoint(FIRST_QUESTIONS)
+    assert set(looked_for).isdisjoint(COMMON_QUERIES)
 
     engine().put("test", [SearchDocument(id="new", kind="guide", url="/new/", title="Short breaks: respite")])
     assert "Short breaks: respite" in text(page(client, q="zzzz", literal="1").select_one("#results"))

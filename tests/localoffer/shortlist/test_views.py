@@ -11,7 +11,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from localoffer.models import Location, Phone, Schedule, Service, ServiceAtLocation
-from localoffer.shortlist.cookie import COOKIE, MOST, MyList
+from localoffer.shortlist.cookie import COOKIE, MAX_ITEMS, MyList
 from tests.localoffer.support.council import SEARCH, TODAY, page, text
 
 pytestmark = pytest.mark.usefixtures("council")
@@ -68,7 +68,7 @@ def test_one_returns_to_the_listing_one_was_at(client: Client) -> None:
 
 
 def test_who_adds_to_a_full_list_reads_that_it_is_full(client: Client) -> None:
-    client.cookies[COOKIE] = MyList.of(uuid4() for _ in range(MOST - 1)).text
+    client.cookies[COOKIE] = MyList.of(uuid4() for _ in range(MAX_ITEMS - 1)).text
     press(client, "add", listing("Saturday swimming"))
 
     response = press(client, "add", listing("Sleep clinic"))
@@ -296,12 +296,12 @@ def test_a_long_list_asks_the_database_no_more_than_a_short_one(client: Client) 
     assert len(long) <= len(short) + 8  # parts that a listing without a place does not have
 
 
-@given(st.lists(st.uuids(), max_size=MOST + 20))
+@given(st.lists(st.uuids(), max_size=MAX_ITEMS + 20))
 def test_a_list_comes_back_as_it_was_kept_and_fits_a_cookie(ids) -> None:
     kept = MyList.of(ids)
 
     assert MyList.read(kept.text) == kept
-    assert len(kept) <= MOST
+    assert len(kept) <= MAX_ITEMS
     assert len(kept.text) < 4000
 
 

@@ -16,7 +16,7 @@ from localoffer.listings.sessions import get_week, get_weekend_sessions
 from localoffer.models import AccessFact, Answer, Flag, Location, Schedule, Service
 from localoffer.reviews.actions.flag import flag
 from localoffer.schedules.school_calendar import school_breaks, school_calendar
-from localoffer.whats_on.filters import MOST_DAYS, read_selection
+from localoffer.whats_on.filters import MAX_DAYS, parse_selection
 from localoffer.whats_on.presenters import PAGE_SIZE
 from search.lib.dates import LONDON
 from search.pipeline.parameters import Asked
@@ -167,9 +167,9 @@ def test_whatever_is_asked_the_days_are_to_come_in_order_and_not_endless(asked: 
     parameters.update(asked)
 
     with patch("localoffer.whats_on.filters.read_parameters", return_value=Asked(SearchRequest())):
-        read = read_selection(parameters, today=today, breaks=())
+        read = parse_selection(parameters, today=today, breaks=())
 
-    assert today <= read.span.first <= read.span.last < read.span.first + timedelta(days=MOST_DAYS)
+    assert today <= read.span.first <= read.span.last < read.span.first + timedelta(days=MAX_DAYS)
 
 
 @pytest.mark.slow

@@ -55,7 +55,7 @@ say("loaded")
 if os.fork():
     os.wait()
 else:
-    cms.wsgi._site = lambda request, answer: []
+    cms.wsgi._django_application = lambda request, answer: []
     cms.wsgi.application({"REQUEST_METHOD": "GET"}, None)
     say("asked")
     os._exit(0)
