@@ -3,7 +3,7 @@
 from django.conf import settings
 from django.contrib.auth.base_user import AbstractBaseUser
 
-from localoffer.permissions import who_may
+from localoffer.permissions import users_with_permission
 from signpost.mail import send_notification
 
 
@@ -15,6 +15,6 @@ def notify(address: str, subject: str, message: str, path: str) -> None:
 
 def notify_staff(owner: AbstractBaseUser | None, codename: str, subject: str, message: str, path: str) -> None:
     """Email `owner`, or everyone with the permission if there is no owner or the owner has lost it."""
-    users = who_may(codename).order_by("pk")
+    users = users_with_permission(codename).order_by("pk")
     for user in users.filter(pk=owner.pk if owner else None) or users:
         notify(user.email, subject, message, path)

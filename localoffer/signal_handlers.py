@@ -1,5 +1,8 @@
-"""Hears of every saved, deleted, published or moved record and notes what search must look at again, in
-the same transaction. Bulk writers (imports) send no signals and note their rows themselves."""
+"""Signal handlers that queue changed records for reindexing, in the same transaction, and keep confidential details
+masked.
+
+Imports use bulk writes, which send no signals, so they queue their own rows.
+"""
 
 from collections.abc import Callable, Iterable
 from typing import Any
@@ -34,182 +37,193 @@ from localoffer.models import (
 from localoffer.models.base import pre_batch_delete
 from localoffer.privacy.actions import (
     redact_comments,
-    retain_former_address,
     redact_former_contacts,
     redact_location,
+    retain_former_address,
     retain_vacated_location,
 )
 from localoffer.search.documents import GUIDE
 from search.indexing import outbox
 
-OF_A_SERVICE: tuple[type[Model], ...] = (ServiceTerm, ServiceAnswer, Language, ServiceArea)
-OF_A_SERVICE_OR_PLACE: tuple[type[Model], ...] = (Schedule, CostOption, Contact, Phone)
+LISTING_CHILDREN: tuple[type[Model], ...] = (ServiceTerm, ServiceAnswer, Language, ServiceArea)
+LISTING_OR_VENUE_CHILDREN: tuple[type[Model], ...] = (Schedule, CostOption, Contact, Phone)
 
 
 def connect() -> None:
-    """Start to hear."""
     receivers: list[tuple[type[Model], Callable[..., None]]] = [
-        (Service, _service),
-        (Organization, _organisation),
-        (Location, _location),
-        (ServiceAtLocation, _place),
-        (AccessFact, _access_fact),
-        (Term, _term),
-        (GuidePage, _guide),
-        (GuideTerm, _guide_term),
-        (SchoolTerm, _school_calendar),
-        (BankHoliday, _school_calendar),
-        *((model, _of_a_service) for model in OF_A_SERVICE),
-        *((model, _part) for model in OF_A_SERVICE_OR_PLACE),
+        (Service, _on_service_change),
+        (Organization, _on_organization_change),
+        (Location, _on_location_change),
+        (ServiceAtLocation, _on_venue_change),
+        (AccessFact, _on_access_fact_change),
+        (Term, _on_term_change),
+        (GuidePage, _on_guide_change),
+        (GuideTerm, _on_guide_term_change),
+        (SchoolTerm, _on_school_calendar_change),
+        (BankHoliday, _on_school_calendar_change),
+        *((model, _on_listing_child_change) for model in LISTING_CHILDREN),
+        *((model, _on_part_change) for model in LISTING_OR_VENUE_CHILDREN),
     ]
     for model, receiver in receivers:
         post_save.connect(receiver, sender=model, dispatch_uid=f"search hears of {model.__name__} saved")
         post_delete.connect(receiver, sender=model, dispatch_uid=f"search hears of {model.__name__} deleted")
-    pre_batch_delete.connect(_services_left, sender=Service, dispatch_uid="masking hears of listings about to be deleted")
-    pre_batch_delete.connect(_locations_left, sender=Location, dispatch_uid="masking hears of places about to be deleted")
-    pre_save.connect(_location_changed, sender=Location, dispatch_uid="masking hears of an address about to change")
-    pre_batch_delete.connect(_contacts_left, sender=Contact, dispatch_uid="masking hears of contacts about to be deleted")
-    pre_save.connect(_contact_changed, sender=Contact, dispatch_uid="masking hears of a contact about to change")
-    pre_delete.connect(_place_left, sender=ServiceAtLocation, dispatch_uid="masking hears of a place about to be left")
-    pre_delete.connect(
-        _contact_left, sender=Contact, dispatch_uid="masking hears of a contact about to go with its place"
+    pre_batch_delete.connect(
+        _before_services_delete, sender=Service, dispatch_uid="masking hears of listings about to be deleted"
     )
-    pre_save.connect(_place_changed, sender=ServiceAtLocation, dispatch_uid="masking hears of a place about to change")
+    pre_batch_delete.connect(
+        _before_locations_delete, sender=Location, dispatch_uid="masking hears of places about to be deleted"
+    )
+    pre_save.connect(_before_location_save, sender=Location, dispatch_uid="masking hears of an address about to change")
+    pre_batch_delete.connect(
+        _before_contacts_delete, sender=Contact, dispatch_uid="masking hears of contacts about to be deleted"
+    )
+    pre_save.connect(_before_contact_save, sender=Contact, dispatch_uid="masking hears of a contact about to change")
+    pre_delete.connect(
+        _before_venue_delete, sender=ServiceAtLocation, dispatch_uid="masking hears of a place about to be left"
+    )
+    pre_delete.connect(
+        _before_contact_cascade, sender=Contact, dispatch_uid="masking hears of a contact about to go with its place"
+    )
+    pre_save.connect(
+        _before_venue_save, sender=ServiceAtLocation, dispatch_uid="masking hears of a place about to change"
+    )
     for signal in (page_published, page_unpublished, post_page_move):
-        signal.connect(_page, dispatch_uid=f"search hears of a page {id(signal)}")
-    # Wagtail's own signal of a new address comes after the commit, when a crash would lose it.
-    pre_save.connect(_guide_before, sender=GuidePage, dispatch_uid="search hears of a guide about to be saved")
+        signal.connect(_on_page_change, dispatch_uid=f"search hears of a page {id(signal)}")
+    # Wagtail's page_slug_changed is sent after the commit, so a crash could lose it.
+    pre_save.connect(_before_guide_save, sender=GuidePage, dispatch_uid="search hears of a guide about to be saved")
 
 
-def _note(services: Iterable[Any]) -> None:
+def _queue_listings(services: Iterable[Any]) -> None:
     record_changes(key for key in services if key)
 
 
-def _service(instance: Service, **kwargs: Any) -> None:
-    _note([instance.pk])
+def _on_service_change(instance: Service, **kwargs: Any) -> None:
+    _queue_listings([instance.pk])
 
 
-def _services_left(keys: set[Any], **kwargs: Any) -> None:
+def _before_services_delete(keys: set[Any], **kwargs: Any) -> None:
     redact_comments(keys)
-    of_them = Q(service__in=keys) | Q(service_at_location__service__in=keys)
-    redact_former_contacts(Contact.objects.filter(of_them), leaving=keys)
+    owned = Q(service__in=keys) | Q(service_at_location__service__in=keys)
+    redact_former_contacts(Contact.objects.filter(owned), leaving=keys)
 
 
-def _contacts_left(keys: set[Any], **kwargs: Any) -> None:
+def _before_contacts_delete(keys: set[Any], **kwargs: Any) -> None:
     redact_former_contacts(Contact.objects.filter(pk__in=keys))
 
 
-def _contact_changed(instance: Contact, **kwargs: Any) -> None:
+def _before_contact_save(instance: Contact, **kwargs: Any) -> None:
     redact_former_contacts(Contact.objects.filter(pk=instance.pk), now={instance.pk: instance})
 
 
-def _locations_left(keys: set[Any], **kwargs: Any) -> None:
+def _before_locations_delete(keys: set[Any], **kwargs: Any) -> None:
     for place in Location.objects.secret().filter(pk__in=keys).select_related("organization"):
         redact_location(place)
 
 
-def _location_changed(instance: Location, **kwargs: Any) -> None:
+def _before_location_save(instance: Location, **kwargs: Any) -> None:
     for before in Location.objects.secret().filter(pk=instance.pk):
         retain_former_address(before, instance)
 
 
-def _of_a_service(instance: Any, **kwargs: Any) -> None:
-    _note([instance.service_id])
+def _on_listing_child_change(instance: Any, **kwargs: Any) -> None:
+    _queue_listings([instance.service_id])
 
 
-def _place(instance: ServiceAtLocation, **kwargs: Any) -> None:
-    _note([instance.service_id])
-    _note_who_may_tell(instance.location)
+def _on_venue_change(instance: ServiceAtLocation, **kwargs: Any) -> None:
+    _queue_listings([instance.service_id])
+    _queue_organization_listings(instance.location)
 
 
-def _contact_left(instance: Contact, origin: Any, **kwargs: Any) -> None:
-    if not _deletes(origin, Service, Contact):
+def _before_contact_cascade(instance: Contact, origin: Any, **kwargs: Any) -> None:
+    if not _is_delete_origin(origin, Service, Contact):
         redact_former_contacts([instance])
 
 
-def _deletes(origin: Any, *among: type[Model]) -> bool:
-    """Whether what somebody deleted, a record or those of a query, is `among` these."""
-    return getattr(origin, "model", type(origin)) in among
+def _is_delete_origin(origin: Any, *models: type[Model]) -> bool:
+    """Return whether the instance or queryset that started the delete is of one of these models."""
+    return getattr(origin, "model", type(origin)) in models
 
 
-def _place_left(instance: ServiceAtLocation, origin: Any, **kwargs: Any) -> None:
-    for left in _at_secret_places().filter(pk=instance.pk):
-        # Where there is no organisation, no words stay that could tell.
-        if left.service.organization_id or not _deletes(origin, Service):
-            retain_vacated_location(left.location, left_by=left.service)
+def _before_venue_delete(instance: ServiceAtLocation, origin: Any, **kwargs: Any) -> None:
+    for venue in _confidential_venues().filter(pk=instance.pk):
+        # Deleting a listing with no organisation leaves no text that could reveal the address.
+        if venue.service.organization_id or not _is_delete_origin(origin, Service):
+            retain_vacated_location(venue.location, left_by=venue.service)
 
 
-def _place_changed(instance: ServiceAtLocation, **kwargs: Any) -> None:
-    for left in _at_secret_places().filter(pk=instance.pk).exclude(location=instance.location_id):
-        retain_vacated_location(left.location, left_by=left.service)
+def _before_venue_save(instance: ServiceAtLocation, **kwargs: Any) -> None:
+    for venue in _confidential_venues().filter(pk=instance.pk).exclude(location=instance.location_id):
+        retain_vacated_location(venue.location, left_by=venue.service)
 
 
-def _at_secret_places() -> QuerySet[ServiceAtLocation]:
+def _confidential_venues() -> QuerySet[ServiceAtLocation]:
     return ServiceAtLocation.objects.filter(location__mask_exact_address=True).select_related("location", "service")
 
 
-def _note_who_may_tell(location: Location) -> None:
-    """Where an address is kept secret, all listings of the organisation keep it (`privacy.masking`)."""
+def _queue_organization_listings(location: Location) -> None:
+    """Queue all of the organisation's listings, because each must mask a confidential address."""
     if location.mask_exact_address:
-        of_it = Q(locations=location.pk) | Q(services__places__location=location.pk)
-        theirs = Organization.objects.filter(of_it).values("pk")
-        _note(Service.objects.filter(organization__in=theirs).values_list("pk", flat=True))
+        related = Q(locations=location.pk) | Q(services__places__location=location.pk)
+        organizations = Organization.objects.filter(related).values("pk")
+        _queue_listings(Service.objects.filter(organization__in=organizations).values_list("pk", flat=True))
 
 
-def _part(instance: Any, **kwargs: Any) -> None:
+def _on_part_change(instance: Any, **kwargs: Any) -> None:
     if instance.service_id:
-        _note([instance.service_id])
+        _queue_listings([instance.service_id])
     else:
         places = ServiceAtLocation.objects.filter(pk=instance.service_at_location_id)
-        _note(places.values_list("service_id", flat=True))
+        _queue_listings(places.values_list("service_id", flat=True))
 
 
-def _organisation(instance: Organization, **kwargs: Any) -> None:
-    _note(Service.objects.filter(organization_id=instance.pk).values_list("pk", flat=True))
+def _on_organization_change(instance: Organization, **kwargs: Any) -> None:
+    _queue_listings(Service.objects.filter(organization_id=instance.pk).values_list("pk", flat=True))
 
 
-def _location(instance: Location, **kwargs: Any) -> None:
-    _note(ServiceAtLocation.objects.filter(location_id=instance.pk).values_list("service_id", flat=True))
-    _note_who_may_tell(instance)
+def _on_location_change(instance: Location, **kwargs: Any) -> None:
+    _queue_listings(ServiceAtLocation.objects.filter(location_id=instance.pk).values_list("service_id", flat=True))
+    _queue_organization_listings(instance)
 
 
-def _access_fact(instance: AccessFact, **kwargs: Any) -> None:
-    _note(ServiceAtLocation.objects.filter(location_id=instance.location_id).values_list("service_id", flat=True))
+def _on_access_fact_change(instance: AccessFact, **kwargs: Any) -> None:
+    _queue_listings(
+        ServiceAtLocation.objects.filter(location_id=instance.location_id).values_list("service_id", flat=True)
+    )
 
 
-def _term(instance: Term, **kwargs: Any) -> None:
-    """Whatever is about it, or about a term below it, is found by its code, and so is where one gets in by it."""
+def _on_term_change(instance: Term, **kwargs: Any) -> None:
+    """Queue everything that uses the term or a descendant, since its code is indexed with them."""
     key = instance.pk
     below = Term.everything.filter(Q(pk=key) | Q(parent=key) | Q(parent__parent=key)).values("pk")
-    _note(ServiceTerm.objects.filter(term__in=below).values_list("service_id", flat=True))
+    _queue_listings(ServiceTerm.objects.filter(term__in=below).values_list("service_id", flat=True))
     places = AccessFact.objects.filter(point__in=below).values("location")
-    _note(ServiceAtLocation.objects.filter(location__in=places).values_list("service_id", flat=True))
+    _queue_listings(ServiceAtLocation.objects.filter(location__in=places).values_list("service_id", flat=True))
     outbox.note(GUIDE, GuideTerm.objects.filter(term__in=below).values_list("page__slug", flat=True))
 
 
-def _school_calendar(**kwargs: Any) -> None:
-    """Which days a session for term time or holidays is on hangs on it, and in which of them a single day lies."""
-    hanging_on_it = Schedule.objects.filter(~Q(season=Season.ALL_YEAR) | Q(valid_from=F("valid_to")))
-    services = hanging_on_it.values_list(Coalesce("service", "service_at_location__service"), flat=True)
-    # For search alone: nothing of the listings themselves was written, so nobody is told that they changed.
+def _on_school_calendar_change(**kwargs: Any) -> None:
+    """Queue listings with seasonal or one-off schedules, whose facets depend on term dates."""
+    affected = Schedule.objects.filter(~Q(season=Season.ALL_YEAR) | Q(valid_from=F("valid_to")))
+    services = affected.values_list(Coalesce("service", "service_at_location__service"), flat=True)
+    # Reindex only: the listings have not changed, so no webhooks are sent.
     outbox.note(SERVICE, services)
 
 
-def _guide(instance: GuidePage, **kwargs: Any) -> None:
+def _on_guide_change(instance: GuidePage, **kwargs: Any) -> None:
     outbox.note(GUIDE, [instance.slug])
 
 
-def _guide_term(instance: GuideTerm, **kwargs: Any) -> None:
+def _on_guide_term_change(instance: GuideTerm, **kwargs: Any) -> None:
     outbox.note(GUIDE, GuidePage.objects.filter(pk=instance.page_id).values_list("slug", flat=True))
 
 
-def _page(sender: Any, instance: Any, **kwargs: Any) -> None:
-    """A guide, or a page that guides hang from: these show, hide and move what is below them."""
+def _on_page_change(sender: Any, instance: Any, **kwargs: Any) -> None:
+    """Queue the guides at or below a page that was published, unpublished or moved."""
     below = GuidePage.objects.descendant_of(instance, inclusive=True)
     outbox.note(GUIDE, below.values_list("slug", flat=True))
 
 
-def _guide_before(instance: GuidePage, **kwargs: Any) -> None:
-    """Whatever address it leaves must be looked at again."""
-    left = GuidePage.objects.filter(pk=instance.pk).exclude(slug=instance.slug)
-    outbox.note(GUIDE, left.values_list("slug", flat=True))
+def _before_guide_save(instance: GuidePage, **kwargs: Any) -> None:
+    """Queue the old slug when it changes."""
+    renamed = GuidePage.objects.filter(pk=instance.pk).exclude(slug=instance.slug)
+    outbox.note(GUIDE, renamed.values_list("slug", flat=True))

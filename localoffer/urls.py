@@ -1,4 +1,4 @@
-"""The public addresses of the Local Offer that are not Wagtail's pages."""
+"""Public URLs of the Local Offer, other than Wagtail pages."""
 
 from django.urls import path
 from django.views.generic import RedirectView
@@ -47,10 +47,10 @@ urlpatterns = [
     path("annual-report/<slug:slug>/", report_views.annual_report, name="annual-report"),
     path("annual-report/<slug:slug>/report.csv", report_views.annual_report_csv, name="annual-report-csv"),
     path("annual-report/<slug:slug>/report.pdf", report_views.annual_report_pdf, name="annual-report-pdf"),
-    path("providers/", provider_views.front, name="providers"),
-    path("providers/sign-in/", provider_views.ask_for_link, name="provider-sign-in"),
+    path("providers/", provider_views.landing_page, name="providers"),
+    path("providers/sign-in/", provider_views.request_link, name="provider-sign-in"),
     path("providers/sign-in/sent/", provider_views.link_sent, name="provider-link-sent"),
-    path("providers/sign-in/<str:token>/", provider_views.link, name="provider-link"),
+    path("providers/sign-in/<str:token>/", provider_views.sign_in, name="provider-link"),
     path("providers/sign-out/", provider_views.sign_out, name="provider-sign-out"),
     path("providers/terms/", provider_views.terms, name="provider-terms"),
     path("providers/new/", provider_views.propose, name="propose-listing"),
@@ -59,18 +59,20 @@ urlpatterns = [
     path("providers/listings/<slug:slug>/", provider_views.listing, name="provider-listing"),
     path("providers/listings/<slug:slug>/still-right/", provider_views.still_right, name="provider-still-right"),
     path("providers/listings/<slug:slug>/dates/", provider_views.cancel, name="provider-dates"),
-    path("providers/listings/<slug:slug>/places/", provider_views.places, name="provider-places"),
+    path("providers/listings/<slug:slug>/places/", provider_views.availability, name="provider-places"),
     path("providers/listings/<slug:slug>/change/", provider_views.change, name="provider-change"),
     path("providers/listings/<slug:slug>/change/check/", provider_views.check, name="provider-check"),
     path("providers/listings/<slug:slug>/change/preview/", provider_views.preview, name="provider-preview"),
     path("providers/listings/<slug:slug>/change/discard/", provider_views.discard, name="provider-discard"),
     path("providers/listings/<slug:slug>/change/<slug:page>/", provider_views.change_page, name="provider-change-page"),
-    path("providers/listings/<slug:slug>/take-back/<int:pk>/", provider_views.take_back, name="provider-take-back"),
+    path(
+        "providers/listings/<slug:slug>/take-back/<int:pk>/", provider_views.withdraw_request, name="provider-take-back"
+    ),
     path("short-breaks-statement/", report_views.short_breaks_statement, name="short-breaks-statement"),
     path("short-breaks-statement/statement.pdf", report_views.short_breaks_pdf, name="short-breaks-pdf"),
     path("coverage/", coverage_views.coverage, name="coverage"),
     path("services/<slug:slug>/", listing_views.service, name="service"),
-    # The page itself prints whole, with what is folded away on a screen.
+    # The listing page has print styles that expand its collapsed sections.
     path("services/<slug:slug>/print/", RedirectView.as_view(pattern_name="localoffer:service"), name="print-service"),
     path("services/<slug:slug>/calendar.ics", listing_views.service_calendar, name="service-calendar"),
     path("services/<slug:slug>/like.json", listing_views.similar_listings_json, name="like-json"),

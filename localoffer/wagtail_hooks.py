@@ -1,4 +1,4 @@
-"""What the directory adds to the editors' admin. Only registers."""
+"""Register the Local Offer's admin views, panels and log actions."""
 
 from django.templatetags.static import static
 from django.urls import URLPattern, path
@@ -26,12 +26,12 @@ for action in BULK_ACTIONS:
 
 
 @hooks.register("insert_global_admin_css")
-def style() -> SafeString:
+def add_admin_css() -> SafeString:
     return format_html('<link rel="stylesheet" href="{}">', static("localoffer/admin.css"))
 
 
 @hooks.register("register_log_actions")
-def acts(actions: LogActionRegistry) -> None:
+def register_log_actions(actions: LogActionRegistry) -> None:
     call_outcomes = {
         "nobody_answered": "No answer",
         "came_back": "Email bounced",
@@ -39,11 +39,11 @@ def acts(actions: LogActionRegistry) -> None:
     }
     for code, label in call_outcomes.items():
         actions.register_action(f"localoffer.review.{code}", label, label)
-    for code, act in ACTIONS.items():
-        actions.register_action(f"localoffer.comment.{code}", act.label, act.label)
+    for code, action in ACTIONS.items():
+        actions.register_action(f"localoffer.comment.{code}", action.label, action.label)
     actions.register_action("localoffer.safeguarding_alert.acknowledge", "Mark alert as read", "Marked as read")
-    for code, report_act in REPORT_ACTS.items():
-        actions.register_action(f"localoffer.report.{code}", report_act.label, report_act.label)
+    for code, report_action in REPORT_ACTS.items():
+        actions.register_action(f"localoffer.report.{code}", report_action.label, report_action.label)
 
 
 @hooks.register("register_admin_urls")

@@ -19,7 +19,7 @@ from localoffer.exceptions import ActionError
 from localoffer.listings.actions.suspend import suspend
 from localoffer.models import Flag, Service, Status
 from localoffer.reviews.actions.flag import flag
-from localoffer.reviews.admin.flag import MAY_BE_WRONG, FlagForm
+from localoffer.reviews.admin.flag import FLAG_LABEL, FlagForm
 
 
 class ReasonForm(forms.Form):
@@ -112,7 +112,7 @@ class ChangeStatus(ListingBulkAction):
 
 
 class FlagForChecking(ListingBulkAction):
-    display_name = MAY_BE_WRONG
+    display_name = FLAG_LABEL
     aria_label = "Flag the selected listings for checking"
     action_type = "flag"
     form_class = FlagForm

@@ -28,7 +28,7 @@ from localoffer.admin_base.views import ListingFormView, ListViewSet, Spreadshee
 from localoffer.models import Service
 from localoffer.providers.preview import preview_page
 from localoffer.reviews.admin.confirm import CONFIRM, ConfirmView
-from localoffer.reviews.admin.flag import MAY_BE_WRONG, WHY_WRONG, FlagView
+from localoffer.reviews.admin.flag import FLAG_LABEL, REVIEW_FLAGS_LABEL, FlagView
 from search.lib import dates
 
 TIMES = [
@@ -123,7 +123,7 @@ class ServiceEditView(PublishingMixin, PrivacyWarningMixin, ConfirmButtonMixin, 
         return [
             *super().header_more_buttons,
             HeaderButton(CONFIRM, self.confirm_url(), icon_name="check"),
-            HeaderButton(MAY_BE_WRONG, reverse("service:flag", args=(quote(self.object.pk),)), icon_name="warning"),
+            HeaderButton(FLAG_LABEL, reverse("service:flag", args=(quote(self.object.pk),)), icon_name="warning"),
             HeaderButton(VERSIONS, reverse("service:versions", args=(quote(self.object.pk),)), icon_name="history"),
             HeaderButton("View live", self.object.get_absolute_url(), icon_name="view")
             if self.object.is_public
@@ -183,7 +183,7 @@ class ServiceIndexView(SpreadsheetSafeExportMixin, generic.IndexView):
             buttons.append(MenuItem(CONFIRM, url=url, icon_name="check", priority=5))
         if instance.flagged_on:
             url = f"{reverse('service:flag', args=(quote(instance.pk),))}?{back}"
-            buttons.append(MenuItem(WHY_WRONG, url=url, icon_name="warning", priority=7))
+            buttons.append(MenuItem(REVIEW_FLAGS_LABEL, url=url, icon_name="warning", priority=7))
         if self.permission_policy.user_has_permission_for_instance(self.request.user, "suspend", instance):
             url = f"{reverse('service:suspend', args=(quote(instance.pk),))}?{back}"
             label = SUSPENDED if instance.suspended_on else SUSPEND

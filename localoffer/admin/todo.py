@@ -23,7 +23,7 @@ from localoffer.models import (
     ShortBreaksStatement,
     Webhook,
 )
-from localoffer.permissions import still_may
+from localoffer.permissions import has_active_permission
 from localoffer.privacy.masking import find_listings_with_leaks
 from search.lib.dates import AcademicYear
 from signpost.dates import format_date, format_day_month
@@ -204,7 +204,7 @@ def find_unassigned_roles() -> Iterator[str]:
     """Yield the roles with no owner, or whose owner has lost the permission."""
     offer_settings = OfferSettings.load()
     for name, codename in (("comments_owner", "change_comment"), ("providers_owner", "change_patch")):
-        if not still_may(getattr(offer_settings, name), codename):
+        if not has_active_permission(getattr(offer_settings, name), codename):
             yield str(OfferSettings._meta.get_field(name).verbose_name)
 
 

@@ -15,7 +15,7 @@ from wagtail.admin import messages
 from localoffer.admin_base.views import ListingFormView
 from localoffer.exceptions import ActionError
 from localoffer.listings.actions import restore
-from localoffer.providers.editable_fields import with_parts
+from localoffer.providers.editable_fields import load_listing
 from localoffer.providers.preview import preview_page
 
 VERSIONS = "Versions"
@@ -45,7 +45,7 @@ class VersionsView(ListingFormView):
             version = restore.version_at(self.object, _parse_timestamp(request.GET["at"]))
         except ActionError as error:
             raise Http404 from error
-        return preview_page(request, restore.preview(with_parts(self.object.pk), version), base="version")
+        return preview_page(request, restore.preview(load_listing(self.object.pk), version), base="version")
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         revisions = restore.list_revisions(self.object)

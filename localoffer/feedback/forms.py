@@ -12,7 +12,7 @@ from localoffer.admin_base.concurrent_edits import ConcurrentEditForm
 from localoffer.lib import antispam
 from localoffer.lib.antispam import SpamProtectedForm
 from localoffer.models import Comment, CommentState, Ground, Theme
-from localoffer.permissions import who_may
+from localoffer.permissions import users_with_permission
 from search.lib import dates
 
 MAX_LENGTH = 5_000
@@ -143,7 +143,7 @@ class AssignForm(forms.Form):
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.fields["owner"].queryset = who_may("change_comment")  # type: ignore[attr-defined]  # a ModelChoiceField
+        self.fields["owner"].queryset = users_with_permission("change_comment")  # type: ignore[attr-defined]  # a ModelChoiceField
 
 
 class ConfirmationForm(forms.Form):

@@ -11,7 +11,7 @@ from wagtail.log_actions import log
 
 from localoffer.emails import notify
 from localoffer.models import Comment, OfferSettings, SafeguardingAlert
-from localoffer.permissions import who_may
+from localoffer.permissions import users_with_permission
 from search.crisis import detection as crisis_detection
 
 READ_DISCLOSURE = "read_disclosure"
@@ -105,7 +105,7 @@ def _email_alert(address: str, instruction: str) -> None:
 
 
 def _get_team_emails() -> list[str]:
-    return [user.email for user in who_may(READ_DISCLOSURE).order_by("pk")]
+    return [user.email for user in users_with_permission(READ_DISCLOSURE).order_by("pk")]
 
 
 def _email_comment(address: str, comment: Comment, message: str) -> None:

@@ -1,4 +1,4 @@
-"""The words listings are sorted by: vocabularies of terms with codes that never change."""
+"""Vocabularies and terms for categorising listings."""
 
 from collections.abc import Collection
 from typing import Any
@@ -12,7 +12,7 @@ from localoffer.models.fields import Lines
 
 
 class Vocabulary(models.Model):
-    """A list of terms. Its code is also the name of a filter of search: need, topic, access."""
+    """A list of terms. Its code is also the name of a search filter, such as need, topic or access."""
 
     code = models.SlugField(max_length=30, unique=True)
     name = models.CharField(max_length=100)
@@ -27,29 +27,30 @@ class Vocabulary(models.Model):
 
 class TermQuerySet(models.QuerySet["Term"]):
     def of(self, vocabulary: str) -> "TermQuerySet":
-        """The terms of one vocabulary, in its order."""
+        """Return the terms of one vocabulary."""
         return self.filter(vocabulary__code=vocabulary)
 
     def under(self, codes: Collection[str]) -> "TermQuerySet":
-        """Those with one of these codes, and those below them: who looks for the whole finds the part."""
-        found = models.Q(code__in=codes) | models.Q(parent__code__in=codes) | models.Q(parent__parent__code__in=codes)
-        return self.filter(found)
+        """Return the terms with these codes, and their descendants."""
+        condition = (
+            models.Q(code__in=codes) | models.Q(parent__code__in=codes) | models.Q(parent__parent__code__in=codes)
+        )
+        return self.filter(condition)
 
     def tops(self) -> "TermQuerySet":
         return self.filter(parent__isnull=True)
 
 
 class CurrentTerms(models.Manager.from_queryset(TermQuerySet)):  # type: ignore[misc]  # made at run time
-    """The terms in use: not those merged into another."""
+    """A manager that excludes merged terms."""
 
     def get_queryset(self) -> TermQuerySet:
-        found: TermQuerySet = super().get_queryset()
-        return found.filter(merged_into__isnull=True)
+        queryset: TermQuerySet = super().get_queryset()
+        return queryset.filter(merged_into__isnull=True)
 
 
 class Term(Tracked):
-    """One term, such as “Autism”. Its code is kept when its name changes, so saved searches hold; and when it is merged
-    into another, where its code leads from then on."""
+    """A category, such as "Autism". Its code survives renaming and merging, so that saved searches keep working."""
 
     vocabulary = models.ForeignKey(Vocabulary, on_delete=models.PROTECT, related_name="terms")
     parent = models.ForeignKey("self", on_delete=models.PROTECT, null=True, blank=True, related_name="children")
@@ -77,7 +78,7 @@ class Term(Tracked):
 
     class Meta:
         ordering = ["vocabulary", "position", "name"]
-        default_manager_name = "everything"  # what Wagtail reads a saved record again by
+        default_manager_name = "everything"  # Wagtail reloads saved objects through the default manager
         constraints = [models.UniqueConstraint(fields=["vocabulary", "code"], name="term_code_once_a_vocabulary")]
         verbose_name = "category"
         verbose_name_plural = "categories"
@@ -87,22 +88,22 @@ class Term(Tracked):
 
     def save(self, *args: Any, **kwargs: Any) -> None:
         if not self.code:
-            self.code = self.free_code()
+            self.code = self.generate_code()
         super().save(*args, **kwargs)
 
-    def free_code(self) -> str:
-        """A code made from its name that no term of its vocabulary has or had."""
-        wanted = slugify(self.name)[:90].strip("-") or "term"
-        taken = set(Term.everything.filter(vocabulary=self.vocabulary).values_list("code", flat=True))
+    def generate_code(self) -> str:
+        """Return a code based on the name that has never been used in this vocabulary."""
+        base = slugify(self.name)[:90].strip("-") or "term"
+        used = set(Term.everything.filter(vocabulary=self.vocabulary).values_list("code", flat=True))
         number = 2
-        code = wanted
-        while code in taken:
-            code, number = f"{wanted}-{number}", number + 1
+        code = base
+        while code in used:
+            code, number = f"{base}-{number}", number + 1
         return code
 
     @property
     def current(self) -> "Term":
-        """The term that it means now: itself, unless it was merged."""
+        """The term that this one was merged into, or itself."""
         term = self
         seen: set[int | None] = {self.pk}
         while term.merged_into is not None and term.merged_into_id not in seen:
@@ -112,29 +113,28 @@ class Term(Tracked):
 
     @property
     def public_name(self) -> str:
-        """What families read."""
         return self.plain_name or self.name
 
     @property
     def codes(self) -> tuple[str, ...]:
-        """Its code and those of the terms above it: who looks for the whole finds the part."""
-        found: list[str] = []
+        """The codes of this term and its ancestors, so that a search for a parent finds it."""
+        codes: list[str] = []
         term: Term | None = self.current
-        while term is not None and term.code not in found:
-            found.append(term.code)
+        while term is not None and term.code not in codes:
+            codes.append(term.code)
             term = term.parent
-        return tuple(found)
+        return tuple(codes)
 
 
 class TermMerge(models.Model):
-    """One time that a term was merged into another, with what it needs to be undone."""
+    """The merge of one term into another, with the data needed to undo it."""
 
     term = models.ForeignKey(Term, on_delete=models.PROTECT, related_name="merges")
     into = models.ForeignKey(Term, on_delete=models.PROTECT, related_name="merges_from")
     made_at = models.DateTimeField(default=timezone.now)
-    # Who did it: kept as a number, so that deleting an account rewrites nothing.
+    # A plain user ID, so that it survives deletion of the account.
     made_by = models.IntegerField()
-    # {"listings": [keys whose link was moved], "both": [keys that had both], ...}: `taxonomy.actions`.
+    # IDs for the undo, such as "listings" (retagged) and "both" (had both terms). See `taxonomy.actions`.
     moved = models.JSONField(default=dict)
     undone_at = models.DateTimeField(null=True)
     undone_by = models.IntegerField(null=True)

@@ -1,4 +1,4 @@
-"""What other programs are told: which listings changed, and the messages about it."""
+"""The change feed and webhook deliveries."""
 
 import base64
 import secrets
@@ -10,12 +10,13 @@ from django.utils import timezone
 
 
 class ChangedListing(models.Model):
-    """The outbox: something of a listing was written, in the same transaction as this row. What that means for the public
-    is found out when it is taken up (`webhooks.events`)."""
+    """An outbox entry, written in the same transaction as a listing change. `webhooks.events` works out the public
+    effect.
+    """
 
     service_id = models.UUIDField()
     noted_at = models.DateTimeField(default=timezone.now)
-    # It was there before anybody was told of changes, so that nothing is to be told of it now.
+    # The listing predates the change feed, so this entry produces no event.
     is_known = models.BooleanField(default=False)
 
     class Meta:
@@ -27,7 +28,7 @@ class ChangedListing(models.Model):
 
 
 class SharedListing(models.Model):
-    """What the public last had of a listing, as a digest."""
+    """A digest of a listing's last published state."""
 
     service_id = models.UUIDField(primary_key=True)
     digest = models.CharField(max_length=64)
@@ -46,7 +47,7 @@ class ChangeKind(models.TextChoices):
 
 
 class ListingChange(models.Model):
-    """A listing appeared to the public, reads otherwise, or went away. Holds no word of it: what is gone is forgotten."""
+    """A change feed event. It stores no listing text, so that removed content is not retained."""
 
     service_id = models.UUIDField(db_index=True)
     kind = models.CharField(max_length=10, choices=ChangeKind)
@@ -61,12 +62,12 @@ class ListingChange(models.Model):
 
 
 def new_secret() -> str:
-    """A signing secret as Standard Webhooks writes it: 24 to 64 random bytes in base64 after `whsec_`."""
+    """Return a Standard Webhooks signing secret: `whsec_` followed by 24 to 64 random bytes in base64."""
     return "whsec_" + base64.b64encode(secrets.token_bytes(32)).decode()
 
 
 class Webhook(models.Model):
-    """An address that is told of each change (standardwebhooks.com, specification 1)."""
+    """A URL that is notified of each change (standardwebhooks.com, version 1)."""
 
     name = models.CharField("name", max_length=255)
     address = models.URLField(
@@ -100,7 +101,7 @@ class MessageState(models.TextChoices):
 
 
 class WebhookMessage(models.Model):
-    """One message to one address, and what became of it. Without a change it is a test."""
+    """One webhook message and its delivery status. A message with no `change` is a test."""
 
     webhook = models.ForeignKey(Webhook, on_delete=models.CASCADE, related_name="messages")
     change = models.ForeignKey(ListingChange, on_delete=models.CASCADE, null=True, related_name="messages")

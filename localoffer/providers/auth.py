@@ -1,8 +1,8 @@
-"""Signing in by a link in an e-mail. Opening the link does nothing, since mail programs open links by themselves: only
-the button behind it signs in, once, within the hour.
+"""Provider sign-in by single-use email link.
 
-A provider is not an account: the session holds who they are under a name of its own, and whoever signs in here is
-signed out of everything else in the same browser first."""
+A GET does not use up the link, because mail scanners open links. Providers are not Django users: their ID has its
+own session key, and signing in flushes any existing session.
+"""
 
 from datetime import timedelta
 
@@ -16,60 +16,59 @@ from localoffer.lib.tokens import SignedKeys
 from localoffer.models import Provider, SignInLink
 from search.lib import dates
 
-GOOD_FOR = timedelta(hours=1)
-MOST_AN_HOUR = 5  # links to one address
-STAYS_FOR = timedelta(days=30)  # a phone is not asked for a mail every Saturday
-SESSION = "localoffer.provider"
+LINK_LIFETIME = timedelta(hours=1)
+MAX_LINKS_PER_HOUR = 5  # per email address
+SESSION_LIFETIME = timedelta(days=30)  # so that a weekly update does not need a new link
+SESSION_KEY = "localoffer.provider"
 _keys = SignedKeys("localoffer.provider-sign-in")
 
 
-class SpentError(Exception):
-    """The link was used already, or its hour is over."""
+class LinkExpiredError(Exception):
+    """The sign-in link has been used or has expired."""
 
 
 @transaction.atomic
 def send_link(email: str) -> None:
-    """Mails a link to that address, if it is a provider's. Whoever asks is told the same either way."""
+    """Email a sign-in link if the address is a provider's. The caller cannot tell whether one was sent."""
     provider = Provider.objects.select_for_update().filter(email=email.strip().lower()).first()
     now = timezone.now()
-    if provider is None or provider.links.filter(sent_at__gt=now - GOOD_FOR).count() >= MOST_AN_HOUR:
+    if provider is None or provider.links.filter(sent_at__gt=now - LINK_LIFETIME).count() >= MAX_LINKS_PER_HOUR:
         return
-    link = SignInLink.objects.create(provider=provider, sent_at=now, expires_at=now + GOOD_FOR)
+    link = SignInLink.objects.create(provider=provider, sent_at=now, expires_at=now + LINK_LIFETIME)
     notify(
         provider.email,
         "Your sign-in link",
         "Use this link to sign in and manage your listings. It works once and expires in 1 hour. If "
         "you did not ask to sign in, you can ignore this email.",
-        reverse("localoffer:provider-link", args=[token_of(link)]),
+        reverse("localoffer:provider-link", args=[make_token(link)]),
     )
 
 
-def token_of(link: SignInLink) -> str:
-    """What stands in the address of `link`."""
+def make_token(link: SignInLink) -> str:
     return _keys.token(link.pk)
 
 
-def link_of(token: str) -> SignInLink | None:
-    """The link with that token, used, expired or not; None where we never signed it."""
+def get_link(token: str) -> SignInLink | None:
+    """Return the link for a token, even if used or expired, or None if the token is invalid."""
     key = _keys.key(token)
     return None if key is None else SignInLink.objects.select_related("provider").filter(pk=key).first()
 
 
 @transaction.atomic
 def sign_in(request: HttpRequest, *, link: SignInLink) -> Provider:
-    """Uses up `link` and signs its provider in, in this browser. Raises SpentError."""
-    held = SignInLink.objects.select_for_update(of=("self",)).select_related("provider").get(pk=link.pk)
+    """Use up `link` and sign its provider in. Raises LinkExpiredError."""
+    locked = SignInLink.objects.select_for_update(of=("self",)).select_related("provider").get(pk=link.pk)
     now = timezone.now()
-    if not held.is_usable(now):
-        raise SpentError
-    held.used_at = now
-    held.save(update_fields=["used_at"])
-    provider = held.provider
+    if not locked.is_usable(now):
+        raise LinkExpiredError
+    locked.used_at = now
+    locked.save(update_fields=["used_at"])
+    provider = locked.provider
     provider.signed_in_at = now
     provider.save(update_fields=["signed_in_at"])
     request.session.flush()
-    request.session[SESSION] = provider.pk
-    request.session.set_expiry(STAYS_FOR)
+    request.session[SESSION_KEY] = provider.pk
+    request.session.set_expiry(SESSION_LIFETIME)
     return provider
 
 
@@ -77,9 +76,9 @@ def sign_out(request: HttpRequest) -> None:
     request.session.flush()
 
 
-def signed_in(request: HttpRequest) -> Provider | None:
-    """Who is signed in here. Asked of the database each time, so that what a person may see ends at once."""
-    key = request.session.get(SESSION)
+def get_provider(request: HttpRequest) -> Provider | None:
+    """Return the signed-in provider, or None. Not cached, so that revocation is immediate."""
+    key = request.session.get(SESSION_KEY)
     return None if key is None else Provider.objects.filter(pk=key).first()
 
 
@@ -90,7 +89,7 @@ def accept_terms(*, provider: Provider) -> None:
 
 
 @transaction.atomic
-def forget_links() -> int:
-    """Deletes the links whose hour was over a month ago. Returns how many."""
+def delete_expired_links() -> int:
+    """Delete links that expired over 30 days ago, and return the count."""
     deleted, _ = SignInLink.objects.filter(expires_at__lt=timezone.now() - timedelta(days=30)).delete()
     return deleted

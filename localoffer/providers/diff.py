@@ -1,18 +1,18 @@
-"""What differs between two texts, word by word, for whoever has to decide between them."""
+"""Word-level diffs for reviewing changes."""
 
 import re
 from difflib import SequenceMatcher
 
 _WORDS = re.compile(r"\s+|\S+")
-Piece = tuple[str, str]  # "same", "gone" or "new", and the words
+Piece = tuple[str, str]  # ("same", "gone" or "new", text)
 
 
-def marked(old: str, new: str) -> list[Piece]:
-    """The pieces of both in order. A text that has nothing in common with the other is one piece."""
+def diff_words(old: str, new: str) -> list[Piece]:
+    """Return the unchanged, removed and added runs of text, in order."""
     before, after = _WORDS.findall(old), _WORDS.findall(new)
     pieces: list[Piece] = []
-    for what, first, last, begin, end in SequenceMatcher(None, before, after, autojunk=False).get_opcodes():
-        if what == "equal":
+    for opcode, first, last, begin, end in SequenceMatcher(None, before, after, autojunk=False).get_opcodes():
+        if opcode == "equal":
             pieces.append(("same", "".join(before[first:last])))
             continue
         if first < last:

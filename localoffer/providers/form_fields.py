@@ -1,4 +1,4 @@
-"""Boxes that take days, times and money as people write them."""
+"""Lenient form fields for dates, times and money."""
 
 import re
 from datetime import time
@@ -8,23 +8,23 @@ from django import forms
 
 from localoffer.lib.parsers import time_of_day
 
-# A comma that parts thousands, as in 1,250: three figures follow it. Any other stands for the point, as in 1,50.
-_OF_THOUSANDS = re.compile(r"(?<=\d),(?=\d{3}(?!\d))")
-A_PRICE = "Write the pounds as a number, such as 4 or 4.50."
+# A comma before exactly three digits separates thousands (1,250). Any other is a decimal point (1,50).
+_THOUSANDS_SEPARATOR = re.compile(r"(?<=\d),(?=\d{3}(?!\d))")
+INVALID_PRICE = "Write the pounds as a number, such as 4 or 4.50."
 
 
 class DayField(forms.DateField):
-    """A day as people write it, in figures or with the name of its month."""
+    """A date field that accepts common UK formats."""
 
     default_error_messages = {"invalid": "Write the day, such as 28/11/2026."}
 
     def __init__(self, **kwargs: Any) -> None:
-        written = ("%d/%m/%Y", "%d/%m/%y", "%d.%m.%Y", "%d-%m-%Y", "%d %B %Y", "%d %b %Y", "%Y-%m-%d")
-        super().__init__(input_formats=written, **kwargs)
+        formats = ("%d/%m/%Y", "%d/%m/%y", "%d.%m.%Y", "%d-%m-%Y", "%d %B %Y", "%d %b %Y", "%Y-%m-%d")
+        super().__init__(input_formats=formats, **kwargs)
 
 
 class ClockField(forms.TimeField):
-    """A time as people write it."""
+    """A time field that accepts formats such as 10:00 and 4pm."""
 
     default_error_messages = {"invalid": "Write a time, such as 10:00 or 4pm."}
 
@@ -37,11 +37,11 @@ class ClockField(forms.TimeField):
 
 
 class PoundsField(forms.DecimalField):
-    """An amount of money, with or without its sign."""
+    """An amount of money, with an optional pound sign."""
 
-    default_error_messages = {"invalid": A_PRICE, "max_decimal_places": A_PRICE}
+    default_error_messages = {"invalid": INVALID_PRICE, "max_decimal_places": INVALID_PRICE}
 
     def to_python(self, value: Any) -> Any:
         if isinstance(value, str):
-            value = _OF_THOUSANDS.sub("", value.replace("£", "")).replace(",", ".")
+            value = _THOUSANDS_SEPARATOR.sub("", value.replace("£", "")).replace(",", ".")
         return super().to_python(value)

@@ -1,4 +1,4 @@
-"""A listing's own page with what is not public, for its provider and for whoever decides."""
+"""Preview a listing's page with unpublished changes."""
 
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
@@ -10,7 +10,7 @@ from search.lib import dates
 
 
 def preview_page(request: HttpRequest, service: Service, *, base: str) -> HttpResponse:
-    """The page of `service` as it stands in memory. `base` says who looks: provider, admin, or version."""
+    """Render the page for the in-memory `service`. `base` is the context: provider, admin, editor or version."""
     listing = present_listing(service, now=dates.now(), calendar=school_calendar())
     context = {"listing": listing, "slug": service.slug, "hits": (), "today": dates.today(), "base": base}
     return render(request, "localoffer/providers/preview.html", context)

@@ -1,4 +1,4 @@
-"""What is done in two taps: a date cancelled or put back, full, space, closed for now, open again."""
+"""Quick updates: cancel or reinstate a date, mark a listing as full or with spaces, and close or reopen it."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -10,13 +10,13 @@ from localoffer.providers.editable_fields import TIMES, Value
 from localoffer.schedules.occurrences import SchoolCalendar, planned
 from search.lib import dates as date_utils
 
-MOST_DATES = 100  # more than a term of a daily club
-MOST_WEEKS = 520
+MAX_DATES = 100  # more than a term of a daily club
+MAX_WEEKS = 520
 
 
 @dataclass(frozen=True, slots=True)
-class Date:
-    """One date to come. `code` tells it from all others of the listing."""
+class UpcomingDate:
+    """One upcoming session. `code` is unique within the listing."""
 
     code: str
     schedule: int
@@ -25,47 +25,47 @@ class Date:
     is_cancelled: bool
 
 
-def dates(service: Service, *, now: datetime, calendar: SchoolCalendar) -> list[Date]:
-    """The next dates of `service` (with its parts), those that are cancelled among them."""
+def get_upcoming_dates(service: Service, *, now: datetime, calendar: SchoolCalendar) -> list[UpcomingDate]:
+    """Return the next dates of `service` (fetched `with_parts`), including cancelled ones."""
     places = clusters.parts(service, "places")
-    found = []
+    upcoming = []
     for schedule in TIMES.parts(service):
         place = schedule.service_at_location if schedule.service_at_location_id and len(places) > 1 else None
         name = (place.location.public_name or place.location.label) if place else ""
-        for each in planned(schedule, on=now.date(), calendar=calendar)[:MOST_DATES]:
-            if each.starts >= now:
-                code = f"{schedule.pk}:{each.starts.date().isoformat()}"
-                found.append(Date(code, schedule.pk, each.starts, name, each.is_cancelled))
-    return sorted(found, key=lambda date: (date.starts, date.place, date.schedule))[:MOST_DATES]
+        for session in planned(schedule, on=now.date(), calendar=calendar)[:MAX_DATES]:
+            if session.starts >= now:
+                code = f"{schedule.pk}:{session.starts.date().isoformat()}"
+                upcoming.append(UpcomingDate(code, schedule.pk, session.starts, name, session.is_cancelled))
+    return sorted(upcoming, key=lambda date: (date.starts, date.place, date.schedule))[:MAX_DATES]
 
 
-def cancelled(service: Service, date: Date, *, is_on: bool = False) -> dict[str, Value]:
-    """Cancels `date`, or puts it back (`is_on`). Pressed twice it is the same, since phones send a tap twice."""
-    schedule = next(each for each in TIMES.parts(service) if each.pk == date.schedule)
+def get_cancellation_values(service: Service, date: UpcomingDate, *, is_on: bool = False) -> dict[str, Value]:
+    """Return the values that cancel `date`, or reinstate it with `is_on`. Idempotent, in case of a double tap."""
+    schedule = next(row for row in TIMES.parts(service) if row.pk == date.schedule)
     day, others = date.starts.date().isoformat(), set(schedule.except_dates or [])
     return {f"dates-{date.schedule}": sorted(others - {day} if is_on else others | {day})}
 
 
-def closed() -> dict[str, Value]:
+def get_closure_values() -> dict[str, Value]:
     return {"status": Status.TEMPORARILY_CLOSED.value}
 
 
-def _places(is_open: bool) -> Callable[[int | None], dict[str, Value]]:
-    def said(weeks: int | None) -> dict[str, Value]:
+def _availability_update(is_open: bool) -> Callable[[int | None], dict[str, Value]]:
+    def get_values(weeks: int | None) -> dict[str, Value]:
         today = date_utils.today().isoformat()
         return {"waiting_open": is_open, "waiting_weeks": weeks, "waiting_as_of": today}
 
-    return said
+    return get_values
 
 
-# What the buttons of “Full / space” do, given the weeks to wait.
-PLACES: dict[str, Callable[[int | None], dict[str, Value]]] = {
-    "full": _places(is_open=False),
-    "space": _places(is_open=True),
+# For each button, a function from the weeks to wait to the values to save.
+AVAILABILITY_UPDATES: dict[str, Callable[[int | None], dict[str, Value]]] = {
+    "full": _availability_update(is_open=False),
+    "space": _availability_update(is_open=True),
     "open": lambda weeks: {"status": Status.ACTIVE.value},
 }
 
 
-# What the buttons of each page change.
-OF_DATES = ("dates", "status")
-OF_PLACES = ("waiting_open", "waiting_weeks", "waiting_as_of")
+# The fields that each page of buttons changes.
+DATE_FIELDS = ("dates", "status")
+AVAILABILITY_FIELDS = ("waiting_open", "waiting_weeks", "waiting_as_of")

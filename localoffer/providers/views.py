@@ -1,4 +1,4 @@
-"""What a provider does, without an account: sign in by a link, keep their listings true, and ask to be let in."""
+"""Provider views: sign in, claim a listing and keep it up to date."""
 
 from collections.abc import Callable
 from functools import partial, wraps
@@ -23,11 +23,11 @@ from localoffer.models import Flag, Patch, PatchRow, Provider, RowState, Service
 from localoffer.privacy.masking import get_text_masker
 from localoffer.providers import auth, editable_fields, quick_updates
 from localoffer.providers.actions import changes, claims
-from localoffer.providers.diff import Piece, marked
-from localoffer.providers.forms.change import PageForm, changes_on
+from localoffer.providers.diff import Piece, diff_words
+from localoffer.providers.forms.change import PageForm, get_page_fields
 from localoffer.providers.forms.claim import ClaimForm, EmailForm, ProposeForm
 from localoffer.providers.preview import preview_page
-from localoffer.reviews.actions.confirm import has_own_access, to_read_again
+from localoffer.reviews.actions.confirm import has_own_access, validate_confirmation
 from localoffer.reviews.actions.flag import flag
 from localoffer.reviews.forms import ROLES
 from localoffer.schedules.school_calendar import school_calendar
@@ -36,22 +36,23 @@ from search.lib import dates
 from signpost import throttling
 
 PAGES = dict(editable_fields.PAGES)
-# In the address of the page after a claim in which a danger was named: its words are nowhere else on the way there.
-Given = ParamSpec("Given")
-OfProvider = Callable[Concatenate[HttpRequest, Provider, Given], HttpResponse]
+Params = ParamSpec("Given")
+ProviderView = Callable[Concatenate[HttpRequest, Provider, Params], HttpResponse]
 
 
-def for_providers(
-    view: OfProvider[Given], *, before_terms: bool = False
-) -> Callable[Concatenate[HttpRequest, Given], HttpResponse]:
-    """`view` for whoever is signed in and has accepted the terms; others are led to do so. What cannot be done now, since
-    the listing was suspended or closed meanwhile, leads to the page that says how it stands."""
+def provider_required(
+    view: ProviderView[Params], *, before_terms: bool = False
+) -> Callable[Concatenate[HttpRequest, Params], HttpResponse]:
+    """Require a signed-in provider who has accepted the terms.
+
+    An ActionError, such as for a listing that has just been suspended, redirects to the listing's overview.
+    """
 
     @never_cache
-    @from_our_own_page_when_posted
+    @same_origin_on_post
     @wraps(view)
-    def guarded(request: HttpRequest, /, *args: Given.args, **kwargs: Given.kwargs) -> HttpResponse:
-        provider = auth.signed_in(request)
+    def wrapper(request: HttpRequest, /, *args: Params.args, **kwargs: Params.kwargs) -> HttpResponse:
+        provider = auth.get_provider(request)
         if provider is None:
             return redirect("localoffer:providers")
         if provider.terms_accepted_on is None and not before_terms:
@@ -61,23 +62,23 @@ def for_providers(
         except ActionError:
             return redirect("localoffer:provider-listing", slug=kwargs["slug"])
 
-    return guarded
+    return wrapper
 
 
-def from_our_own_page_when_posted(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse]:
-    """Forms come from our own pages only; reading is free."""
+def same_origin_on_post(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse]:
+    """Apply the same-origin check to POST requests only."""
     posted = require_same_origin(view)
 
     @wraps(posted)
-    def either(request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
+    def wrapper(request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
         return posted(request, *args, **kwargs) if request.method == "POST" else view(request, *args, **kwargs)
 
-    either.csrf_exempt = True  # type: ignore[attr-defined]  # as from_our_own_page says of itself
-    return either
+    wrapper.csrf_exempt = True  # type: ignore[attr-defined]  # as from_our_own_page says of itself
+    return wrapper
 
 
-def _listing(provider: Provider, slug: str) -> Service:
-    """The listing, if it is theirs; to anybody else it is as if there were none. Raises Http404."""
+def _get_listing(provider: Provider, slug: str) -> Service:
+    """Return one of the provider's listings, or raise Http404."""
     return get_object_or_404(provider.listings(), slug=slug)
 
 
@@ -86,9 +87,9 @@ def _listing(provider: Provider, slug: str) -> Service:
 
 @require_safe
 @never_cache
-def front(request: HttpRequest) -> HttpResponse:
-    """Your listings; or, for whoever is not signed in, what this is and how to get in."""
-    provider = auth.signed_in(request)
+def landing_page(request: HttpRequest) -> HttpResponse:
+    """Show the provider's listings, or the sign-in page."""
+    provider = auth.get_provider(request)
     if provider is None:
         return render(request, "localoffer/providers/front.html", {"form": EmailForm()})
     if provider.terms_accepted_on is None:
@@ -103,7 +104,7 @@ def front(request: HttpRequest) -> HttpResponse:
 @require_POST
 @never_cache
 @require_same_origin
-def ask_for_link(request: HttpRequest) -> HttpResponse:
+def request_link(request: HttpRequest) -> HttpResponse:
     form = EmailForm(request.POST)
     if not form.is_valid():
         return render(request, "localoffer/providers/front.html", {"form": form})
@@ -119,21 +120,21 @@ def link_sent(request: HttpRequest) -> HttpResponse:
 
 @require_http_methods(["GET", "HEAD", "POST"])
 @never_cache
-@from_our_own_page_when_posted
-def link(request: HttpRequest, token: str) -> HttpResponse:
-    """Reading the page does nothing; its button signs in."""
-    found = auth.link_of(token)
-    if found is not None and request.method == "POST":
+@same_origin_on_post
+def sign_in(request: HttpRequest, token: str) -> HttpResponse:
+    """Show a sign-in button on GET, and sign in on POST."""
+    link = auth.get_link(token)
+    if link is not None and request.method == "POST":
         try:
-            auth.sign_in(request, link=found)
-        except auth.SpentError:
-            found = None
+            auth.sign_in(request, link=link)
+        except auth.LinkExpiredError:
+            link = None
         else:
             return redirect("localoffer:providers")
-    elif found is not None and not found.is_usable(timezone.now()):
-        found = None
-    context = {"token": token, "form": EmailForm(), "is_good": found is not None}
-    return render(request, "localoffer/providers/link.html", context, status=200 if found else 410)
+    elif link is not None and not link.is_usable(timezone.now()):
+        link = None
+    context = {"token": token, "form": EmailForm(), "is_good": link is not None}
+    return render(request, "localoffer/providers/link.html", context, status=200 if link else 410)
 
 
 @require_POST
@@ -145,51 +146,51 @@ def sign_out(request: HttpRequest) -> HttpResponse:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@partial(for_providers, before_terms=True)
+@partial(provider_required, before_terms=True)
 def terms(request: HttpRequest, provider: Provider) -> HttpResponse:
-    problem = ""
+    error = ""
     if request.method == "POST":
         if "accept" in request.POST:
             auth.accept_terms(provider=provider)
             return redirect("localoffer:providers")
-        problem = "Tick the box to say that you agree"
-    return render(request, "localoffer/providers/terms.html", {"provider": provider, "problem": problem})
+        error = "Tick the box to say that you agree"
+    return render(request, "localoffer/providers/terms.html", {"provider": provider, "problem": error})
 
 
-# Asking to be let in
+# Claims
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 @never_cache
-@from_our_own_page_when_posted
+@same_origin_on_post
 def claim(request: HttpRequest, slug: str) -> HttpResponse:
     service = get_object_or_404(Service.objects.published().with_secrets(), slug=slug)
-    provider = auth.signed_in(request)
+    provider = auth.get_provider(request)
     if provider and provider.listings().filter(pk=service.pk).exists():
         return redirect("localoffer:provider-listing", slug=slug)
     form = ClaimForm(request.POST or None, network=_network(request), email=provider.email if provider else "")
-    return _claimed(request, form, service)
+    return _handle_claim_form(request, form, service)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 @never_cache
-@from_our_own_page_when_posted
+@same_origin_on_post
 def propose(request: HttpRequest) -> HttpResponse:
-    provider = auth.signed_in(request)
+    provider = auth.get_provider(request)
     form = ProposeForm(
         request.POST or None,
         network=_network(request),
         email=provider.email if provider else "",
         organizations=provider.organisations() if provider else (),
     )
-    return _claimed(request, form, None)
+    return _handle_claim_form(request, form, None)
 
 
-def _claimed(request: HttpRequest, form: ClaimForm, service: Service | None) -> HttpResponse:
-    """`service` (fetched `with_secrets`) is the listing that is claimed; None where a new one is proposed."""
+def _handle_claim_form(request: HttpRequest, form: ClaimForm, service: Service | None) -> HttpResponse:
+    """Save or redisplay a claim for `service` (fetched `with_secrets`), which is None for a new listing."""
     if form.is_bound and form.is_valid():
         antispam.record_submission(form.network)
-        claim = claims.claim(service=service, **form.claim)
+        claim = claims.submit_claim(service=service, **form.claim)
         source = f"Claim for a listing: {claim.name}" if service else f"Proposal for a new listing: {claim.name}"
         concern = screen_submission(text=form.free_text, source=source, contact=claim.email)
         return redirect(reverse("localoffer:claim-sent") + (f"?{HELP_NOW}" if concern else ""))
@@ -209,247 +210,261 @@ def _network(request: HttpRequest) -> str:
     return throttling.network_of(request.META.get("REMOTE_ADDR", ""))
 
 
-# One listing: the buttons
+# Quick updates
 
 
 @require_safe
-@for_providers
+@provider_required
 def listing(request: HttpRequest, provider: Provider, slug: str) -> HttpResponse:
-    service = _listing(provider, slug)
-    # What a colleague sent is theirs too; what a colleague drafts is not.
+    service = _get_listing(provider, slug)
+    # Colleagues' submitted requests are shown, but not their drafts.
     sent = service.patches.sent().prefetch_related("rows")[:20]
-    held = editable_fields.with_parts(service.pk)
-    rows = [(patch, [(row, _compared(row), changes.since(row, held)) for row in patch.rows.all()]) for patch in sent]
+    current = editable_fields.load_listing(service.pk)
+    rows = [
+        (patch, [(row, _diff_row(row), changes.get_superseding_value(row, current)) for row in patch.rows.all()])
+        for patch in sent
+    ]
     context = {
         "service": service,
         "rows": rows,
-        "draft": changes.draft_of(service=service, provider=provider),
+        "draft": changes.get_draft(service=service, provider=provider),
         "broken_links": get_broken_links(service),
         "done": request.GET.get("done", ""),
-        "waits": any(row.state == RowState.WAITING for _, found in rows for row, *_ in found),
+        "waits": any(row.state == RowState.WAITING for _, patch_rows in rows for row, *_ in patch_rows),
     }
     return render(request, "localoffer/providers/listing.html", context)
 
 
-def _compared(row: PatchRow) -> list[Piece]:
-    """What it was beside what was proposed or, where the council took other words, beside these."""
+def _diff_row(row: PatchRow) -> list[Piece]:
+    """Diff the original value against the proposed one, or the moderator's edit of it."""
     after = row.taken if row.state == RowState.AMENDED else row.proposed
-    return marked(editable_fields.shown(row.key, row.based_on), editable_fields.shown(row.key, after))
+    return diff_words(editable_fields.format_value(row.key, row.based_on), editable_fields.format_value(row.key, after))
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@for_providers
+@provider_required
 def still_right(request: HttpRequest, provider: Provider, slug: str) -> HttpResponse:
-    service = _listing(provider, slug)
-    _refuse_what_is_not_shown(service)
-    role, access, problem = provider.role_for(service), "access" in request.POST, ""
+    service = _get_listing(provider, slug)
+    _check_is_active(service)
+    role, access, error = provider.role_for(service), "access" in request.POST, ""
     if request.method == "POST":
         role = request.POST.get("role", "")
-        problem = to_read_again([service], opened=request.POST.get("opened", ""))
-        if not problem:
-            changes.say_right(service=service, role=role if role in ROLES else "", access=access)
-            return _back(service, "right")
+        error = validate_confirmation([service], opened=request.POST.get("opened", ""))
+        if not error:
+            changes.confirm_as_provider(service=service, role=role if role in ROLES else "", access=access)
+            return _redirect_to_listing(service, "right")
     context = {
         "service": service,
         "opened": timezone.now().isoformat(),
-        "listing": _public(service.pk),
+        "listing": _present(service.pk),
         "roles": ROLES,
         "role": role,
         "access": access,
         "has_own_access": has_own_access(service),
-        "problem": problem,
+        "problem": error,
         "today": dates.today(),
     }
     return render(request, "localoffer/providers/still_right.html", context)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@for_providers
+@provider_required
 def cancel(request: HttpRequest, provider: Provider, slug: str) -> HttpResponse:
-    """The dates to come, each with a button: the second tap of two."""
-    service = editable_fields.with_parts(_listing(provider, slug).pk)
-    _refuse_what_is_not_shown(service)
-    sessions = quick_updates.dates(service, now=dates.now(), calendar=school_calendar())
+    """List upcoming dates, each with a button to cancel or reinstate it."""
+    service = editable_fields.load_listing(_get_listing(provider, slug).pk)
+    _check_is_active(service)
+    sessions = quick_updates.get_upcoming_dates(service, now=dates.now(), calendar=school_calendar())
     template = "localoffer/providers/cancel.html"
-    context = {"service": service, "sessions": sessions, "lead": _when_seen(service, provider, quick_updates.OF_DATES)}
+    context = {
+        "service": service,
+        "sessions": sessions,
+        "lead": _get_publication_notice(service, provider, quick_updates.DATE_FIELDS),
+    }
     if request.method == "POST":
         if "ended" in request.POST:
             if not service.has_ended:
                 flag(service=service, reason=Flag.Reason.CLOSED)
-            return _back(service, "ended")
+            return _redirect_to_listing(service, "ended")
         is_on = "on" in request.POST
         code = request.POST.get("on" if is_on else "cancel")
-        pressed = next((each for each in sessions if each.code == code), None)
-        if moved := {"closed", "open"} & set(request.POST):
-            done = moved.pop()
-            values = quick_updates.closed() if done == "closed" else quick_updates.PLACES["open"](None)
+        selected = next((session for session in sessions if session.code == code), None)
+        if status_actions := {"closed", "open"} & set(request.POST):
+            done = status_actions.pop()
+            values = (
+                quick_updates.get_closure_values()
+                if done == "closed"
+                else quick_updates.AVAILABILITY_UPDATES["open"](None)
+            )
             role = provider.role_for(service)
-            sent = changes.change_at_once(service=service, provider=provider, values=values, role=role)
-            return _pressed(service, done, sent)
-        if pressed is None:
-            problem = "That date is over, or its time was changed. Nothing was done. These are the dates now"
-            return render(request, template, context | {"problem": problem})
+            sent = changes.apply_quick_update(service=service, provider=provider, values=values, role=role)
+            return _redirect_after_update(service, done, sent)
+        if selected is None:
+            error = "That date is over, or its time was changed. Nothing was done. These are the dates now"
+            return render(request, template, context | {"problem": error})
         with transaction.atomic():
-            # Another date may have been cancelled since `service` was read: it stays so.
-            values = quick_updates.cancelled(changes.locked(service.pk), pressed, is_on=is_on)
+            # Re-read under lock, in case another date has just been cancelled.
+            values = quick_updates.get_cancellation_values(changes.lock_listing(service.pk), selected, is_on=is_on)
             role = provider.role_for(service)
-            sent = changes.change_at_once(service=service, provider=provider, values=values, role=role)
-        return _pressed(service, "on" if is_on else "cancelled", sent)
+            sent = changes.apply_quick_update(service=service, provider=provider, values=values, role=role)
+        return _redirect_after_update(service, "on" if is_on else "cancelled", sent)
     return render(request, template, context)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@for_providers
-def places(request: HttpRequest, provider: Provider, slug: str) -> HttpResponse:
-    """Full, or space; and open again. One press each, with the weeks of waiting if they say how many."""
-    service = _listing(provider, slug)
-    _refuse_what_is_not_shown(service)
-    problem = ""
+@provider_required
+def availability(request: HttpRequest, provider: Provider, slug: str) -> HttpResponse:
+    """Mark a listing as full, with spaces or reopened, with an optional waiting time."""
+    service = _get_listing(provider, slug)
+    _check_is_active(service)
+    error = ""
     if request.method == "POST":
-        act = request.POST.get("act", "")
+        action = request.POST.get("act", "")
         weeks = request.POST.get("weeks", "").strip()
-        if act not in quick_updates.PLACES:
+        if action not in quick_updates.AVAILABILITY_UPDATES:
             raise Http404
-        if weeks and not (weeks.isascii() and weeks.isdigit() and int(weeks) <= quick_updates.MOST_WEEKS):
-            problem = f"Write the weeks as a number from 0 to {quick_updates.MOST_WEEKS}, or leave the box empty"
+        if weeks and not (weeks.isascii() and weeks.isdigit() and int(weeks) <= quick_updates.MAX_WEEKS):
+            error = f"Write the weeks as a number from 0 to {quick_updates.MAX_WEEKS}, or leave the box empty"
         else:
-            values = quick_updates.PLACES[act](int(weeks) if weeks else None)
+            values = quick_updates.AVAILABILITY_UPDATES[action](int(weeks) if weeks else None)
             role = provider.role_for(service)
-            sent = changes.change_at_once(service=service, provider=provider, values=values, role=role)
-            return _pressed(service, act, sent)
-    lead = _when_seen(service, provider, quick_updates.OF_PLACES)
-    context = {"service": service, "lead": lead, "problem": problem, "weeks": request.POST.get("weeks", "")}
+            sent = changes.apply_quick_update(service=service, provider=provider, values=values, role=role)
+            return _redirect_after_update(service, action, sent)
+    lead = _get_publication_notice(service, provider, quick_updates.AVAILABILITY_FIELDS)
+    context = {"service": service, "lead": lead, "problem": error, "weeks": request.POST.get("weeks", "")}
     return render(request, "localoffer/providers/places.html", context)
 
 
-def _when_seen(service: Service, provider: Provider, codes: tuple[str, ...]) -> str:
-    """What a page of buttons promises, as the council's rules for these fields have it."""
-    if changes.is_at_once(service=service, provider=provider, codes=codes):
+def _get_publication_notice(service: Service, provider: Provider, codes: tuple[str, ...]) -> str:
+    """Say whether changes to these fields are published immediately."""
+    if changes.is_published_immediately(service=service, provider=provider, codes=codes):
         return "Families see it at once."
     return "Somebody at the council may look at it before families see it."
 
 
-def _refuse_what_is_not_shown(service: Service) -> None:
-    """Nothing is said at once of what families cannot see and would not see then. Raises ActionError."""
+def _check_is_active(service: Service) -> None:
+    """Raise ActionError if the listing is suspended, unpublished or permanently closed."""
     if service.suspended_on or service.status not in changes.OPEN_OR_CLOSED:
         raise ActionError("Families do not see this listing now.")
 
 
-def _pressed(service: Service, done: str, sent: Patch) -> HttpResponseRedirect:
-    """Says what was done, or that it waits where the council's rule says so."""
-    return _back(service, "sent" if sent.pk and sent.closed_at is None else done)
+def _redirect_after_update(service: Service, done: str, sent: Patch) -> HttpResponseRedirect:
+    """Redirect with a success message, or one saying that the update awaits review."""
+    return _redirect_to_listing(service, "sent" if sent.pk and sent.closed_at is None else done)
 
 
-def _back(service: Service, done: str) -> HttpResponseRedirect:
+def _redirect_to_listing(service: Service, done: str) -> HttpResponseRedirect:
     return HttpResponseRedirect(f"{reverse('localoffer:provider-listing', args=[service.slug])}?done={done}")
 
 
-# One listing: the form
+# Change requests
 
 
 @require_safe
-@for_providers
+@provider_required
 def change(request: HttpRequest, provider: Provider, slug: str) -> HttpResponse:
-    """The pages of the form, and which of them has something on it that is not sent yet."""
-    service = editable_fields.with_parts(_editable(provider, slug).pk)
-    draft = changes.draft_of(service=service, provider=provider)
+    """List the form's pages, marking those with draft or pending changes."""
+    service = editable_fields.load_listing(_get_editable_listing(provider, slug).pk)
+    draft = changes.get_draft(service=service, provider=provider)
     keys = set(draft.rows.values_list("key", flat=True)) if draft else set()
-    sent = {row.key for row in _waiting(service)}
-    on_page = [(code, name, {each.key for each in changes_on(code, service)}) for code, name in editable_fields.PAGES]
-    pages = [(code, name, bool(asked & keys), bool(asked & sent)) for code, name, asked in on_page]
+    sent = {row.key for row in _get_pending_rows(service)}
+    on_page = [
+        (code, name, {item.key for item in get_page_fields(code, service)}) for code, name in editable_fields.PAGES
+    ]
+    pages = [(code, name, bool(page_keys & keys), bool(page_keys & sent)) for code, name, page_keys in on_page]
     return render(request, "localoffer/providers/tasks.html", {"service": service, "pages": pages, "draft": draft})
 
 
-def _waiting(service: Service) -> QuerySet[PatchRow]:
-    """What was sent of it and waits for the council; the listing itself still says what it said before."""
+def _get_pending_rows(service: Service) -> QuerySet[PatchRow]:
     return PatchRow.objects.filter(patch__service=service, state=RowState.WAITING)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@for_providers
+@provider_required
 def change_page(request: HttpRequest, provider: Provider, slug: str, page: str) -> HttpResponse:
     if page not in PAGES:
         raise Http404
-    # What is typed goes to the draft even if the listing was suspended meanwhile.
-    find = _listing if request.method == "POST" else _editable
-    service = editable_fields.with_parts(find(provider, slug).pk)
-    draft = changes.draft_of(service=service, provider=provider)
-    kept = {row.key: (row.based_on, row.proposed) for row in draft.rows.all()} if draft else {}
-    form = PageForm(page, service, kept, request.POST if request.method == "POST" else None)
+    # Save input to the draft even if the listing has just been suspended.
+    find = _get_listing if request.method == "POST" else _get_editable_listing
+    service = editable_fields.load_listing(find(provider, slug).pk)
+    draft = changes.get_draft(service=service, provider=provider)
+    draft_values = {row.key: (row.based_on, row.proposed) for row in draft.rows.all()} if draft else {}
+    form = PageForm(page, service, draft_values, request.POST if request.method == "POST" else None)
     if form.is_bound and form.is_valid():
-        changes.put(service=service, provider=provider, page=form.page())
+        changes.save_draft_page(service=service, provider=provider, page=form.page())
         name = "provider-preview" if "preview" in request.POST else "provider-change"
         return redirect(f"localoffer:{name}", slug=slug)
     sent = [
-        (row.label, editable_fields.shown(row.key, row.proposed)) for row in _waiting(service) if row.key in form.seen
+        (row.label, editable_fields.format_value(row.key, row.proposed))
+        for row in _get_pending_rows(service)
+        if row.key in form.seen
     ]
     context = {"service": service, "form": form, "page": page, "title": PAGES[page], "sent": sent}
     return render(request, "localoffer/providers/change_page.html", context)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@for_providers
+@provider_required
 def check(request: HttpRequest, provider: Provider, slug: str) -> HttpResponse:
-    """What will be public at once, what waits for the council, and the button that sends it."""
-    service = editable_fields.with_parts(_editable(provider, slug).pk)
-    draft = changes.draft_of(service=service, provider=provider)
-    if draft is None:  # sent already: phones send a tap twice
+    """Summarise the draft, showing what needs review, and submit it on POST."""
+    service = editable_fields.load_listing(_get_editable_listing(provider, slug).pk)
+    draft = changes.get_draft(service=service, provider=provider)
+    if draft is None:  # already submitted, perhaps by a double tap
         return redirect("localoffer:provider-listing", slug=slug)
-    problem = ""
+    error = ""
     if request.method == "POST":
         says_right = "right" in request.POST
         if says_right:
-            problem = to_read_again([service], opened=request.POST.get("opened", ""))
-        if not problem:
+            error = validate_confirmation([service], opened=request.POST.get("opened", ""))
+        if not error:
             try:
-                sent = changes.send(patch=draft, role=provider.role_for(service), says_right=says_right)
-            except ActionError as refused:
-                problem = str(refused)
+                sent = changes.submit_draft(patch=draft, role=provider.role_for(service), says_right=says_right)
+            except ActionError as exc:
+                error = str(exc)
             else:
-                return _back(service, "sent" if sent.closed_at is None else "changed")
+                return _redirect_to_listing(service, "sent" if sent.closed_at is None else "changed")
     context = {
         "service": service,
         "opened": timezone.now().isoformat(),
-        "lines": changes.lines(draft, service),
-        "problem": problem,
+        "lines": changes.compare_draft(draft, service),
+        "problem": error,
         "is_new": not service.is_public,
     }
     return render(request, "localoffer/providers/check.html", context)
 
 
 @require_POST
-@for_providers
+@provider_required
 def discard(request: HttpRequest, provider: Provider, slug: str) -> HttpResponse:
-    changes.discard(service=_listing(provider, slug), provider=provider)
+    changes.discard_draft(service=_get_listing(provider, slug), provider=provider)
     return redirect("localoffer:provider-listing", slug=slug)
 
 
 @require_POST
-@for_providers
-def take_back(request: HttpRequest, provider: Provider, slug: str, pk: int) -> HttpResponse:
-    service = _listing(provider, slug)
+@provider_required
+def withdraw_request(request: HttpRequest, provider: Provider, slug: str, pk: int) -> HttpResponse:
+    service = _get_listing(provider, slug)
     changes.withdraw(patch=get_object_or_404(service.patches.waiting(), pk=pk, provider=provider))
-    return _back(service, "taken-back")
+    return _redirect_to_listing(service, "taken-back")
 
 
 @require_safe
-@for_providers
+@provider_required
 def preview(request: HttpRequest, provider: Provider, slug: str) -> HttpResponse:
-    """The listing's page as families would see it with the draft."""
-    service = editable_fields.with_parts(_editable(provider, slug).pk)
-    draft = changes.draft_of(service=service, provider=provider)
+    """Preview the listing with the draft applied."""
+    service = editable_fields.load_listing(_get_editable_listing(provider, slug).pk)
+    draft = changes.get_draft(service=service, provider=provider)
     rows = draft.rows.all() if draft else ()
     editable_fields.preview(service, {row.key: row.proposed for row in rows})
     return preview_page(request, service, base="provider")
 
 
-def _editable(provider: Provider, slug: str) -> Service:
-    """A listing of theirs. Raises Http404, and ActionError while it is suspended."""
-    service = _listing(provider, slug)
+def _get_editable_listing(provider: Provider, slug: str) -> Service:
+    """Return one of the provider's listings. Raises Http404, or ActionError if it is suspended."""
+    service = _get_listing(provider, slug)
     if service.suspended_on:
         raise ActionError("This listing cannot be changed now.")
     return service
 
 
-def _public(pk: Any) -> Any:
-    return present_listing(editable_fields.with_parts(pk), now=dates.now(), calendar=school_calendar())
+def _present(pk: Any) -> Any:
+    return present_listing(editable_fields.load_listing(pk), now=dates.now(), calendar=school_calendar())

@@ -15,7 +15,7 @@ from localoffer.lib.outline import Bullets, CommentExtract, Heading, Paper, Para
 from localoffer.listings.freshness import load_rules
 from localoffer.models import Comment, CommentState, ConsultedGroup, Ground, OfferReview
 from localoffer.privacy.masking import masked_comment
-from localoffer.reviews.selectors import standing
+from localoffer.reviews.selectors import summarise_freshness
 from search.lib.dates import AcademicYear
 from search.unmet_needs.disclosure_control import SMALLEST_TOLD
 from search.unmet_needs.report import FACETS, HELD_BACK, unmet_needs
@@ -123,7 +123,7 @@ def _coverage(coverage: Checklist) -> Iterator[Part]:
 
 
 def _freshness(today: date) -> Iterator[Part]:
-    summary = standing(load_rules(), today=today)
+    summary = summarise_freshness(load_rules(), today=today)
     whole = summary.whole
     yield Heading("How true it is")
     yield Paragraph(

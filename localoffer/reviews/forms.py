@@ -1,4 +1,4 @@
-"""The form behind a link: one press for everything, or an answer about each listing."""
+"""The form that a provider opens from a review email."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -7,10 +7,10 @@ from uuid import UUID
 from django.http import QueryDict
 
 from localoffer.models import Service
-from localoffer.reviews.actions.answer import Answer, Given
+from localoffer.reviews.actions.answer import Answer, Reply
 
-MOST_WORDS = 2000
-# Families read the role at once, so it is chosen and never typed: nobody has to look for a name or worse in it.
+MAX_COMMENT_LENGTH = 2000
+# The role is published without moderation, so it is a fixed choice and not free text.
 ROLES = (
     "Manager",
     "Owner",
@@ -25,8 +25,8 @@ ROLES = (
 
 
 @dataclass(frozen=True, slots=True)
-class Field:
-    """What was answered about one listing, and what is wrong with that."""
+class ListingReply:
+    """The input for one listing, with any error."""
 
     service: Service
     answer: str
@@ -36,9 +36,11 @@ class Field:
 
 
 class AnswerForm:
-    """`data` as it was sent (None: the form is opened) about `services`. It loses nothing that was typed. `known` is
-    the role in which the provider confirmed something before, which the council has seen. The button for everything
-    names the listings that stood on the page: more may be asked about by now."""
+    """Replies about `services`. `data` is None for an unbound form.
+
+    `known` is the provider's previous role, which is offered as a choice. The confirm-all button submits the IDs of
+    the listings on the page, because more may have been added since.
+    """
 
     def __init__(self, services: Sequence[Service], data: QueryDict | None = None, *, known: str = "") -> None:
         sent = data if data is not None else QueryDict()
@@ -47,50 +49,51 @@ class AnswerForm:
         self.roles = tuple(dict.fromkeys(filter(None, (known, *ROLES))))
         chosen = sent.get("role", known)
         self.role = chosen if chosen in self.roles else ""
-        self.fields = tuple(self._field(each, sent) for each in services)
+        self.fields = tuple(self._field(service, sent) for service in services)
         self.problem = "" if data is None else self._problem()
 
     @property
     def is_valid(self) -> bool:
-        return not (self.problem or any(each.words_problem for each in self.fields))
+        return not (self.problem or any(field.words_problem for field in self.fields))
 
     @property
-    def given(self) -> Mapping[UUID, Given]:
-        """The answer about each listing that has one. One press says that every listing is right, and of getting in
-        only what was ticked."""
+    def given(self) -> Mapping[UUID, Reply]:
+        """Replies by listing ID. Confirm-all covers accessibility only where its box is ticked."""
         if self.everything:
-            read = [each for each in self.fields if each.service.pk.hex in self.everything]
-            return {each.service.pk: Given(Answer.RIGHT, access_is_right=each.access) for each in read}
+            shown = [field for field in self.fields if field.service.pk.hex in self.everything]
+            return {field.service.pk: Reply(Answer.RIGHT, access_is_right=field.access) for field in shown}
         return {
-            each.service.pk: Given(Answer(each.answer), each.words, each.access) for each in self.fields if each.answer
+            field.service.pk: Reply(Answer(field.answer), field.words, field.access)
+            for field in self.fields
+            if field.answer
         }
 
     @property
     def free_text(self) -> str:
         """The text typed about all the listings, valid or not."""
-        return "\n".join(each.words for each in self.fields if each.words)
+        return "\n".join(field.words for field in self.fields if field.words)
 
     @property
     def said_right(self) -> list[Service]:
-        right = {key for key, each in self.given.items() if each.answer == Answer.RIGHT}
-        return [each.service for each in self.fields if each.service.pk in right]
+        right = {key for key, field in self.given.items() if field.answer == Answer.RIGHT}
+        return [field.service for field in self.fields if field.service.pk in right]
 
     def _problem(self) -> str:
-        says_otherwise = any(each.words or each.answer not in ("", Answer.RIGHT) for each in self.fields)
-        if self.everything and says_otherwise:
+        reports_change = any(field.words or field.answer not in ("", Answer.RIGHT) for field in self.fields)
+        if self.everything and reports_change:
             return "You also told us that something has changed. Press the last button to send that, or take it out."
         if not self.given:
             return "Choose an answer, or press “Still right”."
         return ""
 
-    def _field(self, service: Service, sent: QueryDict) -> Field:
+    def _field(self, service: Service, sent: QueryDict) -> ListingReply:
         key = service.pk.hex
         answer = sent.get(f"answer-{key}", "")
         answer = answer if answer in Answer.values else ""
-        words = sent.get(f"words-{key}", "").strip()
-        problem = ""
-        if answer == Answer.CHANGED and not words:
-            problem = f"Say what has changed about {service.name}."
-        elif len(words) > MOST_WORDS:
-            problem = f"Say it in {MOST_WORDS} letters or fewer. The rest you can tell us on the phone."
-        return Field(service, answer, words, f"access-{key}" in sent, words_problem=problem)
+        comment = sent.get(f"words-{key}", "").strip()
+        error = ""
+        if answer == Answer.CHANGED and not comment:
+            error = f"Say what has changed about {service.name}."
+        elif len(comment) > MAX_COMMENT_LENGTH:
+            error = f"Say it in {MAX_COMMENT_LENGTH} letters or fewer. The rest you can tell us on the phone."
+        return ListingReply(service, answer, comment, f"access-{key}" in sent, words_problem=error)

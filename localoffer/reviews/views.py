@@ -1,5 +1,4 @@
-"""What a provider opens from our e-mail. Opening it does nothing, since mail programs open links by themselves: only
-the button on it answers."""
+"""Views for replying to a review email. A GET changes nothing, because mail scanners open links."""
 
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
@@ -16,10 +15,10 @@ from localoffer.feedback.safeguarding import HELP_NOW, screen_submission
 from localoffer.lib.csrf import require_same_origin
 from localoffer.listings.presenters.listing import present_listing
 from localoffer.models import ReviewLink, Service
-from localoffer.reviews.actions.answer import REASONS, SpentError, answer
-from localoffer.reviews.actions.confirm import has_own_access, provider_role, to_read_again
+from localoffer.reviews.actions.answer import REASONS, LinkExpiredError, record_replies
+from localoffer.reviews.actions.confirm import get_last_provider_role, has_own_access, validate_confirmation
 from localoffer.reviews.forms import AnswerForm
-from localoffer.reviews.tokens import link_of
+from localoffer.reviews.tokens import get_link
 from localoffer.schedules.school_calendar import school_calendar
 from search.crisis import detection as crisis_detection
 from search.lib import dates
@@ -29,33 +28,33 @@ from search.lib.request_cache import while_answering
 @require_safe
 @never_cache
 def still_right(request: HttpRequest, token: str) -> HttpResponse:
-    link = link_of(token)
+    link = get_link(token)
     if link is None or not link.is_usable(dates.today()):
-        return _no_longer(request, link)
-    listings = _listings(link)
+        return _render_closed(request, link)
+    listings = _get_listings(link)
     if not listings:
-        return _no_longer(request, link)
-    return _form(request, token, link, AnswerForm(listings, known=provider_role(listings)))
+        return _render_closed(request, link)
+    return _render_form(request, token, link, AnswerForm(listings, known=get_last_provider_role(listings)))
 
 
 @require_POST
 @never_cache
 @require_same_origin
 def send_answer(request: HttpRequest, token: str) -> HttpResponse:
-    link = link_of(token)
+    link = get_link(token)
     if link is None or not link.is_usable(dates.today()):
-        return _no_longer(request, link)
-    listings = _listings(link, request.POST)
-    if not listings:  # answered in another way since the page was opened
-        return _no_longer(request, link)
-    form = AnswerForm(listings, request.POST, known=provider_role(listings))
+        return _render_closed(request, link)
+    listings = _get_listings(link, request.POST)
+    if not listings:  # answered another way since the page was opened
+        return _render_closed(request, link)
+    form = AnswerForm(listings, request.POST, known=get_last_provider_role(listings))
     if form.is_valid:
-        form.problem = to_read_again(form.said_right, opened=request.POST.get("opened", ""))
+        form.problem = validate_confirmation(form.said_right, opened=request.POST.get("opened", ""))
     if not form.is_valid:
-        return _form(request, token, link, form)
-    with suppress(SpentError):  # somebody pressed the button twice
-        answer(link=link, given=form.given, role=form.role)
-    names = ", ".join(each.service.name for each in form.fields if each.words)
+        return _render_form(request, token, link, form)
+    with suppress(LinkExpiredError):  # submitted twice
+        record_replies(link=link, given=form.given, role=form.role)
+    names = ", ".join(field.service.name for field in form.fields if field.words)
     concern = screen_submission(
         text=form.free_text, source=f"Reply to a listing check: {names}", contact=link.request.name
     )
@@ -63,33 +62,34 @@ def send_answer(request: HttpRequest, token: str) -> HttpResponse:
 
 
 @while_answering()
-def _form(request: HttpRequest, token: str, link: ReviewLink, form: AnswerForm) -> HttpResponse:
-    """What families read now of each listing, with the questions under it."""
+def _render_form(request: HttpRequest, token: str, link: ReviewLink, form: AnswerForm) -> HttpResponse:
+    """Render each listing's public details with its questions."""
     calendar = school_calendar()
-    said = [
+    entries = [
         (field, present_listing(field.service, now=dates.now(), calendar=calendar), field.service.get_absolute_url())
         for field in form.fields
     ]
-    context = {"form": form, "said": said, "token": token, "asked": link.request, "today": dates.today()}
+    context = {"form": form, "said": entries, "token": token, "asked": link.request, "today": dates.today()}
     context |= {"has_own_access": has_own_access, "opened": timezone.now().isoformat()}
     context["urgent"] = crisis_detection.urgent_letter(form.free_text)
     return render(request, "localoffer/reviews/still_right.html", context)
 
 
-def _no_longer(request: HttpRequest, link: ReviewLink | None) -> HttpResponse:
-    """Thanks where it was used, and what to do where it is too old or was never ours."""
-    asked = link.request if link else None
-    answered = asked.listings.with_parts().order_by("name") if asked and link and link.used_at else ()
-    left = asked is not None and asked.unanswered().exists()
+def _render_closed(request: HttpRequest, link: ReviewLink | None) -> HttpResponse:
+    """Thank the provider for a used link, or explain an expired or invalid one."""
+    review_request = link.request if link else None
+    answered = review_request.listings.with_parts().order_by("name") if review_request and link and link.used_at else ()
+    has_unanswered = review_request is not None and review_request.unanswered().exists()
     urgent = crisis_detection.help_now() if HELP_NOW in request.GET else None
-    context = {"link": link, "answered": answered, "left": left, "today": dates.today(), "urgent": urgent}
-    is_well = link is not None and (link.used_at is not None or not left)
-    return render(request, "localoffer/reviews/still_right_no_longer.html", context, status=200 if is_well else 410)
+    context = {"link": link, "answered": answered, "left": has_unanswered, "today": dates.today(), "urgent": urgent}
+    is_complete = link is not None and (link.used_at is not None or not has_unanswered)
+    return render(request, "localoffer/reviews/still_right_no_longer.html", context, status=200 if is_complete else 410)
 
 
-def _listings(link: ReviewLink, sent: Mapping[str, str] = MappingProxyType({})) -> Sequence[Service]:
-    """Those that wait for an answer, and those of which was `sent` that something is wrong: we hear of that though
-    somebody else has answered since the page was opened."""
-    asked = link.request.running().with_parts().order_by("name", "pk")
-    waits = set(link.request.unanswered().values_list("pk", flat=True))
-    return [each for each in asked if each.pk in waits or sent.get(f"answer-{each.pk.hex}") in REASONS]
+def _get_listings(link: ReviewLink, sent: Mapping[str, str] = MappingProxyType({})) -> Sequence[Service]:
+    """Return the unanswered listings, plus any for which `sent` reports a problem, even if already answered."""
+    listings = link.request.running().with_parts().order_by("name", "pk")
+    unanswered = set(link.request.unanswered().values_list("pk", flat=True))
+    return [
+        service for service in listings if service.pk in unanswered or sent.get(f"answer-{service.pk.hex}") in REASONS
+    ]

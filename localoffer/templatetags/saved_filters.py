@@ -1,4 +1,4 @@
-"""Lets a list of the editors' admin show the views that were saved of it."""
+"""The template tag that shows saved views above an admin list."""
 
 from typing import Any
 
@@ -12,7 +12,7 @@ register = template.Library()
 
 @register.inclusion_tag("localoffer/admin/base/_saved_views.html", takes_context=True)
 def saved_views(context: template.Context) -> dict[str, Any]:
-    """The saved views of the list that is shown, as links, and the way to save what it shows now."""
+    """Render links to the list's saved views, and to save the current one."""
     listing = context["view"]
     views = SavedView.objects.above(listing.index_url_name, user=listing.request.user)
     return {"views": views, "query": get_filter_query(listing), "url_name": listing.index_url_name}

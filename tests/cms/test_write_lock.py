@@ -176,12 +176,12 @@ def test_hiding_overdue_listings(counts_in_pauses):
     Service.objects.update(organization=charity, checked_on=TODAY - timedelta(days=3000))
     ReviewRule.objects.update_or_create(kind=Service.objects.first().kind, defaults={"hides": True})
 
-    assert counts_in_pauses(lambda: hide.hide(today=TODAY), Service, "hidden_on IS NOT NULL") == [0, 1, 2, 3]
+    assert counts_in_pauses(lambda: hide.hide_overdue(today=TODAY), Service, "hidden_on IS NOT NULL") == [0, 1, 2, 3]
 
 
 def test_a_review_email_is_sent_without_the_lock(monkeypatch):
     import_services([a_service(email="club@example.org")], source="feed")
-    request = request_actions.open_request(party=request_actions.Party(None, (Service.objects.get(),)), today=TODAY)
+    request = request_actions.open_request(party=request_actions.Recipient(None, (Service.objects.get(),)), today=TODAY)
     counts = []
     monkeypatch.setattr(EmailBackend, "send_messages", lambda *_: counts.append(count_as_another_writer(Service)))
 

@@ -25,14 +25,14 @@ def load(day: date) -> None:
             service=None if service.organization else service,
             defaults={"role": "Manager", "given_on": day},
         )
-    _propose(editable_fields.with_parts(listings[0].pk), provider)
-    changes.change_at_once(
+    _propose(editable_fields.load_listing(listings[0].pk), provider)
+    changes.apply_quick_update(
         service=listings[1],
         provider=provider,
         values={"waiting_open": True, "waiting_weeks": None, "waiting_as_of": day.isoformat()},
         role="Manager",
     )
-    claims.claim(
+    claims.submit_claim(
         email="owner@example.org",
         role="Owner",
         proof="Our number stands on the listing. Call it and ask for me.",
@@ -51,7 +51,7 @@ def _propose(service: Service, provider: Provider) -> None:
         ("description", service.description, f"{service.description}\n\n{ADDED_TEXT}"),
         (price, old, old | {"amount": "3.50"}),
     ]
-    changes.put(service=service, provider=provider, page=page)
-    draft = changes.draft_of(service=service, provider=provider)
+    changes.save_draft_page(service=service, provider=provider, page=page)
+    draft = changes.get_draft(service=service, provider=provider)
     assert draft is not None
-    changes.send(patch=draft, role="Manager")
+    changes.submit_draft(patch=draft, role="Manager")

@@ -19,7 +19,7 @@ from localoffer.models import (
     Service,
     Way,
 )
-from localoffer.reviews.actions.request import open_request, parties_to_ask
+from localoffer.reviews.actions.request import open_request, get_due_recipients
 from localoffer.reviews.tokens import new_link
 
 # Keywords in organisation names. The first match sets the sector; the default is charity.
@@ -51,7 +51,7 @@ def load(day: date) -> None:
     settings = ReviewSettings.load()
     settings.is_on, settings.reply_to = True, "send@example.org"
     settings.save()
-    for party, (reason, mails, days) in zip(parties_to_ask(load_rules(), day), REVIEW_REQUESTS, strict=False):
+    for party, (reason, mails, days) in zip(get_due_recipients(load_rules(), day), REVIEW_REQUESTS, strict=False):
         sent = day - timedelta(days=days)
         opened = sent - timedelta(days=settings.days_between * (mails - 1))
         request = open_request(party=party, today=opened)

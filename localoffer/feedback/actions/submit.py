@@ -9,7 +9,7 @@ from localoffer.emails import notify_staff
 from localoffer.feedback.safeguarding import Concern, notify_flagged_comment, notify_safeguarding, screen_text
 from localoffer.feedback.subjects import Subject
 from localoffer.models import Comment, CommentState, OfferSettings
-from localoffer.permissions import still_may
+from localoffer.permissions import has_active_permission
 from search.lib import dates
 
 COMMENT_ADMIN_PATH = "/admin/comment/"
@@ -40,7 +40,7 @@ def submit_comment(*, about: Subject, theme: str, words: str, token: str, contac
                 "state": CommentState.REFERRED if is_danger else CommentState.WAITING,
                 "referred_on": timezone.now() if is_danger else None,
                 "flagged_at": timezone.now() if concern == Concern.CLASSIFIER else None,
-                "owner": rules.comments_owner if still_may(rules.comments_owner, RESPOND_PERMISSION) else None,
+                "owner": rules.comments_owner if has_active_permission(rules.comments_owner, RESPOND_PERMISSION) else None,
             },
         )
         if is_new and is_danger:

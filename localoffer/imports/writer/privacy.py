@@ -28,7 +28,7 @@ def hide_confidential_addresses(service: Service, theirs: Collection[PlaceRow], 
             value = editable_fields.read(service, key)
             if value and not value["secret"]:
                 hidden[key] = value | {"secret": True}
-    editable_fields.keep(service, hidden, by=by, reason=reason)
+    editable_fields.save_values(service, hidden, by=by, reason=reason)
     at_them = Service.objects.filter(places__location__in=[at.location_id for at in places])
     return set(at_them.values_list("pk", flat=True)) if hidden else set()
 

@@ -7,10 +7,10 @@ from django.core.management.base import BaseCommand
 from localoffer.feedback.actions.respond import erase_expired_contacts
 from localoffer.imports.actions.plan import plan_scheduled_imports, purge_old_import_data
 from localoffer.print_packs.selectors import erase_expired_addresses
-from localoffer.providers.actions.claims import forget_claims, forget_providers
-from localoffer.providers.auth import forget_links
-from localoffer.reviews.actions.hide import hide
-from localoffer.reviews.actions.request import ask
+from localoffer.providers.actions.claims import erase_expired_claims, erase_former_providers
+from localoffer.providers.auth import delete_expired_links
+from localoffer.reviews.actions.hide import hide_overdue
+from localoffer.reviews.actions.request import send_review_requests
 from localoffer.reviews.crisis_contacts import send_crisis_contact_reminders
 from search.crisis import checks as crisis_checks
 from search.indexing import actions as indexing_actions
@@ -28,12 +28,12 @@ class Command(BaseCommand):
     def handle(self, *args: Any, **options: Any) -> None:
         today = dates.today()
         send_crisis_contact_reminders(today=today)
-        self.stdout.write(str(ask(today=today)))
-        self.stdout.write(f"{hide(today=today)} listings hidden")
+        self.stdout.write(str(send_review_requests(today=today)))
+        self.stdout.write(f"{hide_overdue(today=today)} listings hidden")
         erased = erase_expired_contacts(today=today) + erase_expired_addresses(today=today)
         self.stdout.write(f"{erased} contacts erased")
-        self.stdout.write(f"{forget_links()} links to sign in deleted, {forget_claims(today=today)} old claims erased")
-        self.stdout.write(f"{forget_providers(today=today)} addresses of former providers erased")
+        self.stdout.write(f"{delete_expired_links()} links to sign in deleted, {erase_expired_claims(today=today)} old claims erased")
+        self.stdout.write(f"{erase_former_providers(today=today)} addresses of former providers erased")
         plans = plan_scheduled_imports(today=today)
         for plan in plans:
             self.stdout.write(f"{plan.source}: {plan.get_state_display()} {plan.trouble}".strip())

@@ -6,7 +6,7 @@ from typing import Any
 
 from django.core.management.base import BaseCommand, CommandParser
 
-from localoffer.reviews.actions.bounces import take
+from localoffer.reviews.actions.bounces import process_bounce
 from signpost.inputs import bounded_readers, limits
 from signpost.inputs.limits import LimitError
 
@@ -22,7 +22,7 @@ class Command(BaseCommand):
         paths = options["files"] or [None]
         for path in paths:
             try:
-                added += take(_read_report(path))
+                added += process_bounce(_read_report(path))
             except LimitError as error:
                 refused += 1
                 self.stderr.write(f"refused {path or 'standard input'}: it {error}")

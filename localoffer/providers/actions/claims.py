@@ -1,5 +1,7 @@
-"""Saying that a listing is one's own, or that one is missing; and what a member of staff answers. A claim shows nothing
-to anybody: only who is let in can change something, and that is a patch like any other."""
+"""Submit and review claims to manage a listing or add a new one.
+
+A claim publishes nothing. An accepted provider then makes changes through change requests.
+"""
 
 from datetime import date, timedelta
 
@@ -15,12 +17,12 @@ from localoffer.providers import editable_fields
 from localoffer.providers.actions import changes
 from search.lib import dates
 
-KEPT_FOR = timedelta(days=365)
+RETENTION_PERIOD = timedelta(days=365)
 ERASED = "erased"
 
 
 @transaction.atomic
-def claim(
+def submit_claim(
     *,
     email: str,
     role: str,
@@ -32,10 +34,12 @@ def claim(
     organisation_name: str = "",
     organization: Organization | None = None,
 ) -> Claim:
-    """Takes in that somebody runs `service`, or proposes a new listing where that is None. Asked again for the same
-    while one waits, it is that one, with what is said now: longer words stand below those before."""
+    """Record a claim to `service`, or a proposal for a new listing if that is None.
+
+    A repeat of a pending claim updates it, appending any new free text.
+    """
     email = email.strip().lower()
-    said = {
+    fields = {
         "kind": service.kind if service else kind,
         "description": description,
         "organisation_name": organisation_name,
@@ -44,31 +48,31 @@ def claim(
         "proof": proof,
     }
     waiting = Claim.objects.waiting().filter(email=email, service=service, name=service.name if service else name)
-    if found := waiting.select_for_update(of=("self",)).first():
-        said |= {
-            "description": _with_more(found.description, description),
-            "proof": _with_more(found.proof, proof),
+    if existing := waiting.select_for_update(of=("self",)).first():
+        fields |= {
+            "description": _merge_text(existing.description, description),
+            "proof": _merge_text(existing.proof, proof),
         }
-        for field, value in said.items():
-            setattr(found, field, value or getattr(found, field))
-        found.save()
-        return found
-    made = Claim.objects.create(
+        for field, value in fields.items():
+            setattr(existing, field, value or getattr(existing, field))
+        existing.save()
+        return existing
+    created = Claim.objects.create(
         service=service,
         is_new=service is None,
         name=service.name if service else name,
         email=email,
         received_on=dates.today(),
-        **said,
+        **fields,
     )
     notify_staff(
         OfferSettings.load().providers_owner,
         "change_claim",
         "A listing claim needs review",
         "A provider has claimed a listing or proposed a new one. Accept or reject the claim here:",
-        reverse("claims:detail", args=[made.pk]),
+        reverse("claims:detail", args=[created.pk]),
     )
-    return made
+    return created
 
 
 @transaction.atomic
@@ -80,41 +84,45 @@ def accept(
     organization: Organization | None = None,
     reason: str = "",
 ) -> ProviderAccess:
-    """Lets whoever claimed look after the listing: with all others of its organisation, or (`only_this`) alone. A new
-    listing is made, not public, with what was proposed as a draft of its provider. `organization` is whose a new one
-    is; without it one is made, which is theirs. Raises ActionError."""
-    held = _waiting(claim)
-    provider, _ = Provider.objects.get_or_create(email=held.email, defaults={"joined_on": dates.today()})
-    if held.is_new:
-        held.organization = organization or held.organization
-        if held.organization is None:
-            held.organization, only_this = _made_organisation(held, by), False
-        held.service = _made_listing(held, by)
-    service = held.service
+    """Give the claimant access to the organisation's listings, or `only_this` one. Raises ActionError.
+
+    For a proposal, create an unpublished listing with the description as the provider's draft. It belongs to
+    `organization`, or to a new organisation that the provider manages.
+    """
+    locked = _lock_pending_claim(claim)
+    provider, _ = Provider.objects.get_or_create(email=locked.email, defaults={"joined_on": dates.today()})
+    if locked.is_new:
+        locked.organization = organization or locked.organization
+        if locked.organization is None:
+            locked.organization, only_this = _create_organization(locked, by), False
+        locked.service = _create_listing(locked, by)
+    service = locked.service
     if service is None:
         raise ActionError(
             "This listing has been deleted. Reject the claim and give that as the reason.", code="listing_deleted"
         )
-    whole = service.organization if not only_this else None
+    access_organization = service.organization if not only_this else None
     access, _ = ProviderAccess.objects.get_or_create(
         provider=provider,
-        organization=whole,
-        service=None if whole else service,
+        organization=access_organization,
+        service=None if access_organization else service,
         ended_on=None,
-        defaults={"role": held.role, "given_on": dates.today(), "given_by": by.pk},
+        defaults={"role": locked.role, "given_on": dates.today(), "given_by": by.pk},
     )
-    if held.is_new and held.description:
-        seen = editable_fields.read(editable_fields.with_parts(service.pk), "description")
-        changes.put(service=service, provider=provider, page=[("description", seen, held.description)])
-    _decide(held, ClaimState.ACCEPTED, reason, by)
+    if locked.is_new and locked.description:
+        original = editable_fields.read(editable_fields.load_listing(service.pk), "description")
+        changes.save_draft_page(
+            service=service, provider=provider, page=[("description", original, locked.description)]
+        )
+    _decide(locked, ClaimState.ACCEPTED, reason, by)
     notify(
-        held.email,
-        f"You can now manage {held.name}",
+        locked.email,
+        f"You can now manage {locked.name}",
         "\n\n".join(
             filter(
                 None,
                 (
-                    f"We have accepted your request to manage “{held.name}”.",
+                    f"We have accepted your request to manage “{locked.name}”.",
                     reason.strip(),
                     "Enter this email address on the page below and we will send you a sign-in link.",
                 ),
@@ -126,15 +134,15 @@ def accept(
 
 
 @transaction.atomic
-def refuse(*, claim: Claim, by: AbstractBaseUser, reason: str) -> None:
-    """Says no, and why. Raises ActionError."""
-    held = _waiting(claim)
+def reject(*, claim: Claim, by: AbstractBaseUser, reason: str) -> None:
+    """Reject the claim and email the reason. Raises ActionError."""
+    locked = _lock_pending_claim(claim)
     if not reason.strip():
         raise ActionError("Enter a reason. We will email it to the provider.", code="reason_required")
-    _decide(held, ClaimState.REFUSED, reason, by)
-    name = _public_name(held)
+    _decide(locked, ClaimState.REFUSED, reason, by)
+    name = _public_name(locked)
     notify(
-        held.email,
+        locked.email,
         f"Your request to manage {name}",
         f"We could not accept your request to manage “{name}”.\n\n{reason.strip()}\n\nYou can apply again "
         "or contact us:",
@@ -142,13 +150,13 @@ def refuse(*, claim: Claim, by: AbstractBaseUser, reason: str) -> None:
     )
 
 
-def _with_more(before: str, now: str) -> str:
-    """Both, unless one says the other already."""
-    return max(before, now, key=len) if now in before or before in now else f"{before}\n\n{now}"
+def _merge_text(before: str, new: str) -> str:
+    """Join two texts, unless one contains the other."""
+    return max(before, new, key=len) if new in before or before in new else f"{before}\n\n{new}"
 
 
 def _public_name(claim: Claim) -> str:
-    """What is claimed, as anybody may read it: whoever is refused is a stranger."""
+    """Return the listing's masked name. A rejected claimant must not see confidential details."""
     if claim.service_id is None:
         return claim.name
     return get_text_masker(Service.objects.with_secrets().get(pk=claim.service_id))(claim.name)
@@ -156,37 +164,39 @@ def _public_name(claim: Claim) -> str:
 
 @transaction.atomic
 def end_access(*, access: ProviderAccess, by: AbstractBaseUser) -> None:
-    """From now on they cannot look after it. What they sent stays to be decided; what they drafted goes."""
+    """End a provider's access and delete their drafts. Requests already sent stay in the queue."""
     access.ended_on, access.ended_by = dates.today(), by.pk
     access.save(update_fields=["ended_on", "ended_by"])
-    left = access.provider.listings().values("pk")
-    access.provider.patches.filter(sent_at=None).exclude(service__in=left).delete()
+    remaining = access.provider.listings().values("pk")
+    access.provider.patches.filter(sent_at=None).exclude(service__in=remaining).delete()
 
 
 @transaction.atomic
-def forget_claims(*, today: date) -> int:
-    """Erases who claimed and what they wrote, a year after the answer. Returns how many."""
-    old = Claim.objects.filter(decided_on__lt=today - KEPT_FOR).exclude(role=ERASED)
+def erase_expired_claims(*, today: date) -> int:
+    """Erase personal data from claims decided over a year ago, and return the count."""
+    old = Claim.objects.filter(decided_on__lt=today - RETENTION_PERIOD).exclude(role=ERASED)
     return old.update(email="erased@invalid.invalid", role=ERASED, proof="", description="", reason="")
 
 
 @transaction.atomic
-def forget_providers(*, today: date) -> int:
-    """Erases the address of who looked after listings, a year after the last of them ended. Returns how many."""
-    lately = ProviderAccess.objects.exclude(ended_on__lt=today - KEPT_FOR)
-    old = Provider.objects.filter(joined_on__lt=today - KEPT_FOR).exclude(pk__in=lately.values("provider"))
-    found = old.exclude(email__startswith=ERASED)
-    for provider in found:
+def erase_former_providers(*, today: date) -> int:
+    """Erase the email addresses of providers whose access ended over a year ago, and return the count."""
+    recent_access = ProviderAccess.objects.exclude(ended_on__lt=today - RETENTION_PERIOD)
+    old = Provider.objects.filter(joined_on__lt=today - RETENTION_PERIOD).exclude(
+        pk__in=recent_access.values("provider")
+    )
+    providers = old.exclude(email__startswith=ERASED)
+    for provider in providers:
         provider.email = f"{ERASED}-{provider.pk}@invalid.invalid"
         provider.save(update_fields=["email"])
-    return len(found)
+    return len(providers)
 
 
-def _waiting(claim: Claim) -> Claim:
-    held = Claim.objects.select_for_update(of=("self",)).get(pk=claim.pk)
-    if held.state != ClaimState.WAITING:
+def _lock_pending_claim(claim: Claim) -> Claim:
+    locked = Claim.objects.select_for_update(of=("self",)).get(pk=claim.pk)
+    if locked.state != ClaimState.WAITING:
         raise ActionError("Someone else has already reviewed this claim.", code="already_decided")
-    return held
+    return locked
 
 
 def _decide(claim: Claim, state: ClaimState, reason: str, by: AbstractBaseUser) -> None:
@@ -194,16 +204,16 @@ def _decide(claim: Claim, state: ClaimState, reason: str, by: AbstractBaseUser) 
     claim.save()
 
 
-def _made_organisation(claim: Claim, by: AbstractBaseUser) -> Organization:
-    made = Organization(name=claim.organisation_name or claim.name)
-    made._history_user = by
-    made.save()
-    return made
+def _create_organization(claim: Claim, by: AbstractBaseUser) -> Organization:
+    organization = Organization(name=claim.organisation_name or claim.name)
+    organization._history_user = by
+    organization.save()
+    return organization
 
 
-def _made_listing(claim: Claim, by: AbstractBaseUser) -> Service:
-    """Not public until a person takes the row of a patch that says so."""
-    made = Service(name=claim.name, kind=claim.kind, organization=claim.organization, status=Status.INACTIVE)
-    made._history_user, made._change_reason = by, "Proposed by a provider"
-    made.save()
-    return made
+def _create_listing(claim: Claim, by: AbstractBaseUser) -> Service:
+    """Create the listing unpublished. Publication needs an accepted change request."""
+    service = Service(name=claim.name, kind=claim.kind, organization=claim.organization, status=Status.INACTIVE)
+    service._history_user, service._change_reason = by, "Proposed by a provider"
+    service.save()
+    return service

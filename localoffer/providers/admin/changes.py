@@ -28,17 +28,17 @@ from localoffer.models import ChangeRule, Patch, PatchRow, RowState
 from localoffer.providers import editable_fields
 from localoffer.providers.actions import changes
 from localoffer.providers.admin.links import url_for_listing
-from localoffer.providers.diff import Piece, marked
+from localoffer.providers.diff import Piece, diff_words
 from localoffer.providers.editable_fields import Change
 from localoffer.providers.forms.change import FieldForm
 from localoffer.providers.preview import preview_page
 
-TAKE, AMEND, REFUSE, LATER = RowState.TAKEN.value, RowState.AMENDED.value, RowState.REFUSED.value, ""
-ACTS = [(TAKE, "Accept"), (AMEND, "Accept with edits"), (REFUSE, "Reject"), (LATER, "Decide later")]
+ACCEPT, AMEND, REJECT, LATER = RowState.TAKEN.value, RowState.AMENDED.value, RowState.REFUSED.value, ""
+DECISION_CHOICES = [(ACCEPT, "Accept"), (AMEND, "Accept with edits"), (REJECT, "Reject"), (LATER, "Decide later")]
 
 
 class ChangeFilter(ToDoFilter):
-    """Those that wait; those that took effect at once and that nobody has looked at."""
+    """Filter to requests awaiting review, or published automatically and not yet checked."""
 
     def __init__(self) -> None:
         super().__init__([("waiting", "Awaiting review"), ("seen", "Published automatically, not yet checked")])
@@ -46,8 +46,8 @@ class ChangeFilter(ToDoFilter):
     def filter(self, qs: QuerySet, value: str) -> QuerySet:
         if not value:
             return qs
-        found = Patch.objects.waiting() if value == "waiting" else Patch.objects.needing_check()
-        return qs.filter(pk__in=found.order_by().values("pk")).order_by("harm", "sent_at", "pk")
+        patches = Patch.objects.waiting() if value == "waiting" else Patch.objects.needing_check()
+        return qs.filter(pk__in=patches.order_by().values("pk")).order_by("harm", "sent_at", "pk")
 
 
 class ChangeFilterSet(WagtailFilterSet):
@@ -59,7 +59,7 @@ class ChangeFilterSet(WagtailFilterSet):
 
 
 class ChangeIndexView(generic.IndexView):
-    """The work list. What is a provider's draft alone is nobody else's."""
+    """The change request queue. Unsent drafts are excluded."""
 
     page_title = "Change requests"
 
@@ -68,9 +68,9 @@ class ChangeIndexView(generic.IndexView):
 
 
 class RowForm(forms.Form):
-    """What a moderator decides about one row. `live` is what they read, sent back."""
+    """A moderator's decision on one row. `live` carries the listing's value from when the page was loaded."""
 
-    act = forms.ChoiceField(label="Decision", choices=ACTS, required=False, widget=forms.RadioSelect)
+    act = forms.ChoiceField(label="Decision", choices=DECISION_CHOICES, required=False, widget=forms.RadioSelect)
     reason = forms.CharField(
         label="Reason",
         required=False,
@@ -82,8 +82,8 @@ class RowForm(forms.Form):
 
 
 @dataclass(frozen=True, slots=True)
-class Shown:
-    """One row on the screen. `moved` says that the listing changed since the provider saw it."""
+class ReviewRow:
+    """One row on the review page. `moved` means that the listing has changed since the provider saw it."""
 
     row: PatchRow
     old: str
@@ -96,8 +96,8 @@ class Shown:
     amend: FieldForm | None = None
 
 
-class OnChanges(AdminScreen, SingleObjectMixin):
-    """A change that was sent."""
+class ChangeRequestMixin(AdminScreen, SingleObjectMixin):
+    """Base for views of one submitted change request."""
 
     model = Patch
     header_icon = "edit"
@@ -120,71 +120,72 @@ class OnChanges(AdminScreen, SingleObjectMixin):
         return [(reverse(self.index_url_name), "Change requests")]
 
 
-class ChangeView(OnChanges, TemplateView):
-    """Each field: what it was, what the provider would have, what stands there now if that is something else; to be
-    taken, taken with other words, refused or left for later."""
+class ChangeView(ChangeRequestMixin, TemplateView):
+    """Review a change request field by field, with a diff and the live value if it has changed."""
 
     template_name = "localoffer/admin/providers/change.html"
 
     def setup(self, request: HttpRequest, *args: Any, **kwargs: Any) -> None:
         super().setup(request, *args, **kwargs)
         self.object = get_object_or_404(self.get_queryset(), pk=kwargs["pk"])
-        self.service = editable_fields.with_parts(self.object.service_id)
+        self.service = editable_fields.load_listing(self.object.service_id)
         self.problem = ""
 
-    def shown(self, data: Any = None) -> list[Shown]:
-        found = []
+    def shown(self, data: Any = None) -> list[ReviewRow]:
+        rows = []
         for row in self.object.rows.all():
             live = editable_fields.read(self.service, row.key)
             waits = row.state == RowState.WAITING
-            old, new = editable_fields.shown(row.key, row.based_on), editable_fields.shown(row.key, row.proposed)
-            shown = Shown(
+            old, new = (
+                editable_fields.format_value(row.key, row.based_on),
+                editable_fields.format_value(row.key, row.proposed),
+            )
+            review_row = ReviewRow(
                 row=row,
                 old=old,
-                pieces=marked(old, new),
-                live=editable_fields.shown(row.key, live),
-                moved=waits and not editable_fields.same(live, row.based_on),
+                pieces=diff_words(old, new),
+                live=editable_fields.format_value(row.key, live),
+                moved=waits and not editable_fields.values_equal(live, row.based_on),
                 waits=waits,
-                taken=editable_fields.shown(row.key, row.taken),
+                taken=editable_fields.format_value(row.key, row.taken),
                 form=self._form(row, live, data) if waits else None,
                 amend=self._amend(row, data) if waits and _can_be_amended(row) else None,
             )
-            found.append(shown)
-        return found
+            rows.append(review_row)
+        return rows
 
     def _form(self, row: PatchRow, live: Any, data: Any) -> RowForm:
         form = RowForm(data, prefix=f"row-{row.pk}", initial={"live": live, "act": LATER})
         if not _can_be_amended(row):
-            form.fields["act"].choices = [act for act in ACTS if act[0] != AMEND]  # type: ignore[attr-defined]
+            form.fields["act"].choices = [act for act in DECISION_CHOICES if act[0] != AMEND]  # type: ignore[attr-defined]
         return form
 
     def _amend(self, row: PatchRow, data: Any) -> FieldForm:
-        """The field as the form asks for it, beginning with the provider's words. It is bound where other words were
-        chosen, or written."""
+        """Return a form for editing the proposed value. It is bound if the moderator chose to edit, or did edit."""
 
-        def form(given: Any) -> FieldForm:
-            said = {row.key: row.proposed}
-            change = Change(editable_fields.field_of(row.key), row.key, row.label)
-            return FieldForm([change], self.service, said, given, seen=said, prefix=f"amend-{row.pk}")
+        def form(form_data: Any) -> FieldForm:
+            values = {row.key: row.proposed}
+            change = Change(editable_fields.get_field(row.key), row.key, row.label)
+            return FieldForm([change], self.service, values, form_data, seen=values, prefix=f"amend-{row.pk}")
 
         if data is None:
             return form(None)
-        written = form(data)
+        bound = form(data)
         is_chosen = data.get(f"row-{row.pk}-act") == AMEND
-        is_other = written.is_valid() and not editable_fields.same(written.given.get(row.key), row.proposed)
-        return written if is_chosen or is_other else form(None)
+        is_edited = bound.is_valid() and not editable_fields.values_equal(bound.given.get(row.key), row.proposed)
+        return bound if is_chosen or is_edited else form(None)
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         rows = kwargs.pop("rows", None) or self.shown()
-        harmless = not any(each.waits for each in rows)
+        is_reviewed = not any(item.waits for item in rows)
         sender = self.object.provider
-        is_theirs = sender is not None and sender.listings().filter(pk=self.object.service_id).exists()
+        has_access = sender is not None and sender.listings().filter(pk=self.object.service_id).exists()
         return super().get_context_data(
             rows=rows,
             problem=self.problem,
-            is_theirs=is_theirs,
+            is_theirs=has_access,
             listing_url=url_for_listing(self.object.service, self.request.user),
-            waits=not harmless,
+            waits=not is_reviewed,
             preview_url=reverse(self.preview_url_name, args=(self.object.pk,)),
             seen_url=reverse(self.seen_url_name, args=(self.object.pk,)),
             to_look_at=Patch.objects.needing_check().filter(pk=self.object.pk).exists(),
@@ -197,92 +198,96 @@ class ChangeView(OnChanges, TemplateView):
         data = request.POST.copy()
         if "all" in data:
             for row in self.object.in_state(RowState.WAITING):
-                data[f"row-{row.pk}-act"] = TAKE
+                data[f"row-{row.pk}-act"] = ACCEPT
         rows = self.shown(data)
-        late = [each.row.label for each in rows if not each.waits and data.get(f"row-{each.row.pk}-act")]
-        if late:
-            self.problem = f"{', '.join(late)}: someone else has already reviewed this. Check the remaining changes."
-        choices = None if late else self._choices(rows)
+        already_decided = [item.row.label for item in rows if not item.waits and data.get(f"row-{item.row.pk}-act")]
+        if already_decided:
+            self.problem = (
+                f"{', '.join(already_decided)}: someone else has already reviewed this. Check the remaining changes."
+            )
+        choices = None if already_decided else self._choices(rows)
         if choices is not None:
             try:
                 changes.decide(patch=self.object, choices=choices, by=request.user)
-            except ActionError as refused:
-                self.problem = str(refused)
+            except ActionError as error:
+                self.problem = str(error)
             else:
                 messages.success(
                     request, "Decisions saved. We will email the provider when all their changes have been reviewed."
                 )
-                is_left = self.object.in_state(RowState.WAITING).exists()
+                has_pending = self.object.in_state(RowState.WAITING).exists()
                 return redirect(
-                    reverse(self.detail_url_name, args=(self.object.pk,)) if is_left else reverse(self.index_url_name)
+                    reverse(self.detail_url_name, args=(self.object.pk,))
+                    if has_pending
+                    else reverse(self.index_url_name)
                 )
-        return self.render_to_response(self.get_context_data(rows=self._after(rows)))
+        return self.render_to_response(self.get_context_data(rows=self._refresh_live_values(rows)))
 
-    def _choices(self, rows: list[Shown]) -> dict[int, changes.Choice] | None:
-        """What was chosen for each row that waits; None where something is not right."""
+    def _choices(self, rows: list[ReviewRow]) -> dict[int, changes.RowDecision] | None:
+        """Return the decisions by row ID, or None if any is invalid."""
         choices, is_valid = {}, True
-        for each in rows:
-            if each.form is None:
+        for item in rows:
+            if item.form is None:
                 continue
-            is_valid &= each.form.is_valid()
-            act = each.form.cleaned_data.get("act", "")
+            is_valid &= item.form.is_valid()
+            act = item.form.cleaned_data.get("act", "")
             if act == AMEND:
-                is_valid &= each.amend is not None and each.amend.is_valid()
-            elif act != RowState.REFUSED and each.amend is not None and each.amend.is_bound:
+                is_valid &= item.amend is not None and item.amend.is_valid()
+            elif act != RowState.REFUSED and item.amend is not None and item.amend.is_bound:
                 self.problem = (
-                    f"{each.row.label}: you edited this change. Choose “Accept with edits” to use your version."
+                    f"{item.row.label}: you edited this change. Choose “Accept with edits” to use your version."
                 )
                 is_valid = False
             if act and is_valid:
-                choices[each.row.pk] = self._choice(each, act)
+                choices[item.row.pk] = self._choice(item, act)
         return choices if is_valid else None
 
-    def _after(self, rows: list[Shown]) -> list[Shown]:
-        """The same rows; where the listing was changed meanwhile, the form holds what the moderator reads now."""
-        for each in rows:
-            if each.form is not None:
-                data = each.form.data.copy()  # type: ignore[attr-defined]  # a QueryDict
-                data[f"{each.form.prefix}-live"] = json.dumps(editable_fields.read(self.service, each.row.key))
-                each.form.data = data
+    def _refresh_live_values(self, rows: list[ReviewRow]) -> list[ReviewRow]:
+        """Update each form's hidden `live` value to the one that is about to be shown."""
+        for item in rows:
+            if item.form is not None:
+                data = item.form.data.copy()  # type: ignore[attr-defined]  # a QueryDict
+                data[f"{item.form.prefix}-live"] = json.dumps(editable_fields.read(self.service, item.row.key))
+                item.form.data = data
         return rows
 
     @staticmethod
-    def _choice(shown: Shown, act: str) -> changes.Choice:
+    def _choice(shown: ReviewRow, act: str) -> changes.RowDecision:
         assert shown.form is not None
-        given = shown.form.cleaned_data
+        cleaned = shown.form.cleaned_data
         value = shown.amend.given[shown.row.key] if act == AMEND and shown.amend else None
-        return changes.Choice(RowState(act), given.get("live"), value, given["reason"])
+        return changes.RowDecision(RowState(act), cleaned.get("live"), value, cleaned["reason"])
 
 
 def _can_be_amended(row: PatchRow) -> bool:
-    """Other words can be taken in place of what a form asked for; what is pressed or taken away is so or not."""
-    return row.proposed is not None and bool(editable_fields.field_of(row.key).page)
+    """Return whether the value can be edited. Deletions and quick updates cannot."""
+    return row.proposed is not None and bool(editable_fields.get_field(row.key).page)
 
 
-class ChangePreviewView(OnChanges, View):
-    """The listing's page as families would see it if all that waits were taken."""
+class ChangePreviewView(ChangeRequestMixin, View):
+    """Preview the listing with all pending changes applied."""
 
     def get(self, request: HttpRequest, pk: int) -> HttpResponse:
         patch = get_object_or_404(self.get_queryset(), pk=pk)
         values = {row.key: row.proposed for row in patch.in_state(RowState.WAITING)}
         return preview_page(
-            request, editable_fields.preview(editable_fields.with_parts(patch.service_id), values), base="admin"
+            request, editable_fields.preview(editable_fields.load_listing(patch.service_id), values), base="admin"
         )
 
 
-class ChangeSeenView(OnChanges, View):
-    """Notes that somebody looked at what took effect at once."""
+class MarkCheckedView(ChangeRequestMixin, View):
+    """Mark automatically published changes as checked."""
 
     def post(self, request: HttpRequest, pk: int) -> HttpResponse:
         if not request.user.is_authenticated:
             raise PermissionDenied
-        changes.look_at(patch=get_object_or_404(self.get_queryset(), pk=pk), by=request.user)
+        changes.mark_checked(patch=get_object_or_404(self.get_queryset(), pk=pk), by=request.user)
         messages.success(request, "Marked as checked.")
         return redirect(reverse(self.index_url_name))
 
 
 class ChangeViewSet(WorkListViewSet):
-    """Changes come from providers and are never deleted here."""
+    """Change requests come from providers, and cannot be added or deleted in the admin."""
 
     model = Patch
     name = "changes"
@@ -297,8 +302,8 @@ class ChangeViewSet(WorkListViewSet):
     def list_display(self) -> list[Column]:
         return [
             TitleColumn("service", label="Listing", url_name=self.get_url_name("detail")),
-            Column("what", label="Fields", accessor=_what),
-            Column("state", label="Status", accessor=_state),
+            Column("what", label="Fields", accessor=_format_fields),
+            Column("state", label="Status", accessor=_format_status),
             Column("provider", label="Provider", classname="on-wide-screens"),
             DayColumn("sent_at", label="Sent", sort_key="sent_at"),
         ]
@@ -309,18 +314,18 @@ class ChangeViewSet(WorkListViewSet):
             path("results/", self.index_results_view, name="index_results"),
             path("<int:pk>/", self.screen(ChangeView), name="detail"),
             path("<int:pk>/preview/", self.screen(ChangePreviewView), name="preview"),
-            path("<int:pk>/seen/", self.screen(ChangeSeenView), name="seen"),
+            path("<int:pk>/seen/", self.screen(MarkCheckedView), name="seen"),
         ]
 
 
-def _what(patch: Patch) -> str:
+def _format_fields(patch: Patch) -> str:
     return ", ".join(dict.fromkeys(row.label for row in patch.rows.all()))
 
 
-def _state(patch: Patch) -> str:
-    waits = sum(row.state == RowState.WAITING for row in patch.rows.all())
-    if waits:
-        return f"{waits} to review"
+def _format_status(patch: Patch) -> str:
+    pending = sum(row.state == RowState.WAITING for row in patch.rows.all())
+    if pending:
+        return f"{pending} to review"
     at_once = any(row.state == RowState.AT_ONCE for row in patch.rows.all())
     return "Published automatically, not yet checked" if at_once and not patch.seen_at else "Reviewed"
 

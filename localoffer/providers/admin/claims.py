@@ -28,7 +28,7 @@ from localoffer.providers.admin.links import url_for_listing
 
 
 class AcceptForm(forms.Form):
-    """What whoever claimed looks after from now on."""
+    """Choose the access to grant for an existing listing."""
 
     only_this = forms.TypedChoiceField(
         label="Access",
@@ -43,7 +43,7 @@ class AcceptForm(forms.Form):
 
 
 class AcceptNewForm(WagtailAdminModelForm):
-    """Whose the new listing is. Naming an organisation we know hands over none of its other listings by itself."""
+    """Choose the organisation for a new listing. By default, this grants no access to its other listings."""
 
     only_this = forms.TypedChoiceField(
         label="Access",
@@ -60,7 +60,7 @@ class AcceptNewForm(WagtailAdminModelForm):
         fields = ["organization"]
 
 
-class RefuseForm(forms.Form):
+class RejectForm(forms.Form):
     reason = forms.CharField(
         label="Reason",
         max_length=2_000,
@@ -82,8 +82,8 @@ class ClaimIndexView(generic.IndexView):
         return Claim.objects.work_first()
 
 
-class OneClaim(AdminScreen, SingleObjectMixin):
-    """A claim."""
+class ClaimMixin(AdminScreen, SingleObjectMixin):
+    """Base for views of one claim."""
 
     model = Claim
     header_icon = "key"
@@ -112,22 +112,22 @@ class OneClaim(AdminScreen, SingleObjectMixin):
         return super().get_context_data(owner=owner, others=others, listing_url=listing_url, **kwargs)
 
 
-class ClaimView(OneClaim, DetailView):
-    """What they say, how we can tell, and which listings they would look after."""
+class ClaimView(ClaimMixin, DetailView):
+    """Show a claim, its evidence and the listings it would give access to."""
 
     template_name = "localoffer/admin/providers/claim.html"
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        waits = self.object.state == ClaimState.WAITING
-        acts = [
-            (label, reverse(self.act_url_name, args=(self.object.pk, act)))
-            for act, label in (("accept", "Accept claim"), ("refuse", "Reject claim"))
+        is_pending = self.object.state == ClaimState.WAITING
+        actions = [
+            (label, reverse(self.act_url_name, args=(self.object.pk, action)))
+            for action, label in (("accept", "Accept claim"), ("refuse", "Reject claim"))
         ]
-        return super().get_context_data(acts=acts if waits else [], **kwargs)
+        return super().get_context_data(acts=actions if is_pending else [], **kwargs)
 
 
-class ClaimActView(OneClaim, FormView):
-    """Accepts or refuses."""
+class ClaimActionView(ClaimMixin, FormView):
+    """Accept or reject a claim."""
 
     template_name = "localoffer/admin/providers/claim_act.html"
 
@@ -139,12 +139,12 @@ class ClaimActView(OneClaim, FormView):
 
     def get_form_class(self) -> type[Any]:
         if self.kwargs["act"] == "refuse":
-            return RefuseForm
+            return RejectForm
         return AcceptNewForm if self.object.is_new else AcceptForm
 
     def get_form_kwargs(self) -> dict[str, Any]:
-        given = super().get_form_kwargs()
-        return given | {"instance": self.object} if self.get_form_class() is AcceptNewForm else given
+        kwargs = super().get_form_kwargs()
+        return kwargs | {"instance": self.object} if self.get_form_class() is AcceptNewForm else kwargs
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         label = "Accept claim" if self.kwargs["act"] == "accept" else "Reject claim"
@@ -154,18 +154,18 @@ class ClaimActView(OneClaim, FormView):
     def form_valid(self, form: Any) -> HttpResponse:
         if not self.request.user.is_authenticated:
             raise PermissionDenied
-        does: Callable[..., Any] = claims.accept if self.kwargs["act"] == "accept" else claims.refuse
+        action: Callable[..., Any] = claims.accept if self.kwargs["act"] == "accept" else claims.reject
         try:
-            does(claim=Claim.objects.get(pk=self.object.pk), by=self.request.user, **form.cleaned_data)
-        except ActionError as refused:
-            form.add_error(None, str(refused))
+            action(claim=Claim.objects.get(pk=self.object.pk), by=self.request.user, **form.cleaned_data)
+        except ActionError as error:
+            form.add_error(None, str(error))
             return self.form_invalid(form)
         messages.success(self.request, "Decision saved. We have emailed the provider.")
         return redirect(reverse(self.index_url_name))
 
 
 class ClaimViewSet(WorkListViewSet):
-    """Claims come from providers."""
+    """Claims come from providers, and cannot be added in the admin."""
 
     model = Claim
     name = "claims"
@@ -190,5 +190,5 @@ class ClaimViewSet(WorkListViewSet):
             path("", self.index_view, name="index"),
             path("results/", self.index_results_view, name="index_results"),
             path("<int:pk>/", self.screen(ClaimView), name="detail"),
-            path("<int:pk>/<slug:act>/", self.screen(ClaimActView), name="act"),
+            path("<int:pk>/<slug:act>/", self.screen(ClaimActionView), name="act"),
         ]

@@ -8,7 +8,7 @@ from localoffer.models import Service
 
 
 def url_for_listing(listing: Service, user: Any) -> str:
-    """Its form for who may write listings, else its public page; empty where it has none."""
+    """Return the listing's edit URL if `user` can change listings, otherwise its public URL or ""."""
     if user.has_perm("localoffer.change_service"):
         return reverse("service:edit", args=(listing.pk,))
     return listing.get_absolute_url() if listing.is_public else ""

@@ -19,7 +19,7 @@ from localoffer.admin_base.tables import DayColumn
 from localoffer.admin_base.views import AdminScreen, WorkListViewSet
 from localoffer.models import ProviderAccess, Trust
 from localoffer.providers.actions import claims
-from localoffer.providers.actions.trust import accepted_in_a_row, is_trusted, set_trust
+from localoffer.providers.actions.trust import count_consecutive_accepted, is_trusted, set_trust
 
 
 class ProviderIndexView(generic.IndexView):
@@ -34,7 +34,7 @@ class TrustForm(forms.Form):
 
 
 class EndAccessView(AdminScreen, SingleObjectMixin, FormView):
-    """Ends what somebody looks after; and says whether we trust them."""
+    """End a provider's access. The page also has the trust form."""
 
     model = ProviderAccess
     template_name = "localoffer/admin/providers/end_access.html"
@@ -53,12 +53,12 @@ class EndAccessView(AdminScreen, SingleObjectMixin, FormView):
         return [(reverse(self.index_url_name), "Provider accounts")]
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        provider, given = self.object.provider, kwargs.get("form")
+        provider, form = self.object.provider, kwargs.get("form")
         return super().get_context_data(
-            trust_form=given if isinstance(given, TrustForm) else TrustForm(initial={"trust": provider.trust}),
+            trust_form=form if isinstance(form, TrustForm) else TrustForm(initial={"trust": provider.trust}),
             trust_url=reverse(self.trust_url_name, args=(self.object.pk,)),
             trusted=is_trusted(provider),
-            in_a_row=accepted_in_a_row(provider, most=100),
+            in_a_row=count_consecutive_accepted(provider, most=100),
             **kwargs,
         )
 
@@ -72,7 +72,7 @@ class EndAccessView(AdminScreen, SingleObjectMixin, FormView):
 
 
 class TrustView(EndAccessView):
-    """Says whether we trust a provider, in all they look after."""
+    """Set whether a provider is trusted, for all their listings."""
 
     form_class = TrustForm
 
@@ -85,7 +85,7 @@ class TrustView(EndAccessView):
 
 
 class ProviderViewSet(WorkListViewSet):
-    """Who looks after what comes from claims, and ends here."""
+    """Provider access is granted through claims. It can only be ended here."""
 
     model = ProviderAccess
     name = "providers"

@@ -5,18 +5,18 @@ one field, and None deletes it. A key names one field of one listing: `name`, `s
 `access-<place>-hoist`. Other packages use the names in `__all__`; the field classes are internal.
 """
 
-from localoffer.providers.editable_fields.base import NEW, Change, GoneError, Value, same
-from localoffer.providers.editable_fields.registry import BY_CODE, FIELDS, PAGES, field_of
+from localoffer.providers.editable_fields.base import NEW, Change, DeletedRowError, Value, values_equal
+from localoffer.providers.editable_fields.registry import BY_CODE, FIELDS, PAGES, get_field
 from localoffer.providers.editable_fields.schedules import TIMES
 from localoffer.providers.editable_fields.values import (
-    keep,
-    label_of,
-    locations,
+    save_values,
+    get_row_label,
+    get_location_ids,
     preview,
     read,
-    shown,
-    with_parts,
-    wrong_in,
+    format_value,
+    load_listing,
+    get_validation_errors,
 )
 
 __all__ = [
@@ -26,16 +26,16 @@ __all__ = [
     "PAGES",
     "TIMES",
     "Change",
-    "GoneError",
+    "DeletedRowError",
     "Value",
-    "field_of",
-    "keep",
-    "label_of",
-    "locations",
+    "get_field",
+    "save_values",
+    "get_row_label",
+    "get_location_ids",
     "preview",
     "read",
-    "same",
-    "shown",
-    "with_parts",
-    "wrong_in",
+    "values_equal",
+    "format_value",
+    "load_listing",
+    "get_validation_errors",
 ]

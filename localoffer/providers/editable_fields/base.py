@@ -9,20 +9,20 @@ from django import forms
 from localoffer.lib.text import strip_control_characters
 from localoffer.models import Location, Service
 
-LONGEST = 5_000
+MAX_TEXT_LENGTH = 5_000
 NEW = "new"
-NOTHING: tuple[Any, ...] = (None, "", [])
+EMPTY_VALUES: tuple[Any, ...] = (None, "", [])
 Value = Any
 Input = dict[str, forms.Field]
 
 
-class GoneError(ValueError):
-    """The part that is to be changed is not there any more."""
+class DeletedRowError(ValueError):
+    """The related row or question to be changed no longer exists."""
 
 
 @dataclass(frozen=True, slots=True)
 class Change:
-    """One field of one listing, as the forms and the moderators' screen show it."""
+    """One editable field of one listing, with its key and label."""
 
     field: "Field"
     key: str
@@ -33,9 +33,9 @@ class Change:
 
 
 class Field:
-    """One kind of thing to change. `code` is what the council's rule goes by; `page` is where it is asked."""
+    """Base class for editable fields. `code` identifies its change rule, and `page` its form page."""
 
-    is_many = True  # whether a heading stands over several inputs
+    is_many = True  # whether it has several inputs under one heading
 
     def __init__(
         self,
@@ -53,54 +53,56 @@ class Field:
 
     @property
     def rule(self) -> dict[str, Any]:
-        """The rule for changes of it, as long as the council says no other."""
+        """The default ChangeRule values."""
         return {"at_once": self.at_once, "at_once_if_trusted": self.at_once or self.trusted}
 
     def changes(self, service: Service) -> Iterator[Change]:
-        """Each of this kind that the form of `service` asks for."""
+        """Yield a Change for each instance of this field on `service`."""
         raise NotImplementedError
 
     def label_of(self, key: str, value: Value) -> str:
         return self.label
 
     def label_on(self, service: Service, key: str, value: Value) -> str:
-        """The same where it is known of which listing."""
+        """Return the label in the context of a listing."""
         return self.label_of(key, value)
 
     def goes_along(self, service: Service, key: str) -> list[str]:
-        """What else of `service` goes when this is taken away, as a person reads it."""
+        """Describe the rows that would be deleted with this one."""
         return []
 
     def read(self, service: Service, key: str) -> Value:
-        """The value as it stands on `service`, in memory."""
+        """Return the current value from the in-memory `service`."""
         raise NotImplementedError
 
     def write(self, service: Service, key: str, value: Value) -> None:
-        """Sets it on `service`, in memory only. Raises GoneError."""
+        """Set the value in memory only. Raises DeletedRowError."""
         raise NotImplementedError
 
     def keep(self, service: Service, key: str, value: Value, *, by: Any, reason: str) -> None:
-        """Writes it into the database with its history. Raises GoneError."""
+        """Save the value with history. Raises DeletedRowError."""
         raise NotImplementedError
 
     def hidden(self, live: Value, proposed: Value) -> Value:
-        """`live` with an address kept secret that a change to `proposed` would keep secret; None where it would not.
-        Whoever hides from somebody cannot wait for that until an office opens."""
+        """Return `live` with its address made confidential if `proposed` does that, otherwise None.
+
+        This is applied without review, because someone at risk cannot wait for office hours.
+        """
         return None
 
     def is_withdrawn(self, proposed: Value) -> bool:
-        """Whether somebody takes back with it that everybody may read of them: that waits for nobody."""
+        """Return whether the change withdraws consent to publish, which needs no review."""
         return False
 
     def inputs(self, value: Value, key: str, service: Service) -> Input:
-        """What the form asks, by the names that stand behind the key."""
+        """Return the form fields, by name suffix."""
         raise NotImplementedError
 
     def initial(self, value: Value) -> dict[str, Any]:
         raise NotImplementedError
 
     def value(self, cleaned: Mapping[str, Any], old: Value) -> Value:
-        """The value that was given. Raises ValidationError, by the names of `inputs`."""
+        """Return the value from cleaned data. Raises ValidationError, keyed by input name."""
         raise NotImplementedError
 
     def shown(self, value: Value) -> str:
@@ -108,17 +110,17 @@ class Field:
 
 
 def place_label(place: Location) -> str:
-    """A place as a provider tells it from the listing's others."""
+    """Return a short label that distinguishes a venue from the listing's others."""
     return place.public_name or place.label or "a place"
 
 
-# What is harmful when it is wrong comes first: closed, then cost, then safety.
+# Risk ranks for a wrong value, highest first.
 CLOSED, COST, SAFETY = 1, 2, 3
 
 
-def same(one: Value, other: Value) -> bool:
-    """Whether two values say the same; nothing is nothing, however it is kept."""
-    return (None if one in NOTHING else one) == (None if other in NOTHING else other)
+def values_equal(one: Value, other: Value) -> bool:
+    """Compare two values, treating all empty values as equal."""
+    return (None if one in EMPTY_VALUES else one) == (None if other in EMPTY_VALUES else other)
 
 
 def clean_text(text: str) -> str:

@@ -7,13 +7,15 @@ from typing import Any
 from django import forms
 
 from localoffer.models import Kind, Service
-from localoffer.providers.editable_fields.base import LONGEST, Change, Field, Input, Value, clean_text
+from localoffer.providers.editable_fields.base import MAX_TEXT_LENGTH, Change, Field, Input, Value, clean_text
 from signpost.dates import format_weekday_date
 
 
 class Column(Field):
-    """A column of the listing itself. `kind` says how it is asked; a choice has the words of its column. `only_of` is the
-    one kind of listing that is asked, if not all are; whatever says something already may always be changed."""
+    """A model field of the listing. `kind` selects the form field.
+
+    `only_of` limits it to one listing type, though an existing value can always be changed.
+    """
 
     is_many = False
 
@@ -43,32 +45,32 @@ class Column(Field):
         setattr(service, self.code, self.column.to_python(value) if self.kind == "day" else value)
 
     def inputs(self, value: Value, key: str, service: Service) -> Input:
-        given: dict[str, Any] = {"label": self.label, "help_text": self.hint, "required": not self.column.blank}
+        options: dict[str, Any] = {"label": self.label, "help_text": self.hint, "required": not self.column.blank}
         match self.kind:
             case "text":
-                made: forms.Field = forms.CharField(max_length=self.column.max_length, **given)
+                field: forms.Field = forms.CharField(max_length=self.column.max_length, **options)
             case "long":
-                made = forms.CharField(max_length=LONGEST, widget=forms.Textarea, **given)
+                field = forms.CharField(max_length=MAX_TEXT_LENGTH, widget=forms.Textarea, **options)
             case "web":
-                made = forms.URLField(max_length=500, assume_scheme="https", **given)
+                field = forms.URLField(max_length=500, assume_scheme="https", **options)
             case "mail":
-                made = forms.EmailField(**given)
+                field = forms.EmailField(**options)
             case "age":
-                made = forms.FloatField(min_value=0, max_value=150, **given)
+                field = forms.FloatField(min_value=0, max_value=150, **options)
             case "weeks":
-                made = forms.IntegerField(min_value=0, max_value=520, **given)
+                field = forms.IntegerField(min_value=0, max_value=520, **options)
             case "ticks":
-                made = forms.MultipleChoiceField(choices=self.choices, widget=forms.CheckboxSelectMultiple, **given)
+                field = forms.MultipleChoiceField(choices=self.choices, widget=forms.CheckboxSelectMultiple, **options)
             case _:
-                made = forms.ChoiceField(choices=self.choices, widget=forms.RadioSelect, **given)
-        return {"": made}
+                field = forms.ChoiceField(choices=self.choices, widget=forms.RadioSelect, **options)
+        return {"": field}
 
     def initial(self, value: Value) -> dict[str, Any]:
         return {"": f"{value:g}" if isinstance(value, float) else value}
 
     def value(self, cleaned: Mapping[str, Any], old: Value) -> Value:
-        given = cleaned.get("")
-        return clean_text(given) if isinstance(given, str) else given
+        value = cleaned.get("")
+        return clean_text(value) if isinstance(value, str) else value
 
     def shown(self, value: Value) -> str:
         if value in (None, "", []):

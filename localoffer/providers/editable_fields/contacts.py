@@ -12,11 +12,11 @@ from localoffer.lib.contacts import is_a_person
 from localoffer.models import Contact, Language, Phone, Service, Term
 from localoffer.privacy.actions import withdraw_consent
 from localoffer.providers.editable_fields.base import Input, Value, clean_text
-from localoffer.providers.editable_fields.parts import Part
+from localoffer.providers.editable_fields.parts import RelatedField
 from search.lib import dates
 
 
-class Numbers(Part):
+class PhonesField(RelatedField):
     model, relation, noun = Phone, "phones", "number"
 
     def of(self, part: Phone) -> dict[str, Any]:
@@ -40,7 +40,7 @@ class Numbers(Part):
         return {"number": clean_text(cleaned.get("number") or ""), "for": clean_text(cleaned.get("for") or "")}
 
     def check(self, given: dict[str, Any]) -> None:
-        if sum(each.isdigit() for each in given["number"]) < 3:
+        if sum(char.isdigit() for char in given["number"]) < 3:
             raise ValidationError({"number": "Write the number with its figures, or tick that it is to be taken away."})
 
     def shown(self, value: Value) -> str:
@@ -50,33 +50,33 @@ class Numbers(Part):
         return f"Phone: {self.shown(value)}" if value else "A new phone number"
 
 
-class People(Part):
-    """Whom to ask for. Only who is public already is shown; whoever is written down, or written over, has to agree anew."""
+class ContactsField(RelatedField):
+    """Named contacts. Only public ones are shown, and adding or changing one needs fresh consent."""
 
     model, relation, noun = Contact, "contacts", "person or team"
     words = ("name", "role", "phone", "email")
 
     def parts(self, service: Service) -> list[Any]:
-        return [each for each in super().parts(service) if each.is_public]
+        return [contact for contact in super().parts(service) if contact.is_public]
 
     def is_withdrawn(self, proposed: Value) -> bool:
         return proposed is None
 
     def take_away(self, part: Contact) -> None:
-        """Words that repeat what is theirs alone lose it, as they do of who never agreed."""
+        """Withdraw consent first, so that their details are also removed from the listing's text."""
         withdraw_consent(part)
         super().take_away(part)
 
     def keep(self, service: Service, key: str, value: Value, *, by: Any, reason: str) -> None:
-        """Who is written over with somebody else is gone like who is taken away."""
+        """Treat replacing a contact with someone else as withdrawing their consent."""
         before = self._found(service, key)
         if before and value and value["name"] != before.name:
-            withdraw_consent(copy(before))  # or nobody would stand here to write over
+            withdraw_consent(copy(before))  # a copy, so that the original can still be found and updated
         super().keep(service, key, value, by=by, reason=reason)
 
     def of(self, part: Contact) -> dict[str, Any]:
-        said = {"name": part.name, "role": part.title, "phone": part.phone, "email": part.email}
-        return said | {"agreed": part.agreed_on.isoformat() if part.agreed_on else None}
+        fields = {"name": part.name, "role": part.title, "phone": part.phone, "email": part.email}
+        return fields | {"agreed": part.agreed_on.isoformat() if part.agreed_on else None}
 
     def set(self, part: Contact, value: dict[str, Any]) -> None:
         part.name, part.title, part.phone, part.email = (value[name] for name in self.words)
@@ -99,12 +99,12 @@ class People(Part):
         return super().initial(value) | {"agreed": False}
 
     def given(self, cleaned: Mapping[str, Any], old: Value) -> dict[str, Any]:
-        said: dict[str, Any] = {name: clean_text(cleaned.get(name) or "") for name in self.words}
-        if old and all(said[name] == old[name] for name in self.words):
+        fields: dict[str, Any] = {name: clean_text(cleaned.get(name) or "") for name in self.words}
+        if old and all(fields[name] == old[name] for name in self.words):
             return dict(old)
-        if any(said.values()) and not cleaned.get("agreed"):
+        if any(fields.values()) and not cleaned.get("agreed"):
             raise ValidationError({"agreed": "Ask them first. Tick this when they agree."})
-        return said | {"agreed": dates.today().isoformat() if any(said.values()) else None}
+        return fields | {"agreed": dates.today().isoformat() if any(fields.values()) else None}
 
     def check(self, given: dict[str, Any]) -> None:
         if not any(given[name] for name in self.words):
@@ -117,8 +117,8 @@ class People(Part):
         return f"Whom to ask for: {value['name'] or value['role'] or self.shown(value)}" if value else "Somebody new"
 
 
-class Languages(Part):
-    """Languages that the listing is given in. A name that we know brings its code with it."""
+class LanguagesField(RelatedField):
+    """Languages offered. A recognised name also sets the language code."""
 
     model, relation, noun, at_places = Language, "languages", "language", False
 
@@ -147,4 +147,4 @@ class Languages(Part):
         return f"Language: {self.shown(value)}" if value else "A new language"
 
 
-PHONES = Numbers("phone", "contact", "Phone numbers")
+PHONES = PhonesField("phone", "contact", "Phone numbers")

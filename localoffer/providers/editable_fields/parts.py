@@ -7,15 +7,15 @@ from django import forms
 
 from localoffer.lib import clusters
 from localoffer.models import Service, ServiceAtLocation
-from localoffer.providers.editable_fields.base import NEW, Change, Field, GoneError, Input, Value, place_label
+from localoffer.providers.editable_fields.base import NEW, Change, DeletedRowError, Field, Input, Value, place_label
 
 
-class Part(Field):
-    """A row of its own, of the listing or of the listing at one place."""
+class RelatedField(Field):
+    """A field stored as a related row of the listing or of one of its venues."""
 
     model: type[Any]
     relation: str
-    at_places = True  # whether there are rows of one place only, too
+    at_places = True  # whether venues can have their own rows
     gone_hint = ""
 
     def changes(self, service: Service) -> Iterator[Change]:
@@ -27,26 +27,26 @@ class Part(Field):
     noun = ""
 
     def label_on(self, service: Service, key: str, value: Value) -> str:
-        """Where the listing has several places, also at which one it holds."""
+        """Include the venue in the label if the listing has several."""
         places = clusters.parts(service, "places")
         part = self._found(service, key)
         place = getattr(part, "service_at_location_id", None) or (value or {}).get("place")
-        where = [place_label(at.location) for at in places if str(at.pk) == str(place)]
+        venue_labels = [place_label(venue.location) for venue in places if str(venue.pk) == str(place)]
         label = self.label_of(key, value)
-        return f"{label}, at {where[0]}" if where and len(places) > 1 else label
+        return f"{label}, at {venue_labels[0]}" if venue_labels and len(places) > 1 else label
 
     def parts(self, service: Service) -> list[Any]:
-        found: list[Any] = list(clusters.parts(service, self.relation))
+        rows: list[Any] = list(clusters.parts(service, self.relation))
         for place in clusters.parts(service, "places") if self.at_places else ():
-            found += clusters.parts(place, self.relation)
-        return found
+            rows += clusters.parts(place, self.relation)
+        return rows
 
     def of(self, part: Any) -> dict[str, Any]:
-        """The value of one row."""
+        """Serialise a row."""
         raise NotImplementedError
 
     def set(self, part: Any, value: dict[str, Any]) -> None:
-        """Sets the value of one row."""
+        """Set a row's fields from a value."""
         raise NotImplementedError
 
     def _found(self, service: Service, key: str) -> Any:
@@ -62,13 +62,13 @@ class Part(Field):
         if part is None:
             return
         owner = getattr(part, "service_at_location", None) or service
-        held = clusters.parts(owner, self.relation)
+        rows = clusters.parts(owner, self.relation)
         if value is None:
-            held.remove(part)
+            rows.remove(part)
             return
         self.set(part, value)
         if part.pk is None:
-            held.append(part)
+            rows.append(part)
 
     def keep(self, service: Service, key: str, value: Value, *, by: Any, reason: str) -> None:
         part = self._part_to_set(service, key, value)
@@ -89,31 +89,31 @@ class Part(Field):
             return None if value is None else self._made(service, value.get("place", ""))
         part = self._found(service, key)
         if part is None and value is not None:
-            raise GoneError(f"{self.label_of(key, value)}: this has been deleted.")
+            raise DeletedRowError(f"{self.label_of(key, value)}: this has been deleted.")
         return part
 
     def _made(self, service: Service, place: str) -> Any:
-        at = next((each for each in clusters.parts(service, "places") if str(each.pk) == place), None)
-        return self.model(service_at_location=at) if at else self.model(service=service)
+        venue = next((candidate for candidate in clusters.parts(service, "places") if str(candidate.pk) == place), None)
+        return self.model(service_at_location=venue) if venue else self.model(service=service)
 
     def where(self, service: Service) -> Input:
-        """For a new row: at which place, where there is more than one."""
+        """Return a venue choice for a new row, if there are several venues."""
         places: Sequence[ServiceAtLocation] = clusters.parts(service, "places")
         if len(places) < 2 or not self.at_places:
             return {}
-        named = [(str(each.pk), place_label(each.location)) for each in places]
+        choices = [(str(venue.pk), place_label(venue.location)) for venue in places]
         return {
             "place": forms.ChoiceField(
-                label="Where?", required=False, choices=[("", "At every place"), *named], widget=forms.RadioSelect
+                label="Where?", required=False, choices=[("", "At every place"), *choices], widget=forms.RadioSelect
             )
         }
 
     def inputs(self, value: Value, key: str, service: Service) -> Input:
-        asked = self.asked(value)
+        inputs = self.asked(value)
         if key == f"{self.code}-{NEW}":
-            return asked | self.where(service)
-        gone = forms.BooleanField(label=f"Take this {self.noun} away", help_text=self.gone_hint, required=False)
-        return asked | {"gone": gone}
+            return inputs | self.where(service)
+        delete = forms.BooleanField(label=f"Take this {self.noun} away", help_text=self.gone_hint, required=False)
+        return inputs | {"gone": delete}
 
     def asked(self, value: Value) -> Input:
         raise NotImplementedError
@@ -122,18 +122,18 @@ class Part(Field):
         return {} if value is None else dict(value)
 
     def value(self, cleaned: Mapping[str, Any], old: Value) -> Value:
-        """None for a row that is taken away, and for a new one that says nothing."""
+        """Return the submitted value, or None for a deleted row or an empty new one."""
         if cleaned.get("gone"):
             return None
-        given = self.given(cleaned, old)
-        said = {name: value for name, value in given.items() if name not in self.says_nothing}
-        if old is None and not any(said.values()):
+        submitted = self.given(cleaned, old)
+        content = {name: value for name, value in submitted.items() if name not in self.says_nothing}
+        if old is None and not any(content.values()):
             return None
         if place := cleaned.get("place"):
-            given["place"] = place
-        if given not in (old, self.hidden(old, given)):  # nobody has to mend what stood before, least of all to hide it
-            self.check(given)
-        return given
+            submitted["place"] = place
+        if submitted not in (old, self.hidden(old, submitted)):  # skip if unchanged, or if only made confidential
+            self.check(submitted)
+        return submitted
 
     says_nothing: tuple[str, ...] = ()
 
@@ -141,4 +141,4 @@ class Part(Field):
         raise NotImplementedError
 
     def check(self, given: dict[str, Any]) -> None:
-        """Raises ValidationError for what cannot be."""
+        """Raise ValidationError if the value is invalid."""

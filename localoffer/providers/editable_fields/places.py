@@ -9,16 +9,27 @@ from django.core.exceptions import ValidationError
 from localoffer.lib import clusters
 from localoffer.models import AccessFact, Answer, Location, LocationType, Service, ServiceAtLocation, Term
 from localoffer.models.locations import FULL_POSTCODE, format_postcode, get_postcode_error
-from localoffer.providers.editable_fields.base import Change, Field, GoneError, Input, Value, clean_text, place_label
+from localoffer.providers.editable_fields.base import (
+    Change,
+    DeletedRowError,
+    Field,
+    Input,
+    Value,
+    clean_text,
+    place_label,
+)
 from localoffer.providers.editable_fields.contacts import PHONES
-from localoffer.providers.editable_fields.parts import Part
+from localoffer.providers.editable_fields.parts import RelatedField
 from localoffer.providers.editable_fields.prices import PRICES
 from localoffer.providers.editable_fields.schedules import TIMES
 
 
-class Places(Part):
-    """Where it is. Another postcode is another place, and so is what is said of a place that another listing uses too:
-    the old one stays what it is, with what is known of getting in there. Of the same postcode the new one says it too."""
+class VenuesField(RelatedField):
+    """The listing's venues.
+
+    Changing the postcode, or editing a venue shared with another listing, creates a new Location and leaves the old
+    one as it is. Accessibility details are copied if the postcode is the same.
+    """
 
     model, relation, noun, at_places = ServiceAtLocation, "places", "place", False
     says_nothing = ("secret",)
@@ -28,23 +39,23 @@ class Places(Part):
         return [at for at in super().parts(service) if at.location.location_type != LocationType.VIRTUAL]
 
     def of(self, part: ServiceAtLocation) -> dict[str, Any]:
-        where = part.location
-        said = {"name": where.name, "street": where.address_1, "town": where.city}
-        return said | {"postcode": format_postcode(where.postal_code), "secret": where.mask_exact_address}
+        location = part.location
+        fields = {"name": location.name, "street": location.address_1, "town": location.city}
+        return fields | {"postcode": format_postcode(location.postal_code), "secret": location.mask_exact_address}
 
     def set(self, part: ServiceAtLocation, value: dict[str, Any]) -> None:
-        where = part.location
-        stays = format_postcode(where.postal_code) == value["postcode"]
+        location = part.location
+        same_postcode = format_postcode(location.postal_code) == value["postcode"]
         only_hides = self.hidden(self.of(part), value) == value
-        if not where._state.adding and not (stays and _is_its_alone(part, of_its_organization=only_hides)):
-            part.moved_from = where.pk.hex
-            known = where if stays else None
-            where = Location(organization=part.service.organization, location_type=where.location_type)
-            if known:
-                _tell_what_is_known(where, known)
-        where.name, where.address_1, where.city = value["name"], value["street"], value["town"]
-        where.postal_code, where.mask_exact_address = value["postcode"], value["secret"]
-        part.location = where
+        if not location._state.adding and not (same_postcode and _is_unshared(part, of_its_organization=only_hides)):
+            part.moved_from = location.pk.hex
+            original = location if same_postcode else None
+            location = Location(organization=part.service.organization, location_type=location.location_type)
+            if original:
+                _copy_venue_details(location, original)
+        location.name, location.address_1, location.city = value["name"], value["street"], value["town"]
+        location.postal_code, location.mask_exact_address = value["postcode"], value["secret"]
+        part.location = location
 
     def goes_along(self, service: Service, key: str) -> list[str]:
         at = self._found(service, key)
@@ -81,8 +92,8 @@ class Places(Part):
         }
 
     def given(self, cleaned: Mapping[str, Any], old: Value) -> dict[str, Any]:
-        words = {name: clean_text(cleaned.get(name) or "") for name in ("name", "street", "town")}
-        return words | {
+        fields = {name: clean_text(cleaned.get(name) or "") for name in ("name", "street", "town")}
+        return fields | {
             "postcode": format_postcode(cleaned.get("postcode") or ""),
             "secret": bool(cleaned.get("secret")),
         }
@@ -90,27 +101,27 @@ class Places(Part):
     def check(self, given: dict[str, Any]) -> None:
         if not FULL_POSTCODE.fullmatch(given["postcode"].replace(" ", "")):
             raise ValidationError({"postcode": "Write the whole postcode, for example SW1A 1AA."})
-        if wrong := get_postcode_error(given["postcode"]):
-            raise ValidationError({"postcode": wrong})
+        if error := get_postcode_error(given["postcode"]):
+            raise ValidationError({"postcode": error})
 
     def shown(self, value: Value) -> str:
         if value is None:
             return ""
-        words = ", ".join(filter(None, (value[name] for name in ("name", "street", "town", "postcode"))))
-        return f"{words} (address kept secret)" if value["secret"] else words
+        text = ", ".join(filter(None, (value[name] for name in ("name", "street", "town", "postcode"))))
+        return f"{text} (address kept secret)" if value["secret"] else text
 
     def label_of(self, key: str, value: Value) -> str:
         return f"Place: {value['name'] or value['postcode']}" if value else "A new place"
 
     def label_on(self, service: Service, key: str, value: Value) -> str:
-        """Nobody writes the hall where families come over an address that is for letters."""
-        at, label = self._found(service, key), super().label_on(service, key, value)
-        is_for_letters = at is not None and at.location.location_type == LocationType.POSTAL
-        return f"{label} (for letters only)" if is_for_letters else label
+        """Label postal addresses, so that they are not mistaken for the venue."""
+        venue, label = self._found(service, key), super().label_on(service, key, value)
+        is_postal = venue is not None and venue.location.location_type == LocationType.POSTAL
+        return f"{label} (for letters only)" if is_postal else label
 
 
-def _tell_what_is_known(place: Location, old: Location) -> None:
-    """Says of a new `place`, which is the `old` one in other words, where it is on the map, how to find it and get in."""
+def _copy_venue_details(place: Location, old: Location) -> None:
+    """Copy the coordinates, directions and accessibility details from `old` to `place`."""
     for name in ("latitude", "longitude", "description"):
         setattr(place, name, getattr(old, name))
     copied = ("point", "answer", "description", "details", "url", "checked_on")
@@ -120,16 +131,18 @@ def _tell_what_is_known(place: Location, old: Location) -> None:
     ]
 
 
-def _is_its_alone(at: ServiceAtLocation, *, of_its_organization: bool) -> bool:
-    """Whether no other listing uses the place; with `of_its_organization`, none of another organisation."""
-    others = Service.objects.filter(places__location=at.location_id).exclude(pk=at.service_id)
-    if of_its_organization and at.service.organization_id:
-        others = others.exclude(organization=at.service.organization_id)
+def _is_unshared(venue: ServiceAtLocation, *, of_its_organization: bool) -> bool:
+    """Return whether no other listing uses the venue. `of_its_organization` ignores the same organisation's
+    listings.
+    """
+    others = Service.objects.filter(places__location=venue.location_id).exclude(pk=venue.service_id)
+    if of_its_organization and venue.service.organization_id:
+        others = others.exclude(organization=venue.service.organization_id)
     return not others.exists()
 
 
-class Access(Field):
-    """How one gets in and is there: one answer a point and place. “Not asked” is no answer."""
+class AccessibilityField(Field):
+    """Accessibility answers, one for each feature and venue."""
 
     def changes(self, service: Service) -> Iterator[Change]:
         places = {at.location_id: at.location for at in clusters.parts(service, "places")}
@@ -140,13 +153,13 @@ class Access(Field):
                     yield Change(self, key, self.label_on(service, key, None))
 
     def label_on(self, service: Service, key: str, value: Value) -> str:
-        """Where the listing has several places, also at which one."""
+        """Include the venue in the label if the listing has several."""
         places = {at.location_id.hex: at.location for at in clusters.parts(service, "places")}
-        where, label = places.get(key.split("-", 2)[1]), self._point(service, key).public_name
-        return f"{place_label(where)}: {label}" if where and len(places) > 1 else label
+        location, label = places.get(key.split("-", 2)[1]), self._point(service, key).public_name
+        return f"{place_label(location)}: {label}" if location and len(places) > 1 else label
 
     def _points(self, service: Any) -> dict[str, Term]:
-        """What is asked, by each code that leads to it. Read once for a listing in memory."""
+        """Map access codes, including merged ones, to current terms. Cached on `service`."""
         if not hasattr(service, "points_of_access"):
             terms = Term.everything.of("access").select_related("merged_into")
             service.points_of_access = {term.code: term.current for term in terms}
@@ -154,31 +167,31 @@ class Access(Field):
         return points
 
     def _point(self, service: Service, key: str) -> Term:
-        """The point that a key names: a change may have waited while it was merged into another."""
+        """Return the term for a key. It may have been merged while the request was pending."""
         try:
             return self._points(service)[key.split("-", 2)[2]]
         except KeyError:
-            raise GoneError("This question is no longer used.") from None
+            raise DeletedRowError("This question is no longer used.") from None
 
     def location(self, service: Service, key: str) -> Location:
-        """The place that a key names; where the listing moved away from it by the same change, the new one."""
+        """Return the venue for a key, following a move made by the same change request."""
         _, place, _ = key.split("-", 2)
         for at in clusters.parts(service, "places"):
             if place in (at.location_id.hex, getattr(at, "moved_from", "")):
                 return at.location
-        raise GoneError("This venue is no longer part of the listing.")
+        raise DeletedRowError("This venue is no longer part of the listing.")
 
     def _fact(self, service: Service, key: str) -> AccessFact:
-        """What is known of it; a new one, not saved, where nothing is."""
+        """Return the existing AccessFact, or a new unsaved one."""
         location, point = self.location(service, key), self._point(service, key)
         facts: list[AccessFact] = clusters.parts(location, "accessibility")
-        found = next((fact for fact in facts if fact.point == point), None)
-        return found or AccessFact(location=location, point=point)
+        existing = next((fact for fact in facts if fact.point == point), None)
+        return existing or AccessFact(location=location, point=point)
 
     def read(self, service: Service, key: str) -> Value:
         try:
             fact = self._fact(service, key)
-        except GoneError:
+        except DeletedRowError:
             return None
         return {"answer": str(fact.answer), "words": clean_text(fact.description)}
 
@@ -192,7 +205,7 @@ class Access(Field):
     def keep(self, service: Service, key: str, value: Value, *, by: Any, reason: str) -> None:
         fact = self._fact(service, key)
         fact.answer, fact.description = value["answer"], value["words"]
-        fact.checked_on = None  # the day on which the old answer was confirmed says nothing of the new one
+        fact.checked_on = None  # the new answer has not been confirmed
         fact._history_user, fact._change_reason = by, reason
         fact.save()
 
@@ -208,10 +221,10 @@ class Access(Field):
         return dict(value or {})
 
     def value(self, cleaned: Mapping[str, Any], old: Value) -> Value:
-        given = {"answer": cleaned.get("answer", ""), "words": clean_text(cleaned.get("words") or "")}
-        if given["words"] and given["answer"] == Answer.NOT_ASKED:
+        value = {"answer": cleaned.get("answer", ""), "words": clean_text(cleaned.get("words") or "")}
+        if value["words"] and value["answer"] == Answer.NOT_ASKED:
             raise ValidationError({"answer": "Choose yes, partly or no to go with your words."})
-        return given
+        return value
 
     def shown(self, value: Value) -> str:
         if value is None:

@@ -10,11 +10,11 @@ from django.core.exceptions import ValidationError
 from localoffer.lib.formatting import format_price_label
 from localoffer.models import CostOption, Payer
 from localoffer.providers.editable_fields.base import COST, Input, Value, clean_text
-from localoffer.providers.editable_fields.parts import Part
+from localoffer.providers.editable_fields.parts import RelatedField
 from localoffer.providers.form_fields import PoundsField
 
 
-class Prices(Part):
+class PricesField(RelatedField):
     model, relation, noun = CostOption, "cost_options", "price"
     says_nothing = ("payer",)
 
@@ -65,10 +65,12 @@ class Prices(Part):
             return ""
         amount = "" if value["amount"] is None else f"£{value['amount']}"
         payer = str(dict(Payer.choices).get(value["payer"], ""))
-        return ", ".join(filter(None, (format_price_label(payer, value["option"]), " ".join(filter(None, (amount, value["per"]))))))
+        return ", ".join(
+            filter(None, (format_price_label(payer, value["option"]), " ".join(filter(None, (amount, value["per"])))))
+        )
 
     def label_of(self, key: str, value: Value) -> str:
         return f"Price: {self.shown(value)}" if value else "A new price"
 
 
-PRICES = Prices("price", "cost", "Prices", harm=COST)
+PRICES = PricesField("price", "cost", "Prices", harm=COST)

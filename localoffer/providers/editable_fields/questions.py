@@ -7,21 +7,33 @@ from typing import Any
 from django import forms
 
 from localoffer.lib import clusters
-from localoffer.listings.questionnaire import SCHOOL_QUESTIONS, SEN_REPORT_QUESTION, OUTPOST_QUESTIONS
+from localoffer.listings.questionnaire import OUTPOST_QUESTIONS, SCHOOL_QUESTIONS, SEN_REPORT_QUESTION
 from localoffer.models import Kind, Service, ServiceAnswer
-from localoffer.providers.editable_fields.base import LONGEST, Change, Field, GoneError, Input, Value, clean_text
+from localoffer.providers.editable_fields.base import (
+    MAX_TEXT_LENGTH,
+    Change,
+    DeletedRowError,
+    Field,
+    Input,
+    Value,
+    clean_text,
+)
 
 
-class Questions(Field):
-    """Local Offer answers. A key names its question. Schools and childcare are asked the fourteen too, and everybody
-    what they answered before."""
+class AnswersField(Field):
+    """Local Offer answers, keyed by a hash of the question.
+
+    Schools and childcare get extra questions, and any question already answered is included.
+    """
 
     is_many = False
 
     def _questions(self, service: Service) -> list[str]:
-        more = {Kind.SETTING: (SEN_REPORT_QUESTION, *SCHOOL_QUESTIONS), Kind.CHILDCARE: SCHOOL_QUESTIONS}.get(Kind(service.kind), ())
-        answered = [each.question for each in clusters.parts(service, "answers")]
-        return list(dict.fromkeys((*OUTPOST_QUESTIONS, *more, *answered)))
+        extra = {Kind.SETTING: (SEN_REPORT_QUESTION, *SCHOOL_QUESTIONS), Kind.CHILDCARE: SCHOOL_QUESTIONS}.get(
+            Kind(service.kind), ()
+        )
+        answered = [answer.question for answer in clusters.parts(service, "answers")]
+        return list(dict.fromkeys((*OUTPOST_QUESTIONS, *extra, *answered)))
 
     def _key(self, question: str) -> str:
         return f"{self.code}-{sha256(question.encode()).hexdigest()[:16]}"
@@ -31,29 +43,36 @@ class Questions(Field):
             yield Change(self, self._key(question), question)
 
     def label_on(self, service: Service, key: str, value: Value) -> str:
-        asked = (each for each in (*self._questions(service), SEN_REPORT_QUESTION, *SCHOOL_QUESTIONS) if self._key(each) == key)
-        return next(asked, self.label)[:300]
+        matches = (
+            question
+            for question in (*self._questions(service), SEN_REPORT_QUESTION, *SCHOOL_QUESTIONS)
+            if self._key(question) == key
+        )
+        return next(matches, self.label)[:300]
 
     def _found(self, service: Service, key: str) -> ServiceAnswer | None:
-        held: list[ServiceAnswer] = clusters.parts(service, "answers")
-        return next((each for each in held if self._key(each.question) == key), None)
+        answers: list[ServiceAnswer] = clusters.parts(service, "answers")
+        return next((answer for answer in answers if self._key(answer.question) == key), None)
 
     def _to_set(self, service: Service, key: str) -> ServiceAnswer:
-        question = next((each for each in (*OUTPOST_QUESTIONS, SEN_REPORT_QUESTION, *SCHOOL_QUESTIONS) if self._key(each) == key), "")
-        found = self._found(service, key)
-        if found is None and not question:
-            raise GoneError("This question is no longer used.")
-        return found or ServiceAnswer(service=service, question=question)
+        question = next(
+            (text for text in (*OUTPOST_QUESTIONS, SEN_REPORT_QUESTION, *SCHOOL_QUESTIONS) if self._key(text) == key),
+            "",
+        )
+        answer = self._found(service, key)
+        if answer is None and not question:
+            raise DeletedRowError("This question is no longer used.")
+        return answer or ServiceAnswer(service=service, question=question)
 
     def read(self, service: Service, key: str) -> Value:
-        found = self._found(service, key)
-        return clean_text(found.answer) if found else ""
+        answer = self._found(service, key)
+        return clean_text(answer.answer) if answer else ""
 
     def write(self, service: Service, key: str, value: Value) -> None:
-        held, answer = clusters.parts(service, "answers"), self._to_set(service, key)
+        answers, answer = clusters.parts(service, "answers"), self._to_set(service, key)
         answer.answer = value
-        if answer not in held:
-            held.append(answer)
+        if answer not in answers:
+            answers.append(answer)
 
     def keep(self, service: Service, key: str, value: Value, *, by: Any, reason: str) -> None:
         answer = self._to_set(service, key)
@@ -67,7 +86,7 @@ class Questions(Field):
     def inputs(self, value: Value, key: str, service: Service) -> Input:
         label = self.label_on(service, key, value)
         rows = forms.Textarea(attrs={"rows": 3})
-        return {"": forms.CharField(label=label, max_length=LONGEST, required=False, widget=rows)}
+        return {"": forms.CharField(label=label, max_length=MAX_TEXT_LENGTH, required=False, widget=rows)}
 
     def initial(self, value: Value) -> dict[str, Any]:
         return {"": value}

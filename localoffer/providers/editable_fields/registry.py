@@ -3,13 +3,13 @@
 from localoffer.models import Kind
 from localoffer.providers.editable_fields.base import CLOSED, COST, SAFETY, Field
 from localoffer.providers.editable_fields.columns import Column
-from localoffer.providers.editable_fields.contacts import PHONES, Languages, People
-from localoffer.providers.editable_fields.places import Access, Places
+from localoffer.providers.editable_fields.contacts import PHONES, ContactsField, LanguagesField
+from localoffer.providers.editable_fields.places import AccessibilityField, VenuesField
 from localoffer.providers.editable_fields.prices import PRICES
-from localoffer.providers.editable_fields.questions import Questions
-from localoffer.providers.editable_fields.schedules import TIMES, Cancelled
+from localoffer.providers.editable_fields.questions import AnswersField
+from localoffer.providers.editable_fields.schedules import TIMES, CancelledDatesField
 
-# The pages, in the order in which they are asked: the code of each, and what it is called.
+# (code, title) of each form page, in order.
 PAGES = (
     ("about", "What happens there"),
     ("for", "Who it is for"),
@@ -50,7 +50,7 @@ FIELDS: tuple[Field, ...] = (
         "long",
         hint="For example: “The SENCO and the council’s panel decide together.” Leave it empty if anybody can come.",
     ),
-    Languages("language", "for", "Languages", trusted=True),
+    LanguagesField("language", "for", "Languages", trusted=True),
     Column("referral", "asking", "Who can ask for it?", "ticks", hint="Tick all that are right."),
     Column("application_process", "asking", "How do people ask, and what happens next?", "long"),
     Column(
@@ -72,27 +72,27 @@ FIELDS: tuple[Field, ...] = (
     Column("carer", "asking", "Does a parent or carer stay?", "choice", at_once=True, harm=SAFETY),
     Column("wait_time", "asking", "How long do people wait, in your words?", "long", trusted=True),
     Column("waiting_meanwhile", "asking", "What can they do while they wait?", "long", trusted=True),
-    Places("place", "where", "Where it is", harm=SAFETY),
+    VenuesField("place", "where", "Where it is", harm=SAFETY),
     TIMES,
     Column("delivery", "times", "Where does it happen?", "ticks", hint="Tick all that are right.", at_once=True),
     Column("fees", "cost", "What does it cost, in your words?", "long", harm=COST),
     PRICES,
-    Access("access", "access", "Getting in and being there", harm=SAFETY),
+    AccessibilityField("access", "access", "Getting in and being there", harm=SAFETY),
     Column("url", "contact", "Your website", "web"),
     Column("email", "contact", "E-mail address for families", "mail"),
     PHONES,
-    People("contact", "contact", "Whom to ask for"),
-    Questions("answer", "questions", "Questions families ask", trusted=True),
-    # These are on no form: a button or a single press changes them.
+    ContactsField("contact", "contact", "Whom to ask for"),
+    AnswersField("answer", "questions", "Questions families ask", trusted=True),
+    # These are on no form page. Quick updates change them.
     Column("status", "", "Open or closed", "choice", at_once=True, harm=CLOSED),
     Column("waiting_open", "", "Full, or space", "yes", at_once=True),
     Column("waiting_weeks", "", "Weeks to wait", "weeks", at_once=True),
     Column("waiting_as_of", "", "Full or space, as of", "day", at_once=True),
-    Cancelled("dates", "", "Cancelled dates", at_once=True),
+    CancelledDatesField("dates", "", "Cancelled dates", at_once=True),
 )
 BY_CODE = {field.code: field for field in FIELDS}
 
 
-def field_of(key: str) -> Field:
-    """The kind of field that `key` names. Raises KeyError."""
+def get_field(key: str) -> Field:
+    """Return the field for a key. Raises KeyError."""
     return BY_CODE[key] if key in BY_CODE else BY_CODE[key.split("-", 1)[0]]

@@ -8,20 +8,20 @@ from django import forms
 from django.core.exceptions import ValidationError
 
 from localoffer.models import Frequency, Schedule, Season, Service
-from localoffer.providers.editable_fields.base import Change, Field, GoneError, Input, Value
-from localoffer.providers.editable_fields.parts import Part
+from localoffer.providers.editable_fields.base import Change, DeletedRowError, Field, Input, Value
+from localoffer.providers.editable_fields.parts import RelatedField
 from localoffer.providers.form_fields import ClockField, DayField
 from localoffer.schedules.descriptions import DAY_NAMES, join_with_and, pattern
 from localoffer.schedules.occurrences import DAYS
 from search.lib import dates
 from signpost.dates import format_weekday_date
 
-# Of a month, as Open Referral UK counts them in `byday`.
+# Week-of-month prefixes in Open Referral UK's `byday`.
 WEEKS = {"1": "first", "2": "second", "3": "third", "4": "fourth", "-1": "last"}
 
 
-class Times(Part):
-    """Days of every week, or of one week of each month; or one day. Any other pattern keeps its days."""
+class SchedulesField(RelatedField):
+    """A weekly, monthly or one-off schedule. The days of any other pattern cannot be edited."""
 
     model, relation, noun = Schedule, "schedules", "time"
     says_nothing = ("season", "week")
@@ -30,11 +30,15 @@ class Times(Part):
         value: dict[str, Any] = {}
         if part.is_one_off:
             value["day"] = part.valid_from.isoformat() if part.valid_from else None
-        elif ticks := _ticks(part):
+        elif ticks := _get_day_choices(part):
             value |= ticks
         else:
-            value["words"] = pattern(part) or part.description  # to tell it by; it is not asked
-        return value | {"opens": _clock(part.opens_at), "closes": _clock(part.closes_at), "season": part.season}
+            value["words"] = pattern(part) or part.description  # for display only
+        return value | {
+            "opens": _format_time(part.opens_at),
+            "closes": _format_time(part.closes_at),
+            "season": part.season,
+        }
 
     def set(self, part: Schedule, value: dict[str, Any]) -> None:
         if "byday" in value:
@@ -43,7 +47,7 @@ class Times(Part):
             part.freq = Frequency.MONTHLY if week else Frequency.WEEKLY
         if value.get("day"):
             part.valid_from = part.valid_to = date.fromisoformat(value["day"])
-        part.opens_at, part.closes_at = _time(value["opens"]), _time(value["closes"])
+        part.opens_at, part.closes_at = _parse_time(value["opens"]), _parse_time(value["closes"])
         part.season = value["season"]
 
     def asked(self, value: Value) -> Input:
@@ -89,10 +93,12 @@ class Times(Part):
             value |= {"week": cleaned["week"]} if cleaned.get("week") else {}
         if not value:
             value["words"] = old.get("words", "")
-        value |= {"opens": _clock(cleaned.get("opens")), "closes": _clock(cleaned.get("closes"))}
+        value |= {"opens": _format_time(cleaned.get("opens")), "closes": _format_time(cleaned.get("closes"))}
         if _is_overnight(value) and not cleaned.get("overnight"):
-            said = "It must end later than it starts. If children stay the night, tick that it ends the next morning."
-            raise ValidationError({"closes": said})
+            message = (
+                "It must end later than it starts. If children stay the night, tick that it ends the next morning."
+            )
+            raise ValidationError({"closes": message})
         return value | {"season": cleaned.get("season") or Season.ALL_YEAR.value}
 
     def check(self, given: dict[str, Any]) -> None:
@@ -111,7 +117,9 @@ class Times(Part):
         if value is None:
             return ""
         day = format_weekday_date(date.fromisoformat(value["day"])) if value.get("day") else ""
-        days = join_with_and([name for code, name in zip(DAYS, DAY_NAMES, strict=True) if code in value.get("byday", [])])
+        days = join_with_and(
+            [name for code, name in zip(DAYS, DAY_NAMES, strict=True) if code in value.get("byday", [])]
+        )
         if value.get("week"):
             days = f"the {WEEKS[value['week']]} {days} of the month"
         hours = " to ".join(filter(None, (value["opens"], value["closes"])))
@@ -122,11 +130,11 @@ class Times(Part):
         return f"Time: {self.shown(value)}" if value else "A new time"
 
 
-TIMES = Times("schedule", "times", "Days and times", at_once=True)
+TIMES = SchedulesField("schedule", "times", "Days and times", at_once=True)
 
 
-class Cancelled(Field):
-    """The cancelled dates of one time. No form asks for them: they are pressed one by one."""
+class CancelledDatesField(Field):
+    """A schedule's cancelled dates. They are changed by quick updates, not by a form."""
 
     def _schedule(self, service: Service, key: str) -> Schedule | None:
         return TIMES._found(service, key.replace(self.code, TIMES.code, 1))
@@ -135,21 +143,21 @@ class Cancelled(Field):
         return iter(())
 
     def read(self, service: Service, key: str) -> Value:
-        found = self._schedule(service, key)
-        return [] if found is None else list(found.except_dates or [])
+        schedule = self._schedule(service, key)
+        return [] if schedule is None else list(schedule.except_dates or [])
 
     def write(self, service: Service, key: str, value: Value) -> None:
-        found = self._schedule(service, key)
-        if found is None:
-            raise GoneError("This time has been deleted.")
-        found.except_dates = value
+        schedule = self._schedule(service, key)
+        if schedule is None:
+            raise DeletedRowError("This time has been deleted.")
+        schedule.except_dates = value
 
     def keep(self, service: Service, key: str, value: Value, *, by: Any, reason: str) -> None:
         self.write(service, key, value)
-        found = self._schedule(service, key)
-        assert found is not None
-        found._history_user, found._change_reason = by, reason
-        found.save()
+        schedule = self._schedule(service, key)
+        assert schedule is not None
+        schedule._history_user, schedule._change_reason = by, reason
+        schedule.save()
 
     def inputs(self, value: Value, key: str, service: Service) -> Input:
         return {}
@@ -158,21 +166,21 @@ class Cancelled(Field):
         return ", ".join(format_weekday_date(date.fromisoformat(day)) for day in value or [])
 
 
-def _clock(at: time | None) -> str | None:
+def _format_time(at: time | None) -> str | None:
     return None if at is None else f"{at:%H:%M}"
 
 
-def _time(said: str | None) -> time | None:
-    return None if said is None else time.fromisoformat(said)
+def _parse_time(text: str | None) -> time | None:
+    return None if text is None else time.fromisoformat(text)
 
 
 def _is_overnight(value: Mapping[str, Any]) -> bool:
-    """Whether a time ends on the day after it starts, as a stay for the night does."""
+    """Return whether a session ends the day after it starts."""
     return bool(value["opens"] and value["closes"] and value["closes"] <= value["opens"])
 
 
-def _ticks(schedule: Schedule) -> dict[str, Any]:
-    """The days, and the week of the month, that are ticked for it; nothing where these do not say all of its pattern."""
+def _get_day_choices(schedule: Schedule) -> dict[str, Any]:
+    """Return the schedule's days and week of the month, or {} if the form cannot express its pattern."""
     parts = [part.strip() for part in schedule.byday.split(",") if part.strip()]
     days, weeks = {part[-2:] for part in parts}, {part[:-2] for part in parts}
     if len(weeks) != 1 or not days <= set(DAYS) or schedule.interval > 1:

@@ -1,5 +1,7 @@
-"""One page of the form on which a provider changes a listing. It loses nothing that was typed, and knows what the
-provider saw when they opened it, so that what somebody else changed meanwhile is not taken for their word."""
+"""The paged form on which a provider changes a listing.
+
+It records the values that the provider saw, so that concurrent edits are not mistaken for theirs.
+"""
 
 import json
 from collections.abc import Mapping
@@ -12,10 +14,10 @@ from django.core.exceptions import ValidationError
 from django.forms.boundfield import BoundField
 
 from localoffer.models import Service
-from localoffer.providers.editable_fields import BY_CODE, FIELDS, Change, Value, preview, wrong_in
+from localoffer.providers.editable_fields import BY_CODE, FIELDS, Change, Value, get_validation_errors, preview
 
-# What Django says of a wrong answer, in the words of the form.
-PLAIN = {
+# Plain English replacements for Django's error messages.
+ERROR_MESSAGES = {
     "required": "Please answer.",
     "invalid": "We cannot read what you wrote.",
     "invalid_choice": "Choose one of the answers.",
@@ -25,23 +27,23 @@ PLAIN = {
 }
 
 
-def named(field: forms.Field, words: str) -> str:
-    """What is wrong, after the question that it is wrong of: at the top of the page it stands alone."""
+def prefix_with_label(field: forms.Field, words: str) -> str:
+    """Prefix an error with its field's label, so that it makes sense in the error summary."""
     return f"{field.label}{'' if str(field.label).endswith('?') else ':'} {words}"
 
 
-def own_words(field: forms.Field) -> Mapping[str, Any]:
-    """What boxes of ours say by themselves."""
+def get_custom_messages(field: forms.Field) -> Mapping[str, Any]:
+    """Return the error messages defined by this app's own field classes."""
     return type(field).default_error_messages if type(field).__module__.startswith("localoffer") else {}
 
 
 @dataclass(frozen=True, slots=True)
 class Entry:
-    """One field on the page. `bounds` are its inputs; `is_many` where a heading has to stand over them."""
+    """One editable field on the page, with its bound form fields."""
 
     change: Change
     bounds: tuple[BoundField, ...]
-    live: str = ""  # what stands on the listing, where that is no longer what the provider saw
+    live: str = ""  # the live value, if it has changed since the provider saw it
 
     @property
     def is_many(self) -> bool:
@@ -57,7 +59,7 @@ def input_name(key: str, name: str) -> str:
 
 
 class FieldForm(forms.Form):
-    """The inputs of some fields of one listing, each with the value it starts from."""
+    """A form for some editable fields of one listing."""
 
     def __init__(
         self,
@@ -69,7 +71,7 @@ class FieldForm(forms.Form):
         seen: Mapping[str, Value] | None = None,
         prefix: str | None = None,
     ) -> None:
-        """`values` are what the inputs show, `seen` what stood on the listing then (the same, unless it is given)."""
+        """`values` are the initial values. `seen` are the listing's original values, and default to `values`."""
         super().__init__(data, prefix=prefix)
         self.changes = changes
         self.seen = dict(values if seen is None else seen)
@@ -86,8 +88,12 @@ class FieldForm(forms.Form):
             for name, field in inputs.items():
                 if name in start:
                     field.initial = start[name]
-                said = {code: named(field, words) for code, words in PLAIN.items() if code not in own_words(field)}
-                field.error_messages.update(said)
+                messages = {
+                    code: prefix_with_label(field, message)
+                    for code, message in ERROR_MESSAGES.items()
+                    if code not in get_custom_messages(field)
+                }
+                field.error_messages.update(messages)
                 self.fields[input_name(key, name)] = field
 
     def clean(self) -> dict[str, Any]:
@@ -95,27 +101,27 @@ class FieldForm(forms.Form):
         for change in self.changes:
             key = change.key
             names = {name: input_name(key, name) for name in self.names[key]}
-            if not any(map(self._is_touched, names.values())):  # nobody has to mend what stood before
+            if not any(map(self._is_touched, names.values())):  # do not validate an existing value that was left alone
                 self.given[key] = self.start[key]
-                for each in names.values():
-                    self.errors.pop(each, None)
+                for field_name in names.values():
+                    self.errors.pop(field_name, None)
                 continue
-            if any(each in self.errors for each in names.values()):
+            if any(field_name in self.errors for field_name in names.values()):
                 continue
             try:
                 self.given[key] = change.field.value(
-                    {name: cleaned.get(each) for name, each in names.items()}, self.seen.get(key)
+                    {name: cleaned.get(field_name) for name, field_name in names.items()}, self.seen.get(key)
                 )
-            except ValidationError as wrong:
-                for name, messages in wrong.message_dict.items():
+            except ValidationError as error:
+                for name, messages in error.message_dict.items():
                     self.add_error(names[name], messages)
         return cleaned
 
     def _is_touched(self, name: str) -> bool:
-        """Whether the answer differs from what the page started with. Browsers end a line in their own way."""
-        asked = self[name]
-        sent = asked.data.replace("\r\n", "\n") if isinstance(asked.data, str) else asked.data
-        return asked.field.has_changed(asked.initial, sent)
+        """Return whether the input has changed, ignoring line endings."""
+        bound = self[name]
+        sent = bound.data.replace("\r\n", "\n") if isinstance(bound.data, str) else bound.data
+        return bound.field.has_changed(bound.initial, sent)
 
     def entries(self) -> list[Entry]:
         return [
@@ -124,20 +130,20 @@ class FieldForm(forms.Form):
         ]
 
 
-def changes_on(page: str, service: Service) -> list[Change]:
-    """Every field that this page of the form asks for."""
+def get_page_fields(page: str, service: Service) -> list[Change]:
+    """Return a Change for each field on this form page."""
     return [change for field in FIELDS if field.page == page for change in field.changes(service)]
 
 
 class PageForm(FieldForm):
-    """A page. `kept` are the provider's changes so far: key to the value they saw and the value they gave."""
+    """One page of the form. `kept` is the draft so far, mapping each key to (original value, new value)."""
 
     def __init__(self, page: str, service: Service, kept: Mapping[str, tuple[Value, Value]], data: Any = None) -> None:
-        changes = changes_on(page, service)
+        changes = get_page_fields(page, service)
         seen = {change.key: change.field.read(service, change.key) for change in changes}
         seen |= {key: was for key, (was, _) in kept.items() if key in seen}
         if data is not None:
-            seen |= _sent_back(data, seen)
+            seen |= _parse_seen(data, seen)
         values = seen | {key: given for key, (_, given) in kept.items() if key in seen}
         super().__init__(changes, service, values, data, seen=seen)
         self.service = service
@@ -145,38 +151,37 @@ class PageForm(FieldForm):
     def clean(self) -> dict[str, Any]:
         cleaned = super().clean()
         columns = {key: value for key, value in self.given.items() if key in BY_CODE}
-        for name, reasons in wrong_in(preview(copy(self.service), columns)).items():
+        for name, reasons in get_validation_errors(preview(copy(self.service), columns)).items():
             if name in columns:
-                self.add_error(name, [named(self.fields[name], reason) for reason in reasons])
+                self.add_error(name, [prefix_with_label(self.fields[name], reason) for reason in reasons])
         return cleaned
 
     @property
     def seen_json(self) -> str:
-        """What the provider saw, for the page to send back."""
+        """The original values, for a hidden input."""
         return json.dumps(self.seen)
 
     def page(self) -> list[tuple[str, Value, Value]]:
-        """Each field with the value the provider saw and the one they gave, once the form is valid."""
+        """Return (key, original value, new value) for each field, once the form is valid."""
         return [(key, self.seen.get(key), value) for key, value in self.given.items()]
 
 
-def _sent_back(data: Any, known: Mapping[str, Value]) -> dict[str, Value]:
-    """What the page says the provider saw, of fields that are asked, in the shape that these have. What cannot be read
-    is taken as what stands there now."""
+def _parse_seen(data: Any, known: Mapping[str, Value]) -> dict[str, Value]:
+    """Parse the hidden original values, dropping any with an unknown key or the wrong type."""
     try:
         sent = json.loads(data.get("seen", ""))
     except (ValueError, RecursionError):
         return {}
     if not isinstance(sent, dict):
         return {}
-    return {key: value for key, value in sent.items() if key in known and _fits(value, known[key])}
+    return {key: value for key, value in sent.items() if key in known and _has_same_shape(value, known[key])}
 
 
-def _fits(value: Value, known: Value) -> bool:
+def _has_same_shape(value: Value, known: Value) -> bool:
     if isinstance(known, dict):
         return isinstance(value, dict) and value.keys() == known.keys()
     if isinstance(known, list):
-        return isinstance(value, list) and all(isinstance(each, str) for each in value)
+        return isinstance(value, list) and all(isinstance(item, str) for item in value)
     if isinstance(known, str):
         return isinstance(value, str)
     return value is None or isinstance(value, int | float | str)

@@ -1,4 +1,4 @@
-"""The forms with which somebody says that a listing is theirs, or that one is missing."""
+"""Forms for signing in, claiming a listing and proposing a new one."""
 
 from typing import Any
 
@@ -8,12 +8,12 @@ from localoffer.lib.antispam import SpamProtectedForm
 from localoffer.models import Kind, Organization
 from localoffer.reviews.forms import ROLES
 
-LONGEST = 2_000
-CHOOSE = ("", "Choose one")  # nobody is a manager only because that stands first
+MAX_TEXT_LENGTH = 2_000
+BLANK_CHOICE = ("", "Choose one")  # so that the first option is not submitted by default
 
 
 class EmailForm(forms.Form):
-    """The address to which a link to sign in goes."""
+    """Request a sign-in link."""
 
     email = forms.EmailField(
         label="Your e-mail address",
@@ -25,19 +25,19 @@ class EmailForm(forms.Form):
 
 
 class ClaimForm(SpamProtectedForm):
-    """Who says that a listing is theirs."""
+    """Claim an existing listing."""
 
     letters: tuple[str, ...] = ("proof",)
     email = EmailForm.base_fields["email"]
     role = forms.ChoiceField(
         label="What do you do there?",
-        choices=[CHOOSE, *((role, role) for role in ROLES)],
+        choices=[BLANK_CHOICE, *((role, role) for role in ROLES)],
         error_messages={"required": "Choose what you do there"},
         help_text="Families can read this when you say that the details are right.",
     )
     proof = forms.CharField(
         label="How can we tell that you run it?",
-        max_length=LONGEST,
+        max_length=MAX_TEXT_LENGTH,
         required=False,
         widget=forms.Textarea(attrs={"rows": 3}),
         help_text="For example, your name is on its website, or we can call you on its number.",
@@ -50,12 +50,12 @@ class ClaimForm(SpamProtectedForm):
 
     @property
     def claim(self) -> dict[str, Any]:
-        """What to take in, once the form is valid."""
+        """Keyword arguments for `submit_claim()`, once the form is valid."""
         return {name: value for name, value in self.cleaned_data.items() if name not in ("website", "seal")}
 
 
 class ProposeForm(ClaimForm):
-    """What a new listing is. `organizations` are those of whoever is signed in."""
+    """Propose a new listing. `organizations` are those of the signed-in provider."""
 
     letters = ("name", "organisation_name", "description", "proof")
     name = forms.CharField(
@@ -63,13 +63,13 @@ class ProposeForm(ClaimForm):
     )
     kind = forms.ChoiceField(
         label="What kind of thing is it?",
-        choices=[CHOOSE, *Kind.choices],
+        choices=[BLANK_CHOICE, *Kind.choices],
         error_messages={"required": "Choose what kind of thing it is"},
     )
     organisation_name = forms.CharField(label="Who runs it?", max_length=255, required=False)
     description = forms.CharField(
         label="What happens there?",
-        max_length=LONGEST,
+        max_length=MAX_TEXT_LENGTH,
         widget=forms.Textarea(attrs={"rows": 5}),
         help_text="Say it as you would tell a parent on the phone. You can add the rest later.",
         error_messages={"required": "Write what happens there"},
@@ -82,7 +82,7 @@ class ProposeForm(ClaimForm):
 
     @property
     def claim(self) -> dict[str, Any]:
-        """Where the name is that of an organisation of theirs, it is that one."""
-        given = super().claim
-        own = {each.name.casefold(): each for each in self.organizations}
-        return given | {"organization": own.get(given["organisation_name"].strip().casefold())}
+        """Add the provider's own organisation, if the name matches one."""
+        kwargs = super().claim
+        own = {organization.name.casefold(): organization for organization in self.organizations}
+        return kwargs | {"organization": own.get(kwargs["organisation_name"].strip().casefold())}

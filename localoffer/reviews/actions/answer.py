@@ -1,4 +1,4 @@
-"""What a provider answers by a link: still right, something changed, or no longer running."""
+"""Record a provider's reply to a review email."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -23,46 +23,49 @@ REASONS = {Answer.CHANGED: Flag.Reason.CHANGED, Answer.CLOSED: Flag.Reason.CLOSE
 
 
 @dataclass(frozen=True, slots=True)
-class Given:
-    """The answer about one listing, what changed, and whether what it says of getting in is right too."""
+class Reply:
+    """The reply about one listing, with any comment and whether its accessibility details are confirmed too."""
 
     answer: Answer
     words: str = ""
     access_is_right: bool = False
 
 
-class SpentError(Exception):
-    """The link was used already, or its last day is over."""
+class LinkExpiredError(Exception):
+    """The review link has been used or has expired."""
 
 
 @transaction.atomic
-def answer(*, link: ReviewLink, given: Mapping[UUID, Given], role: str) -> None:
-    """Takes the answers, and uses up the link. Listings it does not ask about are passed over, and so is that one is right
-    which somebody else answered for; that something is wrong never is. Raises SpentError."""
-    held = ReviewLink.objects.select_for_update().get(pk=link.pk)
-    if not held.is_usable(dates.today()):
-        raise SpentError
-    held.used_at = timezone.now()
-    held.save(update_fields=["used_at"])
+def record_replies(*, link: ReviewLink, given: Mapping[UUID, Reply], role: str) -> None:
+    """Record the replies and use up the link. Raises LinkExpiredError.
+
+    Listings outside the request are ignored, as are confirmations of listings already answered. A reported problem
+    is always recorded.
+    """
+    locked = ReviewLink.objects.select_for_update().get(pk=link.pk)
+    if not locked.is_usable(dates.today()):
+        raise LinkExpiredError
+    locked.used_at = timezone.now()
+    locked.save(update_fields=["used_at"])
     confirmer = Confirmer(CheckedBy.PROVIDER, role, Way.LINK)
-    waits = set(held.request.unanswered().values_list("pk", flat=True))
-    for service in held.request.running().filter(pk__in=list(given)):
-        if service.pk in waits or given[service.pk].answer != Answer.RIGHT:
-            _take(service, given[service.pk], confirmer)
-    close_if_answered(held.request)
+    unanswered = set(locked.request.unanswered().values_list("pk", flat=True))
+    for service in locked.request.running().filter(pk__in=list(given)):
+        if service.pk in unanswered or given[service.pk].answer != Answer.RIGHT:
+            _record_reply(service, given[service.pk], confirmer)
+    close_if_answered(locked.request)
 
 
 def close_if_answered(request: ReviewRequest) -> None:
-    """Closes `request` when nothing of it waits for an answer."""
+    """Close `request` if none of its listings is unanswered."""
     if request.closed_on is None and not request.unanswered().exists():
         request.closed_on = dates.today()
         request.save(update_fields=["closed_on"])
 
 
-def _take(service: Service, given: Given, confirmer: Confirmer) -> None:
-    if given.answer != Answer.RIGHT:
-        flag(service=service, reason=REASONS[given.answer], words=given.words)
+def _record_reply(service: Service, reply: Reply, confirmer: Confirmer) -> None:
+    if reply.answer != Answer.RIGHT:
+        flag(service=service, reason=REASONS[reply.answer], words=reply.words)
         return
     confirm(service=service, confirmer=confirmer)
-    if given.access_is_right:
+    if reply.access_is_right:
         confirm_own_access(service=service, confirmer=confirmer)

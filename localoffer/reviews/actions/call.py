@@ -1,4 +1,4 @@
-"""The call list: what an officer does with an organisation that mail did not reach or that did not answer."""
+"""Call list actions, for organisations that email did not reach or that did not reply."""
 
 from collections.abc import Iterable
 
@@ -14,55 +14,57 @@ from search.lib import dates
 
 
 @transaction.atomic
-def confirmed_by_phone(*, request: ReviewRequest, role: str, by: AbstractBaseUser, listings: Iterable[Service]) -> int:
-    """Somebody of the provider, in that role, said on the phone that `listings` are right. Returns how many of them waited
-    for that."""
-    held = _held(request)
+def record_phone_confirmation(
+    *, request: ReviewRequest, role: str, by: AbstractBaseUser, listings: Iterable[Service]
+) -> int:
+    """Confirm those of `listings` that are still unanswered, and return the count."""
+    locked = _lock(request)
     confirmer = Confirmer(CheckedBy.PROVIDER, role, Way.PHONE, recorded_by=by)
-    found = list(held.unanswered().filter(pk__in=[each.pk for each in listings]))
-    for each in found:
-        confirm(service=each, confirmer=confirmer)
-    held.called_on = dates.today()
-    held.save(update_fields=["called_on"])
-    close_if_answered(held)
-    return len(found)
+    unanswered = list(locked.unanswered().filter(pk__in=[service.pk for service in listings]))
+    for service in unanswered:
+        confirm(service=service, confirmer=confirmer)
+    locked.called_on = dates.today()
+    locked.save(update_fields=["called_on"])
+    close_if_answered(locked)
+    return len(unanswered)
 
 
 @transaction.atomic
-def nobody_answered(*, request: ReviewRequest, by: AbstractBaseUser) -> None:
-    """The phone rang and nobody took it: those not rung yet come first now."""
-    held = _held(request)
-    held.called_on = dates.today()
-    held.save(update_fields=["called_on"])
-    log(instance=held, action="localoffer.review.nobody_answered", user=by)
+def record_unanswered_call(*, request: ReviewRequest, by: AbstractBaseUser) -> None:
+    """Record the attempt, which moves the request to the end of the call list."""
+    locked = _lock(request)
+    locked.called_on = dates.today()
+    locked.save(update_fields=["called_on"])
+    log(instance=locked, action="localoffer.review.nobody_answered", user=by)
 
 
 @transaction.atomic
-def came_back(*, request: ReviewRequest, by: AbstractBaseUser | None = None) -> None:
-    """The e-mail came back: no reminder follows, and somebody has to find the right address. `by` is None where our
-    own mail program says so."""
-    held = _held(request)
-    if held.closed_on is None:
-        held.call_reason = CallReason.BOUNCED
-        held.save(update_fields=["call_reason"])
-        log(instance=held, action="localoffer.review.came_back", user=by)
+def record_bounce(*, request: ReviewRequest, by: AbstractBaseUser | None = None) -> None:
+    """Stop reminders and put the request on the call list. `by` is None for an automatic bounce."""
+    locked = _lock(request)
+    if locked.closed_on is None:
+        locked.call_reason = CallReason.BOUNCED
+        locked.save(update_fields=["call_reason"])
+        log(instance=locked, action="localoffer.review.came_back", user=by)
 
 
-def mend_address(*, request: ReviewRequest, address: str, by: AbstractBaseUser) -> bool:
-    """The right address is kept with the organisation (or the listing) and asked afresh; whether the mail left."""
+def correct_address(*, request: ReviewRequest, address: str, by: AbstractBaseUser) -> bool:
+    """Save a new email address on the organisation or listing and restart the request. Return whether the email was
+    sent.
+    """
     with transaction.atomic():
-        held = _held(request)
-        of = held.organization or held.service
-        assert of is not None  # the database holds one of the two
-        of.email = address
-        of._history_user = by
-        of.save()
-        held.set_address(address)
-        held.call_reason, held.mails_sent, held.last_sent_on = "", 0, None
-        held.save(update_fields=["call_reason", "mails_sent", "last_sent_on"])
-        log(instance=held, action="localoffer.review.mend_address", user=by)
-    return send(held, today=dates.today())
+        locked = _lock(request)
+        owner = locked.organization or locked.service
+        assert owner is not None  # guaranteed by a check constraint
+        owner.email = address
+        owner._history_user = by
+        owner.save()
+        locked.set_address(address)
+        locked.call_reason, locked.mails_sent, locked.last_sent_on = "", 0, None
+        locked.save(update_fields=["call_reason", "mails_sent", "last_sent_on"])
+        log(instance=locked, action="localoffer.review.mend_address", user=by)
+    return send(locked, today=dates.today())
 
 
-def _held(request: ReviewRequest) -> ReviewRequest:
+def _lock(request: ReviewRequest) -> ReviewRequest:
     return ReviewRequest.objects.select_for_update(of=("self",)).get(pk=request.pk)

@@ -17,12 +17,12 @@ from localoffer.models import AccessFact, CheckedBy, Confirmation, Location, Ser
 from localoffer.oruk.last_modified import last_changes
 from search.lib import dates
 
-CONFIRMED, TAKEN_BACK = "Details confirmed", "Confirmation withdrawn"
+CONFIRMED, WITHDRAWN = "Details confirmed", "Confirmation withdrawn"
 
 
 @dataclass(frozen=True, slots=True)
 class Confirmer:
-    """Whose word it is, in which role, how they gave it, and which officer wrote it down (None: nobody had to)."""
+    """Who confirmed, in what role and how, and the officer who recorded it, if any."""
 
     by: CheckedBy
     role: str
@@ -32,118 +32,121 @@ class Confirmer:
 
 @transaction.atomic
 def confirm(*, service: Service, confirmer: Confirmer) -> Confirmation:
-    """All that `service` says is right today. That settles its flags, and shows it again if it was hidden."""
-    held = Service.objects.select_for_update(of=("self",)).get(pk=service.pk)
-    said = _said(confirmer, service=held)
-    held.checked_on, held.checked_by, held.checked_role = said.on, said.by, said.role
-    held.flagged_on = held.hidden_on = None
-    held.flags.open().update(settled_on=said.on, settled_by=said.recorded_by)
-    held._history_user = confirmer.recorded_by
-    held._change_reason = CONFIRMED
-    held.save()
-    return said
+    """Confirm the whole listing. This resolves its flags and unhides it."""
+    locked = Service.objects.select_for_update(of=("self",)).get(pk=service.pk)
+    confirmation = _create_confirmation(confirmer, service=locked)
+    locked.checked_on, locked.checked_by, locked.checked_role = confirmation.on, confirmation.by, confirmation.role
+    locked.flagged_on = locked.hidden_on = None
+    locked.flags.open().update(settled_on=confirmation.on, settled_by=confirmation.recorded_by)
+    locked._history_user = confirmer.recorded_by
+    locked._change_reason = CONFIRMED
+    locked.save()
+    return confirmation
 
 
 @transaction.atomic
-def take_back(*, said: Confirmation, by: AbstractBaseUser) -> None:
-    """That something is right was written down by mistake: who said so before has the last word again, and the doubts that
-    it settled stand."""
+def withdraw_confirmation(*, said: Confirmation, by: AbstractBaseUser) -> None:
+    """Delete a mistaken confirmation, restoring the previous one and reopening the flags it resolved."""
     if said.service:
-        _take_back_listing(said.service, said, by)
+        _withdraw_listing_confirmation(said.service, said, by)
     elif said.access_fact:
-        _take_back_access(said, by)
+        _withdraw_access_confirmation(said, by)
     else:
         said.delete()
 
 
-def _take_back_listing(service: Service, said: Confirmation, by: AbstractBaseUser) -> None:
-    held = Service.objects.select_for_update(of=("self",)).get(pk=service.pk)
-    held.flags.filter(settled_on=said.on, settled_by=said.recorded_by).update(settled_on=None, settled_by=None)
-    held.flagged_on = held.flags.open().aggregate(last=Max("raised_on"))["last"]
-    said.delete()
-    last = held.confirmations.first()
-    held.checked_on, held.checked_by, held.checked_role = (last.on, last.by, last.role) if last else (None, "", "")
-    held._history_user, held._change_reason = by, TAKEN_BACK
-    held.save()
+def _withdraw_listing_confirmation(service: Service, confirmation: Confirmation, by: AbstractBaseUser) -> None:
+    locked = Service.objects.select_for_update(of=("self",)).get(pk=service.pk)
+    locked.flags.filter(settled_on=confirmation.on, settled_by=confirmation.recorded_by).update(
+        settled_on=None, settled_by=None
+    )
+    locked.flagged_on = locked.flags.open().aggregate(last=Max("raised_on"))["last"]
+    confirmation.delete()
+    last = locked.confirmations.first()
+    locked.checked_on, locked.checked_by, locked.checked_role = (
+        (last.on, last.by, last.role) if last else (None, "", "")
+    )
+    locked._history_user, locked._change_reason = by, WITHDRAWN
+    locked.save()
 
 
-def _take_back_access(said: Confirmation, by: AbstractBaseUser) -> None:
-    """All answers about getting in somewhere are confirmed at once, and taken back so."""
-    assert said.access_fact is not None
-    alike = {name: getattr(said, name) for name in ("on", "by", "role", "way", "recorded_by")}
-    for fact in AccessFact.objects.select_for_update().filter(location=said.access_fact.location_id):
-        if fact.confirmations.filter(**alike).delete()[0]:
+def _withdraw_access_confirmation(confirmation: Confirmation, by: AbstractBaseUser) -> None:
+    """Withdraw all of a venue's accessibility confirmations that were made together."""
+    assert confirmation.access_fact is not None
+    lookup = {name: getattr(confirmation, name) for name in ("on", "by", "role", "way", "recorded_by")}
+    for fact in AccessFact.objects.select_for_update().filter(location=confirmation.access_fact.location_id):
+        if fact.confirmations.filter(**lookup).delete()[0]:
             last = fact.confirmations.first()
             fact.checked_on = last.on if last else None
-            fact._history_user, fact._change_reason = by, TAKEN_BACK
+            fact._history_user, fact._change_reason = by, WITHDRAWN
             fact.save()
 
 
-def last_said(service: Service) -> dict[str, Confirmation]:
-    """Who had the last word on the listing, on what holds at each of its places, and on getting in there: by what it is
-    called."""
-    found = {"The whole listing": service.confirmations.first()}
-    for at in service.places.select_related("location"):
-        access = Confirmation.objects.filter(access_fact__location=at.location_id)
-        found[f"Times, prices and contacts at {at.location}"] = at.confirmations.first()
-        found[f"Accessibility at {at.location}"] = access.first()
-    return {name: said for name, said in found.items() if said}
+def get_latest_confirmations(service: Service) -> dict[str, Confirmation]:
+    """Return the latest confirmation of the listing, each venue and each venue's accessibility, by label."""
+    latest = {"The whole listing": service.confirmations.first()}
+    for venue in service.places.select_related("location"):
+        access = Confirmation.objects.filter(access_fact__location=venue.location_id)
+        latest[f"Times, prices and contacts at {venue.location}"] = venue.confirmations.first()
+        latest[f"Accessibility at {venue.location}"] = access.first()
+    return {name: confirmation for name, confirmation in latest.items() if confirmation}
 
 
 @transaction.atomic
 def confirm_place(*, place: ServiceAtLocation, confirmer: Confirmer) -> Confirmation:
-    """The times, prices and contacts of a listing at this one of its places are right today."""
-    return _said(confirmer, place=place)
+    """Confirm a listing's times, prices and contacts at one venue."""
+    return _create_confirmation(confirmer, place=place)
 
 
 @transaction.atomic
 def confirm_access(*, location: Location, confirmer: Confirmer) -> list[Confirmation]:
-    """Every answer we hold about getting in and being at `location` is right today; what was not asked stays so."""
-    found = []
+    """Confirm every answered accessibility feature of `location`."""
+    confirmations = []
     for fact in AccessFact.objects.select_for_update().filter(location=location):
         if fact.is_known or fact.point_id is None:
-            said = _said(confirmer, access_fact=fact)
-            fact.checked_on = said.on
+            confirmation = _create_confirmation(confirmer, access_fact=fact)
+            fact.checked_on = confirmation.on
             fact._history_user = confirmer.recorded_by
             fact._change_reason = CONFIRMED
             fact.save()
-            found.append(said)
-    return found
+            confirmations.append(confirmation)
+    return confirmations
 
 
 def confirm_own_access(*, service: Service, confirmer: Confirmer) -> None:
-    """The same by who runs `service`, of its own places."""
+    """Confirm the accessibility of the venues that the listing's provider is responsible for."""
     for location in _own_places(service):
         confirm_access(location=location, confirmer=confirmer)
 
 
 def has_own_access(service: Service) -> bool:
-    """Whether who runs `service` can say of anything we tell of getting in that it is right."""
+    """Return whether there are accessibility details that the listing's provider can confirm."""
     return _own_places(service).filter(accessibility__isnull=False).exists()
 
 
 def _own_places(service: Service) -> QuerySet[Location]:
-    """Those that no listing of another organisation is at which families can find: they would read there that somebody said
-    so who never did."""
+    """Return venues not shared with another organisation's active listing, where the confirmation would be
+    misattributed.
+    """
     others = Service.objects.shown_or_hidden().exclude(pk=service.pk)
     if service.organization_id:
         others = others.exclude(organization=service.organization_id)
     return Location.objects.filter(services__service=service).exclude(services__service__in=others).distinct()
 
 
-def role_of(user: AbstractBaseUser | AnonymousUser) -> str:
-    """The role in which `user` last confirmed something for the council; nothing before the first."""
+def get_last_staff_role(user: AbstractBaseUser | AnonymousUser) -> str:
+    """Return the role in which `user` last confirmed something for the council, or ""."""
     own = Confirmation.objects.filter(recorded_by=user.pk, by=CheckedBy.COUNCIL).order_by("-pk")
     return own.values_list("role", flat=True).first() or ""
 
 
-def provider_role(services: Collection[Service]) -> str:
-    """The role in which their provider last confirmed one of `services`; nothing before the first."""
+def get_last_provider_role(services: Collection[Service]) -> str:
+    """Return the role in which a provider last confirmed one of `services`, or ""."""
     own = Confirmation.objects.filter(service__in=services, by=CheckedBy.PROVIDER).exclude(role="")
     return own.values_list("role", flat=True).first() or ""
 
 
-def _said(confirmer: Confirmer, **of: Any) -> Confirmation:
+def _create_confirmation(confirmer: Confirmer, **of: Any) -> Confirmation:
     return Confirmation.objects.create(
         by=confirmer.by,
         role=" ".join(confirmer.role.split())[:200],
@@ -154,19 +157,21 @@ def _said(confirmer: Confirmer, **of: Any) -> Confirmation:
     )
 
 
-def to_read_again(services: Collection[Service], *, opened: str) -> str:
-    """What to tell who says that `services` are right, if one of them was changed since `opened`: the moment, in ISO 8601,
-    that the page they read came with, or if a provider's change of one waits to be decided: what stands there is wrong, its
-    provider says. Nothing otherwise. That somebody else confirmed it changes nothing."""
-    if waits := Service.objects.with_pending_change().filter(pk__in=[each.pk for each in services]).first():
+def validate_confirmation(services: Collection[Service], *, opened: str) -> str:
+    """Return an error message if `services` cannot be confirmed, otherwise "".
+
+    They cannot if one has a change request awaiting review, or has changed since `opened`, the ISO 8601 time when
+    the page was loaded. Another confirmation does not count as a change.
+    """
+    if pending := Service.objects.with_pending_change().filter(pk__in=[service.pk for service in services]).first():
         return (
-            f"A change request is awaiting review: {waits.name}. The listing can be confirmed after we "
+            f"A change request is awaiting review: {pending.name}. The listing can be confirmed after we "
             "have reviewed it."
         )
     try:
-        moment = datetime.fromisoformat(opened)
+        opened_at = datetime.fromisoformat(opened)
         changes = last_changes(services, but=CONFIRMED)
-        changed = next((each.name for each in services if changes.get(each.pk, moment) > moment), "")
-    except (ValueError, TypeError):  # no moment, or one without a zone: a page of ours has one
+        changed = next((service.name for service in services if changes.get(service.pk, opened_at) > opened_at), "")
+    except (ValueError, TypeError):  # missing or naive, so not from one of our pages
         return ""
     return f"{changed} changed after you opened this page. Check it again, then send your answer." if changed else ""

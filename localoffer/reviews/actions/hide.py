@@ -1,6 +1,8 @@
-"""Hiding what stays overdue: off unless somebody switches it on for a kind of listing, and never for what a council, the
-NHS or a school runs, what nobody said who runs, the only one of its kind, or what a provider's change waits for. Whoever
-switches it on first sees what would go, and what would stand empty then."""
+"""Hide listings that stay overdue. Off by default, and enabled per listing type after a preview.
+
+A listing is exempt if a council, the NHS or a school runs it, its organisation has no sector, it is the only one of
+its type for a topic, or it has a change request awaiting review.
+"""
 
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Iterator
@@ -19,16 +21,16 @@ SHOWN = "Shown again: no rule hides it"
 
 
 @dataclass(frozen=True, slots=True)
-class Kept:
-    """An overdue listing that is not hidden, and why."""
+class Exemption:
+    """An overdue listing that is not hidden, with the reason."""
 
     service: Service
     why: str
 
 
 @dataclass(frozen=True, slots=True)
-class Emptied:
-    """A row of the coverage checklist that would stand worse."""
+class CoverageLoss:
+    """A coverage requirement whose status would get worse."""
 
     code: str
     plain_words: str
@@ -37,79 +39,79 @@ class Emptied:
 
 
 @dataclass(frozen=True, slots=True)
-class Plan:
-    """What a rule hides on a day, what it leaves, and what families would no longer find."""
+class HidingPlan:
+    """The listings a rule would hide or exempt, and the effect on coverage and searches."""
 
     hides: tuple[Service, ...]
-    keeps: tuple[Kept, ...]
-    rows: tuple[Emptied, ...]
+    keeps: tuple[Exemption, ...]
+    rows: tuple[CoverageLoss, ...]
     searches: tuple[str, ...]
 
 
-def plan(rule: ReviewRule, *, today: date) -> Plan:
-    """What `rule` (saved or not) would hide on that day, if it were switched on."""
-    hides, keeps = _divided(rule, today)
-    new = {each.pk: each for each in hides if each.hidden_on is None}
-    return Plan(hides, keeps, tuple(_rows(new.values())), tuple(_searches(new)))
+def plan_hiding(rule: ReviewRule, *, today: date) -> HidingPlan:
+    """Preview the effect of enabling `rule`, which need not be saved."""
+    hides, exempt = _partition_overdue(rule, today)
+    new = {service.pk: service for service in hides if service.hidden_on is None}
+    return HidingPlan(hides, exempt, tuple(_find_coverage_losses(new.values())), tuple(_find_emptied_searches(new)))
 
 
-def hide(*, today: date) -> int:
-    """The daily run: hides what the rules say, and shows what no rule hides any more. Returns how many were hidden."""
+def hide_overdue(*, today: date) -> int:
+    """Apply the hiding rules, unhiding listings where needed. Runs daily, and returns the number newly hidden."""
     hidden = 0
     for rule in ReviewRule.objects.all():
-        for service in show(rule, today=today):
+        for service in unhide_listings(rule, today=today):
             if service.hidden_on is None:
-                _keep(service, today, HIDDEN)
+                _set_hidden(service, today, HIDDEN)
                 hidden += 1
     return hidden
 
 
-def show(rule: ReviewRule, *, today: date) -> tuple[Service, ...]:
-    """Shows every hidden listing that `rule` does not hide any more. Returns those that it hides, also if they are not
-    hidden yet."""
-    hides = _divided(rule, today)[0] if rule.hides else ()
-    for service in Service.objects.hidden().of_kind(rule.kind).exclude(pk__in=[each.pk for each in hides]):
-        _keep(service, None, SHOWN)
+def unhide_listings(rule: ReviewRule, *, today: date) -> tuple[Service, ...]:
+    """Unhide listings that `rule` no longer covers. Return those it does cover, whether hidden yet or not."""
+    hides = _partition_overdue(rule, today)[0] if rule.hides else ()
+    for service in Service.objects.hidden().of_kind(rule.kind).exclude(pk__in=[listing.pk for listing in hides]):
+        _set_hidden(service, None, SHOWN)
     return hides
 
 
 @batch_transaction()
-def _keep(service: Service, hidden_on: date | None, reason: str) -> None:
-    held = Service.objects.select_for_update(of=("self",)).get(pk=service.pk)
-    held.hidden_on = hidden_on
-    held._change_reason = reason
-    held.save()
+def _set_hidden(service: Service, hidden_on: date | None, reason: str) -> None:
+    locked = Service.objects.select_for_update(of=("self",)).get(pk=service.pk)
+    locked.hidden_on = hidden_on
+    locked._change_reason = reason
+    locked.save()
 
 
-def _divided(rule: ReviewRule, today: date) -> tuple[tuple[Service, ...], tuple[Kept, ...]]:
-    """Those to hide and those to keep, as if none were hidden yet. One after the other, the longest overdue first, so that
-    the last one about a topic stays."""
+def _partition_overdue(rule: ReviewRule, today: date) -> tuple[tuple[Service, ...], tuple[Exemption, ...]]:
+    """Return (listings to hide, exemptions). The longest overdue go first, so the most recent for each topic
+    remains.
+    """
     listings, kind = Service.objects.shown_or_hidden().of_kind(rule.kind), rule.kind
-    topics = _terms("topic", listings)
-    left = Counter(name for names in topics.values() for name in names)
-    left[""] = listings.count()
+    topics = _get_term_names("topic", listings)
+    remaining = Counter(name for names in topics.values() for name in names)
+    remaining[""] = listings.count()
     overdue = listings.filter(checked_on__lt=today - timedelta(days=rule.days_to_overdue + rule.days_to_hidden))
-    # Nobody can confirm these until we have decided.
-    waits = set(Service.objects.with_pending_change().values_list("pk", flat=True))
-    hides, keeps = [], []
+    # These cannot be confirmed until their change request is decided.
+    pending = set(Service.objects.with_pending_change().values_list("pk", flat=True))
+    hides, exempt = [], []
     for service in overdue.select_related("organization").order_by("checked_on", "pk"):
         own = {*topics.get(service.pk, ()), ""}
-        only = sorted(name for name in own if left[name] <= 1)
-        if why := _owner_is_exempt(service):
-            keeps.append(Kept(service, why))
-        elif service.pk in waits:
-            keeps.append(Kept(service, "a change request is awaiting review"))
+        only = sorted(name for name in own if remaining[name] <= 1)
+        if reason := _get_owner_exemption(service):
+            exempt.append(Exemption(service, reason))
+        elif service.pk in pending:
+            exempt.append(Exemption(service, "a change request is awaiting review"))
         elif only:
             about = f" about {only[-1]}" if only[-1] else ""
-            keeps.append(Kept(service, f"it is the only {Kind(kind).label.lower()}{about}"))
+            exempt.append(Exemption(service, f"it is the only {Kind(kind).label.lower()}{about}"))
         else:
             hides.append(service)
-            left.subtract(own)
-    return tuple(hides), tuple(keeps)
+            remaining.subtract(own)
+    return tuple(hides), tuple(exempt)
 
 
-def _owner_is_exempt(service: Service) -> str:
-    """Why who runs it keeps it from being hidden; nothing where it may be."""
+def _get_owner_exemption(service: Service) -> str:
+    """Return the reason why the listing's owner exempts it from hiding, or ""."""
     if service.kind == Kind.SETTING:
         return "it is a school or setting"
     sector = service.organization.sector if service.organization else ""
@@ -118,16 +120,16 @@ def _owner_is_exempt(service: Service) -> str:
     return f"{NEVER_HIDDEN[Sector(sector)]} runs it" if sector in NEVER_HIDDEN else ""
 
 
-def _rows(hides: Collection[Service]) -> Iterator[Emptied]:
-    """The rows of the checklist that stand worse without `hides`."""
+def _find_coverage_losses(hides: Collection[Service]) -> Iterator[CoverageLoss]:
+    """Yield the coverage requirements whose status would get worse without `hides`."""
     fewer = Counter(code for service in hides for code in dict.fromkeys(service.statutory))
     for line in get_checklist().lines if fewer else ():
-        after = _standing_without(line, fewer[line.row.code])
+        after = _get_status_without(line, fewer[line.row.code])
         if after != line.standing:
-            yield Emptied(line.row.code, line.row.plain_words, line.standing.value, after)
+            yield CoverageLoss(line.row.code, line.row.plain_words, line.standing.value, after)
 
 
-def _standing_without(line: RowCoverage, fewer: int) -> str:
+def _get_status_without(line: RowCoverage, fewer: int) -> str:
     return get_coverage_status(
         listings=len(line.listings) - fewer,
         guides=len(line.guides),
@@ -136,31 +138,31 @@ def _standing_without(line: RowCoverage, fewer: int) -> str:
     ).value
 
 
-def _searches(hidden: Collection[object]) -> Iterator[str]:
-    """The topics and needs under which families would find no listing any more."""
+def _find_emptied_searches(hidden: Collection[object]) -> Iterator[str]:
+    """Yield the topics and needs that would have no listings left."""
     for vocabulary in ("topic", "need"):
-        names = _terms(vocabulary, Service.objects.published())
-        before = Counter(name for found in names.values() for name in found)
-        after = Counter(name for key, found in names.items() if key not in hidden for name in found)
+        names = _get_term_names(vocabulary, Service.objects.published())
+        before = Counter(name for term_names in names.values() for name in term_names)
+        after = Counter(name for key, term_names in names.items() if key not in hidden for name in term_names)
         yield from sorted(name for name in before if not after[name])
 
 
-def _terms(vocabulary: str, services: QuerySet[Service]) -> dict[object, set[str]]:
-    """What each listing is about: its terms, and the wider ones they are part of."""
-    found: dict[object, set[str]] = defaultdict(set)
+def _get_term_names(vocabulary: str, services: QuerySet[Service]) -> dict[object, set[str]]:
+    """Map each listing ID to the names of its terms and their ancestors."""
+    names: dict[object, set[str]] = defaultdict(set)
     links = ServiceTerm.objects.filter(term__vocabulary__code=vocabulary, service__in=services)
-    wider = {term.pk: [part.public_name for part in _with_wider(term)] for term in _vocabulary(vocabulary)}
+    lineage = {term.pk: [part.public_name for part in _with_ancestors(term)] for term in _vocabulary(vocabulary)}
     for service, term in links.order_by().values_list("service", "term"):
-        found[service].update(wider[term])
-    return found
+        names[service].update(lineage[term])
+    return names
 
 
 def _vocabulary(code: str) -> Iterable[Term]:
     return Term.objects.of(code).select_related("parent__parent")
 
 
-def _with_wider(term: Term) -> Iterator[Term]:
-    held: Term | None = term
-    while held is not None:
-        yield held
-        held = held.parent
+def _with_ancestors(term: Term) -> Iterator[Term]:
+    current: Term | None = term
+    while current is not None:
+        yield current
+        current = current.parent

@@ -21,7 +21,7 @@ from django.urls import reverse
 from localoffer.listings.freshness import Rules, load_rules
 from localoffer.models import BankHoliday, CallReason, Organization, ReviewLink, ReviewRequest, ReviewSettings, Service
 from localoffer.models.services import ServiceQuerySet
-from localoffer.reviews.tokens import new_link, token_of
+from localoffer.reviews.tokens import make_token, new_link
 from localoffer.schedules.school_calendar import school_breaks
 from signpost.transactions import batch_transaction
 
@@ -30,14 +30,14 @@ SATURDAY = 5
 
 @dataclass(frozen=True, slots=True)
 class SendingDays:
-    """The days that are left out besides weekends."""
+    """The days on which review emails can be sent."""
 
     bank_holidays: Collection[date] = ()
-    breaks: Collection[tuple[date, date]] = ()  # first and last day of each
+    breaks: Collection[tuple[date, date]] = ()  # (first day, last day)
     paused_until: date | None = None
 
     def holds(self, day: date) -> bool:
-        """Whether mail goes out on `day`."""
+        """Return whether email can be sent on `day`."""
         if day.weekday() >= SATURDAY or day in self.bank_holidays:
             return False
         if self.paused_until and day < self.paused_until:
@@ -45,13 +45,13 @@ class SendingDays:
         return not any(first <= day <= last for first, last in self.breaks)
 
     def between(self, first: date, last: date) -> int:
-        """How many there are from `first` to `last`, both included."""
+        """Count the sending days from `first` to `last` inclusive."""
         return sum(self.holds(day) for day in _days(first, last))
 
 
 def sending_days(settings: ReviewSettings) -> SendingDays:
-    """As the council's calendar stands. Beyond the last school term it knows of, no holidays are known."""
-    breaks = [(each.first, each.last) for each in school_breaks()] if settings.pauses_in_holidays else []
+    """Build the calendar from the settings. No school holidays are known after the last stored term."""
+    breaks = [(holiday.first, holiday.last) for holiday in school_breaks()] if settings.pauses_in_holidays else []
     return SendingDays(
         bank_holidays=frozenset(BankHoliday.objects.values_list("on", flat=True)),
         breaks=breaks,
@@ -64,15 +64,15 @@ def _days(first: date, last: date) -> Iterator[date]:
         yield first + timedelta(days=number)
 
 
-MAILS = 3  # the first and two reminders
-DAYS_SOON = 60  # what comes due so soon is asked about in the same e-mail
+MAX_EMAILS = 3  # the first and two reminders
+LOOKAHEAD_DAYS = 60  # listings due within this period are included in the same email
 
 _log = logging.getLogger(__name__)
 
 
 @dataclass(slots=True)
-class Run:
-    """What one daily run did."""
+class RunSummary:
+    """Counts from one daily run."""
 
     opened: int = 0
     reminded: int = 0
@@ -87,84 +87,82 @@ class Run:
 
 
 @dataclass(frozen=True, slots=True)
-class Party:
-    """Who is asked in one e-mail: an organisation, or the one listing that none is known of; and about which."""
+class Recipient:
+    """An organisation, or a listing that has none, and the listings to ask about."""
 
     organization: Organization | None
     listings: tuple[Service, ...]
 
 
-def ask(*, today: date) -> Run:
-    """The daily run. Mail that could not leave is tried again the next day."""
-    run = Run(answered=close_answered(today=today))
+def send_review_requests(*, today: date) -> RunSummary:
+    """Send the day's requests and reminders. Failed emails are retried on the next run."""
+    run = RunSummary(answered=close_answered(today=today))
     campaign = ReviewSettings.load()
     days = sending_days(campaign)
     if not campaign.is_on or not days.holds(today):
         return run
-    held = load_rules()
-    _ask_about_more(held, today)
+    review_rules = load_rules()
+    _extend_open_requests(review_rules, today)
     _remind(run, campaign, today)
-    parties = list(parties_to_ask(held, today))
-    most = campaign.most_a_day or a_day(days, held, today)
-    for party in parties[:most]:
-        _open(party, run, today)
+    recipients = list(get_due_recipients(review_rules, today))
+    limit = campaign.most_a_day or get_daily_quota(days, review_rules, today)
+    for recipient in recipients[:limit]:
+        _open_and_send(recipient, run, today)
     return run
 
 
 def close_answered(*, today: date) -> int:
-    """Closes what has been answered in full, whoever answered and however. Returns how many."""
-    answered = [each for each in ReviewRequest.objects.open() if not each.unanswered().exists()]
-    for each in answered:
-        each.closed_on = today
+    """Close requests with no unanswered listings, and return the count."""
+    answered = [request for request in ReviewRequest.objects.open() if not request.unanswered().exists()]
+    for request in answered:
+        request.closed_on = today
         with batch_transaction():
-            each.save(update_fields=["closed_on"])
+            request.save(update_fields=["closed_on"])
     return len(answered)
 
 
-def parties_to_ask(held: Rules, today: date) -> Iterator[Party]:
-    """Those with a listing that is due or that nobody ever confirmed, the longest ago first, unless they are being
-    asked already."""
-    asked = ReviewRequest.objects.open()
+def get_due_recipients(held: Rules, today: date) -> Iterator[Recipient]:
+    """Yield recipients with a due or unconfirmed listing and no open request, least recently confirmed first."""
+    open_requests = ReviewRequest.objects.open()
     listings = (
-        _answerable(today)
-        .exclude(organization__in=asked.exclude(organization=None).values("organization"))
-        .exclude(pk__in=asked.exclude(service=None).values("service"))
+        _get_reviewable_listings(today)
+        .exclude(organization__in=open_requests.exclude(organization=None).values("organization"))
+        .exclude(pk__in=open_requests.exclude(service=None).values("service"))
         .select_related("organization")
     )
-    soon = _due(held, today + timedelta(days=DAYS_SOON))
+    soon = _due(held, today + timedelta(days=LOOKAHEAD_DAYS))
     due = set(listings.filter(_due(held, today)).values_list("pk", flat=True))
     grouped: dict[object, list[Service]] = {}
-    for each in listings.filter(soon).order_by(F("checked_on").asc(nulls_first=True), "name", "pk"):
-        grouped.setdefault(each.organization_id or each.pk, []).append(each)
-    for found in grouped.values():
-        if any(each.pk in due for each in found):
-            yield Party(found[0].organization, tuple(found))
+    for service in listings.filter(soon).order_by(F("checked_on").asc(nulls_first=True), "name", "pk"):
+        grouped.setdefault(service.organization_id or service.pk, []).append(service)
+    for services in grouped.values():
+        if any(service.pk in due for service in services):
+            yield Recipient(services[0].organization, tuple(services))
 
 
-def _answerable(today: date) -> ServiceQuerySet:
-    """Those of which a provider can say whether they are still right. One that is flagged, or of which a change waits, is for
-    an editor first."""
+def _get_reviewable_listings(today: date) -> ServiceQuerySet:
+    """Return listings that a provider can confirm. Flags and pending change requests need an editor first."""
     running = Service.objects.shown_or_hidden().not_over(today)
     return running.filter(flagged_on__isnull=True).exclude(pk__in=Service.objects.with_pending_change().values("pk"))
 
 
-def _due(held: Rules, on: date) -> Q:
-    return Q(checked_on__isnull=True) | held.due(on)
+def _due(review_rules: Rules, on: date) -> Q:
+    return Q(checked_on__isnull=True) | review_rules.due(on)
 
 
-def a_day(days: SendingDays, held: Rules, today: date) -> int:
-    """How many organisations a day are asked so that each is, between due and overdue, once."""
+def get_daily_quota(days: SendingDays, held: Rules, today: date) -> int:
+    """Return how many recipients to email each day, so that all are asked between due and overdue."""
     window = min((held.of(kind).days_to_overdue - held.of(kind).days_to_due for kind in held.by_kind), default=182)
     sending = days.between(today, today + timedelta(days=window))
     running = Service.objects.shown_or_hidden().not_over(today)
-    parties = running.exclude(organization=None).values("organization").distinct().count()
-    parties += running.filter(organization=None).count()
-    return max(1, ceil(parties / max(1, sending)))
+    recipients = running.exclude(organization=None).values("organization").distinct().count()
+    recipients += running.filter(organization=None).count()
+    return max(1, ceil(recipients / max(1, sending)))
 
 
 @batch_transaction()
-def open_request(*, party: Party, today: date) -> ReviewRequest:
-    """A request without any mail yet. One without an address goes to the call list at once."""
+def open_request(*, party: Recipient, today: date) -> ReviewRequest:
+    """Create a request without sending email. With no address, it goes straight to the call list."""
     request = ReviewRequest.objects.create(
         organization=party.organization,
         service=None if party.organization else party.listings[0],
@@ -178,25 +176,27 @@ def open_request(*, party: Party, today: date) -> ReviewRequest:
 
 
 def send(request: ReviewRequest, *, today: date) -> bool:
-    """Sends the next e-mail of `request`; whether it left. It goes to the address that stands here now: who had another
-    one may have left. Without one, or where our server refuses it, the request goes to the call list."""
+    """Send the request's next email to its current address, and return whether it was sent.
+
+    If there is no address or the server rejects it, the request goes to the call list.
+    """
     with batch_transaction():
-        held = ReviewRequest.objects.select_for_update(of=("self",)).get(pk=request.pk)
-        if held.closed_on or held.call_reason:
+        locked = ReviewRequest.objects.select_for_update(of=("self",)).get(pk=request.pk)
+        if locked.closed_on or locked.call_reason:
             return False
-        addresses = held.addresses
-        if held.address not in addresses:
-            held.set_address(next(iter(addresses), ""))
-        if not held.address:
-            held.call_reason = CallReason.NO_ADDRESS
-            held.save(update_fields=["call_reason"])
+        addresses = locked.addresses
+        if locked.address not in addresses:
+            locked.set_address(next(iter(addresses), ""))
+        if not locked.address:
+            locked.call_reason = CallReason.NO_ADDRESS
+            locked.save(update_fields=["call_reason"])
             return False
-        link = new_link(held, today=today)
-        before = {"mails_sent": held.mails_sent, "last_sent_on": held.last_sent_on}
-        held.mails_sent += 1
-        held.last_sent_on = today
-        held.save(update_fields=["mails_sent", "last_sent_on"])
-        message = message_of(link, number=held.mails_sent)
+        link = new_link(locked, today=today)
+        before = {"mails_sent": locked.mails_sent, "last_sent_on": locked.last_sent_on}
+        locked.mails_sent += 1
+        locked.last_sent_on = today
+        locked.save(update_fields=["mails_sent", "last_sent_on"])
+        message = build_email(link, number=locked.mails_sent)
     # Send after the commit, so that a slow mail server does not hold the write lock.
     try:
         message.send()
@@ -204,7 +204,7 @@ def send(request: ReviewRequest, *, today: date) -> bool:
         with batch_transaction():
             link.delete()
             stored = ReviewRequest.objects.filter(pk=request.pk)
-            stored.filter(mails_sent=held.mails_sent).update(**before)
+            stored.filter(mails_sent=locked.mails_sent).update(**before)
             if isinstance(error, SMTPRecipientsRefused):
                 stored.update(call_reason=CallReason.BOUNCED)
             else:
@@ -213,26 +213,26 @@ def send(request: ReviewRequest, *, today: date) -> bool:
     return True
 
 
-def message_of(link: ReviewLink, *, number: int) -> EmailMessage:
-    """The e-mail with that link: the first, or a reminder, about every listing that still waits for an answer."""
+def build_email(link: ReviewLink, *, number: int) -> EmailMessage:
+    """Build the first email or a reminder, listing everything still unanswered."""
     campaign = ReviewSettings.load()
     listings: Iterable[Service] = link.request.unanswered()
-    words = {
+    context = {
         "name": link.request.name,
-        "listings": [(each.name, f"{settings.SITE_URL}{each.get_absolute_url()}") for each in listings],
-        "address": f"{settings.SITE_URL}{reverse('localoffer:still-right', args=[token_of(link)])}",
+        "listings": [(service.name, f"{settings.SITE_URL}{service.get_absolute_url()}") for service in listings],
+        "address": f"{settings.SITE_URL}{reverse('localoffer:still-right', args=[make_token(link)])}",
         "expires_on": link.expires_on,
         "is_reminder": number > 1,
-        "is_last": number == MAILS,
+        "is_last": number == MAX_EMAILS,
         "signed": campaign.signed,
     }
     subject = f"{'Reminder: are' if number > 1 else 'Are'} your details still correct? {link.request.name}"
     return EmailMessage(
         " ".join(subject.split()),
-        render_to_string("localoffer/mail/still_right.txt", words),
+        render_to_string("localoffer/mail/still_right.txt", context),
         to=[link.request.address],
         reply_to=[campaign.reply_to] if campaign.reply_to else None,
-        # What comes back names the message, and by it the request. Holiday notices are not wanted.
+        # Message-ID identifies the request in a bounce. Auto-Submitted suppresses out-of-office replies.
         headers={"Message-ID": message_id(link), "Auto-Submitted": "auto-generated"},
     )
 
@@ -241,23 +241,23 @@ def message_id(link: ReviewLink) -> str:
     return f"<still-right.{link.pk.hex}@{urlsplit(settings.SITE_URL).hostname}>"
 
 
-def _ask_about_more(held: Rules, today: date) -> None:
-    """What comes due of an organisation that is being asked already: its next reminder, or the call, is about it too."""
-    asked = {each.organization_id: each for each in ReviewRequest.objects.open().exclude(organization=None)}
-    for listing in _answerable(today).filter(_due(held, today), organization__in=asked):
+def _extend_open_requests(review_rules: Rules, today: date) -> None:
+    """Add newly due listings to their organisation's open request."""
+    requests = {request.organization_id: request for request in ReviewRequest.objects.open().exclude(organization=None)}
+    for listing in _get_reviewable_listings(today).filter(_due(review_rules, today), organization__in=requests):
         with batch_transaction():
-            asked[listing.organization_id].listings.add(listing)
+            requests[listing.organization_id].listings.add(listing)
 
 
-def _remind(run: Run, campaign: ReviewSettings, today: date) -> None:
-    """A reminder, or the call list, for who did not answer in time."""
-    waited = today - timedelta(days=campaign.days_between)
+def _remind(run: RunSummary, campaign: ReviewSettings, today: date) -> None:
+    """Send reminders, or move requests to the call list after the last one."""
+    cutoff = today - timedelta(days=campaign.days_between)
     for request in ReviewRequest.objects.awaiting_reply():
         if request.last_sent_on is None:
-            run.opened += send(request, today=today)  # it could not leave before
-        elif request.last_sent_on > waited:
+            run.opened += send(request, today=today)  # retry a first email that failed
+        elif request.last_sent_on > cutoff:
             continue
-        elif request.mails_sent < MAILS:
+        elif request.mails_sent < MAX_EMAILS:
             run.reminded += send(request, today=today)
         else:
             request.call_reason = CallReason.NO_ANSWER
@@ -265,7 +265,7 @@ def _remind(run: Run, campaign: ReviewSettings, today: date) -> None:
             run.to_call += 1
 
 
-def _open(party: Party, run: Run, today: date) -> None:
+def _open_and_send(party: Recipient, run: RunSummary, today: date) -> None:
     request = open_request(party=party, today=today)
     if request.call_reason:
         run.to_call += 1

@@ -1,4 +1,4 @@
-"""An editor says that a listing, or a part of it, is right: whose word it is, in which role, and how they gave it."""
+"""The admin view for confirming a listing, a venue or its accessibility."""
 
 from typing import Any
 
@@ -15,10 +15,10 @@ from localoffer.reviews.actions.confirm import (
     confirm,
     confirm_access,
     confirm_place,
-    last_said,
-    role_of,
-    take_back,
-    to_read_again,
+    get_last_staff_role,
+    get_latest_confirmations,
+    validate_confirmation,
+    withdraw_confirmation,
 )
 
 CONFIRM = "Confirm details"
@@ -31,7 +31,7 @@ WAYS = {
 
 
 class ConfirmForm(forms.Form):
-    """What is right, and whose word that is."""
+    """Record what was confirmed, by whom and how."""
 
     what = forms.ChoiceField(label="Details checked", widget=forms.RadioSelect, initial=ALL)
     by = forms.ChoiceField(
@@ -49,32 +49,32 @@ class ConfirmForm(forms.Form):
 
     def __init__(self, *args: Any, service: Service, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.places = {str(at.pk): at for at in service.places.select_related("location")}
+        self.places = {str(venue.pk): venue for venue in service.places.select_related("location")}
         several = len(self.places) > 1
         choices = [(ALL, "The whole listing")]
-        for key, at in self.places.items():
+        for key, venue in self.places.items():
             if several:
-                choices.append((f"place-{key}", f"Times, prices and contacts at {at.location}"))
-            choices.append((f"access-{key}", f"Accessibility at {at.location}"))
+                choices.append((f"place-{key}", f"Times, prices and contacts at {venue.location}"))
+            choices.append((f"access-{key}", f"Accessibility at {venue.location}"))
         what = self.fields["what"]
         assert isinstance(what, forms.ChoiceField)
         what.choices = choices
 
     def save(self, *, service: Service, user: Any) -> None:
-        """Keeps it as the word of whoever gave it, written down by `user`."""
-        said = self.cleaned_data
-        confirmer = Confirmer(CheckedBy(said["by"]), said["role"], Way(said["way"]), recorded_by=user)
-        what, _, key = said["what"].partition("-")
-        if what == "place":
+        """Save the confirmation, recorded by `user`."""
+        data = self.cleaned_data
+        confirmer = Confirmer(CheckedBy(data["by"]), data["role"], Way(data["way"]), recorded_by=user)
+        scope, _, key = data["what"].partition("-")
+        if scope == "place":
             confirm_place(place=self.places[key], confirmer=confirmer)
-        elif what == "access":
+        elif scope == "access":
             confirm_access(location=self.places[key].location, confirmer=confirmer)
         else:
             confirm(service=service, confirmer=confirmer)
 
 
 class ConfirmView(ListingFormView):
-    """Says that a listing is right; and that the last one who did was written down by mistake."""
+    """Confirm a listing, or withdraw its latest confirmation."""
 
     form_class = ConfirmForm
     template_name = "localoffer/admin/reviews/confirm.html"
@@ -84,29 +84,31 @@ class ConfirmView(ListingFormView):
     def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
         if "take_back" not in request.POST:
             return super().post(request, *args, **kwargs)
-        last = {str(said.pk): said for said in last_said(self.object).values()}.get(request.POST["take_back"])
+        last = {
+            str(confirmation.pk): confirmation for confirmation in get_latest_confirmations(self.object).values()
+        }.get(request.POST["take_back"])
         if last is None:
             messages.error(
                 request, "Nothing was changed, because someone else has since added or withdrawn a confirmation."
             )
         else:
-            take_back(said=last, by=self.user)
+            withdraw_confirmation(said=last, by=self.user)
             messages.success(request, f"Confirmation withdrawn for “{self.object}”.")
         return redirect(self.get_success_url())
 
     def get_initial(self) -> dict[str, Any]:
-        return {"role": role_of(self.request.user)}
+        return {"role": get_last_staff_role(self.request.user)}
 
     def get_form_kwargs(self) -> dict[str, Any]:
         return super().get_form_kwargs() | {"service": self.object}
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         opened = timezone.now().isoformat()
-        return super().get_context_data(last_said=last_said(self.object), opened=opened, **kwargs)
+        return super().get_context_data(last_said=get_latest_confirmations(self.object), opened=opened, **kwargs)
 
     def form_valid(self, form: ConfirmForm) -> HttpResponse:
-        if problem := to_read_again([self.object], opened=self.request.POST.get("opened", "")):
-            form.add_error(None, problem)
+        if error := validate_confirmation([self.object], opened=self.request.POST.get("opened", "")):
+            form.add_error(None, error)
             return self.form_invalid(form)
         form.save(service=self.object, user=self.request.user)
         messages.success(self.request, f"Details confirmed for “{self.object}”.")

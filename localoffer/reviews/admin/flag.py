@@ -1,4 +1,4 @@
-"""An editor says that a listing may be wrong, reads who else says so, and settles it. Whoever may see listings reads why."""
+"""The admin view for flagging a listing and resolving its flags."""
 
 from typing import Any
 
@@ -11,10 +11,10 @@ from wagtail.admin.widgets import AdminAutoHeightTextInput
 
 from localoffer.admin_base.views import ListingFormView
 from localoffer.models import Flag
-from localoffer.reviews.actions.flag import flag, settle
+from localoffer.reviews.actions.flag import flag, resolve_flags
 
-MAY_BE_WRONG = "Flag for checking"
-WHY_WRONG = "Review flags"
+FLAG_LABEL = "Flag for checking"
+REVIEW_FLAGS_LABEL = "Review flags"
 
 
 class FlagForm(forms.Form):
@@ -22,12 +22,12 @@ class FlagForm(forms.Form):
 
 
 class FlagView(ListingFormView):
-    """What may be wrong with a listing."""
+    """Show a listing's open flags. Adding or resolving one needs the change permission."""
 
     form_class = FlagForm
     template_name = "localoffer/admin/reviews/flags.html"
     permission_required = "view"
-    page_title = MAY_BE_WRONG
+    page_title = FLAG_LABEL
     header_icon = "warning"
 
     def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
@@ -35,7 +35,7 @@ class FlagView(ListingFormView):
             raise PermissionDenied
         if "settle" not in request.POST:
             return super().post(request, *args, **kwargs)
-        settle(service=self.object, by=request.user)
+        resolve_flags(service=self.object, by=request.user)
         messages.success(request, f"Flags resolved for “{self.object}”.")
         return redirect(self.get_success_url())
 

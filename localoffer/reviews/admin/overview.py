@@ -1,4 +1,4 @@
-"""The editors' screens of reviews: how true the listings are, the call list, and one call."""
+"""Admin views for the review overview and the call list."""
 
 from typing import Any
 
@@ -25,9 +25,9 @@ from localoffer.listings.presenters.contacts import get_contact_methods
 from localoffer.listings.presenters.listing import present_listing
 from localoffer.models import ReviewRequest, ReviewSettings, Service
 from localoffer.reviews.actions import call
-from localoffer.reviews.actions.confirm import provider_role
+from localoffer.reviews.actions.confirm import get_last_provider_role
 from localoffer.reviews.actions.request import sending_days
-from localoffer.reviews.selectors import forecast, standing
+from localoffer.reviews.selectors import forecast, summarise_freshness
 from localoffer.schedules.occurrences import SchoolCalendar
 from localoffer.schedules.school_calendar import school_calendar
 from search.lib import dates
@@ -36,7 +36,7 @@ from signpost.admin_actions import AdminAction
 
 
 class RoleForm(forms.Form):
-    """Who said so on the phone, and of which listings: those on the page, since more may wait by now."""
+    """A phone confirmation. It names the listings shown on the page, because more may have been added since."""
 
     role = forms.CharField(
         label="Role of the person you spoke to",
@@ -47,51 +47,49 @@ class RoleForm(forms.Form):
 
 
 class AddressForm(forms.Form):
-    """Where to write instead."""
+    """A corrected email address."""
 
     address = forms.EmailField(label="Correct email address", help_text="Saved to the organisation’s record.")
 
 
-def _by_phone(request: ReviewRequest, by: Any, role: str, listings: QuerySet[Service]) -> str:
-    count = call.confirmed_by_phone(request=request, role=role, by=by, listings=listings)
+def _confirm_by_phone(request: ReviewRequest, by: Any, role: str, listings: QuerySet[Service]) -> str:
+    count = call.record_phone_confirmation(request=request, role=role, by=by, listings=listings)
     return f"{count} listing{'' if count == 1 else 's'} confirmed by phone."
 
 
-def _nobody(request: ReviewRequest, by: Any) -> str:
-    call.nobody_answered(request=request, by=by)
+def _record_no_answer(request: ReviewRequest, by: Any) -> str:
+    call.record_unanswered_call(request=request, by=by)
     return "Unanswered call recorded. The organisation has moved to the end of the call list."
 
 
-def _came_back(request: ReviewRequest, by: Any) -> str:
-    call.came_back(request=request, by=by)
+def _record_bounce(request: ReviewRequest, by: Any) -> str:
+    call.record_bounce(request=request, by=by)
     return "Bounced email recorded. Find the correct address."
 
 
-def _mend(request: ReviewRequest, by: Any, address: str) -> str:
-    has_left = call.mend_address(request=request, address=address, by=by)
+def _correct_address(request: ReviewRequest, by: Any, address: str) -> str:
+    was_sent = call.correct_address(request=request, address=address, by=by)
     return "Email address saved. " + (
-        "We have emailed the provider." if has_left else "The email could not be sent. We will try again tomorrow."
+        "We have emailed the provider." if was_sent else "The email could not be sent. We will try again tomorrow."
     )
 
 
-ACTS = {
-    "by-phone": AdminAction("Record phone confirmation", "", _by_phone, form=RoleForm),
-    "nobody": AdminAction("Record unanswered call", "", _nobody),
-    "came-back": AdminAction("Record bounced email", "", _came_back),
-    "mend": AdminAction("Update address and resend", "", _mend, form=AddressForm),
+CALL_ACTIONS = {
+    "by-phone": AdminAction("Record phone confirmation", "", _confirm_by_phone, form=RoleForm),
+    "nobody": AdminAction("Record unanswered call", "", _record_no_answer),
+    "came-back": AdminAction("Record bounced email", "", _record_bounce),
+    "mend": AdminAction("Update address and resend", "", _correct_address, form=AddressForm),
 }
 
 
-class OnReviews(AdminScreen):
-    """A screen for those who look after listings."""
-
+class BaseReviewView(AdminScreen):
     model = ReviewRequest
     header_icon = "mail"
     permission_required = "change"
 
 
-class ReviewsView(OnReviews, TemplateView):
-    """How many listings are overdue, by topic and kind, what to expect, and how the campaign stands."""
+class ReviewsView(BaseReviewView, TemplateView):
+    """Show overdue listings by topic and type, a forecast, and the progress of review emails."""
 
     page_title = "Listing reviews"
     permission_required = "view"
@@ -106,10 +104,10 @@ class ReviewsView(OnReviews, TemplateView):
         ]
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        today, held, campaign = dates.today(), load_rules(), ReviewSettings.load()
+        today, review_rules, campaign = dates.today(), load_rules(), ReviewSettings.load()
         return super().get_context_data(
-            standing=standing(held, today=today),
-            forecast=forecast(held, today=today),
+            standing=summarise_freshness(review_rules, today=today),
+            forecast=forecast(review_rules, today=today),
             campaign=campaign,
             is_paused=not sending_days(campaign).holds(today),
             asked=ReviewRequest.objects.awaiting_reply().count(),
@@ -121,7 +119,7 @@ class ReviewsView(OnReviews, TemplateView):
 
 
 class CallListView(generic.IndexView):
-    """Whom to ring: who was not rung yet, or longest ago, first."""
+    """The call list: never called first, then least recently called."""
 
     page_title = "Call list"
     header_icon = "mail"
@@ -131,8 +129,8 @@ class CallListView(generic.IndexView):
         return ReviewRequest.objects.to_call().select_related("organization", "service")
 
 
-class OneCall(OnReviews, SingleObjectMixin):
-    """One organisation that is asked."""
+class CallMixin(BaseReviewView, SingleObjectMixin):
+    """Base for views of one review request."""
 
     index_url_name = ""
     detail_url_name = ""
@@ -148,51 +146,52 @@ class OneCall(OnReviews, SingleObjectMixin):
         return [(reverse(self.index_url_name), "Call list")]
 
 
-class CallView(OneCall, DetailView):
-    """What to say, the numbers, and what families read of each listing, since the answer confirms all of that; with a
-    button for each outcome."""
+class CallView(CallMixin, DetailView):
+    """Show the script, phone numbers and public details of each listing, with a button for each outcome."""
 
     template_name = "localoffer/admin/reviews/call.html"
 
     @while_answering()
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         listings = list(self.object.unanswered().with_parts().order_by("name", "pk"))
-        ways = dict.fromkeys(way for each in listings for way in get_contact_methods(each) if way.phone)
-        role, calendar = provider_role(listings), school_calendar()
-        acts = {code: reverse(self.act_url_name, args=(self.object.pk, code)) for code in ACTS}
+        methods = dict.fromkeys(
+            method for service in listings for method in get_contact_methods(service) if method.phone
+        )
+        role, calendar = get_last_provider_role(listings), school_calendar()
+        action_urls = {code: reverse(self.act_url_name, args=(self.object.pk, code)) for code in CALL_ACTIONS}
         return super().get_context_data(
             listings=listings,
-            said=[(each, _read_out(each, calendar)) for each in listings],
-            ways=list(ways),
+            said=[(service, _render_summary(service, calendar)) for service in listings],
+            ways=list(methods),
             role_form=RoleForm(initial={"role": role, "listings": listings}),
             role=role,
             address_form=AddressForm(initial={"address": self.object.address}),
             script=ReviewSettings.load().script,
-            by_phone_url=acts["by-phone"],
-            mend_url=acts["mend"],
-            bare_acts=[(ACTS[code].label, acts[code]) for code in ("nobody", "came-back")],
+            by_phone_url=action_urls["by-phone"],
+            mend_url=action_urls["mend"],
+            bare_acts=[(CALL_ACTIONS[code].label, action_urls[code]) for code in ("nobody", "came-back")],
             **kwargs,
         )
 
 
-def _read_out(service: Service, calendar: SchoolCalendar) -> SafeString:
-    """What providers are shown of `service` (with its parts) where they are asked by e-mail."""
+def _render_summary(service: Service, calendar: SchoolCalendar) -> SafeString:
+    """Render the same summary of `service` that providers see from a review email."""
     listing = present_listing(service, now=dates.now(), calendar=calendar)
-    words = render_to_string("localoffer/reviews/read_by_phone.html", {"listing": listing, "today": dates.today()})
-    return mark_safe(words)  # noqa: S308 (rendered by a template, which has escaped what it shows)
+    html = render_to_string("localoffer/reviews/read_by_phone.html", {"listing": listing, "today": dates.today()})
+    return mark_safe(html)  # noqa: S308 (rendered by a template, which has escaped what it shows)
 
 
-class CallActView(OneCall, FormView):
-    """One outcome of a call. What is not right comes back as a form of its own, with what was typed."""
+class CallActionView(CallMixin, FormView):
+    """Record the outcome of a call. Invalid input is redisplayed on its own page."""
 
     template_name = "localoffer/admin/reviews/call_act.html"
     http_method_names = ["post"]
 
     def setup(self, request: HttpRequest, *args: Any, **kwargs: Any) -> None:
         super().setup(request, *args, **kwargs)
-        if kwargs["act"] not in ACTS:
+        if kwargs["act"] not in CALL_ACTIONS:
             raise Http404
-        self.act = ACTS[kwargs["act"]]
+        self.act = CALL_ACTIONS[kwargs["act"]]
         self.object = get_object_or_404(self.get_queryset(), pk=kwargs["pk"])
 
     def get_form_class(self) -> type[forms.BaseForm]:
@@ -214,7 +213,7 @@ class CallActView(OneCall, FormView):
 
 
 class ReviewViewSet(WorkListViewSet):
-    """Requests are opened and closed by the daily run and by answers, never by hand."""
+    """Review requests are opened by the daily job and closed by replies, never manually."""
 
     model = ReviewRequest
     name = "reviews"
@@ -236,7 +235,7 @@ class ReviewViewSet(WorkListViewSet):
     def menu_url(self) -> str:
         return reverse(self.get_url_name("overview"))
 
-    def _one(self, view: type[OneCall]) -> Any:
+    def _construct_call_view(self, view: type[CallMixin]) -> Any:
         names = {"index_url_name": "index", "detail_url_name": "call", "act_url_name": "act"}
         return self.construct_view(view, **{key: self.get_url_name(name) for key, name in names.items()})
 
@@ -246,6 +245,6 @@ class ReviewViewSet(WorkListViewSet):
             path("", overview, name="overview"),
             path("calls/", self.index_view, name="index"),
             path("calls/results/", self.index_results_view, name="index_results"),
-            path("calls/<int:pk>/", self._one(CallView), name="call"),
-            path("calls/<int:pk>/<slug:act>/", self._one(CallActView), name="act"),
+            path("calls/<int:pk>/", self._construct_call_view(CallView), name="call"),
+            path("calls/<int:pk>/<slug:act>/", self._construct_call_view(CallActionView), name="act"),
         ]

@@ -1,5 +1,4 @@
-"""The rules of review on screen: how long a word holds for each kind, and whether what stays overdue is hidden. Whoever
-switches hiding on first reads what it would hide and what would stand empty then."""
+"""Admin views for review rules, with a preview of the listings that a rule would hide."""
 
 from typing import Any
 
@@ -11,7 +10,7 @@ from wagtail.admin.views import generic
 from wagtail.admin.viewsets.model import ModelViewSet
 
 from localoffer.models import ReviewRule
-from localoffer.reviews.actions.hide import plan, show
+from localoffer.reviews.actions.hide import plan_hiding, unhide_listings
 from search.lib import dates
 
 READ_FIRST = (
@@ -21,7 +20,7 @@ READ_FIRST = (
 
 
 class RuleForm(WagtailAdminModelForm):
-    """A rule. What hides more than before is kept only once its effect was read."""
+    """Changing an enabled hiding rule requires confirmation that the preview was checked."""
 
     has_read = forms.BooleanField(label="I have checked which listings will be hidden", required=False)
 
@@ -34,20 +33,20 @@ class RuleForm(WagtailAdminModelForm):
 
 
 class RuleEditView(generic.EditView):
-    """The rule with what it would hide today, as the form stands."""
+    """Edit a rule, previewing what the form's values would hide today."""
 
     template_name = "localoffer/admin/reviews/review_rule.html"
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         context = super().get_context_data(**kwargs)
-        # A form with what is no number in it has nothing to show yet: the rule as it is kept stands for it.
+        # Preview the saved rule if the form's numbers are invalid.
         is_clean = not {"days_to_due", "days_to_overdue", "days_to_hidden"} & set(context["form"].errors)
         rule = context["form"].instance if is_clean else self.get_object()
-        return context | {"plan": plan(rule, today=dates.today()), "rule": rule}
+        return context | {"plan": plan_hiding(rule, today=dates.today()), "rule": rule}
 
     def save_instance(self) -> Any:
         rule = super().save_instance()
-        show(rule, today=dates.today())
+        unhide_listings(rule, today=dates.today())
         return rule
 
 

@@ -95,7 +95,7 @@ def test_every_link_of_a_listing_is_looked_at_and_its_provider_reads_which_lead_
     provider = Provider.objects.create(email="pat@sleep.example", joined_on=NIGHT, terms_accepted_on=NIGHT)
     ProviderAccess.objects.create(provider=provider, organization=service.organization, given_on=NIGHT)
     session = client.session
-    session[auth.SESSION] = provider.pk
+    session[auth.SESSION_KEY] = provider.pk
     session.save()
     told = client.get(reverse("localoffer:provider-listing", args=[service.slug])).content.decode()
     assert {path for path in paths if f"does not work any more: {server.address}{path}<" in told} == paths

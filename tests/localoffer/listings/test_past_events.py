@@ -8,8 +8,8 @@ from django.test import Client
 
 from localoffer.listings.freshness import load_rules
 from localoffer.models import Kind, Location, Schedule, Service, ServiceAtLocation
-from localoffer.reviews.actions.request import SendingDays, a_day, close_answered, open_request, parties_to_ask
-from localoffer.reviews.selectors import forecast, standing
+from localoffer.reviews.actions.request import SendingDays, get_daily_quota, close_answered, open_request, get_due_recipients
+from localoffer.reviews.selectors import forecast, summarise_freshness
 from localoffer.search.documents import service_document, service_documents
 from search.indexing.actions import rebuild
 from search.indexing.daily_refresh import renew_if_due
@@ -110,14 +110,14 @@ def test_what_is_over_is_no_work_to_come(settings) -> None:
     settings.TODAY = DAY + timedelta(days=1)
 
     assert forecast(load_rules(), today=settings.TODAY).overdue == 0
-    assert a_day(SendingDays(), load_rules(), settings.TODAY) == 1
+    assert get_daily_quota(SendingDays(), load_rules(), settings.TODAY) == 1
 
 
 def test_who_was_asked_about_an_event_is_not_reminded_once_it_is_over(settings) -> None:
     event = an_event()
     Schedule.objects.create(service=event, valid_from=DAY, valid_to=DAY)
     settings.TODAY = DAY
-    [party] = parties_to_ask(load_rules(), DAY)
+    [party] = get_due_recipients(load_rules(), DAY)
     request = open_request(party=party, today=DAY)
     assert close_answered(today=DAY) == 0
 
@@ -130,6 +130,6 @@ def test_nobody_is_asked_whether_an_event_that_is_over_is_still_right() -> None:
     event = an_event()
     Schedule.objects.create(service=event, valid_from=DAY, valid_to=DAY)
 
-    assert [party.listings for party in parties_to_ask(load_rules(), DAY)] == [(event,)]
-    assert list(parties_to_ask(load_rules(), DAY + timedelta(days=1))) == []
-    assert standing(load_rules(), today=DAY + timedelta(days=1)).whole.listings == 0
+    assert [party.listings for party in get_due_recipients(load_rules(), DAY)] == [(event,)]
+    assert list(get_due_recipients(load_rules(), DAY + timedelta(days=1))) == []
+    assert summarise_freshness(load_rules(), today=DAY + timedelta(days=1)).whole.listings == 0

@@ -25,8 +25,8 @@ from localoffer.models import Comment, CommentState, Contact, Location, Phone, S
 from localoffer.oruk import urls as feed_urls
 from localoffer.privacy.masking import masked, find_leaks
 from localoffer.providers.actions import claims
-from localoffer.reviews.actions.request import open_request, parties_to_ask
-from localoffer.reviews.tokens import new_link, token_of
+from localoffer.reviews.actions.request import open_request, get_due_recipients
+from localoffer.reviews.tokens import new_link, make_token
 from search.documents import Point
 from search.lib import dates
 from search.models import Note
@@ -111,10 +111,10 @@ def harbour(council: None) -> Service:
 def walked(service: Service) -> Iterator[str]:
     """Every public address, with what one would ask for to learn where it is."""
     Service.objects.filter(pk=service.pk).update(email="asked@example.org")  # a link is good only where one is asked
-    party = next(each for each in parties_to_ask(load_rules(), dates.today()) if each.organization == service.organization)
+    party = next(each for each in get_due_recipients(load_rules(), dates.today()) if each.organization == service.organization)
     values = {
         "slug": service.slug,
-        "token": token_of(new_link(open_request(party=party, today=dates.today()), today=dates.today())),
+        "token": make_token(new_link(open_request(party=party, today=dates.today()), today=dates.today())),
         "pk": Comment.objects.get().pk,
     }
     place = service.places.get()
@@ -206,10 +206,10 @@ def test_who_claims_a_listing_and_is_refused_reads_no_secret_of_its_name(
 ) -> None:
     harbour.name = f"{NAME} at 17 Quokka Road"
     harbour.save()
-    claim = claims.claim(email="eve@example.org", role="Owner", service=harbour)
+    claim = claims.submit_claim(email="eve@example.org", role="Owner", service=harbour)
 
     with django_capture_on_commit_callbacks(execute=True):
-        claims.refuse(claim=claim, by=User.objects.create_user(email="keeper@example.org"), reason="Who are you?")
+        claims.reject(claim=claim, by=User.objects.create_user(email="keeper@example.org"), reason="Who are you?")
 
     sent = mail.outbox[-1]
     assert sent.to == ["eve@example.org"]

@@ -53,7 +53,7 @@ from localoffer.models import (
 )
 from localoffer.providers import auth, editable_fields, quick_updates
 from localoffer.providers.actions import changes, claims
-from localoffer.providers.actions.changes import Choice
+from localoffer.providers.actions.changes import RowDecision
 from localoffer.providers.actions.trust import is_trusted
 from localoffer.reviews.actions.confirm import Confirmer, confirm
 from localoffer.schedules.occurrences import SchoolCalendar
@@ -123,7 +123,7 @@ def signed_in(client: Client, provider: Provider) -> Client:
 
 def enter(client: Client, provider: Provider) -> Client:
     session = client.session
-    session[auth.SESSION] = provider.pk
+    session[auth.SESSION_KEY] = provider.pk
     session.save()
     return client
 
@@ -163,19 +163,19 @@ def waiting(service: Service) -> dict[str, PatchRow]:
 
 def proposed(service: Service, provider: Provider, **values: Any) -> Patch:
     """A change that was sent."""
-    held = editable_fields.with_parts(service.pk)
+    held = editable_fields.load_listing(service.pk)
     rows = [(key, editable_fields.read(held, key), value) for key, value in values.items()]
-    changes.put(service=held, provider=provider, page=rows)
-    draft = changes.draft_of(service=held, provider=provider)
+    changes.save_draft_page(service=held, provider=provider, page=rows)
+    draft = changes.get_draft(service=held, provider=provider)
     assert draft is not None
-    return changes.send(patch=draft, role="Manager")
+    return changes.submit_draft(patch=draft, role="Manager")
 
 
-def take(patch: Patch, by: User, **other: Choice) -> Patch:
+def take(patch: Patch, by: User, **other: RowDecision) -> Patch:
     """Takes all that waits, but for what `other` says of a field."""
-    held = editable_fields.with_parts(patch.service_id)
+    held = editable_fields.load_listing(patch.service_id)
     rows = patch.in_state(RowState.WAITING)
-    choices = {row.pk: other.get(row.key, Choice(RowState.TAKEN, editable_fields.read(held, row.key))) for row in rows}
+    choices = {row.pk: other.get(row.key, RowDecision(RowState.TAKEN, editable_fields.read(held, row.key))) for row in rows}
     return changes.decide(patch=patch, choices=choices, by=by)
 
 
@@ -207,10 +207,10 @@ def test_a_link_signs_in_once_by_its_button_and_not_by_being_opened(
 
 def test_a_link_of_yesterday_and_a_forged_one_sign_nobody_in(client: Client, provider: Provider) -> None:
     now = timezone.now()
-    old = SignInLink.objects.create(provider=provider, sent_at=now - auth.GOOD_FOR, expires_at=now)
-    for token in (auth.token_of(old), f"{old.pk.hex}.forged", old.pk.hex):
+    old = SignInLink.objects.create(provider=provider, sent_at=now - auth.LINK_LIFETIME, expires_at=now)
+    for token in (auth.make_token(old), f"{old.pk.hex}.forged", old.pk.hex):
         assert send(client, address("provider-link", token)).status_code == 410
-        assert auth.SESSION not in client.session
+        assert auth.SESSION_KEY not in client.session
 
 
 def test_who_is_no_provider_reads_the_same_and_gets_no_mail(
@@ -219,21 +219,21 @@ def test_who_is_no_provider_reads_the_same_and_gets_no_mail(
     with django_capture_on_commit_callbacks(execute=True):
         answers = {send(client, address("provider-sign-in"), email=each).headers["Location"] for each in
                    ("pat@quill.example", "nobody@quill.example")}  # fmt: skip
-        for _ in range(auth.MOST_AN_HOUR):
+        for _ in range(auth.MAX_LINKS_PER_HOUR):
             send(client, address("provider-sign-in"), email="pat@quill.example")
 
     assert answers == {address("provider-link-sent")}
     assert {tuple(message.to) for message in mail.outbox} == {("pat@quill.example",)}
-    assert len(mail.outbox) == auth.MOST_AN_HOUR
+    assert len(mail.outbox) == auth.MAX_LINKS_PER_HOUR
 
 
 def test_signing_in_ends_whatever_else_the_browser_was_signed_in_to(client: Client, provider: Provider) -> None:
     client.force_login(User.objects.create_superuser("admin@example.org", "x"))
     link = SignInLink.objects.create(
-        provider=provider, sent_at=timezone.now(), expires_at=timezone.now() + auth.GOOD_FOR
+        provider=provider, sent_at=timezone.now(), expires_at=timezone.now() + auth.LINK_LIFETIME
     )
 
-    send(client, address("provider-link", auth.token_of(link)))
+    send(client, address("provider-link", auth.make_token(link)))
 
     assert client.get(reverse("wagtailadmin_home")).status_code == 302
     send(client, address("provider-sign-out"))
@@ -362,14 +362,14 @@ def test_who_is_on_each_day_can_cancel_one_of_next_month(signed_in: Client, swim
 def test_two_dates_that_are_pressed_at_once_are_both_cancelled(
     signed_in: Client, swimming: Service, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    dates = quick_updates.dates
+    dates = quick_updates.get_upcoming_dates
 
-    def read_just_before_the_other_tap(service: Service, **when: Any) -> list[quick_updates.Date]:
+    def read_just_before_the_other_tap(service: Service, **when: Any) -> list[quick_updates.UpcomingDate]:
         found = dates(service, **when)
         Schedule.objects.update(except_dates=["2026-12-05"])
         return found
 
-    monkeypatch.setattr(quick_updates, "dates", read_just_before_the_other_tap)
+    monkeypatch.setattr(quick_updates, "get_upcoming_dates", read_just_before_the_other_tap)
 
     send(signed_in, address("provider-dates", swimming.slug), cancel=f"{Schedule.objects.get().pk}:2026-11-28")
 
@@ -379,7 +379,7 @@ def test_two_dates_that_are_pressed_at_once_are_both_cancelled(
 def test_whose_price_it_is_is_said_once() -> None:
     price = {"option": "Child or young person", "amount": "3.20", "per": "a session", "payer": "child"}
 
-    assert editable_fields.field_of("price-1").shown(price) == "Child or young person, £3.20 a session"
+    assert editable_fields.get_field("price-1").shown(price) == "Child or young person, £3.20 a session"
 
 
 def test_full_space_closed_and_open_again_need_no_approval(
@@ -626,8 +626,8 @@ def test_a_version_from_before_somebody_was_taken_away_does_not_tell_their_numbe
     before = Service.history.filter(id=swimming.pk).latest("history_date")
     Service.history.filter(id=swimming.pk).update(history_date=before.history_date - timedelta(hours=1))
     jane = Contact.objects.create(service=swimming, name="Jane", phone="01632 960111", **AGREED)
-    editable_fields.keep(
-        editable_fields.with_parts(swimming.pk), {f"contact-{jane.pk}": None}, by=None, reason="By the provider"
+    editable_fields.save_values(
+        editable_fields.load_listing(swimming.pk), {f"contact-{jane.pk}": None}, by=None, reason="By the provider"
     )
 
     restore(service=swimming, at=before.history_date - timedelta(hours=1), by=moderator)
@@ -663,8 +663,8 @@ def test_a_number_that_others_share_takes_no_privacy_from_the_one_beside_it(swim
     told = {"name": "Dance", "description": "Ring 01632 960111, or Jane on 07700 900555."}
     dance = Service.objects.create(organization=swimming.organization, status="active", **told)
 
-    editable_fields.keep(
-        editable_fields.with_parts(swimming.pk), {f"contact-{jane.pk}": None}, by=None, reason="By the provider"
+    editable_fields.save_values(
+        editable_fields.load_listing(swimming.pk), {f"contact-{jane.pk}": None}, by=None, reason="By the provider"
     )
 
     dance.refresh_from_db()
@@ -690,9 +690,9 @@ def test_the_number_of_who_agreed_is_private_once_their_provider_names_somebody_
     told = {"name": "Dance", "description": "Ring Jane on 01632 960111, or write to us@x.example."}
     dance = Service.objects.create(organization=swimming.organization, status="active", **told)
     key = f"contact-{jane.pk}"
-    tom = editable_fields.read(editable_fields.with_parts(swimming.pk), key) | {"name": "Tom", "phone": "01632 960222"}
+    tom = editable_fields.read(editable_fields.load_listing(swimming.pk), key) | {"name": "Tom", "phone": "01632 960222"}
 
-    editable_fields.keep(editable_fields.with_parts(swimming.pk), {key: tom}, by=None, reason="By the provider")
+    editable_fields.save_values(editable_fields.load_listing(swimming.pk), {key: tom}, by=None, reason="By the provider")
 
     dance.refresh_from_db()
     assert dance.description == "Ring Jane on (kept private), or write to us@x.example."
@@ -702,12 +702,12 @@ def test_the_number_of_who_agreed_is_private_once_their_provider_names_somebody_
 def test_a_team_whose_number_its_provider_corrects_stays_a_team(swimming: Service, provider: Provider) -> None:
     team = Contact.objects.create(service=swimming, name="Carousel team", phone="01632 960111")
     key = f"contact-{team.pk}"
-    said = editable_fields.read(editable_fields.with_parts(swimming.pk), key) | {
+    said = editable_fields.read(editable_fields.load_listing(swimming.pk), key) | {
         "phone": "01632 960222",
         "agreed": "2026-11-24",
     }
 
-    editable_fields.keep(editable_fields.with_parts(swimming.pk), {key: said}, by=None, reason="By the provider")
+    editable_fields.save_values(editable_fields.load_listing(swimming.pk), {key: said}, by=None, reason="By the provider")
 
     team.refresh_from_db()
     assert (team.phone, team.is_personal) == ("01632 960222", False)
@@ -744,7 +744,7 @@ def test_every_page_of_the_form_gives_and_takes_away(signed_in: Client, swimming
         diagnosis="needed",
         **{"language-new-name": "british sign language"},
     )
-    question = editable_fields.BY_CODE["answer"].changes(editable_fields.with_parts(swimming.pk)).__next__()
+    question = editable_fields.BY_CODE["answer"].changes(editable_fields.load_listing(swimming.pk)).__next__()
     change(signed_in, swimming, "questions", **{question.key: "More confidence in water."})
     preview = text(page(signed_in, address("provider-preview", swimming.slug)).main)
     for words in (
@@ -761,7 +761,7 @@ def test_every_page_of_the_form_gives_and_takes_away(signed_in: Client, swimming
 
     take(Patch.objects.get(), moderator)
 
-    held = editable_fields.with_parts(swimming.pk)
+    held = editable_fields.load_listing(swimming.pk)
     assert [str(each.amount) for each in held.cost_options.all()] == ["4.50"]
     assert [(each.byday, each.freq) for each in held.schedules.all()] == [(time.byday, "WEEKLY"), ("MO,WE", "WEEKLY")]
     assert held.phones.get().number == "01632 960333"
@@ -783,7 +783,7 @@ def test_the_oldest_age_is_never_below_the_youngest(
     patch = proposed(swimming, provider, minimum_age=14.0, maximum_age=18.0)
     youngest = patch.rows.get(key="minimum_age")
     with pytest.raises(ActionError, match="Up to which age"):
-        changes.decide(patch=patch, choices={youngest.pk: Choice(RowState.TAKEN, 5.0)}, by=moderator)
+        changes.decide(patch=patch, choices={youngest.pk: RowDecision(RowState.TAKEN, 5.0)}, by=moderator)
     take(patch, moderator)
     swimming.refresh_from_db()
     assert (swimming.minimum_age, swimming.maximum_age) == (14, 18)
@@ -848,11 +848,11 @@ def test_how_one_gets_in_at_a_new_place_can_be_taken_after_its_address(
     swimming: Service, provider: Provider, moderator: User
 ) -> None:
     at = swimming.places.get()
-    held = editable_fields.with_parts(swimming.pk)
+    held = editable_fields.load_listing(swimming.pk)
     where, lift = f"place-{at.pk}", f"access-{at.location_id.hex}-lift"
     new = editable_fields.read(held, where) | {"postcode": "CV2 1AB"}
     patch = proposed(swimming, provider, **{where: new, lift: {"answer": "yes", "words": "At the back"}})
-    address_alone = {patch.rows.get(key=where).pk: Choice(RowState.TAKEN, editable_fields.read(held, where))}
+    address_alone = {patch.rows.get(key=where).pk: RowDecision(RowState.TAKEN, editable_fields.read(held, where))}
     changes.decide(patch=patch, choices=address_alone, by=moderator)
 
     take(patch, moderator)
@@ -901,7 +901,7 @@ def test_the_place_of_another_listing_is_never_renamed(swimming: Service, provid
     AccessFact.objects.create(location=at.location, point=way_in("hoist"), answer="yes", description="A new one")
     Location.objects.filter(pk=at.location_id).update(description="Behind the library")
     key, lift = f"place-{at.pk}", f"access-{at.location_id.hex}-lift"
-    now = editable_fields.read(editable_fields.with_parts(swimming.pk), key)
+    now = editable_fields.read(editable_fields.load_listing(swimming.pk), key)
     said = {key: now | {"name": "Our pool"}, lift: {"answer": "no", "words": ""}}
     take(proposed(swimming, provider, **said), moderator)
     ours = swimming.places.get().location
@@ -918,7 +918,7 @@ def test_a_postcode_that_was_kept_without_its_space_is_no_change(
 
     change(signed_in, swimming, "where")
 
-    assert changes.draft_of(service=swimming, provider=provider) is None
+    assert changes.get_draft(service=swimming, provider=provider) is None
 
 
 def test_an_address_is_kept_secret_at_once_and_not_when_somebody_has_read_it(
@@ -946,7 +946,7 @@ def test_an_address_that_is_only_written_to_says_so_can_be_changed_and_stays_so(
     Location.objects.filter(pk=at.location_id).update(location_type=LocationType.POSTAL)
     asked = text(page(signed_in, address("provider-change-page", swimming.slug, "where")).main)
     assert f"Place: {at.location.name} (for letters only)" in asked
-    held = editable_fields.read(editable_fields.with_parts(swimming.pk), f"place-{at.pk}")
+    held = editable_fields.read(editable_fields.load_listing(swimming.pk), f"place-{at.pk}")
 
     take(proposed(swimming, provider, **{f"place-{at.pk}": held | {"postcode": "CV2 1AB"}}), moderator)
 
@@ -964,7 +964,7 @@ def test_what_a_source_left_half_said_keeps_nobody_from_changing_the_rest(
     change(signed_in, swimming, "where", **hall)
     change(signed_in, swimming, "where", **{f"place-{at.pk}-secret": "on"})
 
-    draft = changes.draft_of(service=swimming, provider=provider)
+    draft = changes.get_draft(service=swimming, provider=provider)
     assert draft is not None
     assert {row.key for row in draft.rows.all()} == {"place-new", f"place-{at.pk}"}
 
@@ -1010,13 +1010,13 @@ def test_a_moderator_splits_a_patch_and_the_provider_reads_why(
     patch = proposed(
         swimming, provider, description="Swimming daily.", fees="Two pounds!!", application_process="Just come."
     )
-    held = editable_fields.with_parts(swimming.pk)
+    held = editable_fields.load_listing(swimming.pk)
     with django_capture_on_commit_callbacks(execute=True):
         take(
             patch,
             moderator,
-            fees=Choice(RowState.AMENDED, editable_fields.read(held, "fees"), "£2 a session", "We write prices so"),
-            application_process=Choice(RowState.REFUSED, "", reason="The pool asks people to book"),
+            fees=RowDecision(RowState.AMENDED, editable_fields.read(held, "fees"), "£2 a session", "We write prices so"),
+            application_process=RowDecision(RowState.REFUSED, "", reason="The pool asks people to book"),
         )
 
     shown = text(page(client, swimming.get_absolute_url()).main)
@@ -1042,14 +1042,14 @@ def test_a_reason_is_needed_and_nothing_is_decided_twice(
     patch = proposed(swimming, provider, description="Swimming daily.")
     row = patch.rows.get()
     live = swimming.description
-    for choice in (Choice(RowState.REFUSED, live), Choice(RowState.AMENDED, live, "Other")):
+    for choice in (RowDecision(RowState.REFUSED, live), RowDecision(RowState.AMENDED, live, "Other")):
         with raises_code(ActionError, "reason_required"):
             changes.decide(patch=patch, choices={row.pk: choice}, by=moderator)
     with raises_code(ActionError, "decision_required"):
         changes.decide(patch=patch, choices={}, by=moderator)
     take(patch, moderator)
     with raises_code(ActionError, "already_decided"):
-        changes.decide(patch=patch, choices={row.pk: Choice(RowState.TAKEN, "Swimming daily.")}, by=moderator)
+        changes.decide(patch=patch, choices={row.pk: RowDecision(RowState.TAKEN, "Swimming daily.")}, by=moderator)
 
 
 def test_a_newer_value_on_the_listing_is_shown_and_not_overwritten(
@@ -1079,7 +1079,7 @@ def test_what_a_moderator_did_not_read_is_not_overwritten(
     swimming.save()
 
     with raises_code(ActionError, "listing_changed"):
-        changes.decide(patch=patch, choices={patch.rows.get().pk: Choice(RowState.TAKEN, read)}, by=moderator)
+        changes.decide(patch=patch, choices={patch.rows.get().pk: RowDecision(RowState.TAKEN, read)}, by=moderator)
 
     swimming.refresh_from_db()
     assert swimming.description == "Somebody else's words."
@@ -1135,7 +1135,7 @@ def test_what_is_of_little_harm_takes_effect_at_once_for_who_was_right_often_eno
     assert {row.key: row.state for row in patch.rows.all()} == {"alert": "at_once", "fees": "waiting"}
     assert patch in Patch.objects.needing_check()
 
-    take(patch, moderator, fees=Choice(RowState.REFUSED, editable_fields.read(swimming, "fees"), reason="Is it?"))
+    take(patch, moderator, fees=RowDecision(RowState.REFUSED, editable_fields.read(swimming, "fees"), reason="Is it?"))
     assert not is_trusted(provider)  # a refusal begins the count anew
 
 
@@ -1196,7 +1196,7 @@ def test_what_waits_can_be_taken_back_and_what_is_drafted_thrown_away(
     assert not Patch.objects.waiting().exists()
     change(signed_in, swimming, "about", description="Oops.")
     send(signed_in, address("provider-discard", swimming.slug))
-    assert changes.draft_of(service=swimming, provider=provider) is None
+    assert changes.get_draft(service=swimming, provider=provider) is None
 
 
 @pytest.mark.slow
@@ -1293,11 +1293,11 @@ def test_a_suspended_listing_is_not_changed_and_its_provider_never_reads_why(
     for name in ("provider-check", "provider-change", "provider-places"):
         answer = signed_in.get(address(name, swimming.slug), follow=True)
         assert "What you wrote is kept." in text(BeautifulSoup(answer.content, "html.parser").main)
-    draft = changes.draft_of(service=swimming, provider=provider)
+    draft = changes.get_draft(service=swimming, provider=provider)
     assert draft is not None
     assert draft.rows.get().proposed == "Typed while it was suspended."
     with pytest.raises(ActionError, match="Call the council"):
-        changes.send(patch=draft, role="")
+        changes.submit_draft(patch=draft, role="")
 
 
 def test_a_school_is_asked_for_its_places_and_a_club_is_not(
@@ -1311,7 +1311,7 @@ def test_a_school_is_asked_for_its_places_and_a_club_is_not(
     change(signed_in, swimming, "asking", admission_process="By 31 October.")
 
     assert asked in signed_in.get(where).content.decode()
-    draft = changes.draft_of(service=swimming, provider=provider)
+    draft = changes.get_draft(service=swimming, provider=provider)
     assert draft is not None
     assert draft.rows.get().proposed == "By 31 October."
 
@@ -1330,7 +1330,7 @@ def test_no_public_address_shows_an_unapproved_word(
     moderator: User,
     django_capture_on_commit_callbacks: Any,
 ) -> None:
-    held = editable_fields.with_parts(swimming.pk)
+    held = editable_fields.load_listing(swimming.pk)
     texts = {
         key: f"{editable_fields.read(held, key)} {WORD}".strip()
         for key in ("name", "description", "alert", "eligibility_description", "application_process", "fees",
@@ -1351,9 +1351,9 @@ def test_no_public_address_shows_an_unapproved_word(
     assert text_fields <= texts.keys() | parts.keys()  # a field that is added is walked too
     with django_capture_on_commit_callbacks(execute=True):
         sent = proposed(swimming, provider, **texts, **parts)
-        changes.put(service=swimming, provider=provider, page=[("description", "", f"A draft {WORD}")])
-        claims.claim(email=f"{WORD}@example.org", role="Owner", name=f"New {WORD}", kind="activity", description=WORD)
-        claims.claim(email=f"{WORD}@example.org", role="Owner", proof=WORD, service=swimming)
+        changes.save_draft_page(service=swimming, provider=provider, page=[("description", "", f"A draft {WORD}")])
+        claims.submit_claim(email=f"{WORD}@example.org", role="Owner", name=f"New {WORD}", kind="activity", description=WORD)
+        claims.submit_claim(email=f"{WORD}@example.org", role="Owner", proof=WORD, service=swimming)
         new = Claim.objects.get(is_new=True)
         claims.accept(claim=new, by=moderator)
     assert sent.rows.count() == sent.in_state(RowState.WAITING).count() == len(texts) + len(parts)
@@ -1400,7 +1400,7 @@ def test_a_claim_is_answered_with_a_mail_and_lets_in_only_when_accepted(
     assert not Provider.objects.exists()
 
     with django_capture_on_commit_callbacks(execute=True), raises_code(ActionError, "reason_required"):
-        claims.refuse(claim=claim, by=moderator, reason=" ")
+        claims.reject(claim=claim, by=moderator, reason=" ")
     with django_capture_on_commit_callbacks(execute=True):
         claims.accept(claim=claim, by=moderator)
 
@@ -1408,7 +1408,7 @@ def test_a_claim_is_answered_with_a_mail_and_lets_in_only_when_accepted(
     assert address("providers") in str(mail.outbox[-1].body)
     assert list(Provider.objects.get().listings()) == [swimming]
     with raises_code(ActionError, "already_decided"):
-        claims.refuse(claim=claim, by=moderator, reason="No")
+        claims.reject(claim=claim, by=moderator, reason="No")
 
 
 @pytest.mark.slow
@@ -1421,7 +1421,7 @@ def test_when_the_officer_has_left_everybody_who_may_decide_hears_of_changes_and
 
     with django_capture_on_commit_callbacks(execute=True):
         proposed(swimming, provider, description="A warm pool.")
-        claims.claim(email="ann@quill.example", role="Owner", service=swimming)
+        claims.submit_claim(email="ann@quill.example", role="Owner", service=swimming)
 
     assert [(message.to, message.subject) for message in mail.outbox] == [
         (["moderator@example.org"], "A change request needs review"),
@@ -1478,27 +1478,27 @@ def test_what_one_does_there_is_chosen_and_not_taken_for_granted(client: Client,
 
 
 def test_a_refused_claim_says_why(swimming: Service, moderator: User, django_capture_on_commit_callbacks: Any) -> None:
-    claim = claims.claim(email="eve@example.org", role="Owner", service=swimming)
+    claim = claims.submit_claim(email="eve@example.org", role="Owner", service=swimming)
     with django_capture_on_commit_callbacks(execute=True):
-        claims.refuse(claim=claim, by=moderator, reason="The club does not know you.")
+        claims.reject(claim=claim, by=moderator, reason="The club does not know you.")
     assert "The club does not know you." in str(mail.outbox[-1].body)
     assert not Provider.objects.exists()
-    assert claims.forget_claims(today=TODAY.replace(year=2028)) == 1
+    assert claims.erase_expired_claims(today=TODAY.replace(year=2028)) == 1
     claim.refresh_from_db()
     assert "eve" not in claim.email
 
 
 def test_the_address_of_a_provider_is_erased_a_year_after_they_stopped(provider: Provider, moderator: User) -> None:
     in_two_years = TODAY.replace(year=TODAY.year + 2)
-    assert claims.forget_providers(today=in_two_years) == 0
+    assert claims.erase_former_providers(today=in_two_years) == 0
     claims.end_access(access=provider.accesses.get(), by=moderator)
-    assert claims.forget_providers(today=TODAY + timedelta(days=365)) == 0
+    assert claims.erase_former_providers(today=TODAY + timedelta(days=365)) == 0
 
-    assert claims.forget_providers(today=in_two_years) == 1
+    assert claims.erase_former_providers(today=in_two_years) == 1
 
     provider.refresh_from_db()
     assert "pat" not in provider.email
-    assert claims.forget_providers(today=in_two_years) == 0
+    assert claims.erase_former_providers(today=in_two_years) == 0
 
 
 def test_a_new_listing_is_public_only_once_a_person_takes_the_row_that_says_so(
@@ -1533,7 +1533,7 @@ def test_a_new_listing_is_public_only_once_a_person_takes_the_row_that_says_so(
 def test_a_new_listing_of_an_organisation_we_know_hands_over_no_other_of_its_listings(
     desk: Client, swimming: Service
 ) -> None:
-    new = claims.claim(email="kim@knots.example", role="Volunteer", name="Knots", kind="activity")
+    new = claims.submit_claim(email="kim@knots.example", role="Volunteer", name="Knots", kind="activity")
     screen = reverse("claims:act", args=[new.pk, "accept"])
 
     desk.post(screen, admin_form(desk, screen) | {"organization": str(swimming.organization_id)})
@@ -1596,7 +1596,7 @@ def test_a_second_moderator_reads_what_the_first_decided_meanwhile(
     where = reverse("changes:detail", args=[patch.pk])
     form = admin_form(desk, where)
     row = {each.key: each.pk for each in patch.rows.all()}
-    refusal = Choice(RowState.REFUSED, "", reason="It is weekly")
+    refusal = RowDecision(RowState.REFUSED, "", reason="It is weekly")
     changes.decide(patch=patch, choices={row["description"]: refusal}, by=moderator)
 
     said = desk.post(where, form | {f"row-{pk}-act": "taken" for pk in row.values()}).content.decode()
@@ -1639,7 +1639,7 @@ def test_what_is_pressed_waits_where_the_councils_rule_says_so(
         screen = reverse("changes:detail", args=[patch.pk])
         desk.post(screen, admin_form(desk, screen) | {"all": "take"})
 
-    held = editable_fields.with_parts(swimming.pk)
+    held = editable_fields.load_listing(swimming.pk)
     assert (held.waiting_open, len(held.schedules.get().except_dates)) == (False, 1)
 
 
@@ -1665,9 +1665,9 @@ def test_a_moderator_sees_both_values_where_the_listing_moved_and_must_look_agai
 
 def test_what_somebody_adds_to_their_proposal_stands_below_what_they_said(council: None) -> None:
     said = {"email": "kim@knots.example", "role": "Owner", "name": "Knots", "kind": "activity"}
-    first = claims.claim(**said, description="Knots.", proof="Ring the hall")
-    claims.claim(**said, description="We tie them on Mondays.")
-    again = claims.claim(**said, description="We tie them on Mondays.")
+    first = claims.submit_claim(**said, description="Knots.", proof="Ring the hall")
+    claims.submit_claim(**said, description="We tie them on Mondays.")
+    again = claims.submit_claim(**said, description="We tie them on Mondays.")
 
     first.refresh_from_db()
     assert again == first
@@ -1675,7 +1675,7 @@ def test_what_somebody_adds_to_their_proposal_stands_below_what_they_said(counci
 
 
 def test_who_answers_a_claim_can_open_the_listing_that_is_claimed(desk: Client, swimming: Service) -> None:
-    claim = claims.claim(email="ann@quill.example", role="Owner", service=swimming)
+    claim = claims.submit_claim(email="ann@quill.example", role="Owner", service=swimming)
 
     for screen in (reverse("claims:detail", args=[claim.pk]), reverse("claims:act", args=[claim.pk, "accept"])):
         link = rows_of(desk, screen).find("a", string="Saturday swimming")
@@ -1685,7 +1685,7 @@ def test_who_answers_a_claim_can_open_the_listing_that_is_claimed(desk: Client, 
 def test_staff_answer_claims_end_access_and_see_what_took_effect(
     desk: Client, swimming: Service, provider: Provider, signed_in: Client
 ) -> None:
-    claim = claims.claim(email="ann@quill.example", role="Owner", service=swimming)
+    claim = claims.submit_claim(email="ann@quill.example", role="Owner", service=swimming)
     assert "Saturday swimming" in text(rows_of(desk, reverse("claims:detail", args=[claim.pk])))
     desk.post(reverse("claims:act", args=[claim.pk, "accept"]), {"only_this": "yes", "reason": "Welcome"})
     access = ProviderAccess.objects.get(provider__email="ann@quill.example")
@@ -1693,7 +1693,7 @@ def test_staff_answer_claims_end_access_and_see_what_took_effect(
     desk.post(reverse("providers:end", args=[access.pk]))
     access.refresh_from_db()
     assert access.ended_on is not None
-    new = claims.claim(email="kim@knots.example", role="Owner", name="Knots", kind="activity", description="Knots.")
+    new = claims.submit_claim(email="kim@knots.example", role="Owner", name="Knots", kind="activity", description="Knots.")
     desk.post(reverse("claims:act", args=[new.pk, "accept"]), {"organization": "", "reason": ""})
     assert Provider.objects.get(email="kim@knots.example").listings().get().name == "Knots"
 
@@ -1733,7 +1733,7 @@ def test_any_version_of_a_listing_can_be_put_back(
 
     restore(service=swimming, at=before, by=moderator)
 
-    held = editable_fields.with_parts(swimming.pk)
+    held = editable_fields.load_listing(swimming.pk)
     assert held.description.startswith("Swimming for disabled children.")
     assert held.cost_options.get().pk == price.pk
     assert held.schedules.get().byday == "SA"
@@ -1755,7 +1755,7 @@ def test_what_is_cancelled_or_full_stays_so_when_older_words_are_put_back(
 
     restore(service=swimming, at=before, by=moderator)
 
-    held = editable_fields.with_parts(swimming.pk)
+    held = editable_fields.load_listing(swimming.pk)
     assert (held.waiting_open, len(held.schedules.get().except_dates)) == (False, 1)
 
 
@@ -1765,7 +1765,7 @@ def test_a_version_names_nobody_who_did_not_agree_to_be_named(swimming: Service)
     version = version_at(swimming, timezone.now())
 
     shown = present_listing(
-        preview(editable_fields.with_parts(swimming.pk), version), now=date_utils.now(), calendar=SchoolCalendar()
+        preview(editable_fields.load_listing(swimming.pk), version), now=date_utils.now(), calendar=SchoolCalendar()
     )
 
     assert [way.name for way in shown.ways] == ["The desk"]
@@ -1815,7 +1815,7 @@ def test_a_provider_reads_that_their_change_does_not_stand_any_more(
     proposed(
         swimming,
         provider,
-        **{key: editable_fields.read(editable_fields.with_parts(swimming.pk), key) | {"opens": "11:00"}},
+        **{key: editable_fields.read(editable_fields.load_listing(swimming.pk), key) | {"opens": "11:00"}},
     )
     own = address("provider-listing", swimming.slug)
     assert "Families see it Before" in text(page(signed_in, own).main)

@@ -29,8 +29,8 @@ from localoffer.models import (
     Term,
 )
 from localoffer.reviews.actions.flag import flag
-from localoffer.reviews.actions.request import ask
-from localoffer.reviews.selectors import standing
+from localoffer.reviews.actions.request import send_review_requests
+from localoffer.reviews.selectors import summarise_freshness
 from tests.localoffer.support.council import TODAY
 from tests.localoffer.support.editors import form_of, signed_in, work
 
@@ -47,7 +47,7 @@ def clubs(editor: Client, settings: Any) -> ReviewRequest:
         ServiceTerm.objects.create(service=made, term=Term.objects.get(code="things-to-do"))
         Phone.objects.create(service=made, number="01632 960111")
     ReviewSettings.objects.create(is_on=True)
-    ask(today=TODAY)
+    send_review_requests(today=TODAY)
     ReviewRequest.objects.update(call_reason="no_answer")
     return ReviewRequest.objects.get()
 
@@ -89,7 +89,7 @@ def test_a_listing_counts_once_under_a_topic_and_under_the_wider_one(editor: Cli
         ServiceTerm.objects.create(service=made, term=term)
     Service.objects.create(name="About nothing", kind="activity")
 
-    found = {share.name: share.listings for share in standing(load_rules(), today=TODAY).topics}
+    found = {share.name: share.listings for share in summarise_freshness(load_rules(), today=TODAY).topics}
 
     assert found == {"Dance": 1, "Drama": 1, wide.name: 1, "No topic": 1}
 
@@ -99,7 +99,7 @@ def test_what_nobody_confirmed_for_too_long_is_overdue_also_where_it_may_be_wron
     Service.objects.create(name="Old", checked_on=TODAY - timedelta(days=900), flagged_on=TODAY)
     Service.objects.create(name="New", checked_on=TODAY, flagged_on=TODAY)
 
-    whole = standing(load_rules(), today=TODAY).whole
+    whole = summarise_freshness(load_rules(), today=TODAY).whole
 
     assert (whole.overdue, whole.counts[Freshness.FLAGGED]) == (1, 2)
 

@@ -21,10 +21,10 @@ from localoffer.models import (
     Way,
 )
 from localoffer.reviews.actions import bounces
-from localoffer.reviews.actions.call import confirmed_by_phone, mend_address, nobody_answered
+from localoffer.reviews.actions.call import record_phone_confirmation, correct_address, record_unanswered_call
 from localoffer.reviews.actions.confirm import Confirmer, confirm
 from localoffer.reviews.actions.flag import flag
-from localoffer.reviews.actions.request import SendingDays, ask, message_id, parties_to_ask, sending_days
+from localoffer.reviews.actions.request import SendingDays, send_review_requests, message_id, get_due_recipients, sending_days
 from localoffer.reviews.selectors import first_of_month, forecast, overdue_by
 
 MONDAY = date(2026, 11, 9)  # in term, with no bank holiday near
@@ -80,7 +80,7 @@ def addressed() -> list[str]:
 
 def run_days(last: date) -> None:
     for number in range((last - MONDAY).days + 1):
-        ask(today=MONDAY + timedelta(days=number))
+        send_review_requests(today=MONDAY + timedelta(days=number))
 
 
 def test_nothing_is_sent_unless_it_is_switched_on(campaign: ReviewSettings) -> None:
@@ -100,9 +100,9 @@ def test_the_longest_ago_are_asked_first_a_few_a_day() -> None:
     listing("Three", days=None)
     listing("Fresh", days=10)
 
-    ask(today=MONDAY)
+    send_review_requests(today=MONDAY)
     assert addressed() == ["hello@three.example", "hello@two.example"]
-    ask(today=MONDAY)  # run twice by mistake: the third comes, nobody twice
+    send_review_requests(today=MONDAY)  # run twice by mistake: the third comes, nobody twice
     assert addressed() == ["hello@three.example", "hello@two.example", "hello@one.example"]
 
 
@@ -114,7 +114,7 @@ def test_without_a_number_they_are_spread_over_the_days_between_due_and_overdue(
     for number in range(days + 1):
         listing(f"Club{number}", days=190)
 
-    ask(today=MONDAY)
+    send_review_requests(today=MONDAY)
 
     assert len(mail.outbox) == 2
 
@@ -126,7 +126,7 @@ def test_one_e_mail_is_about_all_that_is_due_or_soon_will_be_and_not_what_is_fre
     flagged = listing("Doubted", days=400, organization=one.organization)
     flag(service=flagged, reason="doubted")
 
-    (party,) = parties_to_ask(load_rules(), MONDAY)
+    (party,) = get_due_recipients(load_rules(), MONDAY)
 
     assert [each.name for each in party.listings] == ["One", "Soon"]
 
@@ -134,7 +134,7 @@ def test_one_e_mail_is_about_all_that_is_due_or_soon_will_be_and_not_what_is_fre
 @pytest.mark.slow
 def test_what_comes_due_while_its_organisation_is_being_asked_is_in_the_next_reminder() -> None:
     one = listing("One")
-    ask(today=MONDAY)
+    send_review_requests(today=MONDAY)
     listing("Later", days=170, organization=one.organization)
 
     run_days(MONDAY + timedelta(days=14))
@@ -163,7 +163,7 @@ def test_two_reminders_then_the_call_list() -> None:
 @pytest.mark.slow
 def test_whoever_answered_in_any_way_gets_no_reminder() -> None:
     one = listing("One")
-    ask(today=MONDAY)
+    send_review_requests(today=MONDAY)
     confirm(service=one, confirmer=Confirmer(CheckedBy.COUNCIL, "Officer", Way.VISIT))
 
     run_days(MONDAY + timedelta(days=42))
@@ -189,13 +189,13 @@ def test_nobody_is_written_to_at_weekends_on_bank_holidays_or_in_the_school_holi
 
 def test_a_reminder_waits_for_the_holidays_to_end(campaign: ReviewSettings) -> None:
     listing("One")
-    ask(today=date(2026, 12, 14))
+    send_review_requests(today=date(2026, 12, 14))
 
     for day in (date(2026, 12, 28), date(2026, 12, 29)):
-        ask(today=day)
+        send_review_requests(today=day)
     assert len(mail.outbox) == 1
 
-    ask(today=date(2027, 1, 11))
+    send_review_requests(today=date(2027, 1, 11))
     assert len(mail.outbox) == 2
 
 
@@ -206,7 +206,7 @@ def test_who_has_no_address_is_rung_and_a_listing_without_an_organisation_is_ask
     silent.organization.email = ""
     silent.organization.save()
 
-    ask(today=MONDAY)
+    send_review_requests(today=MONDAY)
 
     assert addressed() == ["alone@example.org"]
     assert [(each.name, each.call_reason) for each in ReviewRequest.objects.to_call()] == [("Silent Ltd", "no_address")]
@@ -214,10 +214,10 @@ def test_who_has_no_address_is_rung_and_a_listing_without_an_organisation_is_ask
 
 def test_confirmed_by_phone_with_a_role_in_one_act(officer: User) -> None:
     one = listing("One")
-    ask(today=MONDAY)
+    send_review_requests(today=MONDAY)
     (request,) = ReviewRequest.objects.all()
 
-    assert confirmed_by_phone(request=request, role="Club leader", by=officer, listings=[one]) == 1
+    assert record_phone_confirmation(request=request, role="Club leader", by=officer, listings=[one]) == 1
 
     said = one.confirmations.get()
     assert (said.by, said.role, said.way, said.recorded_by) == ("provider", "Club leader", "phone", officer.pk)
@@ -228,11 +228,11 @@ def test_confirmed_by_phone_with_a_role_in_one_act(officer: User) -> None:
 def test_who_was_not_reached_goes_behind_those_not_rung_yet(officer: User) -> None:
     listing("One", days=300)
     listing("Two", days=200)
-    ask(today=MONDAY)
+    send_review_requests(today=MONDAY)
     ReviewRequest.objects.update(call_reason="no_answer")
     first, second = ReviewRequest.objects.to_call()
 
-    nobody_answered(request=first, by=officer)
+    record_unanswered_call(request=first, by=officer)
 
     assert list(ReviewRequest.objects.to_call()) == [second, first]
 
@@ -242,22 +242,22 @@ def test_who_was_not_reached_goes_behind_those_not_rung_yet(officer: User) -> No
 )
 def test_mail_that_came_back_for_good_is_a_task(action: str, status: str, taken: int) -> None:
     listing("One")
-    ask(today=MONDAY)
+    send_review_requests(today=MONDAY)
     link = ReviewRequest.objects.get().links.get()
     report = REPORT.format(action=action, status=status, message_id=message_id(link)).encode()
 
-    assert bounces.take(report) == taken
+    assert bounces.process_bounce(report) == taken
     assert ReviewRequest.objects.bounced().count() == taken
 
 
 def test_the_report_names_the_message_that_we_sent_and_others_are_passed_over() -> None:
     listing("One")
-    ask(today=MONDAY)
+    send_review_requests(today=MONDAY)
 
     assert mail.outbox[0].extra_headers["Message-ID"] == message_id(ReviewRequest.objects.get().links.get())
     other = REPORT.format(action="failed", status="5.1.1", message_id="<1@elsewhere.example>")
-    assert bounces.take(other.encode()) == 0
-    assert bounces.take(b"Hello") == 0
+    assert bounces.process_bounce(other.encode()) == 0
+    assert bounces.process_bounce(b"Hello") == 0
 
 
 def test_an_address_that_our_server_refuses_is_a_task_too(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -267,7 +267,7 @@ def test_an_address_that_our_server_refuses_is_a_task_too(monkeypatch: pytest.Mo
     listing("One")
     monkeypatch.setattr(EmailBackend, "send_messages", refused)
 
-    ask(today=MONDAY)
+    send_review_requests(today=MONDAY)
 
     request = ReviewRequest.objects.bounced().get()
     assert (request.mails_sent, request.links.count()) == (0, 0)
@@ -280,20 +280,20 @@ def test_mail_that_cannot_leave_today_is_tried_again(monkeypatch: pytest.MonkeyP
     listing("One")
     with monkeypatch.context() as broken:
         broken.setattr(EmailBackend, "send_messages", down)
-        ask(today=MONDAY)
+        send_review_requests(today=MONDAY)
     assert ReviewRequest.objects.get().mails_sent == 0
 
-    ask(today=MONDAY + timedelta(days=1))
+    send_review_requests(today=MONDAY + timedelta(days=1))
 
     assert addressed() == ["hello@one.example"]
 
 
 def test_a_mended_address_is_kept_and_asked_afresh(officer: User) -> None:
     one = listing("One")
-    ask(today=MONDAY)
+    send_review_requests(today=MONDAY)
     ReviewRequest.objects.update(call_reason="bounced")
 
-    assert mend_address(request=ReviewRequest.objects.get(), address="new@one.example", by=officer)
+    assert correct_address(request=ReviewRequest.objects.get(), address="new@one.example", by=officer)
 
     assert addressed() == ["hello@one.example", "new@one.example"]
     assert Organization.objects.get(pk=one.organization_id).email == "new@one.example"

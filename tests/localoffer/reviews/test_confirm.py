@@ -12,8 +12,8 @@ from cms.models import User
 from localoffer.imports.actions.run import import_services
 from localoffer.models import AccessFact, CheckedBy, Confirmation, Flag, Organization, Service, Term, Way
 from localoffer.oruk.serializers import assured
-from localoffer.reviews.actions.confirm import Confirmer, confirm, confirm_access, confirm_place, last_said
-from localoffer.reviews.actions.flag import flag, settle
+from localoffer.reviews.actions.confirm import Confirmer, confirm, confirm_access, confirm_place, get_latest_confirmations
+from localoffer.reviews.actions.flag import flag, resolve_flags
 from tests.localoffer.support.council import TODAY, at, key, page, text
 from tests.localoffer.support.editors import form_of
 from tests.localoffer.support.feeds import a_service
@@ -152,7 +152,7 @@ def test_a_confirmation_by_mistake_is_taken_back_once(client: Client, editor: Cl
     swimming.refresh_from_db()
     assert (swimming.checked_on, swimming.flagged_on) == (date(2026, 11, 3), TODAY)
     assert swimming.confirmations.get().role == "manager"
-    settle(service=swimming, by=User.objects.get())
+    resolve_flags(service=swimming, by=User.objects.get())
     assert confirmed(client) == before
 
 
@@ -173,7 +173,7 @@ def test_what_was_said_by_mistake_of_one_place_or_of_getting_in_there_is_taken_b
 
     fact.refresh_from_db()
     assert fact.checked_on is None
-    assert list(last_said(swimming)) == ["The whole listing"]
+    assert list(get_latest_confirmations(swimming)) == ["The whole listing"]
 
 
 @pytest.mark.parametrize(

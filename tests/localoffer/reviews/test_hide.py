@@ -26,7 +26,7 @@ from localoffer.models import (
     Way,
 )
 from localoffer.reviews.actions.confirm import Confirmer, confirm
-from localoffer.reviews.actions.hide import hide, plan
+from localoffer.reviews.actions.hide import hide_overdue, plan_hiding
 from localoffer.search import documents
 from tests.localoffer.support.council import TODAY
 from tests.localoffer.support.editors import form_of, signed_in
@@ -100,10 +100,10 @@ def test_what_belongs_to_the_council_the_nhs_or_a_school_or_nobody_said_is_never
     club("Nobody's", None)
     club("Another", charity, checked_on=TODAY)
 
-    hide(today=TODAY)
+    hide_overdue(today=TODAY)
 
     assert hidden() == set()
-    assert {each.service.name for each in plan(rule, today=TODAY).keeps} == {"Theirs", "Nobody's"}
+    assert {each.service.name for each in plan_hiding(rule, today=TODAY).keeps} == {"Theirs", "Nobody's"}
 
 
 def test_a_school_s_listing_is_never_hidden_whoever_it_belongs_to(charity: Organization) -> None:
@@ -111,7 +111,7 @@ def test_a_school_s_listing_is_never_hidden_whoever_it_belongs_to(charity: Organ
     club("A school", charity, kind=Kind.SETTING)
     club("Another", charity, kind=Kind.SETTING, checked_on=TODAY)
 
-    hide(today=TODAY)
+    hide_overdue(today=TODAY)
 
     assert hidden() == set()
 
@@ -121,12 +121,12 @@ def test_what_waits_for_us_is_never_hidden(charity: Organization, rule: ReviewRu
     waits, _ = club("Knots on Monday", charity), club("Knots on Tuesday", charity)
     club("Knots on Friday", charity, checked_on=TODAY)
     patch = Patch.objects.create(service=waits, sent_at=timezone.now())
-    assert waits not in plan(rule, today=TODAY).hides
-    assert "a change request is awaiting review" in [kept.why for kept in plan(rule, today=TODAY).keeps]
+    assert waits not in plan_hiding(rule, today=TODAY).hides
+    assert "a change request is awaiting review" in [kept.why for kept in plan_hiding(rule, today=TODAY).keeps]
 
     patch.closed_at = timezone.now()
     patch.save()
-    assert waits in plan(rule, today=TODAY).hides
+    assert waits in plan_hiding(rule, today=TODAY).hides
 
 
 def test_the_only_one_of_its_kind_about_a_topic_stays(charity: Organization, rule: ReviewRule) -> None:
@@ -134,12 +134,12 @@ def test_the_only_one_of_its_kind_about_a_topic_stays(charity: Organization, rul
     club("Old", charity)
     club("Travel", charity, topic="travel-and-transport")
 
-    found = plan(rule, today=TODAY)
-    hide(today=TODAY)
+    found = plan_hiding(rule, today=TODAY)
+    hide_overdue(today=TODAY)
 
     assert hidden() == {"Older"}  # of two, the last one stays
     assert {each.service.name for each in found.keeps} == {"Old", "Travel"}
-    hide(today=TODAY)
+    hide_overdue(today=TODAY)
     assert hidden() == {"Older"}
 
 
@@ -150,7 +150,7 @@ def test_the_plan_says_which_rows_and_searches_would_stand_empty(charity: Organi
     ServiceTerm.objects.create(service=one, term=Term.objects.get(code="autism"))
     club("Two", charity, checked_on=TODAY)
 
-    found = plan(rule, today=TODAY)
+    found = plan_hiding(rule, today=TODAY)
 
     assert [each.name for each in found.hides] == ["One"]
     assert [each.code for each in found.rows] == [row.code]
@@ -161,11 +161,11 @@ def test_the_plan_says_which_rows_and_searches_would_stand_empty(charity: Organi
 def test_switching_it_off_shows_everything_again(charity: Organization, rule: ReviewRule) -> None:
     club("One", charity)
     club("Two", charity, checked_on=TODAY)
-    hide(today=TODAY)
+    hide_overdue(today=TODAY)
     assert hidden() == {"One"}
 
     ReviewRule.objects.update(hides=False)
-    hide(today=TODAY)
+    hide_overdue(today=TODAY)
 
     assert hidden() == set()
 
@@ -173,11 +173,11 @@ def test_switching_it_off_shows_everything_again(charity: Organization, rule: Re
 def test_what_turns_out_to_be_the_council_s_comes_back(charity: Organization, rule: ReviewRule) -> None:
     club("One", charity)
     club("Two", charity, checked_on=TODAY)
-    hide(today=TODAY)
+    hide_overdue(today=TODAY)
 
     charity.sector = Sector.COUNCIL
     charity.save()
-    hide(today=TODAY)
+    hide_overdue(today=TODAY)
 
     assert hidden() == set()
 
@@ -185,12 +185,12 @@ def test_what_turns_out_to_be_the_council_s_comes_back(charity: Organization, ru
 def test_what_has_become_the_only_one_of_its_kind_comes_back(charity: Organization, rule: ReviewRule) -> None:
     club("One", charity)
     other = club("Two", charity, checked_on=TODAY)
-    hide(today=TODAY)
+    hide_overdue(today=TODAY)
     assert hidden() == {"One"}
 
     other.status = Status.DEFUNCT
     other.save()
-    hide(today=TODAY)
+    hide_overdue(today=TODAY)
 
     assert hidden() == set()
 
@@ -198,7 +198,7 @@ def test_what_has_become_the_only_one_of_its_kind_comes_back(charity: Organizati
 def test_what_a_milder_rule_does_not_hide_comes_back(editor: Client, rule: ReviewRule, charity: Organization) -> None:
     club("One", charity)
     club("Two", charity, checked_on=TODAY)
-    hide(today=TODAY)
+    hide_overdue(today=TODAY)
     address = reverse("review_rules:edit", args=[rule.pk])
 
     editor.post(address, form_of(editor, address) | {"days_to_hidden": "200", "has_read": "on"})

@@ -25,8 +25,8 @@ from localoffer.models import (
     Service,
     ServiceAtLocation,
 )
-from localoffer.reviews.actions.request import ask
-from localoffer.reviews.tokens import DAYS_GOOD, token_of
+from localoffer.reviews.actions.request import send_review_requests
+from localoffer.reviews.tokens import LINK_LIFETIME_DAYS, make_token
 from tests.localoffer.support.council import TODAY, way_in
 
 OURS = {"HTTP_ORIGIN": "http://testserver"}
@@ -41,7 +41,7 @@ def pool(council: None) -> Organization:
     )
     Service.objects.exclude(organization=found).update(checked_on=TODAY)
     ReviewSettings.objects.create(is_on=True, reply_to="offer@council.example")
-    ask(today=TODAY)
+    send_review_requests(today=TODAY)
     return found
 
 
@@ -172,7 +172,7 @@ def test_we_hear_what_has_changed_though_somebody_else_answered_since_the_page_w
 def test_the_next_e_mail_asks_only_about_what_is_left(client: Client, pool: Organization) -> None:
     client.post(address() + "send/", {f"answer-{key('Saturday swimming')}": "right"}, **OURS)
 
-    ask(today=TODAY + timedelta(days=14))
+    send_review_requests(today=TODAY + timedelta(days=14))
 
     assert len(mail.outbox) == 2
     assert "Swimming teachers" in mail.outbox[-1].body
@@ -196,12 +196,12 @@ def test_a_reminder_goes_to_the_address_that_an_editor_put_right(pool: Organizat
     ReviewSettings.objects.update(pauses_in_holidays=False)
     pool.email = "new-manager@quill.example"
     pool.save()
-    ask(today=TODAY + timedelta(days=14))
+    send_review_requests(today=TODAY + timedelta(days=14))
     assert mail.outbox[-1].to == ["new-manager@quill.example"]
 
     pool.email = ""
     pool.save()
-    ask(today=TODAY + timedelta(days=28))
+    send_review_requests(today=TODAY + timedelta(days=28))
     assert len(mail.outbox) == 2
     assert ReviewRequest.objects.get().call_reason == "no_address"
 
@@ -215,7 +215,7 @@ def test_a_link_ends_when_an_editor_puts_the_address_right_to_which_it_went(clie
     assert client.post(old + "send/", {"everything": "right"}, **OURS).status_code == 410
 
     ReviewSettings.objects.update(pauses_in_holidays=False)
-    ask(today=TODAY + timedelta(days=14))
+    send_review_requests(today=TODAY + timedelta(days=14))
     assert client.get(old).status_code == 410
     assert "Saturday swimming" in words(client)
 
@@ -258,15 +258,15 @@ def test_what_a_provider_sent_us_a_change_of_is_asked_about_once_we_have_decided
     client.post(address() + "send/", everything(client), **OURS)
     assert list(Service.objects.filter(confirmations__way="link")) == [teachers]
 
-    ask(today=TODAY)
+    send_review_requests(today=TODAY)
     assert not ReviewRequest.objects.open().exists()
     Patch.objects.filter(pk=sent.pk).update(closed_at=timezone.now())
-    ask(today=TODAY)
+    send_review_requests(today=TODAY)
     assert list(ReviewRequest.objects.open().get().unanswered()) == [swimming]
 
 
 def test_a_link_ends_after_its_last_day(client: Client, pool: Organization, settings) -> None:
-    settings.TODAY = TODAY + timedelta(days=DAYS_GOOD)
+    settings.TODAY = TODAY + timedelta(days=LINK_LIFETIME_DAYS)
     assert client.get(address()).status_code == 200
     settings.TODAY += timedelta(days=1)
 
@@ -276,7 +276,7 @@ def test_a_link_ends_after_its_last_day(client: Client, pool: Organization, sett
 
 def test_a_link_that_we_did_not_sign_is_none(client: Client, pool: Organization) -> None:
     link = ReviewLink.objects.get()
-    number, signature = token_of(link).split(".")
+    number, signature = make_token(link).split(".")
 
     for token in (number, f"{number}.{signature[:-1]}x", f"{'0' * 32}.{signature}", "no"):
         assert client.get(f"/local-offer/still-right/{token}/").status_code == 410

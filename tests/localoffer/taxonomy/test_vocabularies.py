@@ -35,8 +35,8 @@ from localoffer.models import (
     TermMerge,
     Vocabulary,
 )
-from localoffer.providers.editable_fields import read, with_parts
-from localoffer.providers.forms.change import changes_on
+from localoffer.providers.editable_fields import read, load_listing
+from localoffer.providers.forms.change import get_page_fields
 from localoffer.taxonomy.actions import merge, preview, undo
 from localoffer.taxonomy.admin import trees
 from localoffer.taxonomy.identifiers import term_id
@@ -301,7 +301,7 @@ def test_places_are_asked_about_a_point_of_access_that_an_editor_added(
 
     [not_asked] = [point for point, answer in getting_in(client, listing).items() if answer == "Not asked"]
     assert SAND in not_asked
-    assert SAND in [change.label for change in changes_on("access", with_parts(listing.pk))]
+    assert SAND in [change.label for change in get_page_fields("access", load_listing(listing.pk))]
     form = editor.get(reverse("location:edit", args=[listing.places.get().location_id])).content.decode()
     assert SAND in form
     assert "Autism" not in form
@@ -370,7 +370,7 @@ def test_a_point_of_access_that_is_merged_leads_to_the_other_with_all_that_is_kn
     again = a_beach("Rock pools", {"send": {"point": sand.code, "answer": "yes"}})
     assert getting_in(client, again)["Step-free way in"] == "Yes"
     waiting = f"access-{again.places.get().location_id.hex}-{sand.code}"
-    assert read(with_parts(again.pk), waiting) == {"answer": "yes", "words": ""}
+    assert read(load_listing(again.pk), waiting) == {"answer": "yes", "words": ""}
     restore(service=listing, at=before, by=keeper)
     assert {fact["send"]["point"] for fact in shared(client, listing)} == {"step_free"}
 
