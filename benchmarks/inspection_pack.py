@@ -24,7 +24,7 @@ WORDING = "That the board approve proposal {}, and receive a report on its cost 
 def generate(decisions: int) -> None:
     from django.utils import timezone
 
-    from governance.exports.minutes import begun
+    from governance.exports.minutes import generate_draft
     from governance.ledger import chain
     from governance.models import AgendaItem, Confirmation, Decision, Meeting, Minutes, Terms
     from governance.states import MeetingState, Outcome
@@ -55,7 +55,7 @@ def generate(decisions: int) -> None:
                     decision=decision, confirmed_by=officers.chair, confirmed_at=now, manner=Terms.Confirming.values[0]
                 )
                 chain.save_with_entry(confirmation, action="decision.confirmed", by=BY)
-            chain.save_with_entry(Minutes(meeting=meeting, text=begun(meeting), written_at=now), action="minutes.written", by=BY)
+            chain.save_with_entry(Minutes(meeting=meeting, text=generate_draft(meeting), written_at=now), action="minutes.written", by=BY)
 
 
 def main(decisions: int) -> None:

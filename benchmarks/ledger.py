@@ -79,7 +79,7 @@ def generate_rows(rng: random.Random) -> Iterator[tuple[str, str, dict[str, Any]
 def generate_export(entries: int) -> tuple[bytes, list[bytes]]:
     """Return an exported ledger and every byte string that is hashed in it."""
     rng = random.Random(SEED)
-    lines, hashed, previous = [], [], verify.BEFORE_THE_FIRST
+    lines, hashed, previous = [], [], verify.GENESIS_HASH
     for seq, (action, kind, row) in zip(range(1, entries + 1), generate_rows(rng), strict=False):
         payload = canonical({"row": row, "salt": f"{rng.getrandbits(128):032x}"})
         entry = {
@@ -133,7 +133,7 @@ def main(entries: int) -> None:
 
     leaves = [bytes.fromhex(entry_hash) for entry_hash in report.hashes]
     build_seconds, tree = timed(lambda: build_tree(leaves))
-    root_seconds, root = timed(lambda: verify.root_of(leaves))
+    root_seconds, root = timed(lambda: verify.merkle_root(leaves))
     assert root == tree.root()
     proof_seconds, _ = timed(lambda: [tree.inclusion(index) for index in range(0, entries, max(1, entries // 1000))])
     print(

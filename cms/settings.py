@@ -99,7 +99,7 @@ MIDDLEWARE = [
     "django.contrib.auth.middleware.AuthenticationMiddleware",
     "governance.middleware.PublicReadingMiddleware",
     "governance.middleware.OfficerReadingMiddleware",
-    "governance.middleware.KeptMiddleware",
+    "governance.middleware.PreservePostMiddleware",
     "django.contrib.messages.middleware.MessageMiddleware",
     "django.middleware.clickjacking.XFrameOptionsMiddleware",
     "csp.middleware.CSPMiddleware",

@@ -61,8 +61,8 @@ def permission_denied(request: HttpRequest, exception: Exception) -> HttpRespons
 @requires_csrf_token
 def csrf_failure(request: HttpRequest, reason: str = "") -> HttpResponse:
     """Handle a form submitted from an expired page or without cookies."""
-    if middleware.is_sent_here(request) and middleware.is_ours(request):
-        return middleware.kept(request)
+    if middleware.is_governance_post(request) and middleware.is_same_origin(request):
+        return middleware.session_expired(request)
     return HttpResponse(loader.render_to_string("403_form.html", request=request), status=403)
 
 

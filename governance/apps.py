@@ -12,14 +12,14 @@ class GovernanceConfig(AppConfig):
     verbose_name = "Governance"
 
     def ready(self) -> None:
-        from governance.checks import guards_stand
+        from governance.checks import check_triggers
         from governance.evidence.signal_handlers import copy_citations
         from governance.ledger import erasure_triggers
         from governance.ledger.actors import register_sqlite_functions
         from governance.signals import priority_copied
         from signpost import reserved_urls
 
-        checks.register(guards_stand, checks.Tags.database)
+        checks.register(check_triggers, checks.Tags.database)
         reserved_urls.register()
         connection_created.connect(register_sqlite_functions)
         connection_created.connect(erasure_triggers.register_sqlite_functions)

@@ -1,4 +1,4 @@
-"""What governance needs in an empty site: the guards of the record, and how long each class of it is kept."""
+"""Set up the database triggers and default governance data for a new site."""
 
 from governance.coproduction import actions as coproduction_actions
 from governance.data_protection.actions import dispose
@@ -8,7 +8,7 @@ from governance.ledger.actors import Command
 
 
 def set_up() -> None:
-    """Puts the guards and the rules in place; can be run again."""
+    """Install the triggers and create the default retention rules, groups and criteria. Idempotent."""
     triggers.install()
     dispose.enter_rules(by=Command("set_up"))
     coproduction_actions.create_default_groups(by=Command("set_up"))

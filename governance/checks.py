@@ -1,4 +1,4 @@
-"""System checks of the record: `manage.py check --database default` and every `migrate` run them."""
+"""Database system checks, run by `manage.py check --database default` and by `migrate`."""
 
 from collections.abc import Iterable
 from typing import Any
@@ -8,9 +8,10 @@ from django.core.checks import CheckMessage, Warning
 from governance.ledger import triggers
 
 
-def guards_stand(databases: Iterable[str] | None = None, **kwargs: Any) -> list[CheckMessage]:
-    """A warning for each table whose guard is missing or changed; not an error, which would keep
-    `migrate` from putting it back."""
+def check_triggers(databases: Iterable[str] | None = None, **kwargs: Any) -> list[CheckMessage]:
+    """Warn about each table whose triggers are missing or changed. An error would stop `migrate` from restoring
+    them.
+    """
     return [
         Warning(
             f"The guard of {table} does not stand: the record could be changed without a trace.",

@@ -15,16 +15,16 @@ from django.views.decorators.cache import never_cache
 from wagtail.admin.auth import permission_denied
 
 from governance.models.redaction.reader import as_officer, as_the_public
-from governance.public.slugs import Gone
+from governance.public.slugs import GoneError
 from governance.redaction import permissions as redaction_permissions
 from governance.redaction.permissions import OfficerReading
 
-SECTION = "governance_admin"
-_NOT_TYPED = ("csrfmiddlewaretoken",)
+ADMIN_NAMESPACE = "governance_admin"
+_EXCLUDED_FIELDS = ("csrfmiddlewaretoken",)
 
 
-class KeptMiddleware:
-    """Answers what is sent to the Governance section by somebody who is signed out."""
+class PreservePostMiddleware:
+    """Return a signed-out user's governance form data to them, instead of losing it in the redirect to sign in."""
 
     def __init__(self, get_response: Callable[[HttpRequest], HttpResponseBase]) -> None:
         self.get_response = get_response
@@ -33,39 +33,40 @@ class KeptMiddleware:
         return self.get_response(request)
 
     def process_view(self, request: HttpRequest, *view: Any) -> HttpResponse | None:
-        return kept(request) if is_sent_here(request) and not request.user.is_authenticated else None
+        return session_expired(request) if is_governance_post(request) and not request.user.is_authenticated else None
 
 
-def is_sent_here(request: HttpRequest) -> bool:
-    """Whether it is a form of the Governance section."""
+def is_governance_post(request: HttpRequest) -> bool:
     match = request.resolver_match
     if request.method != "POST" or match is None or not match.namespaces:
         return False
-    return SECTION in match.namespaces or match.func.__module__.startswith("governance.admin.")
+    return ADMIN_NAMESPACE in match.namespaces or match.func.__module__.startswith("governance.admin.")
 
 
-def is_ours(request: HttpRequest) -> bool:
-    """Whether a page of this site sent it: another site must not put words into an officer's form."""
+def is_same_origin(request: HttpRequest) -> bool:
+    """Return whether the request came from this site. Another site must not be able to prefill an officer's form."""
     return request.headers.get("Origin") == f"{request.scheme}://{request.get_host()}"
 
 
 @never_cache
-def kept(request: HttpRequest) -> HttpResponse:
-    """What was sent, to be copied and to be sent again."""
-    sent = [(name, value) for name, values in request.POST.lists() for value in values if name not in _NOT_TYPED]
-    # What somebody typed in words; the rest the form carries along.
-    typed = [(_label(name), value) for name, value in sent if " " in value.strip()]
-    context = {"sent": sent, "typed": typed, "files": bool(request.FILES), "address": request.path}
+def session_expired(request: HttpRequest) -> HttpResponse:
+    """Show the posted data, so that it can be copied or resubmitted."""
+    fields = [
+        (name, value) for name, values in request.POST.lists() for value in values if name not in _EXCLUDED_FIELDS
+    ]
+    # Only free text is displayed. The form carries every field.
+    text_fields = [(_label(name), value) for name, value in fields if " " in value.strip()]
+    context = {"sent": fields, "typed": text_fields, "files": bool(request.FILES), "address": request.path}
     return render(request, "governance/admin/session_expired.html", context, status=HTTPStatus.FORBIDDEN)
 
 
 def _label(name: str) -> str:
-    """The name of a field as somebody reads it: `item-5-minute_number` is “minute number”."""
+    """Turn a field name into a label: `item-5-minute_number` becomes “Minute number”."""
     return name.rpartition("-")[2].replace("_", " ").capitalize()
 
 
 class OfficerReadingMiddleware:
-    """Hides in every row of the record that an admin request loads what its account has no right to read."""
+    """In admin requests, redact from every loaded governance row whatever the user may not read."""
 
     def __init__(self, get_response: Callable[[HttpRequest], HttpResponseBase]) -> None:
         self.get_response = get_response
@@ -79,27 +80,31 @@ class OfficerReadingMiddleware:
     def process_view(
         self, request: HttpRequest, view: Any, args: Any, named: dict[str, Any]
     ) -> HttpResponseBase | None:
-        """Whatever is asked of a page that is private to them is refused, before anything says its title."""
+        """Deny any request for a page that is private to the user, before a view can reveal its title."""
         if not request.path_info.startswith(reverse("wagtailadmin_home")):
             return None
-        asked = {value for name, value in named.items() if "page" in name}
+        page_ids = {value for name, value in named.items() if "page" in name}
         if named.get("model_name") == "page":
-            asked |= {int(each) for each in request.GET.getlist("id") if each.isdecimal()}
-        asked = {each for each in asked if isinstance(each, int)}
+            page_ids |= {int(each) for each in request.GET.getlist("id") if each.isdecimal()}
+        page_ids = {each for each in page_ids if isinstance(each, int)}
         return (
-            permission_denied(request) if asked and asked & redaction_permissions.private_pages(request.user) else None
+            permission_denied(request)
+            if page_ids and page_ids & redaction_permissions.private_pages(request.user)
+            else None
         )
 
 
-# May be kept, but is not shown again before the site was asked (RFC 9111, section 5.2.2.4).
-ASK_AGAIN = "no-cache"
-# No row of the record is shown in one.
-PICTURES = "image/"
+# Responses may be stored but must be revalidated before reuse (RFC 9111, section 5.2.2.4).
+CACHE_CONTROL = "no-cache"
+# Images are exempt because they show no governance rows.
+IMAGE_TYPE_PREFIX = "image/"
 
 
 class PublicReadingMiddleware:
-    """Asks once a request what is withheld, hides it in every row of the record that the request loads, and lets nobody
-    on the way show the answer later without asking again: what is withheld is gone within a minute, copies too."""
+    """In public requests, redact every loaded governance row, looking up the redactions once.
+
+    Caches must revalidate each response, so that redacted text also disappears from cached copies within a minute.
+    """
 
     def __init__(self, get_response: Callable[[HttpRequest], HttpResponseBase]) -> None:
         self.get_response = get_response
@@ -109,10 +114,10 @@ class PublicReadingMiddleware:
             return self.get_response(request)
         with as_the_public():
             response = self.get_response(request)
-        if not response.get("Content-Type", "").startswith(PICTURES):
-            response.headers.setdefault("Cache-Control", ASK_AGAIN)
+        if not response.get("Content-Type", "").startswith(IMAGE_TYPE_PREFIX):
+            response.headers.setdefault("Cache-Control", CACHE_CONTROL)
         return response
 
     def process_exception(self, request: HttpRequest, exception: Exception) -> HttpResponse | None:
-        """An address that is withheld says that, and nothing of what stood there."""
-        return render(request, "410.html", status=410) if isinstance(exception, Gone) else None
+        """Return 410 for a redacted URL, without revealing what was there."""
+        return render(request, "410.html", status=410) if isinstance(exception, GoneError) else None

@@ -1,5 +1,4 @@
-"""Who may act for a body: authority is an appointment in force on the day. A group of the admin
-only gives the screens."""
+"""Authority to act for a body, which comes from a current appointment. Admin groups only grant access to the views."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -13,25 +12,25 @@ from governance.ledger.actors import Actor
 from governance.models import COUNCIL_WIDE, Appointment, Body, Person, Post, Terms
 from signpost.errors import ErrorDetail
 
-# What the screens of governance ask of an account.
+# The Django permission that the governance admin views require.
 PERMISSION = "governance.view_edition"
 
-# By person, post, body and day, what a page that reads has asked already.
-_known: ContextVar[dict[tuple[int, Post, int | None, date], bool] | None] = ContextVar("authority_known", default=None)
+# Results of `holds()`, keyed by person, post, body and date, while `cache_lookups()` is active.
+_cache: ContextVar[dict[tuple[int, Post, int | None, date], bool] | None] = ContextVar("authority_known", default=None)
 
 
 def holds(person: Person, *, post: Post, body: Body | None, on: date) -> bool:
-    """Whether `person` holds `post` at `body`, or for the whole council, on the day `on`."""
-    known, asked = _known.get(), (person.pk, post, body.pk if body else None, on)
-    if known is None:
+    """Return whether `person` holds `post` at `body`, or council-wide, on the date."""
+    cache, key = _cache.get(), (person.pk, post, body.pk if body else None, on)
+    if cache is None:
         return _holds(person, post=post, body=body, on=on)
-    if asked not in known:
-        known[asked] = _holds(person, post=post, body=body, on=on)
-    return known[asked]
+    if key not in cache:
+        cache[key] = _holds(person, post=post, body=body, on=on)
+    return cache[key]
 
 
-def shut_out(person: Person) -> str:
-    """Why somebody who holds a post cannot act in it on the screens, and who mends that; empty when they can."""
+def get_access_error(person: Person) -> str:
+    """Return the reason why a post holder cannot use the governance admin and how to fix it, or an empty string."""
     if person.user is None:
         return ErrorDetail(f"{person} cannot sign in. Link an account to them under “People”.", code="no_account")
     if not person.user.is_active:
@@ -50,45 +49,44 @@ def shut_out(person: Person) -> str:
 
 
 @contextmanager
-def asked_once() -> Iterator[None]:
-    """For a page that only reads and says of many things what may be done with them: who holds a post is looked up
-    once in it, and not for each of them."""
-    before = _known.set({})
+def cache_lookups() -> Iterator[None]:
+    """Cache the results of `holds()`. Use this only in read-only views that check many actions."""
+    token = _cache.set({})
     try:
         yield
     finally:
-        _known.reset(before)
+        _cache.reset(token)
 
 
 def _holds(person: Person, *, post: Post, body: Body | None, on: date) -> bool:
-    return _holding(post=post, body=body, on=on).filter(person=person).exists()
+    return _appointments(post=post, body=body, on=on).filter(person=person).exists()
 
 
 def has_held(person: Person, *, post: Post, body: Body, until: date) -> bool:
-    """Whether `person` held `post` at `body`, or for the whole council, on that day or some day before."""
+    """Return whether `person` held `post` at `body`, or council-wide, at any time up to `until`."""
     held = Appointment.objects.filter(person=person, post=post, valid_from__lte=until)
-    return held.filter(_at(body)).exists()
+    return held.filter(_at_body_or_council_wide(body)).exists()
 
 
 def holders(*, post: Post, body: Body, on: date) -> QuerySet[Person]:
-    """Everyone who holds `post` at `body`, or for the whole council, on the day `on`."""
-    return Person.objects.filter(appointments__in=_holding(post=post, body=body, on=on)).distinct()
+    """Return everyone who holds `post` at `body`, or council-wide, on the date."""
+    return Person.objects.filter(appointments__in=_appointments(post=post, body=body, on=on)).distinct()
 
 
 def has_clerk(body: Body, on: date) -> bool:
-    """Whether somebody who can sign in is clerk of the body."""
+    """Return whether the body has a clerk who can sign in."""
     return holders(post=Post.CLERK, body=body, on=on).filter(user__is_active=True).exists()
 
 
-def left_by_their_clerk(on: date) -> QuerySet[Body]:
-    """The bodies at work that had a clerk, and have none who can sign in."""
-    had_one = Body.objects.filter(appointments__post=Post.CLERK, terms__in=Terms.objects.on(on))
+def bodies_without_clerk(on: date) -> QuerySet[Body]:
+    """Return the active bodies that have had a clerk but now have none who can sign in."""
+    had_clerk = Body.objects.filter(appointments__post=Post.CLERK, terms__in=Terms.objects.on(on))
     clerks = Appointment.objects.on(on).filter(post=Post.CLERK, person__user__is_active=True)
-    return had_one.exclude(appointments__in=clerks).distinct().order_by("name")
+    return had_clerk.exclude(appointments__in=clerks).distinct().order_by("name")
 
 
-def lacks(person: Person, *, post: Post, body: Body, on: date) -> list[str]:
-    """Why `person` may not act in `post`: a sentence, or nothing."""
+def validate_post(person: Person, *, post: Post, body: Body, on: date) -> list[str]:
+    """Return an error unless `person` holds `post` at `body` on the date."""
     if holds(person, post=post, body=body, on=on):
         return []
     return [
@@ -110,10 +108,9 @@ def validate_partnership_officer(by: Actor) -> list[str]:
     return [ErrorDetail("Only a lead officer, clerk or scrutiny officer can do this.", code="not_partnership_officer")]
 
 
-def _holding(*, post: Post, body: Body | None, on: date) -> QuerySet[Appointment]:
-    return Appointment.objects.on(on).filter(_at(body), post=post)
+def _appointments(*, post: Post, body: Body | None, on: date) -> QuerySet[Appointment]:
+    return Appointment.objects.on(on).filter(_at_body_or_council_wide(body), post=post)
 
 
-def _at(body: Body | None) -> Q:
-    """At the body itself, or for the whole council."""
+def _at_body_or_council_wide(body: Body | None) -> Q:
     return Q(body=body) | Q(body=None, post__in=COUNCIL_WIDE)

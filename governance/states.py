@@ -1,5 +1,7 @@
-"""The states of the record, what may follow what and who brings it about: data, no code.
-`docs/governance.md` draws these tables, and a test compares the drawing."""
+"""The states of editions, submissions, meetings, conditions and call-ins, with their allowed transitions.
+
+The manual's state diagrams are generated from these tables, and a test keeps them in step.
+"""
 
 from dataclasses import dataclass
 
@@ -49,9 +51,9 @@ class Outcome(TextChoices):
     ENTERED_BY_MISTAKE = "entered_by_mistake", "Entered by mistake"
 
 
-# What somebody can resolve. That a decision was entered by mistake is said of the record: nothing was resolved.
+# Outcomes of a resolution. "Entered by mistake" describes the record, not something that was resolved.
 RESOLVABLE = tuple(each for each in Outcome if each != Outcome.ENTERED_BY_MISTAKE)
-# What grants what was asked, and what a text can be adopted or amended on.
+# Outcomes that grant the request, and on which a text can be adopted or amended.
 GRANTING = frozenset(
     {
         Outcome.APPROVED,
@@ -61,18 +63,18 @@ GRANTING = frozenset(
         Outcome.NOTED,
     }
 )
-# What a body can resolve on the motion to rescind: to note it decides nothing. One noted and confirmed before this was a
-# rule has its effect still, as the record says (`GRANTING`).
+# Outcomes of a motion to rescind. Noting it decides nothing, although an older rescission that was noted and
+# confirmed keeps its effect (see `GRANTING`).
 RESCINDING = frozenset({Outcome.APPROVED, Outcome.REJECTED})
-# What conditions can hang on.
+# Outcomes that can have conditions.
 CONDITIONAL = frozenset({Outcome.APPROVED_WITH_CONDITIONS, Outcome.AGREED_IN_PRINCIPLE})
-# By what a body gives power away.
+# Outcomes that can delegate authority.
 DELEGATING = frozenset({Outcome.APPROVED, Outcome.APPROVED_WITH_CONDITIONS})
 
-# What leaves a decision still to be taken, so that the notice given of it stands.
+# Outcomes that leave the decision still to be taken, so that its forward plan notice remains valid.
 STILL_TO_DECIDE = frozenset({Outcome.DEFERRED, Outcome.REFERRED_BACK, Outcome.ENTERED_BY_MISTAKE})
 
-# What a body short of its quorum may still do.
+# Outcomes available to an inquorate meeting.
 OUTCOMES_WITHOUT_QUORUM = frozenset({Outcome.NOTED, Outcome.DEFERRED})
 
 EDITION_TRANSITIONS: dict[EditionState, frozenset[EditionState]] = {
@@ -80,20 +82,21 @@ EDITION_TRANSITIONS: dict[EditionState, frozenset[EditionState]] = {
     EditionState.IN_GOVERNANCE: frozenset(
         {EditionState.ADOPTED, EditionState.DRAFTING, EditionState.REJECTED, EditionState.WITHDRAWN}
     ),
-    # Called in or rescinded before its day, it goes back to its bodies or its authors; a newer one may come before it.
+    # A call-in or rescission before the effective date returns it to its boards or authors. A newer edition may
+    # overtake it.
     EditionState.ADOPTED: frozenset(
         {EditionState.IN_FORCE, EditionState.IN_GOVERNANCE, EditionState.DRAFTING, EditionState.SUPERSEDED}
     ),
-    # A call-in that came in time may be entered after its day: it waits again, and the one before it is back.
+    # A call-in received in time may be recorded after the effective date. The previous edition is then restored.
     EditionState.IN_FORCE: frozenset({EditionState.SUPERSEDED, EditionState.LAPSED, EditionState.ADOPTED}),
     EditionState.SUPERSEDED: frozenset({EditionState.IN_FORCE}),
     EditionState.LAPSED: frozenset(),
-    # The minutes said so by mistake, or the body rescinded it.
+    # The minutes were corrected, or the body rescinded its decision.
     EditionState.WITHDRAWN: frozenset({EditionState.IN_GOVERNANCE, EditionState.DRAFTING}),
     EditionState.REJECTED: frozenset({EditionState.IN_GOVERNANCE, EditionState.DRAFTING}),
 }
 
-# Who brings a state about.
+# The actor or event that leads to each state.
 EDITION_OWNERS: dict[EditionState, str] = {
     EditionState.DRAFTING: (
         "the lead officer who takes it off its route, or the body that refers it back or rescinds its decision"
@@ -108,7 +111,7 @@ EDITION_OWNERS: dict[EditionState, str] = {
 }
 
 SUBMISSION_TRANSITIONS: dict[SubmissionState, frozenset[SubmissionState]] = {
-    # Decided from here only outside a meeting.
+    # It goes straight to "decided" only by a decision between meetings.
     SubmissionState.PROPOSED: frozenset(
         {SubmissionState.SCHEDULED, SubmissionState.DECIDED, SubmissionState.WITHDRAWN}
     ),
@@ -118,12 +121,12 @@ SUBMISSION_TRANSITIONS: dict[SubmissionState, frozenset[SubmissionState]] = {
     SubmissionState.PUBLISHED: frozenset(
         {SubmissionState.PROPOSED, SubmissionState.DECIDED, SubmissionState.WITHDRAWN}
     ),
-    # Noted or deferred only: it comes back to another meeting.
+    # Only after being noted or deferred, when it returns to another meeting.
     SubmissionState.DECIDED: frozenset({SubmissionState.PROPOSED}),
     SubmissionState.WITHDRAWN: frozenset(),
 }
 
-# On the agenda of a meeting that has not decided on it.
+# On an agenda and not decided yet.
 ON_AN_AGENDA = (SubmissionState.SCHEDULED, SubmissionState.PUBLISHED)
 
 SUBMISSION_OWNERS: dict[SubmissionState, str] = {
@@ -147,7 +150,7 @@ MEETING_TRANSITIONS: dict[MeetingState, frozenset[MeetingState]] = {
     MeetingState.PUBLISHED: frozenset(
         {MeetingState.HELD, MeetingState.INQUORATE, MeetingState.POSTPONED, MeetingState.CANCELLED}
     ),
-    # Back to before, where it was said by mistake.
+    # A meeting marked as held by mistake returns to its previous state.
     MeetingState.HELD: frozenset({MeetingState.ADJOURNED, MeetingState.SCHEDULED, MeetingState.PUBLISHED}),
     MeetingState.ADJOURNED: frozenset(),
     MeetingState.INQUORATE: frozenset(),
@@ -168,11 +171,11 @@ MEETING_OWNERS: dict[MeetingState, str] = {
 }
 
 
-# A meeting is convened, or entered afterwards from a paper that names it.
+# A meeting is either scheduled, or recorded afterwards from a historical source.
 MEETING_BEGINNINGS = (MeetingState.SCHEDULED, MeetingState.REPORTED)
-# What took place, so that what was decided there can be recorded.
+# The meeting took place, so its decisions can be recorded.
 HAS_MET = frozenset({MeetingState.HELD, MeetingState.ADJOURNED})
-# What may still be met on the day, and what was called off, so that its items wait for another day.
+# Meetings that can still be held, and those that were called off, whose items wait for another meeting.
 TO_COME = frozenset({MeetingState.SCHEDULED, MeetingState.PUBLISHED})
 CALLED_OFF = frozenset({MeetingState.CANCELLED, MeetingState.POSTPONED, MeetingState.INQUORATE})
 
@@ -182,7 +185,7 @@ class ItemState(TextChoices):
     TAKEN_OFF = "taken_off", "Removed from the agenda"
 
 
-# Until the agenda is out; afterwards a body records that an item is withdrawn.
+# An item can be removed until the agenda is published. After that, the body records it as withdrawn.
 ITEM_TRANSITIONS: dict[ItemState, frozenset[ItemState]] = {
     ItemState.LISTED: frozenset({ItemState.TAKEN_OFF}),
     ItemState.TAKEN_OFF: frozenset(),
@@ -200,10 +203,10 @@ class ConditionState(TextChoices):
     LAPSED = "lapsed", "Lapsed"
 
 
-# A condition is met by its discharging authority, or lapses when the decision it hangs on is rescinded.
+# A condition is met when its discharging authority signs it off, and lapses if its decision is rescinded.
 CONDITION_TRANSITIONS: dict[ConditionState, frozenset[ConditionState]] = {
     ConditionState.OPEN: frozenset({ConditionState.MET, ConditionState.LAPSED}),
-    # Taken back by the body, or corrected in its minutes.
+    # The body rescinded the discharge, or corrected its minutes.
     ConditionState.MET: frozenset({ConditionState.OPEN}),
     ConditionState.LAPSED: frozenset(),
 }
@@ -230,7 +233,7 @@ CALL_IN_TRANSITIONS: dict[CallInState, frozenset[CallInState]] = {
     CallInState.ACCEPTED: frozenset({CallInState.UPHELD, CallInState.REFERRED_BACK, CallInState.TO_COUNCIL}),
     CallInState.UPHELD: frozenset(),
     CallInState.REFERRED_BACK: frozenset(),
-    # Council lets it stand, or asks the decision-maker to decide again; it does not decide in its place.
+    # Full Council upholds the decision or refers it back. It cannot substitute its own decision.
     CallInState.TO_COUNCIL: frozenset({CallInState.UPHELD, CallInState.REFERRED_BACK}),
 }
 
@@ -246,8 +249,10 @@ CALL_IN_OWNERS: dict[CallInState, str] = {
 
 @dataclass(frozen=True, slots=True)
 class Transition:
-    """Something that happens to the record: who brings it about, by which function, which rule is asked first, and
-    what it leaves behind. Functions are named below `governance.`; what has no rule follows from what was judged."""
+    """An event, with its actor (`owner`), action function (`writes`), validator (`asks`) and what it records.
+
+    Function paths are relative to `governance.`. An event with no validator follows automatically from another one.
+    """
 
     number: str
     happens: str

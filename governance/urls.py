@@ -1,5 +1,4 @@
-"""The public addresses of governance. They stand before Wagtail's, so that no page in the tree can
-take the place of what the record says."""
+"""Public governance URLs. They are included before Wagtail's, so that no page can shadow them."""
 
 from django.urls import path, register_converter
 from django.urls.converters import StringConverter
@@ -20,7 +19,7 @@ from governance.public.views import (
 
 
 class Sha256:
-    """A SHA-256 in hexadecimal."""
+    """A path converter for a hexadecimal SHA-256 hash."""
 
     regex = "[0-9a-f]{64}"
 

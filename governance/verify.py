@@ -29,20 +29,20 @@ import sys
 from decimal import Decimal
 from typing import Any
 
-HASHED = ("version", "seq", "at", "actor", "action", "subject", "payload_digest", "previous")
-BEFORE_THE_FIRST = "0" * 64
-WHOLE, BROKEN, UNREADABLE = 0, 1, 2
+HASHED_FIELDS = ("version", "seq", "at", "actor", "action", "subject", "payload_digest", "previous")
+GENESIS_HASH = "0" * 64
+EXIT_OK, EXIT_INVALID, EXIT_UNREADABLE = 0, 1, 2
 
 SHA256 = re.compile(r"[0-9a-f]{64}")
 INSTANT = re.compile(r"[0-9]{4}-[01][0-9]-[0-3][0-9]T[0-2][0-9]:[0-5][0-9]:[0-5][0-9]\.[0-9]{6}Z")
 
 
-class Wrong(Exception):
-    """A sentence that says what does not hold."""
+class InvalidDataError(Exception):
+    """Some data is malformed. The message continues a sentence that names the data."""
 
 
-class Unreadable(Exception):
-    """There is nothing that could be checked."""
+class UnreadableError(Exception):
+    """The input cannot be read or checked."""
 
 
 def main(arguments: list[str] | None = None) -> int:
@@ -65,70 +65,69 @@ def main(arguments: list[str] | None = None) -> int:
     if options.text and options.record is None:
         parser.error("--text goes with --record")
     try:
-        findings, verdict = answer(options)
-    except Unreadable as why:
-        findings, verdict = None, str(why)
+        findings, verdict = run_checks(options)
+    except UnreadableError as error:
+        findings, verdict = None, str(error)
     for line in (*(findings or ()), verdict):
-        say(line)
-    return UNREADABLE if findings is None else BROKEN if findings else WHOLE
+        print_line(line)
+    return EXIT_UNREADABLE if findings is None else EXIT_INVALID if findings else EXIT_OK
 
 
-def answer(options: argparse.Namespace) -> tuple[list[str], str]:
-    """What was found, in sentences, and what that comes to."""
+def run_checks(options: argparse.Namespace) -> tuple[list[str], str]:
+    """Run the check that the options select, and return its findings and verdict."""
     keys = [Key(text) for text in options.key]
     if options.record is not None:
-        held = held_elsewhere(options.checkpoint)
-        if isinstance(held, str):
-            raise Unreadable(
+        trusted = load_trusted_checkpoint(options.checkpoint)
+        if isinstance(trusted, str):
+            raise UnreadableError(
                 "The head of a chain shows whether an exported ledger is whole, not whether one decision is in it. Give "
                 "the checkpoint: a file, or its line in the minutes."
             )
-        data = read(options.record)
-        findings, verdict = check_record(data, held, keys)
-        written = f" {write_text(record_of(data), options.text)}" if options.text and not findings else ""
+        data = read_file(options.record)
+        findings, verdict = check_record(data, trusted, keys)
+        written = f" {write_text(parse_record(data), options.text)}" if options.text and not findings else ""
         return findings, verdict + written
     if options.extends:
-        old, new = (Checkpoint(read(path)) for path in options.extends)
-        return check_extension(old, new, read(options.file), keys)
-    held = held_elsewhere(options.checkpoint)
-    report = check(read(options.file), held)
-    if isinstance(held, Checkpoint):
-        report.findings.extend(unsigned(held, keys))
+        old, new = (Checkpoint(read_file(path)) for path in options.extends)
+        return check_extension(old, new, read_file(options.file), keys)
+    trusted = load_trusted_checkpoint(options.checkpoint)
+    report = check(read_file(options.file), trusted)
+    if isinstance(trusted, Checkpoint):
+        report.findings.extend(check_signatures(trusted, keys))
     return report.findings, report.verdict()
 
 
-def say(line: str) -> None:
-    """Prints a line, on a terminal that cannot show all of its characters as well."""
+def print_line(line: str) -> None:
+    """Print a line, escaping control characters and any that the terminal cannot encode."""
     encoding = sys.stdout.encoding or "ascii"
-    line = "".join(each if each.isprintable() else repr(each)[1:-1] for each in line)
+    line = "".join(character if character.isprintable() else repr(character)[1:-1] for character in line)
     sys.stdout.write(line.encode(encoding, "backslashreplace").decode(encoding) + "\n")
 
 
-def read(path: str) -> bytes:
+def read_file(path: str) -> bytes:
     try:
         with open(path, "rb") as file:
             return file.read()
     except OSError as error:
-        raise Unreadable(f"{path} cannot be read: {error.strerror}.") from error
+        raise UnreadableError(f"{path} cannot be read: {error.strerror}.") from error
 
 
-def held_elsewhere(text: str | None) -> "Checkpoint | str | None":
-    """What was given as a checkpoint: a head or a line of the minutes as it stands, anything else as the name of a
-    file."""
+def load_trusted_checkpoint(text: str | None) -> "Checkpoint | str | None":
+    """Interpret `--checkpoint` as a head hash, a line from the minutes, or otherwise a file name."""
     if text is None or SHA256.fullmatch(text):
         return text
     printed = Checkpoint.PRINTED.fullmatch(text.strip())
-    return Checkpoint("".join(part + "\n" for part in printed.groups()).encode() if printed else read(text))
+    return Checkpoint("".join(part + "\n" for part in printed.groups()).encode() if printed else read_file(text))
 
 
-# An exported ledger
+# Verifying an exported ledger
 
 
 class Report:
     def __init__(self) -> None:
         self.findings: list[str] = []
         self.entries = 0
-        self.head: str | None = BEFORE_THE_FIRST  # None after an entry that cannot be read
+        self.head: str | None = GENESIS_HASH  # None after an entry that cannot be read
         self.hashes: list[str] = []
 
     def verdict(self) -> str:
@@ -139,26 +138,26 @@ class Report:
 
 
 def check(data: bytes, checkpoint: "Checkpoint | str | None" = None) -> Report:
-    """Everything that is wrong with an export, given as bytes."""
+    """Check an export, optionally against a trusted checkpoint or head hash."""
     if isinstance(checkpoint, str) and not SHA256.fullmatch(checkpoint):
-        raise Unreadable("The checkpoint is not the head of a chain: that is 64 of the characters 0-9 and a-f.")
+        raise UnreadableError("The checkpoint is not the head of a chain: that is 64 of the characters 0-9 and a-f.")
     if not data or data.isspace():
-        raise Unreadable("The file is empty.")
+        raise UnreadableError("The file is empty.")
     if b"{" not in data:
-        raise Unreadable("This is not an exported ledger.")
+        raise UnreadableError("This is not an exported ledger.")
     report = Report()
     lines = data.split(b"\n")
     rest = lines.pop()
     if rest:
         report.findings.append("The file does not end with the end of a line: something was cut off or added.")
         lines.append(rest)
-    check_entries(report, lines[:-1], Forms())
+    check_entries(report, lines[:-1], LinePatterns())
     check_last_line(report, lines[-1], len(lines), data)
     if isinstance(checkpoint, Checkpoint):
-        report.findings.extend(not_contained(checkpoint, report.hashes, "The checkpoint that you hold"))
-    elif checkpoint == BEFORE_THE_FIRST and report.hashes:
+        report.findings.extend(check_checkpoint_root(checkpoint, report.hashes, "The checkpoint that you hold"))
+    elif checkpoint == GENESIS_HASH and report.hashes:
         report.findings.append("The checkpoint that you hold is unknown: 64 zeros stand for no entry of any ledger.")
-    elif checkpoint is not None and checkpoint not in [BEFORE_THE_FIRST, *report.hashes]:
+    elif checkpoint is not None and checkpoint not in [GENESIS_HASH, *report.hashes]:
         report.findings.append(f"The checkpoint that you hold is not in this ledger. {REWRITTEN}")
     return report
 
@@ -166,13 +165,16 @@ def check(data: bytes, checkpoint: "Checkpoint | str | None" = None) -> Report:
 REWRITTEN = "Either it is another ledger’s, or this one was written anew after the checkpoint was made."
 
 
-def check_entries(report: Report, lines: list[bytes], forms: "Forms") -> None:
-    """All lines before the last. Most are written like one that was read in full before: then comparing
-    a few bytes and two hashes says as much as reading them in full, which is for the others."""
-    hashing, head = hashlib.sha256, BEFORE_THE_FIRST.encode()
+def check_entries(report: Report, lines: list[bytes], patterns: "LinePatterns") -> None:
+    """Check every line but the last.
+
+    A line that matches a learned pattern needs only a few byte comparisons and two hashes, which proves as much as
+    parsing it. Other lines are parsed in full.
+    """
+    hashing, head = hashlib.sha256, GENESIS_HASH.encode()
     for number, line in enumerate(lines, start=1):
-        if found := forms.match(line):
-            before, own, payload, after, payload_digest, previous, seq = found.groups()
+        if match := patterns.match(line):
+            before, own, payload, after, payload_digest, previous, seq = match.groups()
             hash_ = own.decode()
             if (
                 previous == head
@@ -188,21 +190,21 @@ def check_entries(report: Report, lines: list[bytes], forms: "Forms") -> None:
         entry = check_entry(report, number, line)
         head = (report.head or "").encode()
         if entry:
-            forms.learn(line, entry)
+            patterns.learn(line, entry)
 
 
 def check_entry(report: Report, number: int, line: bytes) -> dict[str, Any] | None:
-    """One line before the last: an entry, and how it follows on the one before. Returns it if it is one."""
+    """Parse and check one entry and its link to the previous one. Return the entry, or None if it is malformed."""
     try:
-        entry = exact(line)
-    except Wrong as why:
-        report.findings.append(f"Line {number}, which should be entry {report.entries + 1}, {why}")
+        entry = parse_canonical(line)
+    except InvalidDataError as error:
+        report.findings.append(f"Line {number}, which should be entry {report.entries + 1}, {error}")
         report.entries += 1
         report.head = None
         return None
     expected = report.entries + 1
     name = describe(entry, expected)
-    problem = form_of_entry(entry)
+    problem = validate_entry_format(entry)
     if problem:
         report.findings.append(f"{name} {problem}")
         report.entries += 1
@@ -210,8 +212,8 @@ def check_entry(report: Report, number: int, line: bytes) -> dict[str, Any] | No
         return None
     seq = entry["seq"]
     if seq != expected:
-        report.findings.append(order_broken(seq, expected, number))
-    report.findings.extend(f"{name} {fault}" for fault in faults_of_entry(entry))
+        report.findings.append(describe_sequence_error(seq, expected, number))
+    report.findings.extend(f"{name} {message}" for message in check_entry_hashes(entry))
     if report.head is not None and entry["previous"] != report.head:
         report.findings.append(f"{name} does not follow on the entry before it: one was changed, removed or moved.")
     report.entries = max(report.entries, seq)
@@ -220,17 +222,17 @@ def check_entry(report: Report, number: int, line: bytes) -> dict[str, Any] | No
     return entry
 
 
-def faults_of_entry(entry: dict[str, Any]) -> list[str]:
-    """How an entry differs from what was entered, each to be read after its name."""
-    faults = []
-    if sha256(canonical({key: entry[key] for key in HASHED})) != entry["hash"]:
-        faults.append("was changed: its hash does not fit what it says.")
+def check_entry_hashes(entry: dict[str, Any]) -> list[str]:
+    """Return the entry's hash errors, worded to follow its name."""
+    errors = []
+    if sha256(canonical({key: entry[key] for key in HASHED_FIELDS})) != entry["hash"]:
+        errors.append("was changed: its hash does not fit what it says.")
     if "payload" in entry and sha256(canonical(entry["payload"])) != entry["payload_digest"]:
-        faults.append("was changed: what it recorded is not what was entered at the time.")
-    return faults
+        errors.append("was changed: what it recorded is not what was entered at the time.")
+    return errors
 
 
-def order_broken(seq: int, expected: int, number: int) -> str:
+def describe_sequence_error(seq: int, expected: int, number: int) -> str:
     if seq == expected + 1:
         return f"Entry {expected} is missing: line {number} is entry {seq}."
     if seq > expected:
@@ -239,18 +241,18 @@ def order_broken(seq: int, expected: int, number: int) -> str:
 
 
 def check_last_line(report: Report, line: bytes, number: int, data: bytes) -> None:
-    """The line that ends an export: it holds the count, the head and the hash of all bytes before it."""
+    """Check the trailer, which holds the entry count, the head and the hash of all preceding bytes."""
     name = f"The last line ({number})"
     try:
-        last = exact(line)
-    except Wrong as why:
-        report.findings.append(f"{name} {why}")
+        last = parse_canonical(line)
+    except InvalidDataError as error:
+        report.findings.append(f"{name} {error}")
         return
     if not isinstance(last, dict) or set(last) != {"checkpoint", "file_sha256", "hash"}:
         report.findings.append(f"{name} is not the checkpoint that ends an export: the end of the file was cut off.")
         return
     inner = last["checkpoint"]
-    if not isinstance(inner, dict) or set(inner) != {"at", "count", "head"} or not form_of_last_line(last, inner):
+    if not isinstance(inner, dict) or set(inner) != {"at", "count", "head"} or not is_valid_trailer(last, inner):
         report.findings.append(f"{name} is not a checkpoint as exports have it.")
         return
     if sha256(canonical({"checkpoint": inner, "file_sha256": last["file_sha256"]})) != last["hash"]:
@@ -265,20 +267,20 @@ def check_last_line(report: Report, line: bytes, number: int, data: bytes) -> No
 
 
 def describe(entry: Any, expected: int) -> str:
-    """How a person finds the entry: its number and, where they can be read, what it is about."""
-    if isinstance(entry, dict) and is_plain(entry.get("action")) and is_plain(entry.get("subject")):
+    """Return a label for the entry: its number and, if readable, its action and subject."""
+    if isinstance(entry, dict) and is_printable_ascii(entry.get("action")) and is_printable_ascii(entry.get("subject")):
         number = entry["seq"] if type(entry.get("seq")) is int else expected
         return f"Entry {number} ({entry['action']} of {entry['subject']})"
     return f"Entry {expected}"
 
 
-def form_of_entry(entry: Any) -> str:
-    """What is wrong with the keys and types of an entry, or nothing."""
+def validate_entry_format(entry: Any) -> str:
+    """Return an error about the entry's keys or types, or an empty string."""
     if not isinstance(entry, dict):
         return "is not an entry of a ledger."
     if "checkpoint" in entry:
         return "is a checkpoint, which only the last line is: something was added after it."
-    keys = {*HASHED, "hash"}
+    keys = {*HASHED_FIELDS, "hash"}
     if set(entry) not in ({*keys, "payload"}, {*keys, "withheld"}):
         return "does not have the parts that an entry has."
     numbers = all(type(entry[key]) is int and entry[key] > 0 for key in ("version", "seq"))
@@ -295,7 +297,7 @@ def form_of_entry(entry: Any) -> str:
     return ""
 
 
-def form_of_last_line(last: dict[str, Any], inner: dict[str, Any]) -> bool:
+def is_valid_trailer(last: dict[str, Any], inner: dict[str, Any]) -> bool:
     return (
         type(inner["count"]) is int
         and type(inner["at"]) is str
@@ -308,8 +310,7 @@ def is_sha256(value: Any) -> bool:
     return type(value) is str and SHA256.fullmatch(value) is not None
 
 
-def is_plain(value: Any) -> bool:
-    """Whether it can be shown on any terminal."""
+def is_printable_ascii(value: Any) -> bool:
     return type(value) is str and value.isascii() and value.isprintable()
 
 
@@ -321,26 +322,28 @@ def sha256(data: "bytes | memoryview") -> str:
     return hashlib.sha256(data).hexdigest()
 
 
-# How lines are written, without reading each
+# Fast path: matching lines without parsing them
 
 
-class Forms:
-    """The forms of lines seen so far. A form is a canonical entry whose numbers, words and short lists are
-    left open to others in canonical form: a line that fits it differs in these alone, so it is canonical
-    as well, and has every part of an entry in its right kind."""
+class LinePatterns:
+    """Regular expressions learned from the lines parsed so far.
+
+    Each is a canonical entry with wildcards for canonical numbers, strings and flat lists. A line that matches is
+    therefore also canonical, and has all the fields of an entry with the right types.
+    """
 
     PLAIN = r'[^"\\\x00-\x1f]*'
     ESCAPED = r'\\(?:["\\bfnrt]|u00(?:0[0-7bef]|1[0-9a-f]))'
-    # Most have nothing escaped, and those are quicker to tell by a form of their own.
+    # Most strings have no escapes, and matching those separately is faster.
     STRING = rf'(?:"{PLAIN}"|"{PLAIN}(?:{ESCAPED}{PLAIN})+")'
-    # Every integer of 15 digits is a double; longer ones are left to who reads in full, and so are fractions.
+    # Every 15-digit integer is exact as a double. Longer integers and fractions are left to the full parser.
     INTEGER = r"-?[1-9][0-9]{0,14}|0"
     SIMPLE = rf"(?:{STRING}|{INTEGER}|true|false|null)"
     LIST = rf"\[(?:{SIMPLE}(?:,{SIMPLE})*)?\]"
     WORD = r'"[^"\\\x00-\x1f]+"'
     DIGEST = r'"([0-9a-f]{64})"'
-    # A form is made for the lines of an action when so many had to be read in full, and not without end:
-    # making one takes as long as reading twenty lines.
+    # Learn a pattern after every EACH fully parsed lines of an action, up to MOST patterns. Compiling one takes as
+    # long as parsing 20 lines.
     EACH, MOST = 20, 400
 
     def __init__(self) -> None:
@@ -349,14 +352,14 @@ class Forms:
         self.made = 0
 
     def match(self, line: bytes) -> "re.Match[bytes] | None":
-        """The parts of the line: before the hash, hash, payload, after it, digest, previous, number."""
-        for form in self.known.get(line[: line.find(b",")], ()):
-            if found := form.fullmatch(line):
-                return found if is_utf8(line) else None
+        """Match a line. The groups are: text before the hash, hash, payload, text after it, digest, previous, seq."""
+        for pattern in self.known.get(line[: line.find(b",")], ()):
+            if result := pattern.fullmatch(line):
+                return result if is_utf8(line) else None
         return None
 
     def learn(self, line: bytes, entry: dict[str, Any]) -> None:
-        """Takes note of an entry that was read in full."""
+        """Count a fully parsed entry, and learn its pattern if one is due."""
         action = line[: line.find(b",")]
         self.read[action] = read = self.read.get(action, 0) + 1
         if "payload" in entry and read % self.EACH == 0 and self.made < self.MOST:
@@ -373,7 +376,7 @@ class Forms:
         )
 
     def of(self, value: Any) -> str:
-        """The form of a value. What it is made of stands as it is where it is an object; all else is open."""
+        """Return the pattern for a value. Object keys and nesting are fixed, and everything else is a wildcard."""
         if isinstance(value, dict):
             return self.members({key: self.of(each) for key, each in value.items()})
         if isinstance(value, list):
@@ -386,8 +389,8 @@ class Forms:
         return f"(?:{self.STRING}|null)" if isinstance(value, str) else self.SIMPLE
 
     def members(self, forms: dict[str, str]) -> str:
-        ordered = sorted(forms, key=by_utf16)
-        return r"\{" + ",".join(f"{re.escape(text_of(key))}:{forms[key]}" for key in ordered) + r"\}"
+        ordered = sorted(forms, key=utf16_sort_key)
+        return r"\{" + ",".join(f"{re.escape(serialize(key))}:{forms[key]}" for key in ordered) + r"\}"
 
 
 def is_utf8(data: bytes) -> bool:
@@ -397,40 +400,39 @@ def is_utf8(data: bytes) -> bool:
         return False
 
 
-# One decision alone
+# Verifying a single decision
 
 
 def check_record(data: bytes, held: "Checkpoint | None", keys: "list[Key]") -> tuple[list[str], str]:
-    """A decision as it was downloaded: whether it says what its entry in the ledger says, and whether that
-    entry is in the ledger that its checkpoint stands for."""
-    record = record_of(data)
+    """Check that a downloaded decision matches its ledger entry, and that its checkpoint includes that entry."""
+    record = parse_record(data)
     entry = record.get("entry")
     if entry is None:
-        raise Unreadable("This decision carries no entry of a ledger, so there is nothing to check it by.")
-    if problem := form_of_entry(entry):
-        raise Unreadable(f"The ledger’s entry of this decision {problem}")
+        raise UnreadableError("This decision carries no entry of a ledger, so there is nothing to check it by.")
+    if problem := validate_entry_format(entry):
+        raise UnreadableError(f"The ledger’s entry of this decision {problem}")
     name = describe(entry, entry["seq"])
-    findings = [f"{name} {fault}" for fault in faults_of_entry(entry)]
-    findings += disagreements(record, entry) + not_the_text(record)
+    findings = [f"{name} {message}" for message in check_entry_hashes(entry)]
+    findings += compare_with_entry(record, entry) + check_text(record)
     proof = record.get("proof")
     checkpoint = None
     if proof is not None:
-        checkpoint = Checkpoint(text_in(proof, "checkpoint").encode())
-        findings += not_proven(entry, proof, checkpoint)
-        findings += unsigned(checkpoint, keys)
-        findings += not_the_same(checkpoint, held) if held else []
+        checkpoint = Checkpoint(get_proof_field(proof, "checkpoint").encode())
+        findings += check_inclusion(entry, proof, checkpoint)
+        findings += check_signatures(checkpoint, keys)
+        findings += compare_checkpoints(checkpoint, held) if held else []
     if findings:
         return (
             findings,
             f"This record of decision {record.get('id')} is BROKEN: {len(findings)} of its parts do not hold.",
         )
     if checkpoint is None:
-        raise Unreadable(
+        raise UnreadableError(
             f"{name} holds in itself, but no checkpoint covers it yet, so nothing proves that it is in the ledger."
         )
     where = f"entry {entry['seq']} of {checkpoint.size} in the ledger {checkpoint.origin}"
     if "withheld" in entry:
-        raise Unreadable(
+        raise UnreadableError(
             f"This decision is {where}, and what it says is withheld ({entry['withheld']}), "
             "so nobody can compare the one with the other."
         )
@@ -441,67 +443,68 @@ def check_record(data: bytes, held: "Checkpoint | None", keys: "list[Key]") -> t
     return (
         [],
         f"The record is whole: decision {record['id']} says what was entered on {entry['at'][:10]} as {where}."
-        f" {word_on_text(record)}{trust}",
+        f" {describe_text_check(record)}{trust}",
     )
 
 
-def word_on_text(record: dict[str, Any]) -> str:
-    """What was found of the text in a record that is whole."""
+def describe_text_check(record: dict[str, Any]) -> str:
     if "exact_text" in record:
         return "The text in it is the one that was decided."
     return "It carries no text, so there is none to compare."
 
 
-def record_of(data: bytes) -> dict[str, Any]:
+def parse_record(data: bytes) -> dict[str, Any]:
     try:
-        record = json.loads(data.decode("utf-8"), object_pairs_hook=without_doubles, parse_constant=refuse)
+        record = json.loads(
+            data.decode("utf-8"), object_pairs_hook=reject_duplicate_keys, parse_constant=reject_constant
+        )
     except (ValueError, RecursionError):
-        raise Unreadable("This is not the record of a decision: it is no JSON.") from None
+        raise UnreadableError("This is not the record of a decision: it is no JSON.") from None
     if not isinstance(record, dict):
-        raise Unreadable("This is not the record of a decision.")
+        raise UnreadableError("This is not the record of a decision.")
     return record
 
 
-def disagreements(record: dict[str, Any], entry: dict[str, Any]) -> list[str]:
-    """What the record says otherwise than its entry. `since` and `notice` tell what came later, which no
-    entry of the decision could have held."""
-    faults = []
+def compare_with_entry(record: dict[str, Any], entry: dict[str, Any]) -> list[str]:
+    """Return the differences between a record and its entry. `since` and `notice` describe later events and are
+    skipped.
+    """
+    errors = []
     if record.get("record") != entry["hash"]:
-        faults.append("It names another entry than the one it carries.")
+        errors.append("It names another entry than the one it carries.")
     if entry["subject"] != f"decision:{record.get('id')}" or not entry["action"].startswith("decision."):
-        faults.append(f"Entry {entry['seq']} is about {entry['subject']}, not about this decision.")
+        errors.append(f"Entry {entry['seq']} is about {entry['subject']}, not about this decision.")
     if "withheld" in entry:
-        return faults
-    for field, entered in reading_of(entry["payload"]).items():
-        if field not in record and entered is not None:
-            faults.append(f"It leaves out what was entered under “{field.replace('_', ' ')}”.")
-        elif not same(record.get(field), entered):
-            faults.append(f"Its text under “{field.replace('_', ' ')}” differs from what was entered.")
+        return errors
+    for field, expected in get_expected_fields(entry["payload"]).items():
+        if field not in record and expected is not None:
+            errors.append(f"It leaves out what was entered under “{field.replace('_', ' ')}”.")
+        elif not is_same_json(record.get(field), expected):
+            errors.append(f"Its text under “{field.replace('_', ' ')}” differs from what was entered.")
     row = entry["payload"]["row"]
     optional = ("reasons", "alternatives", "minute_number", "source", "shortfalls", "shortfall_reason")
-    for field in optional:  # where the record says them
-        if field in record and field in row and not same(record[field], row[field]):
-            faults.append(f"Its text under “{field.replace('_', ' ')}” differs from what was entered.")
-    return faults
+    for field in optional:  # compared only if present
+        if field in record and field in row and not is_same_json(record[field], row[field]):
+            errors.append(f"Its text under “{field.replace('_', ' ')}” differs from what was entered.")
+    return errors
 
 
-def not_the_text(record: dict[str, Any]) -> list[str]:
-    """Whether the text that the record carries, if it does, has the fingerprint of the one that was decided."""
+def check_text(record: dict[str, Any]) -> list[str]:
+    """Check that the record's text, if it has any, matches the decided fingerprint."""
     if "exact_text" not in record:
         return []
     text = record["exact_text"]
     try:
-        found = sha256(canonical(text | {"html": sha256(text["html"].encode())}))
+        fingerprint = sha256(canonical(text | {"html": sha256(text["html"].encode())}))
     except (AttributeError, KeyError, TypeError, ValueError):
-        raise Unreadable("The text of this decision cannot be read.") from None
-    if found != record.get("fingerprint"):
+        raise UnreadableError("The text of this decision cannot be read.") from None
+    if fingerprint != record.get("fingerprint"):
         return ["The text in it is not the one that was decided: its fingerprint is another."]
     return []
 
 
 def write_text(record: dict[str, Any], path: str) -> str:
-    """Writes the text that was decided, if the record carries it, as a page that any browser shows. Returns what is to be
-    said of that."""
+    """Write the record's text, if it has any, as an HTML page. Return a status message."""
     if "exact_text" not in record:
         return f"There was no text to write to {path}."
     title = html.escape(str(record["exact_text"].get("content", {}).get("title", record.get("title"))))
@@ -514,12 +517,14 @@ def write_text(record: dict[str, Any], path: str) -> str:
     return f"The text was written to {path}."
 
 
-def reading_of(payload: dict[str, Any]) -> dict[str, Any]:
-    """What the record of a decision must say, by what was entered: the row of the decision, and beside it
-    what the row knows only by number. Entries made before that was so do not hold the latter."""
-    row, beside = payload.get("row"), payload.get("reads", {})
-    if not isinstance(row, dict) or not isinstance(beside, dict):
-        raise Unreadable("The ledger’s entry of this decision holds no decision.")
+def get_expected_fields(payload: dict[str, Any]) -> dict[str, Any]:
+    """Return the values that the record must have, from the entry's row and its `reads`.
+
+    `reads` holds the values behind the row's foreign keys. Older entries do not have it.
+    """
+    row, related = payload.get("row"), payload.get("reads", {})
+    if not isinstance(row, dict) or not isinstance(related, dict):
+        raise UnreadableError("The ledger’s entry of this decision holds no decision.")
     try:
         return {
             "id": row["id"],
@@ -529,21 +534,21 @@ def reading_of(payload: dict[str, Any]) -> dict[str, Any]:
             "wording": row["wording"] or "not stated",
             "basis": row["basis"],
             "quorum": row["quorum"],
-            **beside,
+            **related,
         }
     except KeyError as missing:
-        raise Unreadable(f"The ledger’s entry of this decision does not hold its {missing.args[0]}.") from None
+        raise UnreadableError(f"The ledger’s entry of this decision does not hold its {missing.args[0]}.") from None
 
 
-def same(one: Any, other: Any) -> bool:
+def is_same_json(one: Any, other: Any) -> bool:
     try:
         return canonical(one) == canonical(other)
     except ValueError:
         return False
 
 
-def not_proven(entry: dict[str, Any], proof: Any, checkpoint: "Checkpoint") -> list[str]:
-    """Whether the path leads from the entry to the checkpoint (RFC 9162, 2.1.3.2)."""
+def check_inclusion(entry: dict[str, Any], proof: Any, checkpoint: "Checkpoint") -> list[str]:
+    """Check the inclusion proof from the entry to the checkpoint (RFC 9162, 2.1.3.2)."""
     index = proof.get("index")
     if type(index) is not int or index != entry["seq"] - 1:
         return [f"The proof is for another entry than number {entry['seq']}."]
@@ -551,53 +556,52 @@ def not_proven(entry: dict[str, Any], proof: Any, checkpoint: "Checkpoint") -> l
         return [f"The checkpoint speaks of {checkpoint.size} entries, and this is entry {entry['seq']}."]
     hashes = proof.get("hashes")
     try:
-        path = [decoded(text, 32) for text in hashes] if isinstance(hashes, list) else None
-    except Wrong:
+        path = [decode_base64(text, 32) for text in hashes] if isinstance(hashes, list) else None
+    except InvalidDataError:
         path = None
     if path is None:
-        raise Unreadable("The proof of this decision cannot be read.")
-    if root_by_path(leaf_hash(bytes.fromhex(entry["hash"])), index, checkpoint.size, path) != checkpoint.root:
+        raise UnreadableError("The proof of this decision cannot be read.")
+    if root_from_path(leaf_hash(bytes.fromhex(entry["hash"])), index, checkpoint.size, path) != checkpoint.root:
         return [
             "The proof does not lead from the entry to the checkpoint: the ledger that it stands for holds no such entry."
         ]
     return []
 
 
-def not_the_same(carried: "Checkpoint", held: "Checkpoint") -> list[str]:
-    if carried.origin == held.origin and carried.size != held.size:
-        raise Unreadable(
-            f"The checkpoint that you hold speaks of {held.size} entries, and this record’s of {carried.size}. "
-            f"Download the record again with ?checkpoint={held.size} at the end of its address."
+def compare_checkpoints(carried: "Checkpoint", trusted: "Checkpoint") -> list[str]:
+    if carried.origin == trusted.origin and carried.size != trusted.size:
+        raise UnreadableError(
+            f"The checkpoint that you hold speaks of {trusted.size} entries, and this record’s of {carried.size}. "
+            f"Download the record again with ?checkpoint={trusted.size} at the end of its address."
         )
-    if carried.body != held.body:
+    if carried.body != trusted.body:
         return [f"The checkpoint that you hold is not the one that this record carries. {REWRITTEN}"]
     return []
 
 
-def text_in(proof: Any, key: str) -> str:
+def get_proof_field(proof: Any, key: str) -> str:
     if not isinstance(proof, dict) or not isinstance(proof.get(key), str):
-        raise Unreadable("The proof of this decision cannot be read.")
+        raise UnreadableError("The proof of this decision cannot be read.")
     return proof[key]
 
 
-# A later checkpoint and an earlier one
+# Verifying that one checkpoint extends another
 
 
 def check_extension(old: "Checkpoint", new: "Checkpoint", data: bytes, keys: "list[Key]") -> tuple[list[str], str]:
-    """Whether the ledger that `new` stands for begins with all that `old` stood for: by an export, or by the
-    proof that comes with a checkpoint in the mail (in the form of C2SP tlog-witness)."""
-    findings = unsigned(old, keys) + unsigned(new, keys)
+    """Check that `new` extends `old`, using an export or an emailed consistency proof (C2SP tlog-witness format)."""
+    findings = check_signatures(old, keys) + check_signatures(new, keys)
     if old.origin != new.origin:
         findings.append(f"They are of two ledgers: {old.origin} and {new.origin}.")
     if old.size > new.size:
         findings.append(f"The older one speaks of {old.size} entries, the newer one of only {new.size}.")
     elif data.startswith(b"old "):
-        findings += not_joined(old, new, data)
+        findings += check_consistency_proof(old, new, data)
     else:
         report = check(data)
         findings += report.findings
-        findings += not_contained(old, report.hashes, "The older checkpoint")
-        findings += not_contained(new, report.hashes, "The newer checkpoint")
+        findings += check_checkpoint_root(old, report.hashes, "The older checkpoint")
+        findings += check_checkpoint_root(new, report.hashes, "The newer checkpoint")
     if findings:
         return findings, "It is BROKEN: nothing shows that the newer checkpoint contains the older one."
     return (
@@ -606,12 +610,12 @@ def check_extension(old: "Checkpoint", new: "Checkpoint", data: bytes, keys: "li
     )
 
 
-def not_joined(old: "Checkpoint", new: "Checkpoint", proof: bytes) -> list[str]:
+def check_consistency_proof(old: "Checkpoint", new: "Checkpoint", proof: bytes) -> list[str]:
     try:
         first, *lines = proof.decode().partition("\n\n")[0].splitlines()
-        size, path = int(first.removeprefix("old ")), [decoded(line, 32) for line in lines]
-    except (ValueError, Wrong):
-        raise Unreadable("The proof between the two checkpoints cannot be read.") from None
+        size, path = int(first.removeprefix("old ")), [decode_base64(line, 32) for line in lines]
+    except (ValueError, InvalidDataError):
+        raise UnreadableError("The proof between the two checkpoints cannot be read.") from None
     if size != old.size:
         return [f"The proof begins at {size} entries, and the older checkpoint speaks of {old.size}."]
     if not is_consistent(old.size, old.root, new.size, new.root, path):
@@ -619,13 +623,13 @@ def not_joined(old: "Checkpoint", new: "Checkpoint", proof: bytes) -> list[str]:
     return []
 
 
-def not_contained(checkpoint: "Checkpoint", hashes: list[str], name: str) -> list[str]:
-    """Whether a ledger with these entries contains what the checkpoint stands for."""
+def check_checkpoint_root(checkpoint: "Checkpoint", hashes: list[str], name: str) -> list[str]:
+    """Check that the checkpoint's root matches the first of these entry hashes."""
     if checkpoint.size > len(hashes):
         return [
             f"{name} speaks of {checkpoint.size} entries, and there are {len(hashes)}: some were cut off. {REWRITTEN}"
         ]
-    if root_of([bytes.fromhex(each) for each in hashes[: checkpoint.size]]) != checkpoint.root:
+    if merkle_root([bytes.fromhex(each) for each in hashes[: checkpoint.size]]) != checkpoint.root:
         return [f"{name} is not of this ledger. {REWRITTEN}"]
     return []
 
@@ -639,20 +643,19 @@ def node_hash(left: bytes, right: bytes) -> bytes:
     return hashlib.sha256(b"\x01" + left + right).digest()
 
 
-def root_of(leaves: list[bytes]) -> bytes:
-    """The Merkle tree hash of the leaves' data. Pairs are joined level by level; one without a partner
-    goes up as it is."""
+def merkle_root(leaves: list[bytes]) -> bytes:
+    """Return the Merkle tree hash of the leaves. An unpaired node is promoted to the next level unchanged."""
     if not leaves:
         return hashlib.sha256(b"").digest()
     level = [leaf_hash(data) for data in leaves]
     while len(level) > 1:
-        alone = level[-1:] if len(level) % 2 else []
-        level = [node_hash(left, right) for left, right in zip(level[::2], level[1::2], strict=False)] + alone
+        unpaired = level[-1:] if len(level) % 2 else []
+        level = [node_hash(left, right) for left, right in zip(level[::2], level[1::2], strict=False)] + unpaired
     return level[0]
 
 
-def root_by_path(node: bytes, index: int, size: int, path: list[bytes]) -> bytes | None:
-    """The root that a leaf's audit path leads to; None if the path is too long or too short."""
+def root_from_path(node: bytes, index: int, size: int, path: list[bytes]) -> bytes | None:
+    """Return the root that a leaf's audit path leads to, or None if the path has the wrong length."""
     last = size - 1
     for sibling in path:
         if last == 0:
@@ -668,9 +671,9 @@ def root_by_path(node: bytes, index: int, size: int, path: list[bytes]) -> bytes
 
 
 def is_consistent(old: int, old_root: bytes, new: int, new_root: bytes, path: list[bytes]) -> bool:
-    """Whether the path shows that a tree of `new` leaves begins with those of the old one (RFC 9162, 2.1.4.2)."""
+    """Return whether the path proves that the new tree extends the old one (RFC 9162, 2.1.4.2)."""
     if old in (0, new):
-        return not path and (old_root == new_root if old else old_root == root_of([]))
+        return not path and (old_root == new_root if old else old_root == merkle_root([]))
     index, last = old - 1, new - 1
     while index % 2:
         index, last = index // 2, last // 2
@@ -695,11 +698,11 @@ def is_consistent(old: int, old_root: bytes, new: int, new_root: bytes, path: li
 
 
 class Checkpoint:
-    """A checkpoint of C2SP tlog-checkpoint: its `body` is what is signed. It may bear no signature at all."""
+    """A C2SP tlog-checkpoint. `body` is the signed text. Signatures are optional."""
 
     FORM = re.compile(r"([^\n]+)\n(0|[1-9][0-9]{0,17})\n([^\n]+)\n(?:[^\n]+\n)*")
     SIGNATURE = re.compile(r"— ([^\s+]+) ([A-Za-z0-9+/=]+)")
-    # The same in one line, as minutes have it.
+    # The one-line format printed in minutes.
     PRINTED = re.compile(r"(\S+) +(0|[1-9][0-9]{0,17}) +([A-Za-z0-9+/]{43}=)")
 
     def __init__(self, data: bytes) -> None:
@@ -711,64 +714,68 @@ class Checkpoint:
             signed = [self.SIGNATURE.fullmatch(line) for line in lines]
             if form is None or not all(signed):
                 raise ValueError
-            self.origin, self.size, self.root = form[1], int(form[2]), decoded(form[3], 32)
-            self.signatures = [(each[1], decoded(each[2])) for each in signed if each]
-        except (ValueError, Wrong):
-            raise Unreadable(
+            self.origin, self.size, self.root = form[1], int(form[2]), decode_base64(form[3], 32)
+            self.signatures = [(each[1], decode_base64(each[2])) for each in signed if each]
+        except (ValueError, InvalidDataError):
+            raise UnreadableError(
                 "The checkpoint cannot be read: it is a text of the ledger’s name, a number of entries and a hash, "
                 "and below an empty line the signatures; or the 64 characters of a head of the chain."
             ) from None
 
 
 class Key:
-    """A public key as `NAME+HASH+KEY` (a verifier key of C2SP signed-note): Ed25519 for a note's text, or for
-    a witness's dated cosignature (C2SP tlog-cosignature)."""
+    """A C2SP signed-note verifier key, `NAME+HASH+KEY`.
+
+    It is an Ed25519 key for either a note's text or a witness's timestamped cosignature (C2SP tlog-cosignature).
+    """
 
     NOTE, COSIGNATURE = 1, 4
 
     def __init__(self, text: str) -> None:
         try:
             self.name, number, key = text.strip().split("+", 2)
-            material = decoded(key, 33)
+            material = decode_base64(key, 33)
             self.number, self.kind, self.public = bytes.fromhex(number), material[0], material[1:]
             hashed = hashlib.sha256(self.name.encode() + b"\n" + material).digest()[:4]
             if hashed != self.number or self.kind not in (self.NOTE, self.COSIGNATURE):
                 raise ValueError
-        except (ValueError, Wrong):
-            raise Unreadable(
+        except (ValueError, InvalidDataError):
+            raise UnreadableError(
                 f"{text} is not a key: that is NAME+HASH+KEY, as `manage.py ledger key` prints it."
             ) from None
 
     def signed(self, checkpoint: Checkpoint) -> bool | None:
-        """Whether this key made a signature that the checkpoint bears; None if it bears none in its name."""
-        made = [sig[4:] for name, sig in checkpoint.signatures if name == self.name and sig[:4] == self.number]
-        return any(self.fits(signature, checkpoint.body.encode()) for signature in made) if made else None
+        """Return whether the checkpoint has a valid signature by this key, or None if it has none under this key's
+        name.
+        """
+        signatures = [sig[4:] for name, sig in checkpoint.signatures if name == self.name and sig[:4] == self.number]
+        return any(self.fits(signature, checkpoint.body.encode()) for signature in signatures) if signatures else None
 
     def fits(self, signature: bytes, body: bytes) -> bool:
         if self.kind == self.COSIGNATURE:
             time, signature = int.from_bytes(signature[:8], "big"), signature[8:]
             body = b"cosignature/v1\ntime %d\n%s" % (time, body)
-        return ed25519_holds(self.public, body, signature)
+        return ed25519_verify(self.public, body, signature)
 
 
-def unsigned(checkpoint: Checkpoint, keys: list[Key]) -> list[str]:
-    """By whom of those who must have signed a checkpoint it is not signed."""
+def check_signatures(checkpoint: Checkpoint, keys: list[Key]) -> list[str]:
+    """Return an error for each required key that has not validly signed the checkpoint."""
     sentences = {
         None: "The checkpoint over {} entries does not bear the signature of {}.",
         False: "The signature of {1} on the checkpoint over {0} entries does not fit: either was changed since.",
     }
-    found = [(key, key.signed(checkpoint)) for key in keys]
-    return [sentences[holds].format(checkpoint.size, key.name) for key, holds in found if not holds]
+    results = [(key, key.signed(checkpoint)) for key in keys]
+    return [sentences[is_valid].format(checkpoint.size, key.name) for key, is_valid in results if not is_valid]
 
 
-def decoded(text: Any, length: int | None = None) -> bytes:
-    """The bytes of a base64 text that is written in the one way in which it can be."""
+def decode_base64(text: Any, length: int | None = None) -> bytes:
+    """Decode canonical base64, optionally requiring a length in bytes."""
     try:
         data = base64.b64decode(text, validate=True)
     except (binascii.Error, TypeError, ValueError):
-        raise Wrong("is not base64.") from None
+        raise InvalidDataError("is not base64.") from None
     if base64.b64encode(data).decode() != text or length not in (None, len(data)):
-        raise Wrong("is not base64.")
+        raise InvalidDataError("is not base64.")
     return data
 
 
@@ -782,19 +789,19 @@ BASE_Y = 4 * pow(5, -1, P) % P
 Point = tuple[int, int, int, int]
 
 
-def ed25519_holds(public: bytes, message: bytes, signature: bytes) -> bool:
-    key, commitment = point(public), point(signature[:32])
+def ed25519_verify(public: bytes, message: bytes, signature: bytes) -> bool:
+    key, commitment = decode_point(public), decode_point(signature[:32])
     scalar = int.from_bytes(signature[32:], "little")
     if key is None or commitment is None or len(signature) != 64 or scalar >= ORDER:
         return False
     challenge = int.from_bytes(hashlib.sha512(signature[:32] + public + message).digest(), "little") % ORDER
-    base = point(BASE_Y.to_bytes(32, "little"))
-    left, right = times(scalar, base), sum_of(commitment, times(challenge, key))
+    base = decode_point(BASE_Y.to_bytes(32, "little"))
+    left, right = point_multiply(scalar, base), point_add(commitment, point_multiply(challenge, key))
     return (left[0] * right[2] - right[0] * left[2]) % P == 0 and (left[1] * right[2] - right[1] * left[2]) % P == 0
 
 
-def point(data: bytes) -> "Point | None":
-    """A point from its y and the sign of its x (5.1.3); None if there is none."""
+def decode_point(data: bytes) -> "Point | None":
+    """Decode a point from y and the sign of x (RFC 8032, 5.1.3). Return None if it is invalid."""
     number = int.from_bytes(data, "little")
     y, sign = number % 2**255, number >> 255
     if len(data) != 32 or y >= P:
@@ -809,58 +816,62 @@ def point(data: bytes) -> "Point | None":
     return x, y, 1, x * y % P
 
 
-def sum_of(one: Point, other: Point) -> Point:
+def point_add(one: Point, other: Point) -> Point:
     a, b = (one[1] - one[0]) * (other[1] - other[0]), (one[1] + one[0]) * (other[1] + other[0])
     c, d = 2 * one[3] * other[3] * D, 2 * one[2] * other[2]
     e, f, g, h = b - a, d - c, d + c, b + a
     return e * f % P, g * h % P, f * g % P, e * h % P
 
 
-def times(scalar: int, point: "Point | None") -> Point:
+def point_multiply(scalar: int, point: "Point | None") -> Point:
     total: Point = (0, 1, 1, 0)
     while scalar and point:
         if scalar % 2:
-            total = sum_of(total, point)
-        point, scalar = sum_of(point, point), scalar // 2
+            total = point_add(total, point)
+        point, scalar = point_add(point, point), scalar // 2
     return total
 
 
 # Canonical JSON
 
 
-def exact(line: bytes) -> Any:
-    """What a line says, if it is written in the one way in which it can be written."""
+def parse_canonical(line: bytes) -> Any:
+    """Parse a line of JSON. Raise InvalidDataError unless it is in canonical form."""
     try:
-        value = json.loads(line.decode("utf-8"), object_pairs_hook=without_doubles, parse_constant=refuse)
+        value = json.loads(
+            line.decode("utf-8"), object_pairs_hook=reject_duplicate_keys, parse_constant=reject_constant
+        )
         written = canonical(value)
     except (ValueError, RecursionError):  # UnicodeDecodeError and JSONDecodeError are ValueErrors
-        raise Wrong("was damaged: it cannot be read any more.") from None
+        raise InvalidDataError("was damaged: it cannot be read any more.") from None
     if written != line:
-        raise Wrong("is not written as the ledger writes: at least one of its characters was changed or added.")
+        raise InvalidDataError(
+            "is not written as the ledger writes: at least one of its characters was changed or added."
+        )
     return value
 
 
-def without_doubles(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
-    found = dict(pairs)
-    if len(found) != len(pairs):
+def reject_duplicate_keys(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
+    result = dict(pairs)
+    if len(result) != len(pairs):
         raise ValueError("the same name twice")
-    return found
+    return result
 
 
-def refuse(name: str) -> Any:
+def reject_constant(name: str) -> Any:
     raise ValueError(f"{name} is not JSON")
 
 
 def canonical(value: Any) -> bytes:
-    """RFC 8785: keys in the order of their UTF-16 units, no spaces, numbers as ECMAScript writes them."""
-    return text_of(value).encode("utf-8")
+    """Serialize as RFC 8785 JSON: keys in UTF-16 order, no whitespace, and ECMAScript number formatting."""
+    return serialize(value).encode("utf-8")
 
 
-def by_utf16(key: str) -> bytes:
+def utf16_sort_key(key: str) -> bytes:
     return key.encode("utf-16-be")
 
 
-def text_of(value: Any) -> str:
+def serialize(value: Any) -> str:
     if value is None or isinstance(value, bool):
         return {None: "null", True: "true", False: "false"}[value]
     if isinstance(value, str):
@@ -870,16 +881,16 @@ def text_of(value: Any) -> str:
             return str(value)
         if value.bit_length() > 1023:
             raise ValueError("too large for JSON")
-        return number(float(value))
+        return serialize_number(float(value))
     if isinstance(value, float):
-        return number(value)
+        return serialize_number(value)
     if isinstance(value, list):
-        return "[" + ",".join(map(text_of, value)) + "]"
-    ordered = sorted(value, key=by_utf16)
-    return "{" + ",".join(f"{text_of(key)}:{text_of(value[key])}" for key in ordered) + "}"
+        return "[" + ",".join(map(serialize, value)) + "]"
+    ordered = sorted(value, key=utf16_sort_key)
+    return "{" + ",".join(f"{serialize(key)}:{serialize(value[key])}" for key in ordered) + "}"
 
 
-def number(value: float) -> str:
+def serialize_number(value: float) -> str:
     if value - value != 0:
         raise ValueError("not a number")
     if value == 0:

@@ -1,4 +1,4 @@
-"""Registers the Governance section with Wagtail's admin, and nothing else."""
+"""Register the governance views, menus and permissions with the Wagtail admin."""
 
 from typing import Any
 
@@ -22,7 +22,7 @@ from governance.consultations.actions.comments import RELEASE_LOG_ACTION
 from governance.documents import attachments, permissions
 from governance.redaction import permissions as redaction_permissions
 
-# Of exactly that class: Wagtail registers its own, perhaps later.
+# Use `exact_class`, because Wagtail may register its own policy later.
 register_permission_policy(Page, permissions.PagePolicy(Page))
 register_permission_policy(get_document_model(), attachments.policy(), exact_class=True)
 
@@ -40,12 +40,12 @@ hooks.register("register_admin_menu_item", menu.information_governance_menu)
 
 
 @hooks.register("construct_page_chooser_queryset")
-def pages_to_choose(pages: QuerySet, request: HttpRequest) -> QuerySet:
+def exclude_private_pages(pages: QuerySet, request: HttpRequest) -> QuerySet:
     return pages.exclude(pk__in=redaction_permissions.private_pages(request.user))
 
 
 @hooks.register("construct_admin_api", order=100)
-def documents_for_choosing(router: Any) -> None:
+def register_documents_endpoint(router: Any) -> None:
     router.register_endpoint("documents", attachments.RestrictedDocumentsAdminAPIViewSet)
 
 

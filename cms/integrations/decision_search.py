@@ -70,7 +70,7 @@ def build_document(decision: Decision) -> SearchDocument:
         id=f"{PREFIX}{decision.pk}",
         kind="decision",
         url=decision.get_absolute_url(),
-        title=decision_presenters.read(decision).heading,
+        title=decision_presenters.build_page(decision).heading,
         summary=decision.wording,
         other_names=edition.document.title if edition else "",
         terms=decision.body.name,

@@ -16,7 +16,7 @@ from governance.documents import approval_status
 from governance.documents.actions import editions
 from governance.exceptions import ActionError
 from governance.exports import letterhead, outline
-from governance.exports.registry import FORMS
+from governance.exports.registry import FORMATS
 from governance.ledger.actors import System
 from governance.models import Document, Edition
 from governance.states import EditionState
@@ -26,7 +26,7 @@ from localoffer.reports.governance_port import NotPlacedError, ApprovalStatus
 
 # The system creates the draft, and the document's lead officer submits it.
 BY = System("local-offer")
-PDF = FORMS["pdf"]
+PDF = FORMATS["pdf"]
 
 
 def register() -> None:
@@ -86,7 +86,7 @@ class GovernanceBoards:
         if not PDF.is_possible():
             return None
         parts = tuple(element for part in paper.parts for element in _to_outline(part))
-        return PDF.written(outline.Outline(paper.title, paper.subtitle, parts, standing), letterhead.of(request))
+        return PDF.written(outline.Outline(paper.title, paper.subtitle, parts, standing), letterhead.get_letterhead(request))
 
     def can_print(self) -> bool:
         return PDF.is_possible()

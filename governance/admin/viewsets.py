@@ -204,7 +204,7 @@ class BodyInspect(Inspect):
 def _access_problem(appointment: Appointment, today: date) -> str:
     """Return the reason why the holder cannot act in this post, if any. Responders use their own page."""
     is_over = appointment.valid_to is not None and appointment.valid_to < today
-    return "" if is_over or appointment.post == Post.RESPONDER else permissions.shut_out(appointment.person)
+    return "" if is_over or appointment.post == Post.RESPONDER else permissions.get_access_error(appointment.person)
 
 
 class RegisterForm(WagtailAdminModelForm):

@@ -9,7 +9,7 @@ from typing import Any
 from django.db.models import Model, Q
 
 from governance.audit.event_text import EVENT_TEXT
-from governance.audit.field_changes import Changed, Line, Names, between
+from governance.audit.field_changes import FieldChange, Line, RelatedNames, diff_rows
 from governance.ledger import registry as ledger_registry
 from governance.models import Appointment, Attendance, LedgerEntry, Membership, Person
 from governance.models.redaction.columns import ERASED
@@ -34,7 +34,7 @@ def sentences(entries: Iterable[LedgerEntry]) -> list[Line]:
     ]
 
 
-def _changes(listed: list[LedgerEntry]) -> dict[int, tuple[Changed, ...]]:
+def _changes(listed: list[LedgerEntry]) -> dict[int, tuple[FieldChange, ...]]:
     """Return the fields that each entry changed, keyed by entry number."""
     subjects = {entry.subject for entry in listed}
     with_payload = LedgerEntry.objects.filter(subject__in=subjects, payload__isnull=False)
@@ -50,8 +50,8 @@ def _changes(listed: list[LedgerEntry]) -> dict[int, tuple[Changed, ...]]:
             if seq in wanted and subject in last:
                 pairs[seq] = (model, last[subject], row)
             last[subject] = row
-    names = Names((model, row) for model, before, after in pairs.values() for row in (before, after))
-    return {seq: between(model, before, after, names) for seq, (model, before, after) in pairs.items()}
+    names = RelatedNames((model, row) for model, before, after in pairs.values() for row in (before, after))
+    return {seq: diff_rows(model, before, after, names) for seq, (model, before, after) in pairs.items()}
 
 
 def _sentence(entry: LedgerEntry, row: Model | None, people: dict[str, str], payload: dict[str, Any]) -> str:

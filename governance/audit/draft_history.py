@@ -9,7 +9,7 @@ from django.utils.text import get_text_list
 from wagtail.models import PageLogEntry
 
 from governance.audit.field_changes import Line
-from governance.audit.record_history import SOMEONE
+from governance.audit.record_history import UNKNOWN_USER
 from governance.models import Edition
 
 # The ledger records these events itself.
@@ -45,7 +45,7 @@ def fold_saves(history: list[Line]) -> list[Line]:
 
 
 def _line(entry: PageLogEntry) -> Line:
-    who = (entry.user.get_full_name() or str(entry.user)) if entry.user else SOMEONE
+    who = (entry.user.get_full_name() or str(entry.user)) if entry.user else UNKNOWN_USER
     if entry.action == "wagtail.edit":
         return DraftSave(0, entry.timestamp, f"{who} saved the draft.", author=who)
     if entry.action == "wagtail.create":

@@ -1,5 +1,4 @@
-"""What happened to a row, as a line that anyone can read, and what changed in it: “place: from “Room 2” to “Council
-House””."""
+"""Timeline lines, and the field changes shown with them, such as “place: from “Room 2” to “Council House””."""
 
 from collections import defaultdict
 from collections.abc import Iterable
@@ -15,14 +14,14 @@ from governance.documents.text_diff import Words, words_between
 from governance.ledger.canonical_json import canonical
 from governance.models.base import Ledgered
 
-# From here on a text is shown by the words that went and came, not twice.
-LONG = 60
-NOTHING = "blank"
+# Texts longer than this are shown as a word diff.
+WORD_DIFF_THRESHOLD = 60
+BLANK = "blank"
 
 
 @dataclass(frozen=True, slots=True)
-class Changed:
-    """One column: what it is called, what it said and says. A long text has its words instead."""
+class FieldChange:
+    """One field's label and its old and new values. For a long text, `words` holds a word diff."""
 
     label: str
     before: str
@@ -31,25 +30,26 @@ class Changed:
 
     @property
     def sentence(self) -> str:
-        """The same as text alone."""
         return f"{self.label}: from “{self.before}” to “{self.after}”"
 
 
 @dataclass(frozen=True, slots=True)
 class Line:
-    """One thing that happened. `seq` is the number of its entry; 0 for what stands in no ledger."""
+    """One event in a timeline. `seq` is its ledger entry number, or 0 if it is not from the ledger."""
 
     seq: int
     at: datetime
     sentence: str
     why: str = ""
     subject: str = ""
-    changes: tuple[Changed, ...] = ()
+    changes: tuple[FieldChange, ...] = ()
 
 
-class Names:
-    """What related rows of the record are called, for many changes at once: a query a model. Others, such as a page or
-    its revision, have their numbers: what they are called may say what its reader may not read."""
+class RelatedNames:
+    """Display names of related ledgered rows, loaded with one query for each model.
+
+    Other rows, such as pages and revisions, are shown by ID, because their titles may be hidden from the reader.
+    """
 
     def __init__(self, found: Iterable[tuple[type[Model], dict[str, Any]]]) -> None:
         wanted: dict[type[Model], set[Any]] = defaultdict(set)
@@ -68,28 +68,32 @@ class Names:
         return self._names.get(field.related_model, {}).get(pk, f"number {pk}")
 
 
-def between(model: type[Model], before: dict[str, Any], after: dict[str, Any], names: Names) -> tuple[Changed, ...]:
-    """The columns that differ between two rows as they were entered. A column that one of them does not know came or
-    went with a migration and says nothing, nor does one that only follows from another."""
-    found = []
+def diff_rows(
+    model: type[Model], before: dict[str, Any], after: dict[str, Any], names: RelatedNames
+) -> tuple[FieldChange, ...]:
+    """Return the fields that differ between two recorded states of a row.
+
+    Derived fields are ignored, as are fields that one state lacks because a migration added or removed them.
+    """
+    changes = []
     for field in model._meta.concrete_fields:
         name = field.attname
         if field.editable and name in before and name in after and canonical(before[name]) != canonical(after[name]):
-            found.append(_changed(field, before[name], after[name], names))
-    return tuple(found)
+            changes.append(_build_change(field, before[name], after[name], names))
+    return tuple(changes)
 
 
-def _changed(field: Field, before: Any, after: Any, names: Names) -> Changed:
+def _build_change(field: Field, before: Any, after: Any, names: RelatedNames) -> FieldChange:
     label = str(field.verbose_name)
-    old, new = (said(field, value, names) for value in (before, after))
-    is_long = min(len(old), len(new)) > LONG
-    return Changed(label, old, new, words_between(old, new) if is_long else ())
+    old, new = (display_value(field, value, names) for value in (before, after))
+    is_long = min(len(old), len(new)) > WORD_DIFF_THRESHOLD
+    return FieldChange(label, old, new, words_between(old, new) if is_long else ())
 
 
-def said(field: Field, value: Any, names: Names) -> str:
-    """A value as people say it."""
+def display_value(field: Field, value: Any, names: RelatedNames) -> str:
+    """Format a recorded value for display."""
     if value is None or value == "" or value == [] or value == {}:
-        return NOTHING
+        return BLANK
     if isinstance(value, dict) and set(value) == {"salted"}:
         return "personal data (not stored in the audit trail)"
     if isinstance(field, ForeignKey):

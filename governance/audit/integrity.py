@@ -1,6 +1,9 @@
-"""Whether the record is whole: the chain in itself and against each checkpoint made of it, each row and the
-newest line of its history against its last entry, the kept files against their hashes. Pages that say something else than the pin in force are differences, not
-breakage: the public reads the pin."""
+"""The integrity check.
+
+It checks the hash chain and its checkpoints, each row and its latest history record against its last ledger entry,
+and stored files against their hashes. A page that differs from its adopted snapshot is reported but is not a
+failure, because the public sees the snapshot.
+"""
 
 import hashlib
 import json
@@ -27,13 +30,13 @@ from governance.verify import is_sha256
 
 @dataclass(frozen=True, slots=True)
 class Report:
-    """What was found, in sentences. `entries` counts the chain, `head` is its last hash."""
+    """The result of a check. `entries` is the length of the chain and `head` is its last hash."""
 
     entries: int
     head: str
     problems: tuple[str, ...]
     differences: tuple[str, ...]
-    # What was erased by the rules: no breakage, and not to be compared.
+    # Authorised erasures. They are not failures, and their rows are not compared.
     erased: tuple[str, ...] = ()
 
     @property
@@ -46,15 +49,15 @@ class _Chain:
     entries: int = 0
     head: str = GENESIS_HASH
     problems: list[str] = field(default_factory=list)
-    # By subject: the last entry that recorded the row, and the row.
+    # For each subject, the number of the last entry that recorded the row, and the recorded row.
     recorded: dict[str, tuple[int, dict[str, Any]]] = field(default_factory=dict)
-    # Whose words were erased: their entries have no payload any more, and their rows cannot be compared.
+    # Erased subjects. Their earlier entries have no payload, so their rows cannot be compared.
     erased: dict[str, int] = field(default_factory=visibility.erased_subjects)
     tree: Tree = field(default_factory=Tree)
 
 
 def verify(*, progress: Callable[[Iterator[LedgerEntry]], Iterable[LedgerEntry]] = iter) -> Report:
-    """Reads everything once; `progress` may watch the entries go by."""
+    """Run the full check. `progress` may wrap the iterator of entries, for example with a progress bar."""
     with as_held():
         return _verify(progress)
 
@@ -62,37 +65,36 @@ def verify(*, progress: Callable[[Iterator[LedgerEntry]], Iterable[LedgerEntry]]
 def _verify(progress: Callable[[Iterator[LedgerEntry]], Iterable[LedgerEntry]]) -> Report:
     chain = _read_chain(progress)
     problems = [
-        *_guards_that_lack(),
+        *_check_triggers(),
         *chain.problems,
         *checkpoints.find_inconsistencies(chain.tree),
-        *_rows_that_differ(chain),
-        *_histories_that_differ(chain),
-        *_pins_that_differ(chain),
-        *_files_that_differ(),
+        *_check_rows(chain),
+        *_check_histories(chain),
+        *_check_snapshots(chain),
+        *_check_files(),
     ]
-    differing = _differences(unless_unreadable=bool(problems))
-    return Report(chain.entries, chain.head, tuple(problems), differing, tuple(_erased()))
+    differing = _check_pages(unless_unreadable=bool(problems))
+    return Report(chain.entries, chain.head, tuple(problems), differing, tuple(_describe_erasures()))
 
 
-def _erased() -> Iterator[str]:
-    """What was erased, when and on which basis."""
+def _describe_erasures() -> Iterator[str]:
     for receipt in Erasure.objects.select_related("request").order_by("pk"):
         yield f"{receipt.subject}: {receipt.notice[0].lower()}{receipt.notice[1:]}."
 
 
-def _guards_that_lack() -> Iterator[str]:
-    """A table without its guards may have been changed, and put back, without a trace."""
-    for each in triggers.failing_statuses():
+def _check_triggers() -> Iterator[str]:
+    """Report missing triggers, without which a table could be changed and restored without a trace."""
+    for table in triggers.failing_statuses():
         yield (
-            f"{each.table} is not protected against changes that bypass the audit trail: {', '.join(each.missing)} "
-            f"{'is' if len(each.missing) == 1 else 'are'} missing or changed. Run `manage.py migrate` to restore "
+            f"{table.table} is not protected against changes that bypass the audit trail: {', '.join(table.missing)} "
+            f"{'is' if len(table.missing) == 1 else 'are'} missing or changed. Run `manage.py migrate` to restore "
             "the database triggers, and find out who removed them."
         )
 
 
-def _differences(*, unless_unreadable: bool) -> tuple[str, ...]:
+def _check_pages(*, unless_unreadable: bool) -> tuple[str, ...]:
     try:
-        return (*_pages_that_differ(), *_pages_live_without_adoption())
+        return (*_check_adopted_pages(), *_check_live_pages())
     except (AttributeError, LookupError, TypeError, ValueError):
         if unless_unreadable:
             return ("The pages were not compared: some of the records needed cannot be read.",)
@@ -104,11 +106,11 @@ def _read_chain(progress: Callable[[Iterator[LedgerEntry]], Iterable[LedgerEntry
     expected = 1
     entries = LedgerEntry.objects.order_by("seq").select_related("payload")
     for entry in progress(entries.iterator(chunk_size=500)):
-        if not isinstance(entry.seq, int):  # SQLite takes any text for a number
+        if not isinstance(entry.seq, int):  # SQLite allows text in an integer column
             chain.problems.append(f"An entry has an invalid number: “{entry.seq}”.")
             continue
         if entry.seq != expected:
-            chain.problems.append(f"{_missing(expected, entry.seq - 1)} from the ledger.")
+            chain.problems.append(f"{_describe_gap(expected, entry.seq - 1)} from the ledger.")
         row, faults = _read_entry(entry, chain)
         chain.problems.extend(f"Entry {entry.seq} {fault}" for fault in faults)
         if row is not None:
@@ -120,75 +122,74 @@ def _read_chain(progress: Callable[[Iterator[LedgerEntry]], Iterable[LedgerEntry
 
 
 def _read_entry(entry: LedgerEntry, chain: _Chain) -> tuple[dict[str, Any] | None, list[str]]:
-    """The row that an entry recorded, if it recorded one and it can be read; and what does not hold of the
-    entry, each to be read after its number."""
+    """Return the row that an entry recorded (None if absent or unreadable), and errors worded to follow its number."""
     name = f"({entry.action} of {entry.subject})"
-    faults = []
+    errors = []
     if entry.version != VERSION:
-        faults.append("has an unknown format version.")
+        errors.append("has an unknown format version.")
     chain.tree.append(bytes.fromhex(entry.hash) if is_sha256(entry.hash) else b"")
-    if not _hash_holds(entry):
-        faults.append(f"{name} was changed: its hash does not match its contents.")
+    if not _is_hash_valid(entry):
+        errors.append(f"{name} was changed: its hash does not match its contents.")
     if entry.previous != chain.head:
-        faults.append("does not link to the previous entry.")
+        errors.append("does not link to the previous entry.")
     if not hasattr(entry, "payload"):
         if entry.seq > chain.erased.get(entry.subject, 0):
-            faults.append(f"{name} is missing its recorded data.")
-        return None, faults
+            errors.append(f"{name} is missing its recorded data.")
+        return None, errors
     payload = _read_payload(entry.payload, entry.payload_digest)
     if payload is None:
-        faults.append(f"{name} has recorded data that was altered.")
-        return None, faults
-    return payload.get("row"), faults
+        errors.append(f"{name} has recorded data that was altered.")
+        return None, errors
+    return payload.get("row"), errors
 
 
-def _hash_holds(entry: LedgerEntry) -> bool:
+def _is_hash_valid(entry: LedgerEntry) -> bool:
     try:
         return digest(hashed_fields(entry)) == entry.hash
-    except (TypeError, ValueError):  # SQLite takes bytes for a text
+    except (TypeError, ValueError):  # SQLite allows bytes in a text column
         return False
 
 
 def _read_payload(payload: LedgerPayload, payload_digest: str) -> dict[str, Any] | None:
-    """What stands in it, if that is what was entered."""
+    """Return the parsed payload, or None if it does not match its digest or is not canonical JSON."""
     if not isinstance(payload.canonical, str):
         return None
     text = payload.canonical.encode()
     if hashlib.sha256(text).hexdigest() != payload_digest:
         return None
-    read = json.loads(text)
-    return read if canonical(read) == text else None
+    data = json.loads(text)
+    return data if canonical(data) == text else None
 
 
-def _rows_that_differ(chain: _Chain) -> Iterator[str]:
-    """Each row is what its last entry recorded; each entry's row is there."""
-    gone = dict(chain.recorded)
+def _check_rows(chain: _Chain) -> Iterator[str]:
+    """Check that each row matches its last entry, and that every recorded row still exists."""
+    unmatched = dict(chain.recorded)
     for model in ledger_registry.recorded_models():
         try:
             for subject, row in serialize_rows(model._base_manager.all()):
                 if subject in chain.recorded:
-                    yield from _changes(subject, row, *gone.pop(subject))
+                    yield from _compare_row(subject, row, *unmatched.pop(subject))
                 elif subject not in chain.erased:
                     yield f"{subject} is not in the ledger."
-        except (ValueError, TypeError) as error:  # SQLite takes any text for a date or for JSON
+        except (ValueError, TypeError) as error:  # SQLite allows any text in a date or JSON column
             yield f"A row of {model._meta.db_table} cannot be read: {error}."
-            gone = {subject: entry for subject, entry in gone.items() if not _is_about(model, subject)}
-    for subject, (seq, _) in gone.items():
+            unmatched = {subject: entry for subject, entry in unmatched.items() if not _is_about(model, subject)}
+    for subject, (seq, _) in unmatched.items():
         yield f"{subject}, recorded in entry {seq}, is missing."
 
 
-def _histories_that_differ(chain: _Chain) -> Iterator[str]:
-    """The newest line of each row's history is what the ledger last recorded of it."""
+def _check_histories(chain: _Chain) -> Iterator[str]:
+    """Check that each row's latest history record matches its last entry."""
     for model in ledger_registry.recorded_models():
         if not hasattr(model, "history"):
             continue
-        standing = {subject: row for subject, (_, row) in chain.recorded.items() if _is_about(model, subject)}
+        recorded = {subject: row for subject, (_, row) in chain.recorded.items() if _is_about(model, subject)}
         try:
-            newest = dict(_newest_lines(model))
-        except (ValueError, TypeError) as error:  # as above
+            newest = dict(_latest_history_rows(model))
+        except (ValueError, TypeError) as error:  # as in _check_rows()
             yield f"The history of {model._meta.db_table} cannot be read: {error}."
             continue
-        for subject, row in standing.items():
+        for subject, row in recorded.items():
             if subject not in newest:
                 yield f"{subject} is missing its history."
             elif changed := changed_columns(newest[subject], row):
@@ -196,8 +197,8 @@ def _histories_that_differ(chain: _Chain) -> Iterator[str]:
                 yield f"{subject}: its latest history entry does not match the ledger: {differing}."
 
 
-def _newest_lines(model: type[Model]) -> Iterator[tuple[str, dict[str, Any]]]:
-    """By subject, its row as the newest line of its history has it."""
+def _latest_history_rows(model: type[Model]) -> Iterator[tuple[str, dict[str, Any]]]:
+    """Yield each subject with the values in its latest history record."""
     history, key = model.history.model._base_manager, model._meta.pk.attname  # type: ignore[attr-defined]
     newest = history.values(key).annotate(newest=Max("history_id")).values("newest")
     yield from serialize_rows(history.filter(history_id__in=newest), of=model)
@@ -207,19 +208,18 @@ def _is_about(model: type[Model], subject: str) -> bool:
     return subject.partition(":")[0] == model._meta.model_name
 
 
-def _changes(subject: str, now: dict[str, Any], seq: int, then: dict[str, Any]) -> Iterator[str]:
-    """The columns that differ."""
+def _compare_row(subject: str, now: dict[str, Any], seq: int, then: dict[str, Any]) -> Iterator[str]:
     if changed := changed_columns(now, then):
         yield f"{subject} does not match entry {seq}: {', '.join(changed)}."
 
 
-def _pins_that_differ(chain: _Chain) -> Iterator[str]:
+def _check_snapshots(chain: _Chain) -> Iterator[str]:
     for pin in Pin.objects.order_by("pk").iterator(chunk_size=50):
         if f"pin:{pin.pk}" not in chain.erased and not snapshots.is_intact(pin):
             yield f"pin:{pin.pk} does not match its hash."
 
 
-def _files_that_differ() -> Iterator[str]:
+def _check_files() -> Iterator[str]:
     erased = set(Erasure.objects.values_list("sha256", flat=True))
     for model in (PinnedFile, KeptFile):
         files = model._base_manager.exclude(sha256__in=erased).order_by("sha256", "pk")
@@ -230,7 +230,7 @@ def _files_that_differ() -> Iterator[str]:
                 yield f"{name}: the file is missing or has been altered."
 
 
-def _pages_that_differ() -> Iterator[str]:
+def _check_adopted_pages() -> Iterator[str]:
     editions = Edition.objects.filter(page__isnull=False, state__in=approval_status.BEGUN).select_related("page")
     for edition in editions.order_by("pk"):
         pin = approval_status.adopted_pin(edition)
@@ -238,12 +238,12 @@ def _pages_that_differ() -> Iterator[str]:
             yield f"Page {edition.page_id} differs from the adopted version of {edition}. The public sees the adopted version."
 
 
-def _pages_live_without_adoption() -> Iterator[str]:
+def _check_live_pages() -> Iterator[str]:
     for page in Page.objects.live().type(GovernedPage).order_by("pk"):
         edition = Edition.objects.filter(page_id=page.pk).first()
         if edition is None or approval_status.public_pin(edition) is None:
             yield f"Page {page.pk} is marked as live, but its text is not adopted and in force; the public does not see it."
 
 
-def _missing(first: int, last: int) -> str:
+def _describe_gap(first: int, last: int) -> str:
     return f"Entry {first} is missing" if first == last else f"Entries {first} to {last} are missing"

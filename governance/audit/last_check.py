@@ -1,5 +1,4 @@
-"""When the record was last checked and what was found, kept in a file beside the checkpoints: the nightly
-command writes it, the desk reads it."""
+"""Store the result of the last integrity check in a file next to the checkpoints, for the dashboard to show."""
 
 import json
 import os
@@ -14,14 +13,13 @@ from governance.ledger import checkpoints
 
 @dataclass(frozen=True, slots=True)
 class Check:
-    """When the ledger was last checked, and what was found."""
+    """The time and result of an integrity check."""
 
     at: datetime
     report: integrity.Report
 
     @property
     def sentence(self) -> str:
-        """The outcome in one sentence."""
         local = timezone.localtime(self.at)
         when = f"Checked on {local:%-d %B %Y} at {local:%H:%M}"
         if self.report.is_whole:
@@ -29,30 +27,30 @@ class Check:
         return f"{when}: the integrity check failed. Do not make any changes. Contact your site administrator."
 
 
-def keep(report: integrity.Report) -> Check:
-    """The outcome of a check made just now, kept in place of the one before."""
+def save(report: integrity.Report) -> Check:
+    """Store the result of a check that has just run, replacing the previous one."""
     check = Check(timezone.now(), report)
     file = checkpoints.folder() / "last-check.json"
     file.parent.mkdir(exist_ok=True)
-    making = file.with_suffix(f".{os.getpid()}.making")
-    # Only for the site's own account: findings may name what is not public.
-    with os.fdopen(os.open(making, os.O_CREAT | os.O_TRUNC | os.O_WRONLY, 0o600), "w") as out:
+    temporary = file.with_suffix(f".{os.getpid()}.making")
+    # Owner-only, because the findings may name records that are not public.
+    with os.fdopen(os.open(temporary, os.O_CREAT | os.O_TRUNC | os.O_WRONLY, 0o600), "w") as out:
         json.dump({"at": check.at.isoformat()} | asdict(report), out)
-    making.replace(file)
+    temporary.replace(file)
     return check
 
 
-def last() -> Check | None:
-    """The last check; None when there was none, or it cannot be read any more."""
+def load() -> Check | None:
+    """Return the last check, or None if there is none or its file is unreadable."""
     try:
-        kept = json.loads((checkpoints.folder() / "last-check.json").read_text())
+        data = json.loads((checkpoints.folder() / "last-check.json").read_text())
         report = integrity.Report(
-            entries=kept["entries"],
-            head=kept["head"],
-            problems=tuple(kept["problems"]),
-            differences=tuple(kept["differences"]),
-            erased=tuple(kept.get("erased", ())),
+            entries=data["entries"],
+            head=data["head"],
+            problems=tuple(data["problems"]),
+            differences=tuple(data["differences"]),
+            erased=tuple(data.get("erased", ())),
         )
-        return Check(datetime.fromisoformat(kept["at"]), report)
+        return Check(datetime.fromisoformat(data["at"]), report)
     except (OSError, ValueError, KeyError, TypeError):
         return None

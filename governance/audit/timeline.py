@@ -10,7 +10,7 @@ from django.utils import timezone
 from governance.audit import attendance_history, draft_history, record_history
 from governance.audit.categories import CATEGORIES
 from governance.audit.descriptions import actor_names, sentences
-from governance.audit.field_changes import Changed, Line
+from governance.audit.field_changes import FieldChange, Line
 from governance.documents import text_diff
 from governance.ledger import registry as ledger_registry
 from governance.ledger.actors import actor_reference
@@ -42,19 +42,19 @@ def entries(
     until: date | None = None,
 ) -> QuerySet[LedgerEntry]:
     """Return the matching ledger entries, newest first. `kind` is a category key or the name of one model."""
-    found = LedgerEntry.objects.order_by("-seq")
+    queryset = LedgerEntry.objects.order_by("-seq")
     if kind:
         names = CATEGORIES[kind].model_names if kind in CATEGORIES else (kind,)
-        found = found.filter(Q(*(("subject__startswith", f"{name}:") for name in names), _connector=Q.OR))
+        queryset = queryset.filter(Q(*(("subject__startswith", f"{name}:") for name in names), _connector=Q.OR))
     if subject:
-        found = found.filter(subject=subject)
+        queryset = queryset.filter(subject=subject)
     if by:
-        found = found.filter(actor=actor_reference(by))
+        queryset = queryset.filter(actor=actor_reference(by))
     if since:
-        found = found.filter(at__gte=_instant(since, time.min))
+        queryset = queryset.filter(at__gte=_timestamp(since, time.min))
     if until:
-        found = found.filter(at__lte=_instant(until, time.max))
-    return found
+        queryset = queryset.filter(at__lte=_timestamp(until, time.max))
+    return queryset
 
 
 def kinds() -> list[tuple[str, str]]:
@@ -63,10 +63,10 @@ def kinds() -> list[tuple[str, str]]:
 
 
 def of_edition(edition: Edition) -> list[Line]:
-    """All that happened to an edition, from its first day."""
+    """Return the full history of an edition, oldest first."""
     submissions = Submission.objects.filter(passage__edition=edition)
     decisions = Decision.objects.filter(submission__in=submissions)
-    entered = _of(
+    ledger_lines = _lines_for(
         edition,
         *edition.workshops.all(),
         *edition.passages.all(),
@@ -75,62 +75,64 @@ def of_edition(edition: Edition) -> list[Line]:
         *decisions,
         *(each.confirmation for each in decisions.filter(confirmation__isnull=False).select_related("confirmation")),
     )
-    return draft_history.fold_saves(in_order(_with_their_texts(edition, entered), draft_history.lines(edition)))
+    return draft_history.fold_saves(merge(_with_text_changes(edition, ledger_lines), draft_history.lines(edition)))
 
 
 def of_coproduction(edition: Edition) -> list[Line]:
     """Return the changes to an edition's engagements and feedback themes, oldest first."""
     sources = ThemeSource.objects.filter(theme__edition=edition)
-    return _of(*edition.engagements.all(), *edition.feedback_themes.all(), *sources, *edition.engagement_gaps.all())
+    return _lines_for(
+        *edition.engagements.all(), *edition.feedback_themes.all(), *sources, *edition.engagement_gaps.all()
+    )
 
 
-def _with_their_texts(edition: Edition, lines: list[Line]) -> list[Line]:
-    """Each pin with the paragraphs that changed since the pin before it, word by word."""
+def _with_text_changes(edition: Edition, lines: list[Line]) -> list[Line]:
+    """Add to each snapshot's line a word diff against the previous snapshot."""
     pins = list(edition.pins.order_by("pk"))
-    changed = {subject_of(after): _texts(before, after) for before, after in pairwise(pins)}
+    changed = {subject_of(after): _text_changes(before, after) for before, after in pairwise(pins)}
     return [replace(line, changes=line.changes + changed.get(line.subject, ())) for line in lines]
 
 
-def _texts(before: Pin, after: Pin) -> tuple[Changed, ...]:
+def _text_changes(before: Pin, after: Pin) -> tuple[FieldChange, ...]:
     return tuple(
-        Changed("text", paragraph.before, paragraph.after, paragraph.words)
+        FieldChange("text", paragraph.before, paragraph.after, paragraph.words)
         for paragraph in text_diff.between(before, after).changed
     )
 
 
 def of_body(body: Body) -> list[Line]:
-    """What its registers tell of a body: its own particulars, terms, posts, seats."""
-    return _of(body, *body.terms.all(), *body.appointments.all(), *body.memberships.all())
+    """Return the history of a body and its terms of reference, appointments and members."""
+    return _lines_for(body, *body.terms.all(), *body.appointments.all(), *body.memberships.all())
 
 
 def of_person(person: Person) -> list[Line]:
-    """The posts and seats that a person was given, and how their name was written."""
-    return in_order(_of(*person.appointments.all(), *person.memberships.all()), record_history.lines(person))
+    """Return the history of a person's details, appointments and memberships."""
+    return merge(_lines_for(*person.appointments.all(), *person.memberships.all()), record_history.lines(person))
 
 
-def in_order(*told: list[Line]) -> list[Line]:
-    """Lines of several sources as one, the oldest first."""
+def merge(*told: list[Line]) -> list[Line]:
+    """Merge several timelines, oldest first."""
     return sorted((line for lines in told for line in lines), key=lambda line: (line.at, line.seq))
 
 
 def last_of_meeting(meeting: Meeting) -> Line | None:
-    """What was entered last of a meeting: of its state, its attendance, its items, papers, minutes, decisions and actions."""
-    last = _about(*_parts(meeting)).order_by("-seq")[:1]
+    """Return the latest event for a meeting or any of its related records."""
+    last = _entries_for(*_meeting_records(meeting)).order_by("-seq")[:1]
     return next(iter(sentences(last)), None)
 
 
-def last_said_of(row: Model) -> tuple[str, datetime]:
-    """Who entered last of a row, and when."""
-    entry = _about(row).order_by("-seq")[0]
+def get_last_edit(row: Model) -> tuple[str, datetime]:
+    """Return the actor's name and the time of a row's latest ledger entry."""
+    entry = _entries_for(row).order_by("-seq")[0]
     return actor_names([entry])[entry.actor], datetime.fromisoformat(entry.at)
 
 
 def of_meeting(meeting: Meeting) -> list[Line]:
-    """All that happened at and around a meeting, with how many were there whenever that changed."""
-    return attendance_history.add_headcount_changes(meeting, _of(*_parts(meeting)))
+    """Return the history of a meeting and its related records, including changes in headcount."""
+    return attendance_history.add_headcount_changes(meeting, _lines_for(*_meeting_records(meeting)))
 
 
-def _parts(meeting: Meeting) -> list[Model]:
+def _meeting_records(meeting: Meeting) -> list[Model]:
     items = meeting.items.all()
     rows = [meeting, *items, *meeting.attendance.all(), *meeting.papers.all(), *meeting.minutes.all()]
     decisions = Decision.objects.filter(agenda_item__in=items)
@@ -142,7 +144,7 @@ def _parts(meeting: Meeting) -> list[Model]:
 
 
 def of_record(row: Model) -> list[Line]:
-    """What the ledger holds of one row, and of one that is not entered there, what its own history holds."""
+    """Return a row's history from the ledger, or from simple-history if its model is not ledgered."""
     match row:
         case Meeting():
             return of_meeting(row)
@@ -153,23 +155,23 @@ def of_record(row: Model) -> list[Line]:
         case Person():
             return of_person(row)
         case Route():
-            return _of(row, *row.stages.all())
-    return _of(row) if type(row) in ledger_registry.recorded_models() else record_history.lines(row)
+            return _lines_for(row, *row.stages.all())
+    return _lines_for(row) if type(row) in ledger_registry.recorded_models() else record_history.lines(row)
 
 
 def of_rows(*rows: Model) -> list[Line]:
     """Return the combined history of several rows, oldest first."""
-    return _of(*rows)
+    return _lines_for(*rows)
 
 
-def _of(*rows: Model) -> list[Line]:
-    return sentences(_about(*rows).order_by("seq"))
+def _lines_for(*rows: Model) -> list[Line]:
+    return sentences(_entries_for(*rows).order_by("seq"))
 
 
-def _about(*rows: Model) -> QuerySet[LedgerEntry]:
+def _entries_for(*rows: Model) -> QuerySet[LedgerEntry]:
     return LedgerEntry.objects.filter(subject__in=[subject_of(row) for row in rows])
 
 
-def _instant(day: date, clock: time) -> str:
-    """As the ledger writes instants, which therefore compare as texts; nothing in it is older than the program."""
+def _timestamp(day: date, clock: time) -> str:
+    """Return a timestamp in the ledger's format, which sorts as text. No entry is older than the year 2000."""
     return format_timestamp(timezone.make_aware(datetime.combine(max(day, date(2000, 1, 1)), clock)))

@@ -11,7 +11,7 @@ from typing import Any, TypeAlias
 
 from django.db.models import ForeignKey, Model, Q, QuerySet
 
-from governance.audit.field_changes import Names, said
+from governance.audit.field_changes import RelatedNames, display_value
 from governance.audit.timeline import entries
 from governance.data_protection import erasure_scope
 from governance.ledger import registry as ledger_registry
@@ -169,10 +169,10 @@ def _line(row: Model, holds: Mapping[str, str], means: Means, since: date | None
     last = entries(subject=subject_of(row), since=since, until=until).first()
     if last is None and (since or until):
         return None
-    names = Names([(type(row), serialize_unredacted(row))])
+    names = RelatedNames([(type(row), serialize_unredacted(row))])
     standing = [(field, getattr(row, field.attname)) for field in row._meta.concrete_fields]
     columns = [
-        f"{field.verbose_name}: {said(field, value, names)}"
+        f"{field.verbose_name}: {display_value(field, value, names)}"
         for field, value in standing
         if value in (means.get(field.related_model, ()) if isinstance(field, ForeignKey) else tuple(holds))
     ]

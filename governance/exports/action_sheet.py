@@ -1,4 +1,4 @@
-"""What a body's meetings left to be done: who, what, by when."""
+"""The action sheet: each action from a meeting, with its owner and due date."""
 
 from governance.exports import formatting
 from governance.exports.outline import Outline, Paragraph, Part, Table
@@ -8,23 +8,23 @@ from signpost.dates import format_date
 
 
 def action_sheet(meeting: Meeting) -> Outline:
-    """What the meeting asked for, and what was open from earlier ones."""
+    """Return the outline of the meeting's actions and those still open from earlier meetings."""
     rows = tuple(
         (
-            each.text,
-            each.owner_title or "Not assigned",
-            format_date(each.due_on) if each.due_on else "No date set",
-            _stands(each),
+            action.text,
+            action.owner_title or "Not assigned",
+            format_date(action.due_on) if action.due_on else "No date set",
+            _describe_status(action),
         )
-        for each in work_programme.actions_for_meeting(meeting).order_by("due_on", "pk")
+        for action in work_programme.actions_for_meeting(meeting).order_by("due_on", "pk")
     )
     part: Part = Table("Actions", ("Action", "Owner", "Due date", "Status"), rows) if rows else Paragraph("No actions.")
-    return Outline("Action sheet", formatting.heading(meeting), (part,))
+    return Outline("Action sheet", formatting.format_meeting(meeting), (part,))
 
 
-def _stands(action: MeetingAction) -> str:
-    """How far it is; of a recommendation also what the executive answered."""
-    said = [f"{action.get_state_display()}.", action.progress]
+def _describe_status(action: MeetingAction) -> str:
+    """Return the action's status and progress and, for a recommendation, the executive's response."""
+    sentences = [f"{action.get_state_display()}.", action.progress]
     if action.answered_on and action.answer:
-        said.append(f"Response of {format_date(action.answered_on)}: {action.answer}")
-    return " ".join(filter(None, said))
+        sentences.append(f"Response of {format_date(action.answered_on)}: {action.answer}")
+    return " ".join(filter(None, sentences))

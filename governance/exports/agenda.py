@@ -1,4 +1,4 @@
-"""The agenda of a meeting, and the pack: the agenda with every paper in full."""
+"""The agenda, and the agenda pack, which adds every public paper in full."""
 
 from collections.abc import Iterator
 
@@ -15,54 +15,61 @@ from signpost.dates import format_date
 
 
 def agenda(meeting: Meeting) -> Outline:
-    """What the body is going to take, in order. Nothing private is in it but what anyone may read."""
-    return Outline("Agenda", formatting.heading(meeting), tuple(_agenda(meeting)), _standing(meeting))
+    """Return the outline of the agenda. Private items show only their public details."""
+    return Outline("Agenda", formatting.format_meeting(meeting), tuple(_agenda(meeting)), _describe_status(meeting))
 
 
 def pack(meeting: Meeting) -> Outline:
-    """The agenda, and after it the text of each open paper."""
+    """Return the outline of the agenda followed by the text of each public paper."""
     return Outline(
-        "Agenda pack", formatting.heading(meeting), (*_agenda(meeting), *_papers(meeting)), _standing(meeting)
+        "Agenda pack",
+        formatting.format_meeting(meeting),
+        (*_agenda(meeting), *_papers(meeting)),
+        _describe_status(meeting),
     )
 
 
-def _standing(meeting: Meeting) -> str:
+def _describe_status(meeting: Meeting) -> str:
     if meeting.state in CALLED_OFF:
-        goes_on = meeting.continued_as
-        instead = f" Its business will be considered on {formatting.when(goes_on.starts_at)}." if goes_on else ""
+        continuation = meeting.continued_as
+        instead = (
+            f" Its business will be considered on {formatting.format_datetime(continuation.starts_at)}."
+            if continuation
+            else ""
+        )
         return f"{meeting.get_state_display()}: no business will be conducted at this meeting.{instead}"
     if meeting.papers_published_at:
-        return f"Published on {formatting.when(meeting.papers_published_at)}"
+        return f"Published on {formatting.format_datetime(meeting.papers_published_at)}"
     return "Draft, not yet published"
 
 
 def _agenda(meeting: Meeting) -> Iterator[Part]:
-    yield Paragraph(formatting.when(meeting.starts_at), "Date and time")
+    yield Paragraph(formatting.format_datetime(meeting.starts_at), "Date and time")
     if meeting.place:
         yield Paragraph(meeting.place, "Venue")
     if meeting.body.how_to_attend:
         yield Paragraph(meeting.body.how_to_attend, "How to attend")
     if meeting.short_notice_reason:
         yield Paragraph(meeting.short_notice_reason, "Reason for late publication")
-    if left_over := work_programme.brought_forward(meeting):
+    if outstanding := work_programme.brought_forward(meeting):
         yield Heading("Matters arising")
         yield Table(
             "Outstanding actions",
             ("Action", "Owner", "Due date"),
-            tuple((each.text, each.owner_title, _by(each)) for each in left_over),
+            tuple((each.text, each.owner_title, _due_date(each)) for each in outstanding),
         )
-    standing = list(papers.current_papers(meeting).for_the_public())
+    current_papers = list(papers.current_papers(meeting).for_the_public())
     related = "submission__passage__edition__document", "work_item__decision"
     agenda = meeting.agenda.order_by("number").select_related(*related)
     for item in agenda.for_the_public():
-        yield from _item(item, [each for each in standing if each.agenda_item_id == item.pk])
+        yield from _item(item, [each for each in current_papers if each.agenda_item_id == item.pk])
 
 
-def _by(action: MeetingAction) -> str:
+def _due_date(action: MeetingAction) -> str:
     return format_date(action.due_on) if action.due_on else "No date set"
 
 
-def _item(item: AgendaItem, its_papers: list[Paper]) -> Iterator[Part]:
+def _item(item: AgendaItem, item_papers: list[Paper]) -> Iterator[Part]:
     yield Heading(f"{item.number}. {exempt_information.title(item)}")
     yield Paragraph(item.get_purpose_display(), "Purpose")
     if urgent := exempt_information.public_urgency_reason(item):
@@ -76,8 +83,8 @@ def _item(item: AgendaItem, its_papers: list[Paper]) -> Iterator[Part]:
         yield Paragraph("This item has been withdrawn.")
     else:
         yield from paragraphs(item.recommendation, label="Recommendation")
-    if open_ones := [each for each in its_papers if not exempt_information.is_private_paper(each)]:
-        yield Bullets(tuple(map(formatting.paper, open_ones)))
+    if public_papers := [each for each in item_papers if not exempt_information.is_private_paper(each)]:
+        yield Bullets(tuple(map(formatting.format_paper, public_papers)))
     if item.submission:
         for each in implications.before_meeting(item.meeting, item.submission.passage.edition):
             yield Paragraph(f"{each.text} {each.signed_off}".strip(), f"Implications ({each.name})")
@@ -89,7 +96,7 @@ def _papers(meeting: Meeting) -> Iterator[Part]:
     for paper in papers.current_papers(meeting).for_the_public():
         if exempt_information.is_private_paper(paper):
             continue
-        yield Heading(formatting.paper(paper))
+        yield Heading(formatting.format_paper(paper))
         if paper.pin:
             yield from _changes(paper, meeting.body_name)
             yield PinnedText(snapshot_html.with_embedded_images(paper.pin))
@@ -102,8 +109,7 @@ def _papers(meeting: Meeting) -> Iterator[Part]:
 
 
 def _changes(paper: Paper, body: str) -> Iterator[Part]:
-    """What its readers need not read again: the text beside the one that the body decided on before. Where more is new
-    than stands as it was, the text itself says it better."""
+    """Yield the changes since the body last decided on the text. The table is omitted if over half of it changed."""
     difference = papers.difference(paper)
     if difference is None:
         return

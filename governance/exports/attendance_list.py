@@ -83,8 +83,8 @@ def _presence(attendance: Attendance, left_for_items: list[int]) -> str:
     """
     periods = [
         ("online" if period.online else "in person")
-        + (f", from {formatting.clock(period.arrived)}" if period.arrived else "")
-        + (f", until {formatting.clock(period.left)}" if period.left else "")
+        + (f", from {formatting.format_time(period.arrived)}" if period.arrived else "")
+        + (f", until {formatting.format_time(period.left)}" if period.left else "")
         for period in attendance_rules.attendance_periods(attendance)
     ]
     withdrawals = [f"left the room for item {number}" for number in dict.fromkeys(left_for_items)]

@@ -1,4 +1,4 @@
-"""The notice of what a meeting decided, and from when it may be acted on."""
+"""The decision notice: a meeting's decisions and their effective dates."""
 
 from collections.abc import Iterator
 
@@ -12,17 +12,17 @@ from signpost.dates import format_weekday_date
 
 
 def notice(meeting: Meeting) -> Outline:
-    """The decisions of a meeting, in the order of its agenda."""
+    """Return the outline of a meeting's decisions, in agenda order."""
     decisions = Decision.objects.standing().with_fate().filter(agenda_item__meeting=meeting).for_the_public()
     related = "agenda_item__meeting__body", "confirmation", "mover__person", "seconder__person", "concerns__agenda_item"
-    found = decisions.select_related(*related).prefetch_related("conditions").order_by("agenda_item__number", "pk")
-    parts = [part for decision in found for part in _decision(decision)]
+    ordered = decisions.select_related(*related).prefetch_related("conditions").order_by("agenda_item__number", "pk")
+    parts = [part for decision in ordered for part in _decision(decision)]
     return Outline(
-        "Decision notice", formatting.heading(meeting), tuple(parts or [Paragraph("No decisions were taken.")])
+        "Decision notice", formatting.format_meeting(meeting), tuple(parts or [Paragraph("No decisions were taken.")])
     )
 
 
-def _of_words(decision: Decision) -> str:
+def _wording_label(decision: Decision) -> str:
     is_resolved = decision.outcome != Outcome.REJECTED and not decision.is_for_information
     return "Resolved" if is_resolved else decision.heading_of_words
 
@@ -43,10 +43,10 @@ def details(decision: Decision) -> Iterator[Part]:
         yield Paragraph(decision.taken_back, "No longer in effect")
     if item and is_private:
         yield Paragraph(exempt_information.describe_ground(item))
-    yield from paragraphs(decision.public_wording if is_private else decision.wording, label=_of_words(decision))
+    yield from paragraphs(decision.public_wording if is_private else decision.wording, label=_wording_label(decision))
     if not is_private:
         for condition in decision.conditions.all():
-            yield Paragraph(formatting.condition(condition), f"Condition {condition.number}")
+            yield Paragraph(formatting.format_condition(condition), f"Condition {condition.number}")
         yield from paragraphs(decision.reasons, label="Reasons for the decision")
         yield from paragraphs(decision.alternatives, label="Alternative options considered")
         yield from paragraphs(decision.conflicts, label="Conflicts of interest")

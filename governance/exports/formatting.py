@@ -1,4 +1,4 @@
-"""Days, times and names as the printed documents say them."""
+"""Format dates, times, conditions and papers for printed documents."""
 
 from datetime import datetime, time
 
@@ -10,42 +10,42 @@ from governance.models import Condition, Meeting, Paper
 from signpost.dates import format_date, format_weekday_date
 
 
-def clock(value: time) -> str:
-    """“2pm”, “2.30pm”."""
+def format_time(value: time) -> str:
+    """Return, for example, “2pm” or “2.30pm”."""
     return time_format(value, "g.iA" if value.minute else "gA").lower()
 
 
-def when(at: datetime) -> str:
+def format_datetime(at: datetime) -> str:
     local = timezone.localtime(at)
-    return f"{format_weekday_date(local.date())}, {clock(local.time())}"
+    return f"{format_weekday_date(local.date())}, {format_time(local.time())}"
 
 
-def heading(meeting: Meeting) -> str:
-    """“SEND Board, 11 June 2026”."""
-    said = meeting.date_stated or format_date(timezone.localdate(meeting.starts_at))
-    return f"{meeting.body_name}, {said}"
+def format_meeting(meeting: Meeting) -> str:
+    """Return, for example, “SEND Board, 11 June 2026”."""
+    day = meeting.date_stated or format_date(timezone.localdate(meeting.starts_at))
+    return f"{meeting.body_name}, {day}"
 
 
-def condition(each: Condition) -> str:
-    """What is to be done, by whom and by when."""
+def format_condition(each: Condition) -> str:
+    """Return the condition's text, owner and due date as sentences."""
     due = f" Due by {format_date(each.due_on)}." if each.due_on else ""
-    holds_up = " Approval does not take effect until this condition is met." if each.suspensive else ""
-    what = each.text.strip()
-    what += "" if what.endswith((".", "!", "?")) else "."
-    who = f" Owner: {each.owner_title}." if each.owner_title else ""
-    return f"{what}{who}{due}{holds_up}"
+    suspensive = " Approval does not take effect until this condition is met." if each.suspensive else ""
+    text = each.text.strip()
+    text += "" if text.endswith((".", "!", "?")) else "."
+    owner = f" Owner: {each.owner_title}." if each.owner_title else ""
+    return f"{text}{owner}{due}{suspensive}"
 
 
-def paper(each: Paper) -> str:
-    """A paper as the agenda lists it."""
+def format_paper(each: Paper) -> str:
+    """Return a paper's number, title and notes, as listed on the agenda."""
     notes = [
         note
-        for holds, note in (
+        for applies, note in (
             (is_to_follow(each), "to follow"),
             (each.is_supplementary, "supplementary"),
             (each.is_background, "background paper"),
             (each.replaces_id is not None, "corrected"),
         )
-        if holds
+        if applies
     ]
     return f"Paper {each.number}: {each.title}" + (f" ({', '.join(notes)})" if notes else "")

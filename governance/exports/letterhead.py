@@ -1,5 +1,4 @@
-"""Whose paper it is printed on. The app that knows the council registers where to ask; governance does not
-know it."""
+"""The letterhead for printed documents. The app that knows the council's name registers a provider for it."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -9,7 +8,7 @@ from django.http import HttpRequest
 
 @dataclass(frozen=True, slots=True)
 class Letterhead:
-    """The council's name, and a mark for what is no real document, such as a demonstration's."""
+    """The council's name, and an optional notice that marks a document as not real, for example in a demo."""
 
     name: str
     mark: str = ""
@@ -19,10 +18,10 @@ _sources: list[Callable[[HttpRequest | None], Letterhead]] = []
 
 
 def register(source: Callable[[HttpRequest | None], Letterhead]) -> None:
-    """From now on `source` says whose paper it is; the last one registered counts."""
+    """Register the function that provides the letterhead. The last one registered is used."""
     _sources.append(source)
 
 
-def of(request: HttpRequest | None) -> Letterhead:
+def get_letterhead(request: HttpRequest | None) -> Letterhead:
     """Return the letterhead of the request's site, or of the default site when there is no request."""
     return _sources[-1](request) if _sources else Letterhead("")

@@ -1,5 +1,4 @@
-"""The minutes of a meeting, from the record: who came, and for each item who was there for it, what was
-resolved and what is to be done."""
+"""The minutes of a meeting: attendance and, for each item, its interests, decisions and actions."""
 
 from collections.abc import Iterator
 from contextlib import suppress
@@ -9,7 +8,7 @@ from django.db.models import Prefetch, QuerySet
 from governance.decisions import shortfalls
 from governance.exports import attendance_list, formatting
 from governance.exports.outline import Bullets, Heading, Outline, Paragraph, Part, as_text, paragraphs
-from governance.exports.outline import written as as_parts
+from governance.exports.outline import parse_text as as_parts
 from governance.ledger import checkpoints
 from governance.meetings.actions import minutes as minutes_actions
 from governance.models import AgendaItem, Condition, Decision, Interest, Meeting, MeetingAction, Minutes
@@ -23,40 +22,42 @@ _RECORD, _CHECKPOINT = "Verification", "Audit trail checkpoint"
 
 
 def minutes(meeting: Meeting, *, with_checkpoint: bool = True) -> Outline:
-    """The minutes as they stand: what the clerk wrote, or else what the record says; so also as long as what was written says
-    all of an item that was taken in private since."""
+    """Return the outline of the clerk's minutes, or of minutes generated from the meeting's data if there are none.
+
+    Generated minutes are also used while the clerk's text predates an item being made private.
+    """
     written = meeting.minutes.order_by("-version").for_the_public().first()
-    said = None if written and minutes_actions.describe_newly_private(written) else written
-    parts = (*_heading(meeting), *_body(meeting, said), *(_closing() if with_checkpoint else ()))
-    return Outline("Minutes", formatting.heading(meeting), parts, _standing(written))
+    usable = None if written and minutes_actions.describe_newly_private(written) else written
+    parts = (*_heading(meeting), *_body(meeting, usable), *(_verification() if with_checkpoint else ()))
+    return Outline("Minutes", formatting.format_meeting(meeting), parts, _describe_status(written))
 
 
 def of_version(written: Minutes) -> Outline:
-    """One version of them, without what changes with each print."""
+    """Return the outline of one version of the minutes, without the status and checkpoint, which change over time."""
     meeting = written.meeting
-    return Outline("Minutes", formatting.heading(meeting), (*_heading(meeting), *_body(meeting, written)))
+    return Outline("Minutes", formatting.format_meeting(meeting), (*_heading(meeting), *_body(meeting, written)))
 
 
-def is_of_the_print(line: str) -> bool:
-    """Whether a line of the printed minutes says nothing of the meeting, and changes with each print."""
+def is_generated_line(line: str) -> bool:
+    """Return whether a printed line is the status or checkpoint, which can differ between prints."""
     return line in (_DRAFT, _RECORD) or line.startswith((_CONFIRMED, f"{_CHECKPOINT}: "))
 
 
-def begun(meeting: Meeting) -> str:
-    """What the record says of a meeting, as text for the clerk to write its minutes on from."""
-    return as_text(Outline("Minutes", formatting.heading(meeting), tuple(_body(meeting, None))))
+def generate_draft(meeting: Meeting) -> str:
+    """Return minutes generated from the meeting's data, as text for the clerk to edit."""
+    return as_text(Outline("Minutes", formatting.format_meeting(meeting), tuple(_body(meeting, None))))
 
 
-def _standing(written: Minutes | None) -> str:
+def _describe_status(written: Minutes | None) -> str:
     if written is None or written.state == Minutes.State.DRAFT:
         return _DRAFT
     at = written.confirmed_at_meeting
-    said = f"{_CONFIRMED}{formatting.heading(at).rpartition(', ')[2]}" if at else "Confirmed"
-    return f"{said}, and later corrected" if written.state == Minutes.State.CORRECTED else said
+    status = f"{_CONFIRMED}{formatting.format_meeting(at).rpartition(', ')[2]}" if at else "Confirmed"
+    return f"{status}, and later corrected" if written.state == Minutes.State.CORRECTED else status
 
 
 def _heading(meeting: Meeting) -> Iterator[Part]:
-    yield Paragraph(formatting.when(meeting.starts_at), "Date and time")
+    yield Paragraph(formatting.format_datetime(meeting.starts_at), "Date and time")
     if meeting.place:
         yield Paragraph(meeting.place, "Venue")
     if meeting.body.official_record == meeting.body.OfficialRecord.ELSEWHERE:
@@ -75,7 +76,7 @@ def _body(meeting: Meeting, written: Minutes | None) -> Iterator[Part]:
 
 
 def _agenda(meeting: Meeting) -> QuerySet[AgendaItem]:
-    """The items with all that is said of them: as many questions to the database for one as for thirty."""
+    """Return the agenda items with their related rows, in a constant number of queries."""
     seats = "mover__person", "seconder__person"
     conditions = Prefetch("conditions", Condition.objects.for_the_public())
     decisions = Decision.objects.standing().select_related("confirmation", "concerns__agenda_item", *seats)
@@ -101,8 +102,8 @@ def _item(item: AgendaItem) -> Iterator[Part]:
             yield Paragraph(attendance_rules.describe_interest(each), "Declaration of interest")
     for decision in item.decisions.all():
         yield from _decision(decision, is_private=exempt_information.is_private_decision(decision))
-    if not exempt_information.is_private(item) and (to_do := [_action(each) for each in item.actions.all()]):
-        yield Bullets(tuple(to_do))
+    if not exempt_information.is_private(item) and (actions := [_action(each) for each in item.actions.all()]):
+        yield Bullets(tuple(actions))
 
 
 def _decision(decision: Decision, *, is_private: bool) -> Iterator[Part]:
@@ -124,7 +125,7 @@ def _decision(decision: Decision, *, is_private: bool) -> Iterator[Part]:
     if votes := voting.describe_vote(decision):
         yield Paragraph(votes, "Voting")
     for condition in decision.conditions.all():
-        yield Paragraph(formatting.condition(condition), f"Condition {condition.number}")
+        yield Paragraph(formatting.format_condition(condition), f"Condition {condition.number}")
 
 
 def _action(action: MeetingAction) -> str:
@@ -133,8 +134,9 @@ def _action(action: MeetingAction) -> str:
     return f"Action: {action.text}{who}{due}"
 
 
-def _closing() -> Iterator[Part]:
-    """With a checkpoint that is written down elsewhere anybody can prove each of these decisions, whatever becomes of the
-    ledger."""
+def _verification() -> Iterator[Part]:
+    """Yield the ledger checkpoint. A copy held elsewhere lets anyone prove these decisions even if the ledger is
+    altered.
+    """
     with suppress(checkpoints.InconsistentLedgerError):
         yield from (Heading(_RECORD), Paragraph(checkpoints.one_line_summary(), _CHECKPOINT))

@@ -1,4 +1,4 @@
-"""What a printed document says, part by part, whatever it becomes: a page, a PDF or a Word file."""
+"""A format-independent document model, rendered as HTML, PDF or Word."""
 
 from base64 import b64encode
 from collections.abc import Callable, Iterator
@@ -18,7 +18,7 @@ class Heading:
 @dataclass(frozen=True, slots=True)
 class Paragraph:
     text: str
-    # Said before it, in bold: "Resolved".
+    # A bold prefix, such as "Resolved".
     label: str = ""
     # A paragraph number, such as "4.2", which hangs in the margin.
     number: str = ""
@@ -54,7 +54,7 @@ class Table:
 
 @dataclass(frozen=True, slots=True)
 class PinnedText:
-    """A pinned text in full; `html` was cleaned when it was pinned."""
+    """The full text of a snapshot. `html` was sanitised when the snapshot was made."""
 
     html: str
 
@@ -64,7 +64,7 @@ Part: TypeAlias = Heading | Paragraph | Bullets | Image | Table | PinnedText
 
 @dataclass(frozen=True, slots=True)
 class Outline:
-    """A document to be printed. `standing` says what it is worth, such as “Draft, not yet confirmed”."""
+    """A printable document. `standing` is its status, such as “Draft, not yet confirmed”."""
 
     title: str
     subtitle: str
@@ -73,25 +73,25 @@ class Outline:
 
     @property
     def file_name(self) -> str:
-        """Without an ending."""
+        """The file name, without an extension."""
         words = "".join(letter if letter.isalnum() else " " for letter in f"{self.title} {self.subtitle}").split()
         return "-".join(words).lower()[:100]
 
 
-def with_texts(said: Any, read: Callable[[str], str]) -> Any:
-    """An outline, or a part of it, with each text in it as it is to be `read`."""
-    match said:
+def map_text(node: Any, transform: Callable[[str], str]) -> Any:
+    """Return a copy of an outline or part with a function applied to every string in it."""
+    match node:
         case str():
-            return read(said)
+            return transform(node)
         case tuple():
-            return tuple(with_texts(each, read) for each in said)
+            return tuple(map_text(each, transform) for each in node)
         case int() | bytes():
-            return said
-    return replace(said, **{each.name: with_texts(getattr(said, each.name), read) for each in fields(said)})
+            return node
+    return replace(node, **{each.name: map_text(getattr(node, each.name), transform) for each in fields(node)})
 
 
 def as_text(outline: Outline) -> str:
-    """The words alone, a part a line, for somebody to write on from; `written` reads them again."""
+    """Return the outline as editable plain text, which `parse_text()` can read back."""
     return "\n".join(line for part in outline.parts for line in _lines(part)).strip()
 
 
@@ -109,18 +109,17 @@ def _lines(part: Part) -> list[str]:
     return []
 
 
-def written(text: str) -> Iterator[Part]:
-    """What people wrote, as parts: a line that begins with # is a heading, lines that begin with - are a list, and every
-    other line that says something is a paragraph."""
+def parse_text(text: str) -> Iterator[Part]:
+    """Parse plain text: "# " starts a heading, "- " starts a list item, and any other non-blank line is a paragraph."""
     lines = filter(None, map(str.strip, text.splitlines()))
-    for is_list, together in groupby(lines, key=lambda line: line.startswith("- ")):
+    for is_list, group in groupby(lines, key=lambda line: line.startswith("- ")):
         if is_list:
-            yield Bullets(tuple(line.removeprefix("- ") for line in together))
+            yield Bullets(tuple(line.removeprefix("- ") for line in group))
         else:
-            yield from (Heading(line.lstrip("# ")) if line.startswith("# ") else Paragraph(line) for line in together)
+            yield from (Heading(line.lstrip("# ")) if line.startswith("# ") else Paragraph(line) for line in group)
 
 
 def paragraphs(text: str, *, label: str = "") -> list[Paragraph]:
-    """A paragraph for each line that says something; the label before the first."""
+    """Return a paragraph for each non-blank line, with the label on the first."""
     lines = [line.strip() for line in text.splitlines() if line.strip()]
     return [Paragraph(line, label if number == 0 else "") for number, line in enumerate(lines)]

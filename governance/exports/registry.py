@@ -1,4 +1,4 @@
-"""What can be printed of a meeting, in which forms, and whether anyone may read it yet."""
+"""The printable documents of a meeting, their file formats, and when each becomes public."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -16,23 +16,22 @@ from governance.states import MeetingState
 
 
 @dataclass(frozen=True, slots=True)
-class Printed:
-    """A kind of printed document."""
+class ExportType:
+    """A type of printable document."""
 
     title: str
     made: Callable[[Meeting], Outline]
     is_public: Callable[[Meeting], bool]
 
     def outline(self, meeting: Meeting) -> Outline:
-        """As the public reads it, whoever prints it."""
+        """Build the outline with public redactions, whoever requests it."""
         with as_the_public():
             return self.made(Meeting.objects.select_related("body").get(pk=meeting.pk))
 
 
 @dataclass(frozen=True, slots=True)
-class Form:
-    """A file that an outline can become. Its module is imported only when asked for: the libraries are large,
-    and one needs what not every system has."""
+class FileFormat:
+    """A download format. Its module is imported lazily, because the libraries are large and PDF needs Pango."""
 
     label: str
     media_type: str
@@ -65,26 +64,26 @@ def _has_minutes(meeting: Meeting) -> bool:
 
 
 def _has_decided(meeting: Meeting) -> bool:
-    """Whether anyone may read a decision of it, or the public part of one."""
+    """Return whether the meeting has a decision that is fully or partly public."""
     decisions = Decision.objects.open(), Decision.objects.open_in_part()
-    return any(found.filter(agenda_item__meeting=meeting).exists() for found in decisions)
+    return any(queryset.filter(agenda_item__meeting=meeting).exists() for queryset in decisions)
 
 
-KINDS: dict[str, Printed] = {
-    "agenda": Printed("Agenda", agenda, _is_published),
-    "pack": Printed("Agenda pack", pack, _is_published),
-    "minutes": Printed("Minutes", minutes, _has_minutes),
-    "notice": Printed("Decision notice", notice, _has_decided),
-    "actions": Printed("Action sheet", action_sheet, _was_held),
+KINDS: dict[str, ExportType] = {
+    "agenda": ExportType("Agenda", agenda, _is_published),
+    "pack": ExportType("Agenda pack", pack, _is_published),
+    "minutes": ExportType("Minutes", minutes, _has_minutes),
+    "notice": ExportType("Decision notice", notice, _has_decided),
+    "actions": ExportType("Action sheet", action_sheet, _was_held),
 }
-FORMS: dict[str, Form] = {
-    "pdf": Form("PDF", "application/pdf", "governance.exports.to_pdf"),
-    "docx": Form(
+FORMATS: dict[str, FileFormat] = {
+    "pdf": FileFormat("PDF", "application/pdf", "governance.exports.to_pdf"),
+    "docx": FileFormat(
         "Word", "application/vnd.openxmlformats-officedocument.wordprocessingml.document", "governance.exports.to_docx"
     ),
 }
 
 
-def public(meeting: Meeting) -> list[str]:
-    """The kinds that anyone may read of the meeting now."""
+def get_public_kinds(meeting: Meeting) -> list[str]:
+    """Return the keys of the meeting's documents that are public now."""
     return [kind for kind, printed in KINDS.items() if printed.is_public(meeting)]

@@ -1,5 +1,4 @@
-"""What the signed minutes say otherwise than the text that stands here: clerks take the draft out as a Word file, amend it
-there, and hand that in as what was signed."""
+"""Compare signed minutes with the recorded text. Clerks download the draft in Word, amend it and upload the result."""
 
 from collections.abc import Iterable, Iterator
 from io import BytesIO
@@ -12,7 +11,7 @@ from governance.documents import text_diff
 from governance.documents.text_diff import Change, Paragraph
 from governance.exports import to_docx
 from governance.exports.letterhead import Letterhead
-from governance.exports.minutes import is_of_the_print, of_version
+from governance.exports.minutes import is_generated_line, of_version
 from governance.files import storage
 from governance.models import Minutes
 from governance.models.redaction.reader import as_the_public
@@ -27,25 +26,25 @@ _FORMER_LABELS = {
 
 
 def can_be_compared(minutes: Minutes) -> bool:
-    """Whether words can be read from what was signed: a scan has none."""
+    """Return whether the signed minutes are a Word file. A scan has no text to compare."""
     return minutes.signed is not None and minutes.signed.name.lower().endswith(".docx")
 
 
-def otherwise(minutes: Minutes, letterhead: Letterhead) -> list[Paragraph]:
-    """The paragraphs that differ, from how they are printed here to how they were signed."""
+def get_differences(minutes: Minutes, letterhead: Letterhead) -> list[Paragraph]:
+    """Return the paragraphs that differ between the printed minutes and the signed ones."""
     assert minutes.signed is not None
     with as_the_public():
-        printed = to_docx.written(of_version(Minutes.objects.get(pk=minutes.pk)), letterhead)
+        printed = to_docx.render(of_version(Minutes.objects.get(pk=minutes.pk)), letterhead)
     signed = storage.path(minutes.signed.sha256).read_bytes()
-    compared = text_diff.between_lines(*(_said(each) for each in (printed, signed)))
+    compared = text_diff.between_lines(*(_extract_lines(each) for each in (printed, signed)))
     return [each for each in compared if each.change != Change.SAME]
 
 
-def _said(word: bytes) -> list[str]:
-    """The paragraphs of a Word file and the rows of its tables, without what changes with each print."""
-    body = Document(BytesIO(word)).element.body
+def _extract_lines(docx: bytes) -> list[str]:
+    """Return the paragraphs and table rows of a Word file, without the status and checkpoint lines."""
+    body = Document(BytesIO(docx)).element.body
     lines = (" ".join(line.split()) for line in _lines(body.xpath("w:p | w:tbl | w:sdt/w:sdtContent/w:p")))
-    return [line for line in map(_with_current_label, lines) if line and not is_of_the_print(line)]
+    return [line for line in map(_with_current_label, lines) if line and not is_generated_line(line)]
 
 
 def _with_current_label(line: str) -> str:
@@ -62,5 +61,5 @@ def _lines(blocks: Iterable[BaseOxmlElement]) -> Iterator[str]:
 
 
 def _text(block: BaseOxmlElement) -> str:
-    """With what was put in while changes were tracked, and without what was taken out."""
+    """Return the block's text, with tracked insertions and without tracked deletions."""
     return "".join(each.text or " " for each in block.xpath(".//w:t | .//w:br | .//w:tab[not(ancestor::w:pPr)]"))

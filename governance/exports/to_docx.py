@@ -18,7 +18,7 @@ from docx.oxml.ns import qn
 from docx.shared import Cm, Emu
 
 from governance.exports.letterhead import Letterhead
-from governance.exports.outline import Bullets, Heading, Image, Outline, Paragraph, Part, PinnedText, Table, with_texts
+from governance.exports.outline import Bullets, Heading, Image, Outline, Paragraph, Part, PinnedText, Table, map_text
 from governance.lib.csv_export import without_unseen
 
 IMAGE_WIDTH = Cm(8)
@@ -26,45 +26,50 @@ MAX_IMAGE_SIZE = Cm(15)
 NUMBER_WIDTH = Cm(1.25)
 
 
-def completed(template: WordFile) -> WordFile:
-    """The template with every usual style. What it says of a style stands."""
+def add_missing_styles(template: WordFile) -> WordFile:
+    """Copy the default styles that the template lacks into it. Its own styles are unchanged."""
     plain = Document()
-    held = {style.name for style in template.styles} | {style.style_id for style in template.styles}
+    existing = {style.name for style in template.styles} | {style.style_id for style in template.styles}
     for style in plain.styles:
-        if style.name not in held and style.style_id not in held:
-            brought = deepcopy(style.element)
-            for number in brought.iter(qn("w:numId")):
-                number.set(qn("w:val"), str(_numbering(template, plain, int(number.get(qn("w:val"))))))
-            template.styles.element.append(brought)
+        if style.name not in existing and style.style_id not in existing:
+            copied = deepcopy(style.element)
+            for number in copied.iter(qn("w:numId")):
+                number.set(qn("w:val"), str(_copy_numbering(template, plain, int(number.get(qn("w:val"))))))
+            template.styles.element.append(copied)
     return template
 
 
-def _numbering(template: WordFile, plain: WordFile, number: int) -> int:
-    """The number under which the template has the bullets or figures that a style of the plain one counts with."""
-    theirs = plain.part.numbering_part.element
+def _copy_numbering(template: WordFile, plain: WordFile, number: int) -> int:
+    """Copy a numbering definition from the default document to the template, and return its ID there."""
+    source = plain.part.numbering_part.element
     if not any(each.reltype == RELATIONSHIP_TYPE.NUMBERING for each in template.part.rels.values()):
         template.part.relate_to(Document().part.numbering_part, RELATIONSHIP_TYPE.NUMBERING)
         return number
-    ours = template.part.numbering_part.element
-    kept_as = theirs.num_having_numId(number).abstractNumId.val
-    (drawn,) = (each for each in theirs.iter(qn("w:abstractNum")) if each.get(qn("w:abstractNumId")) == str(kept_as))
-    drawn, taken = deepcopy(drawn), [int(each.get(qn("w:abstractNumId"))) for each in ours.iter(qn("w:abstractNum"))]
-    drawn.set(qn("w:abstractNumId"), str(max(taken, default=-1) + 1))
-    ours.insert(len(taken), drawn)
-    return int(ours.add_num(int(drawn.get(qn("w:abstractNumId")))).numId)
+    target = template.part.numbering_part.element
+    abstract_id = source.num_having_numId(number).abstractNumId.val
+    (definition,) = (
+        each for each in source.iter(qn("w:abstractNum")) if each.get(qn("w:abstractNumId")) == str(abstract_id)
+    )
+    definition, used_ids = (
+        deepcopy(definition),
+        [int(each.get(qn("w:abstractNumId"))) for each in target.iter(qn("w:abstractNum"))],
+    )
+    definition.set(qn("w:abstractNumId"), str(max(used_ids, default=-1) + 1))
+    target.insert(len(used_ids), definition)
+    return int(target.add_num(int(definition.get(qn("w:abstractNumId")))).numId)
 
 
 # In DATA_DIR: a Word file whose styles, header and footer are the council's.
 TEMPLATE = "template.docx"
 
 
-class BadTemplate(ValueError):
-    """The council's template is no Word file; says what to do."""
+class InvalidTemplateError(ValueError):
+    """The council's template is not a Word file."""
 
 
-def written(outline: Outline, letterhead: Letterhead) -> bytes:
-    """The bytes of a .docx file. Raises BadTemplate."""
-    outline, word = with_texts(outline, without_unseen), _begun()
+def render(outline: Outline, letterhead: Letterhead) -> bytes:
+    """Return the bytes of a .docx file. Raise InvalidTemplateError if the council's template is unusable."""
+    outline, word = map_text(outline, without_unseen), _new_document()
     word.core_properties.title = f"{outline.title}: {outline.subtitle}"
     word.core_properties.author = letterhead.name
     word.core_properties.language = "en-GB"
@@ -83,14 +88,16 @@ def written(outline: Outline, letterhead: Letterhead) -> bytes:
     return file.getvalue()
 
 
-def _begun() -> WordFile:
+def _new_document() -> WordFile:
     template = Path(settings.DATA_DIR) / TEMPLATE
     if not template.exists():
         return Document()
     try:
-        return completed(Document(str(template)))
+        return add_missing_styles(Document(str(template)))
     except (PackageNotFoundError, KeyError, ValueError) as error:
-        raise BadTemplate(f"{TEMPLATE} is not a Word file. Save it as .docx and put it there again.") from error
+        raise InvalidTemplateError(
+            f"{TEMPLATE} is not a Word file. Save it as .docx and put it there again."
+        ) from error
 
 
 def _add(document: WordFile, part: Part) -> None:
@@ -124,7 +131,7 @@ def _add_paragraph(document: WordFile, part: Paragraph) -> None:
 
 
 def _add_numbered_list(document: WordFile, items: tuple[str, ...]) -> None:
-    numbering = _a_list_of_its_own(document, "List Number", "1")
+    numbering = _restart_numbering(document, "List Number", "1")
     for item in items:
         paragraph = document.add_paragraph(item, style="List Number")
         if numbering:
@@ -145,24 +152,24 @@ def _add_table(document: WordFile, table: Table) -> None:
     for cell, column in zip(grid.rows[0].cells, table.columns, strict=True):
         cell.text = ""
         cell.paragraphs[0].add_run(column).bold = True
-    # A heading row that repeats on each page, and that a screen reader tells as such.
+    # Mark the header row, so that it repeats on each page and screen readers announce it.
     grid.rows[0]._tr.get_or_add_trPr().append(OxmlElement("w:tblHeader"))
     for row in table.rows:
         for cell, text in zip(grid.add_row().cells, row, strict=True):
             cell.text = text
 
 
-# In HTML a line ends where it says so, never where its source does.
+# Stands in for <br>, since newlines in HTML source are only whitespace.
 _LINE_BREAK = "\v"
 _LISTS = {"ul": "List Bullet", "ol": "List Number"}
 _STYLES = {"blockquote": "Quote", "figcaption": "Caption"}
 # Deeper lists look like the third level.
-_DEEPEST = 3
+_MAX_LIST_DEPTH = 3
 
 
 def _add_html(document: WordFile, html: str) -> None:
     """Add a snapshot's HTML, with its headings one level below the paper's own."""
-    counted: dict[int, int | None] = {}
+    numbering_ids: dict[int, int | None] = {}
     for block in _parse_blocks(html):
         text = _own_text(block)
         if block.name == "table":
@@ -174,7 +181,7 @@ def _add_html(document: WordFile, html: str) -> None:
         elif text and block.name.startswith("h"):
             document.add_heading(text, level=min(int(block.name[1]) + 1, 4))
         elif text and block.name == "li":
-            _add_line_of_list(document, block, text, counted)
+            _add_list_item(document, block, text, numbering_ids)
         elif text and not (block.name == "p" and block.find_parent(["li", "blockquote"])):
             document.add_paragraph(text, style=_STYLES.get(block.name))
 
@@ -211,33 +218,36 @@ def _add_embedded_image(document: WordFile, image: Tag) -> None:
     picture._inline.docPr.set("descr", str(image.get("alt", "")))
 
 
-def _add_line_of_list(document: WordFile, line: Tag, text: str, counted: dict[int, int | None]) -> None:
-    """A line with its bullet, or its number in the list that it is of. `counted`: how Word calls each numbered list, which
-    else would go on counting where the last one ended."""
-    around = line.find_parents(list(_LISTS))
-    depth = min(len(around), _DEEPEST)
-    kind = around[0].name if around else "ul"
+def _add_list_item(document: WordFile, line: Tag, text: str, numbering_ids: dict[int, int | None]) -> None:
+    """Add a bulleted or numbered item.
+
+    `numbering_ids` gives each ordered list its own Word numbering, which would otherwise continue from the last
+    list.
+    """
+    parents = line.find_parents(list(_LISTS))
+    depth = min(len(parents), _MAX_LIST_DEPTH)
+    kind = parents[0].name if parents else "ul"
     style = f"{_LISTS[kind]} {depth}" if depth > 1 else _LISTS[kind]
     paragraph = document.add_paragraph(text, style=style)
     if kind == "ol":
-        if id(around[0]) not in counted:
-            counted[id(around[0])] = _a_list_of_its_own(document, style, str(around[0].get("start")))
-        if number := counted[id(around[0])]:
+        if id(parents[0]) not in numbering_ids:
+            numbering_ids[id(parents[0])] = _restart_numbering(document, style, str(parents[0].get("start")))
+        if number := numbering_ids[id(parents[0])]:
             paragraph._p.get_or_add_pPr().get_or_add_numPr().get_or_add_numId().val = number
 
 
-def _a_list_of_its_own(document: WordFile, style: str, start: str) -> int | None:
-    """One that counts as the style does, from its first number; None where the council's own style counts otherwise."""
-    counts = document.styles[style].element.xpath("w:pPr/w:numPr/w:numId/@w:val")
-    if not counts:
+def _restart_numbering(document: WordFile, style: str, start: str) -> int | None:
+    """Return the ID of a new numbering that starts at `start`, or None if the council's style has no numbering."""
+    num_ids = document.styles[style].element.xpath("w:pPr/w:numPr/w:numId/@w:val")
+    if not num_ids:
         return None
     numbering = document.part.numbering_part.element
-    own = numbering.add_num(numbering.num_having_numId(int(counts[0])).abstractNumId.val)
+    own = numbering.add_num(numbering.num_having_numId(int(num_ids[0])).abstractNumId.val)
     own.add_lvlOverride(ilvl=0).add_startOverride(int(start) if start.isdecimal() else 1)
     return int(own.numId)
 
 
 def _own_text(block: Tag) -> str:
-    """The words of a block in its lines, without those of a list inside it, whose lines come by themselves."""
+    """Return a block's text with its line breaks, without nested lists, whose items are added separately."""
     own = "".join(each.get_text() for each in block.children if getattr(each, "name", None) not in ("ul", "ol"))
     return "\n".join(" ".join(line.split()) for line in own.split(_LINE_BREAK)).strip()

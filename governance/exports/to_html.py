@@ -13,7 +13,7 @@ from signpost.resources import package_path
 LinkGroup = tuple[str, Sequence[tuple[str, str]]]
 
 
-def written(outline: Outline, letterhead: Letterhead, links: Sequence[LinkGroup] = ()) -> bytes:
+def render(outline: Outline, letterhead: Letterhead, links: Sequence[LinkGroup] = ()) -> bytes:
     """Return the bytes of the file. `links` are listed after the outline."""
     context = {"outline": outline, "letterhead": letterhead, "links": links, "stylesheet": _stylesheet()}
     return render_to_string("governance/exports/standalone.html", context).encode()

@@ -1,5 +1,6 @@
-"""An outline as a PDF that a screen reader can follow (PDF/UA-1). Importing this module needs the system's
-text layout; where that is missing, the pages offer no PDF."""
+"""Render an outline as an accessible PDF (PDF/UA-1). Importing this module needs Pango; without it no PDF is
+offered.
+"""
 
 from django.template.loader import render_to_string
 from weasyprint import CSS, HTML
@@ -12,8 +13,8 @@ from signpost.resources import package_path
 STYLE = package_path("governance.exports", "print.css")
 
 
-def written(outline: Outline, letterhead: Letterhead) -> bytes:
-    """The bytes of a PDF. Fetches nothing: all that is in it comes from the outline."""
+def render(outline: Outline, letterhead: Letterhead) -> bytes:
+    """Return the bytes of a PDF. Only data URLs are allowed, so nothing is fetched."""
     html = render_to_string("governance/exports/standalone.html", {"outline": outline, "letterhead": letterhead})
     page = HTML(string=html, url_fetcher=URLFetcher(allowed_protocols={"data"}))
     return page.write_pdf(stylesheets=[CSS(string=STYLE.read_text())], pdf_variant="pdf/ua-1")

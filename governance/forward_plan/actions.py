@@ -52,7 +52,7 @@ def plan_decision(
 
 
 def validate_plan_entry(*, body: Body, by: Person, planned: PlannedDecision | None = None) -> list[str]:
-    errors = permissions.lacks(by, post=Post.CLERK, body=body, on=timezone.localdate())
+    errors = permissions.validate_post(by, post=Post.CLERK, body=body, on=timezone.localdate())
     if not resolutions.is_executive(body, timezone.localdate()):
         errors.append(
             ErrorDetail(
@@ -231,7 +231,7 @@ def validate_withdrawal(*, planned: PlannedDecision, by: Person, reason: str | N
 
 
 def _validate_editable(planned: PlannedDecision, by: Person) -> list[str]:
-    errors = permissions.lacks(by, post=Post.CLERK, body=planned.body, on=timezone.localdate())
+    errors = permissions.validate_post(by, post=Post.CLERK, body=planned.body, on=timezone.localdate())
     if planned.state != PlannedDecision.State.PLANNED:
         errors.append(
             ErrorDetail(f"This entry has already been {planned.get_state_display().lower()}.", code="entry_closed")

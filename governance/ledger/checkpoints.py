@@ -104,7 +104,7 @@ def load_checkpoint(size: int) -> Checkpoint | None:
     try:
         text = (folder() / f"{size}.txt").read_text()
         parsed = verify.Checkpoint(text.encode())
-    except (OSError, ValueError, verify.Unreadable):
+    except (OSError, ValueError, verify.UnreadableError):
         return None
     return Checkpoint(size, parsed.root, text) if parsed.size == size else None
 

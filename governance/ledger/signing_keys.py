@@ -68,7 +68,7 @@ def partner_keys() -> list[verify.Key]:
     """Return the co-signers' keys. Raise ImproperlyConfigured if one is invalid."""
     try:
         return [verify.Key(text) for text in settings.CHECKPOINT_PARTNER_KEYS]
-    except verify.Unreadable as error:
+    except verify.UnreadableError as error:
         raise ImproperlyConfigured(f"CHECKPOINT_PARTNER_KEYS: {error}") from error
 
 
@@ -85,12 +85,12 @@ def _file() -> Path:
 def _parse_key(text: str) -> SigningKey:
     try:
         name, number, key = text.removeprefix(_PRIVATE).split("+", 2)
-        material = verify.decoded(key, 33)
+        material = verify.decode_base64(key, 33)
         private = Ed25519PrivateKey.from_private_bytes(material[1:])
         public = private.public_key().public_bytes_raw()
         if not text.startswith(_PRIVATE) or material[:1] != _ED25519 or bytes.fromhex(number) != _key_id(name, public):
             raise ValueError
-    except (ValueError, verify.Wrong):
+    except (ValueError, verify.InvalidDataError):
         # Never include the input in the error: it may be most of a secret key.
         raise ImproperlyConfigured("The key for checkpoints is not one that `manage.py ledger key` made.") from None
     return SigningKey(name, private)

@@ -1,13 +1,15 @@
-"""Takes the place of simple-history's cleaning commands: one deletes everything older than 30 days,
-the other deletes real changes of state that it takes for duplicates."""
+"""Disable simple-history's clean-up commands.
+
+One deletes all history older than 30 days. The other deletes real state changes that it mistakes for duplicates.
+"""
 
 from typing import Any, NoReturn
 
 from django.core.management.base import BaseCommand, CommandError
 
 
-class Refusing(BaseCommand):
-    """Mixed in before a command, whose arguments are still understood."""
+class DisabledCommand(BaseCommand):
+    """A mixin that makes a command exit with an error. The command's arguments are still parsed."""
 
     help = "Refused: histories are part of the record."
     requires_system_checks: list[str] = []

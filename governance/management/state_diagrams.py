@@ -1,4 +1,4 @@
-"""Draws the tables of `states.py` for `docs/governance.md`, in Mermaid's language."""
+"""Generate the manual's Mermaid state diagrams and transition table from `states.py`."""
 
 from collections.abc import Mapping, Sequence, Set
 from typing import TypeVar
@@ -10,50 +10,51 @@ from governance import states
 State = TypeVar("State", bound=TextChoices)
 
 
-def drawings() -> dict[str, str]:
-    """The state diagrams, by the heading under which each stands."""
+def render_diagrams() -> dict[str, str]:
+    """Return the state diagrams, keyed by heading."""
     return {
-        "An edition": drawn(
+        "An edition": render_diagram(
             states.EDITION_TRANSITIONS, states.EDITION_OWNERS, may_end={states.EditionState.SUPERSEDED}
         ),
-        "A submission": drawn(
+        "A submission": render_diagram(
             states.SUBMISSION_TRANSITIONS, states.SUBMISSION_OWNERS, may_end={states.SubmissionState.DECIDED}
         ),
-        "A meeting": drawn(
+        "A meeting": render_diagram(
             states.MEETING_TRANSITIONS,
             states.MEETING_OWNERS,
             begins=states.MEETING_BEGINNINGS,
             may_end={states.MeetingState.HELD},
         ),
-        "An agenda item": drawn(states.ITEM_TRANSITIONS, states.ITEM_OWNERS),
-        "A condition": drawn(
+        "An agenda item": render_diagram(states.ITEM_TRANSITIONS, states.ITEM_OWNERS),
+        "A condition": render_diagram(
             states.CONDITION_TRANSITIONS, states.CONDITION_OWNERS, may_end={states.ConditionState.MET}
         ),
-        "A call-in": drawn(states.CALL_IN_TRANSITIONS, states.CALL_IN_OWNERS),
+        "A call-in": render_diagram(states.CALL_IN_TRANSITIONS, states.CALL_IN_OWNERS),
     }
 
 
-def table() -> str:
-    """Every transition as a row of a table in Markdown."""
+def render_table() -> str:
+    """Return the transitions as a Markdown table."""
     head = ["| what happens | who | function | rule | what it leaves |", "|---|---|---|---|---|"]
     rows = [
-        f"| {each.happens} | {each.owner} | `{each.writes}` | {f'`{each.asks}`' if each.asks else '-'} "
-        f"| {each.evidence} |"
-        for each in states.TRANSITIONS
+        f"| {transition.happens} | {transition.owner} | `{transition.writes}` | {f'`{transition.asks}`' if transition.asks else '-'} "
+        f"| {transition.evidence} |"
+        for transition in states.TRANSITIONS
     ]
     return "\n".join([*head, *rows])
 
 
-def drawn(
+def render_diagram(
     transitions: Mapping[State, Set[State]],
     owners: Mapping[State, str],
     *,
     begins: Sequence[State] = (),
     may_end: Set[State] = frozenset(),
 ) -> str:
-    """A diagram that begins with the first state of the table, or with those that are told, and ends with
-    those that nothing follows, or where it may end although something can follow. Each arrow names who brings
-    the state about that it leads to."""
+    """Return one diagram, with each arrow labelled by the owner of its target state.
+
+    It starts at `begins` (by default the first state) and ends at the final states and those in `may_end`.
+    """
     order = list(transitions)
     lines = ["stateDiagram-v2", *(f"    [*] --> {state.value}" for state in begins or order[:1])]
     for state, following in transitions.items():

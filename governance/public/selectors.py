@@ -1,5 +1,4 @@
-"""What readers and other programs are told of the record: the edition in force, the route of an
-edition, and each decision in the shape of interchange 4. Only what anyone may see."""
+"""Public governance data for pages and API clients: the edition in force, its approval steps, and decisions as JSON."""
 
 from collections.abc import Collection
 from dataclasses import dataclass
@@ -49,7 +48,7 @@ from signpost.dates import format_date
 
 @dataclass(frozen=True, slots=True)
 class InForce:
-    """The edition in force on a day. Without a pin no text is held here."""
+    """The edition in force on a date. `pin` is None if its text is not held."""
 
     edition: Edition
     pin: Pin | None
@@ -61,7 +60,7 @@ class InForce:
 
 @dataclass(frozen=True, slots=True)
 class Step:
-    """One step of an edition's route: `state` is done, here, ahead or stopped."""
+    """One step of an approval route. `state` is "done", "here", "ahead" or "stopped"."""
 
     title: str
     state: str
@@ -71,35 +70,40 @@ class Step:
 
 
 def edition_in_force(document: Document, on: date) -> InForce | None:
-    """The edition of `document` that is in force on the day, if any."""
+    """Return the edition of `document` in force on the date, if any."""
     edition = document_selectors.get_document_overview(document, on).in_force
     return InForce(edition, approval_status.public_pin(edition, on)) if edition else None
 
 
 def decisions_register() -> DecisionQuerySet:
-    """Every decision anyone may see, the latest first."""
+    """Return every public decision, latest first."""
     related = ("body", "pin", "submission__passage__edition__document", "confirmation")
     return Decision.objects.open().standing().with_fate().select_related(*related)
 
 
-def route_of(edition: Edition, public: document_selectors.PublicEdition | None = None) -> tuple[Step, ...]:
-    """The latest passage of an edition as steps: who spoke of it before, the bodies in order, then the day
-    it is in force and, once that is over, the day a later one took its place. Whoever has read `public` hands it over."""
+def get_route_steps(edition: Edition, public: document_selectors.PublicEdition | None = None) -> tuple[Step, ...]:
+    """Return the steps of an edition's latest approval round.
+
+    They are: earlier discussions, each board in order, the date in force and the date superseded. Pass `public` if
+    it is already loaded.
+    """
     passage = edition.latest_passage
     workshop = approval_selectors.workshop_for(edition)
     is_draft = edition.state == EditionState.DRAFTING
-    before = _spoken_of(edition, until=passage.started_at if passage else timezone.now(), workshop=workshop)
+    before = _discussion_steps(edition, until=passage.started_at if passage else timezone.now(), workshop=workshop)
     if workshop and (workshop.is_completed or is_draft):
         before = (*before, _workshop_step(workshop))
     if passage is None:
         return (*before, *_expected_steps(edition, workshop)) if is_draft else before
-    standing = Decision.objects.entered().standing().with_fate().select_related("confirmation", "agenda_item")
-    asked = Prefetch("decisions", standing.order_by("-pk")), "agenda_items__meeting"
-    submissions = {submission.stage: submission for submission in _put_before(passage).prefetch_related(*asked)}
+    current = Decision.objects.entered().standing().with_fate().select_related("confirmation", "agenda_item")
+    prefetches = Prefetch("decisions", current.order_by("-pk")), "agenda_items__meeting"
+    submissions = {
+        submission.stage: submission for submission in _round_submissions(passage).prefetch_related(*prefetches)
+    }
     stages = approval_routes.stages(passage)
     bodies = Body.objects.in_bulk([stage.body for stage in stages])
     steps = [_step(passage, bodies[stage.body], stage, submissions.get(stage.number)) for stage in stages]
-    in_force = (_in_force(edition), *_replaced(edition, public)) if edition.pins.exists() else ()
+    in_force = (_in_force_step(edition), *_superseded_steps(edition, public)) if edition.pins.exists() else ()
     return (*before, *steps, *in_force)
 
 
@@ -120,22 +124,22 @@ def _expected_steps(edition: Edition, workshop: Workshop | None) -> tuple[Step, 
     return (*steps, Step("In force", "ahead"))
 
 
-def _put_before(passage: Passage) -> QuerySet[Submission]:
-    """What its bodies had before them. One that goes on from another begins with those whose decision there still counts."""
+def _round_submissions(passage: Passage) -> QuerySet[Submission]:
+    """Return the round's submissions, preceded by those from an earlier round whose approvals still count."""
     if passage.change not in approval_status.CONTINUING:
         return passage.submissions.all()
     counting = [decision.submission_id for decision in approval_status.acceptances(passage).values()]
-    found = Submission.objects.filter(Q(passage=passage) | Q(pk__in=counting))
-    return found.order_by("passage__number", "stage")
+    submissions = Submission.objects.filter(Q(passage=passage) | Q(pk__in=counting))
+    return submissions.order_by("passage__number", "stage")
 
 
-def _spoken_of(edition: Edition, *, until: datetime, workshop: Workshop | None) -> tuple[Step, ...]:
-    """Meetings that spoke of the edition without being asked to decide on it, such as a workshop."""
+def _discussion_steps(edition: Edition, *, until: datetime, workshop: Workshop | None) -> tuple[Step, ...]:
+    """Return a step for each meeting that discussed the edition without being asked to decide on it."""
     items = edition.discussed.filter(
         submission=None, meeting__state__in=[*HAS_MET, MeetingState.REPORTED], meeting__starts_at__lt=until
     )
     if workshop:
-        # A clerk may have entered it as a meeting too. It has a step of its own.
+        # A clerk may also have recorded the workshop as a meeting, but it has its own step.
         items = items.exclude(meeting__body=workshop.body_id, meeting__starts_at__date=workshop.held_on)
     return tuple(
         Step(
@@ -150,8 +154,10 @@ def _spoken_of(edition: Edition, *, until: datetime, workshop: Workshop | None) 
 
 
 def public_summaries(decisions: Collection[Decision]) -> list[dict[str, Any]]:
-    """Decisions as the lines of `/decisions.json`: their entries are read together, and each edition once. Raises
-    LookupError for a row that was never entered."""
+    """Serialize decisions for `/decisions.json`, loading entries and editions in bulk.
+
+    Raises LookupError if a decision is not in the ledger.
+    """
     subjects = [f"decision:{decision.pk}" for decision in decisions]
     entries = LedgerEntry.objects.filter(subject__in=subjects, action__in=RECORDING).order_by("-seq")
     records = dict(entries.values_list("subject", "hash"))
@@ -179,26 +185,27 @@ def _summary(decision: Decision, reading: PublicAccess | None, *, record: str) -
         "record": record,
     }
     summary |= {"fingerprint": decision.pin.fingerprint} if decision.pin else {"text": "not held"}
-    standing = [] if decision.is_settled else [follow_up.DRAFT]
+    notices = [] if decision.is_settled else [follow_up.DRAFT]
     if decision.taken_back:
-        standing.append(_sentence(decision.taken_back))
-    return summary | ({"notice": standing} if standing else {})
+        notices.append(_sentence(decision.taken_back))
+    return summary | ({"notice": notices} if notices else {})
 
 
 def public_record(
     decision: Decision, came_of_it: follow_up.FollowUp | None = None, reading: PublicAccess | None = None
 ) -> dict[str, Any]:
-    """A decision in full, as `/decisions/<id>.json`; with what came of it and what anyone may read of its edition, where
-    that is known already."""
+    """Serialize a decision for `/decisions/<id>.json`. Pass its follow-up and edition status if they are already
+    loaded.
+    """
     reading = reading or _reading(decision)
-    record = _summary(decision, reading, record=record_of(decision)) | {
+    record = _summary(decision, reading, record=get_entry_hash(decision)) | {
         "wording": decision.wording or NOT_STATED,
         "basis": decision.basis,
         "quorum": decision.quorum,
-        "since": _since(decision, reading),
+        "since": _later_events(decision, reading),
         "notice": _notices(decision, came_of_it or follow_up.for_decision(decision)),
     }
-    named = {
+    optional = {
         "reasons": decision.reasons,
         "alternatives": decision.alternatives,
         "shortfalls": decision.shortfalls,
@@ -207,18 +214,20 @@ def public_record(
         "minute_number": decision.minute_number,
         "source": decision.source,
     }
-    record |= {name: text for name, text in named.items() if text}
-    if before_it := papers.for_decision(decision):
+    record |= {name: text for name, text in optional.items() if text}
+    if considered := papers.for_decision(decision):
         record["papers"] = [
-            {"number": each.number, "title": each.title, "sha256": each.file.sha256} for each in before_it if each.file
+            {"number": each.number, "title": each.title, "sha256": each.file.sha256} for each in considered if each.file
         ]
     notes = [each.sentence for each in decision.rectifications.for_the_public()]
     return record | ({"rectifications": notes} if notes else {})
 
 
 def public_part(decision: Decision) -> dict[str, Any]:
-    """Of a decision taken in private, all that anyone may read: the same on its page and as data (sections 100B and
-    100C of the Local Government Act 1972; SI 2012/2089, regulations 13 and 20)."""
+    """Serialize the public part of a private decision, for both its page and the API.
+
+    See the Local Government Act 1972, sections 100B and 100C, and SI 2012/2089, regulations 13 and 20.
+    """
     item = decision.agenda_item
     part: dict[str, Any] = {
         "id": decision.pk,
@@ -227,7 +236,7 @@ def public_part(decision: Decision) -> dict[str, Any]:
         "meeting_date": _date_of(decision),
         "outcome": decision.outcome,
         "page_url": decision.get_absolute_url(),
-        "record": record_of(decision),
+        "record": get_entry_hash(decision),
         "ground": exempt_information.describe_decision_ground(decision),
         "wording": decision.public_wording,
         "basis": decision.basis,
@@ -240,16 +249,16 @@ def public_part(decision: Decision) -> dict[str, Any]:
         if item
         else {}
     )
-    return part | {name: told for name, told in at_meeting.items() if told}
+    return part | {name: value for name, value in at_meeting.items() if value}
 
 
-def record_of(decision: Decision) -> str:
-    """The hash of the decision's entry in the ledger. Raises LookupError for a row that was never entered."""
-    return entry_of(decision).hash
+def get_entry_hash(decision: Decision) -> str:
+    """Return the hash of the decision's ledger entry. Raise LookupError if it has none."""
+    return get_entry(decision).hash
 
 
-def entry_of(decision: Decision) -> LedgerEntry:
-    """The entry that stands for the decision. Raises LookupError for a row that was never entered."""
+def get_entry(decision: Decision) -> LedgerEntry:
+    """Return the ledger entry that recorded the decision. Raise LookupError if it has none."""
     entry = LedgerEntry.objects.filter(subject=f"decision:{decision.pk}", action__in=RECORDING).order_by("seq").first()
     if entry is None:
         raise LookupError(f"The ledger does not know decision {decision.pk}.")
@@ -257,14 +266,14 @@ def entry_of(decision: Decision) -> LedgerEntry:
 
 
 def _step(passage: Passage, body: Body, stage: approval_routes.Stage, submission: Submission | None) -> Step:
-    """Where the edition stands with one body. What is exempt is told no further than that it is there."""
+    """Return the step for one board. An exempt submission shows only the board and whether it is still there."""
     if submission is None:
         return Step(body.name, "stopped" if passage.ended_at else "ahead")
     if submission.access in CLOSED:
         return Step(body.name, "here" if passage.ended_at is None else "done")
     decision = _last_decision(submission)
     if decision is None:
-        return _waiting(body, submission)
+        return _waiting_step(body, submission)
     accepted = approval_routes.can_advance(
         stage, outcome=decision.outcome, quorum_met=decision.quorum_of_outcome.get("met")
     )
@@ -281,7 +290,7 @@ def _step(passage: Passage, body: Body, stage: approval_routes.Stage, submission
     )
 
 
-def _waiting(body: Body, submission: Submission) -> Step:
+def _waiting_step(body: Body, submission: Submission) -> Step:
     if submission.state == SubmissionState.WITHDRAWN:
         return Step(body.name, "stopped", detail="Withdrawn")
     item = max(submission.agenda_items.all(), key=lambda each: each.pk, default=None)
@@ -291,13 +300,13 @@ def _waiting(body: Body, submission: Submission) -> Step:
 
 
 def _last_decision(submission: Submission) -> Decision | None:
-    """The last of those that stand, as they were asked for with it, unless it only led to another meeting that has not decided yet."""
+    """Return the latest current decision from the prefetched ones, or None if the submission awaits another meeting."""
     if submission.state != SubmissionState.DECIDED:
         return None
     return next(iter(submission.decisions.all()), None)
 
 
-def _in_force(edition: Edition) -> Step:
+def _in_force_step(edition: Edition) -> Step:
     match edition.state:
         case EditionState.SUPERSEDED if edition.was_overtaken:
             return Step("In force", "stopped")
@@ -311,15 +320,15 @@ def _in_force(edition: Edition) -> Step:
     return Step("In force", "stopped")
 
 
-def _replaced(edition: Edition, public: document_selectors.PublicEdition | None) -> tuple[Step, ...]:
-    """That a later edition took the place of one that was in force, with the way to what is in force now."""
+def _superseded_steps(edition: Edition, public: document_selectors.PublicEdition | None) -> tuple[Step, ...]:
+    """Return the step for an edition that was in force and is superseded, linking to the current edition."""
     if edition.state != EditionState.SUPERSEDED or edition.was_overtaken:
         return ()
     public = public or document_selectors.public_edition(edition)
     if public is None:
         return ()
-    address = public.in_force.get_absolute_url() if public.in_force else ""
-    return (Step("Replaced by a later edition", "done", public.until, href=address),)
+    url = public.in_force.get_absolute_url() if public.in_force else ""
+    return (Step("Replaced by a later edition", "done", public.until, href=url),)
 
 
 def _edition(decision: Decision) -> Edition | None:
@@ -332,14 +341,14 @@ def _reading(decision: Decision) -> PublicAccess | None:
 
 
 def _page_url(decision: Decision, reading: PublicAccess | None) -> str:
-    """Where anyone can read what became of it: until the edition is public, its document's page."""
+    """Return the edition's URL, or its document's URL until the edition is public."""
     if reading is None:
         return decision.get_absolute_url()
     return (reading.edition if reading.is_public else reading.edition.document).get_absolute_url()
 
 
 def _is_adopted(reading: PublicAccess, decision: Decision) -> bool:
-    """Whether the edition, with the very text of this decision, has been adopted."""
+    """Return whether the edition was adopted with exactly the text of this decision."""
     if reading.edition.state not in approval_status.BEGUN or decision.outcome == Outcome.ENTERED_BY_MISTAKE:
         return False
     if decision.pin is None:
@@ -347,8 +356,8 @@ def _is_adopted(reading: PublicAccess, decision: Decision) -> bool:
     return reading.adopted is not None and reading.adopted.fingerprint == decision.pin.fingerprint
 
 
-def _sentence(words: str) -> str:
-    return f"{words[0].upper()}{words[1:]}."
+def _sentence(text: str) -> str:
+    return f"{text[0].upper()}{text[1:]}."
 
 
 def _date_of(decision: Decision) -> str:
@@ -359,8 +368,8 @@ def _is_open(decision: Decision) -> bool:
     return decision.agenda_item is None or decision.agenda_item.access == Access.OPEN
 
 
-def _confirmed(confirmation: Confirmation) -> str:
-    """Who confirmed a decision, by post, and when."""
+def _describe_confirmation(confirmation: Confirmation) -> str:
+    """Return who confirmed a decision, by role, and when."""
     day = format_date(timezone.localdate(confirmation.confirmed_at))
     if confirmation.manner == Terms.Confirming.SHEET:
         return f"A second officer compared it with the signed sheet on {day}."
@@ -368,37 +377,37 @@ def _confirmed(confirmation: Confirmation) -> str:
     return f"{'Who decided it' if decided_it else 'The chair'} confirmed it on {day}."
 
 
-def _since(decision: Decision, reading: PublicAccess | None) -> list[str]:
-    """What came after the decision was recorded, in sentences."""
-    came = []
+def _later_events(decision: Decision, reading: PublicAccess | None) -> list[str]:
+    """Return a sentence for each event since the decision was recorded."""
+    events = []
     if hasattr(decision, "confirmation"):
-        came.append(_confirmed(decision.confirmation))
+        events.append(_describe_confirmation(decision.confirmation))
     met = decision.conditions.filter(state=ConditionState.MET).select_related("discharge")
-    came.extend(f"Condition {each.number} was met{_on(each.discharge)}." for each in met)
+    events.extend(f"Condition {each.number} was met{_on_date(each.discharge)}." for each in met)
     if decision.submission is None or reading is None or not decision.is_settled:
-        return came
+        return events
     later = (
         Decision.objects.open()
         .standing()
         .made()
         .filter(submission__passage=decision.submission.passage_id, submission__stage__gt=decision.submission.stage)
     )
-    came.extend(
-        f"{each.body_name}: {each.get_outcome_display().lower()}, {_in_words(each)}."
+    events.extend(
+        f"{each.body_name}: {each.get_outcome_display().lower()}, {_format_decision_date(each)}."
         for each in later.select_related("body").order_by("submission__stage")
     )
     edition = reading.edition
     if edition.state in approval_status.BEGUN and edition.effective_on and _is_adopted(reading, decision):
         verb = "came" if edition.effective_on <= timezone.localdate() else "comes"
-        came.append(f"It {verb} into force on {format_date(edition.effective_on)}.")
+        events.append(f"It {verb} into force on {format_date(edition.effective_on)}.")
     if edition.state == EditionState.SUPERSEDED:
-        came.append("A later edition has taken its place.")
-    return came
+        events.append("A later edition has taken its place.")
+    return events
 
 
-def _notices(decision: Decision, came_of_it: follow_up.FollowUp) -> list[str]:
-    """What a reader must know to read the record rightly: how it stands comes first."""
-    notices = follow_up.describe(came_of_it)
+def _notices(decision: Decision, later_status: follow_up.FollowUp) -> list[str]:
+    """Return the caveats for a decision's record, starting with its status."""
+    notices = follow_up.describe(later_status)
     if decision.basis == Basis.IMPORTED:
         notices.append(f"This comes from an earlier record: {decision.source}")
     if decision.pin and attendance.is_after(decision.pin.pinned_at, decision):
@@ -411,9 +420,9 @@ def _notices(decision: Decision, came_of_it: follow_up.FollowUp) -> list[str]:
     return notices
 
 
-def _on(decision: Decision | None) -> str:
+def _on_date(decision: Decision | None) -> str:
     return f" on {format_date(decision.decided_on)}" if decision and decision.decided_on else ""
 
 
-def _in_words(decision: Decision) -> str:
+def _format_decision_date(decision: Decision) -> str:
     return format_date(decision.decided_on) if decision.decided_on else f"date {decision.date_stated or NOT_STATED}"

@@ -1,5 +1,8 @@
-"""Which document or edition stands at an address. Where the title is withheld the public reads a neutral address
-(`models/redaction/reader.py`); the one before is gone, and nobody is told there what it was or where it went."""
+"""Look up a document or edition by slug.
+
+If a title is redacted, the public sees a neutral slug (see `models/redaction/reader.py`). The old URL returns 410
+and does not redirect, so it reveals neither the content nor the new URL.
+"""
 
 from typing import Any
 
@@ -9,23 +12,22 @@ from django.http import Http404
 from governance.models.redaction.reader import neutral_address
 
 
-class Gone(Exception):
-    """What stood at this address has another one now."""
+class GoneError(Exception):
+    """The slug has been redacted."""
 
 
-def standing_at(address: str, rows: QuerySet) -> Any:
-    """The row at the address, as whoever reads now reads addresses. Raises Gone for an address that was withheld, and
-    Http404 where nothing stands."""
+def get_by_slug(address: str, rows: QuerySet) -> Any:
+    """Return the row with this slug, as the current reader sees it. Raise GoneError if it is redacted, or Http404."""
     if row := rows.filter(slug=address).first():
         if row.slug != address:
-            raise Gone
+            raise GoneError
         return row
     number = address.rpartition("-")[2]
-    row = rows.filter(pk=int(number)).first() if number.isdecimal() and len(number) < _LONGEST else None
+    row = rows.filter(pk=int(number)).first() if number.isdecimal() and len(number) < _MAX_PK_DIGITS else None
     if row is None or row.slug != address or address != neutral_address(row):
         raise Http404
     return row
 
 
-# No number of a row is longer.
-_LONGEST = 10
+# No primary key has this many digits.
+_MAX_PK_DIGITS = 10

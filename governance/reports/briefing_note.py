@@ -11,7 +11,7 @@ from django.template.defaultfilters import pluralize
 from governance.approvals.selectors import workshop_as_at
 from governance.coproduction import selectors as coproduction_selectors
 from governance.documents import selectors as document_selectors
-from governance.exports.outline import Bullets, Heading, Outline, Paragraph, Part, Table, written
+from governance.exports.outline import Bullets, Heading, Outline, Paragraph, Part, Table, parse_text
 from governance.indicators.series import Line, Series
 from governance.models import BoardReport, Citation, Document, Edition, PlanYear, StakeholderGroup, Workshop
 from governance.models.redaction.reader import as_the_public
@@ -34,20 +34,20 @@ def _parts(report: BoardReport, as_at: date) -> Iterator[Part]:
     plan = plan_selectors.priorities_with_progress(year, as_at) if year else []
     all_series = selectors.chart_series(report, year, as_at)
     content: dict[str, Iterable[Part]] = {
-        "Purpose of the note": written(report.purpose),
+        "Purpose of the note": parse_text(report.purpose),
         "Recommendations": [
             Paragraph(f"The {body} is recommended to:"),
             sections.recommendations(report.recommendations),
         ],
-        "National context": [*written(report.national_context), *_figures(all_series)],
+        "National context": [*parse_text(report.national_context), *_figures(all_series)],
         "Local context": [
-            *written(report.local_context),
+            *parse_text(report.local_context),
             *_evidence(as_at),
             *(_plan(year, plan, as_at) if year else [Paragraph(sections.NO_PLAN)]),
-            *written(report.progress),
+            *parse_text(report.progress),
         ],
-        "Review of the strategy": [*_strategies(as_at), *written(report.strategy_review)],
-        "Health inequalities impact": written(report.health_inequalities),
+        "Review of the strategy": [*_strategies(as_at), *parse_text(report.strategy_review)],
+        "Health inequalities impact": parse_text(report.health_inequalities),
     }
     yield Paragraph(body, "To")
     yield Paragraph(format_weekday_date(as_at), "Date")

@@ -3,8 +3,8 @@
 from governance.exports import to_html
 from governance.exports.letterhead import Letterhead
 from governance.exports.outline import Outline
-from governance.exports.registry import FORMS
-from governance.exports.to_docx import BadTemplate
+from governance.exports.registry import FORMATS
+from governance.exports.to_docx import InvalidTemplateError
 
 
 class FormatError(ValueError):
@@ -14,17 +14,17 @@ class FormatError(ValueError):
 def render(outline: Outline, letterhead: Letterhead, extension: str) -> bytes:
     """Return the file's bytes. `extension` is "pdf", "docx" or "html"."""
     if extension == "html":
-        return to_html.written(outline, letterhead)
-    if extension not in FORMS:
+        return to_html.render(outline, letterhead)
+    if extension not in FORMATS:
         raise FormatError("The file name must end in .pdf, .docx or .html.")
-    if not FORMS[extension].is_possible():
+    if not FORMATS[extension].is_possible():
         raise FormatError("This server cannot make PDF files because Pango is not installed. Use .docx or .html.")
     try:
-        return FORMS[extension].written(outline, letterhead)
-    except BadTemplate as error:
+        return FORMATS[extension].written(outline, letterhead)
+    except InvalidTemplateError as error:
         raise FormatError(str(error)) from error
 
 
 def paper_extension() -> str:
     """Return the format for an agenda paper: PDF where the server can make one."""
-    return "pdf" if FORMS["pdf"].is_possible() else "docx"
+    return "pdf" if FORMATS["pdf"].is_possible() else "docx"

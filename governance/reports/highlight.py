@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import date
 
-from governance.exports.outline import Heading, Outline, Paragraph, Part, Table, written
+from governance.exports.outline import Heading, Outline, Paragraph, Part, Table, parse_text
 from governance.models import BoardReport
 from governance.models.redaction.reader import as_the_public
 from governance.plan import selectors as plan_selectors
@@ -24,7 +24,7 @@ def build(report: BoardReport, as_at: date) -> Outline:
 def _parts(report: BoardReport, as_at: date) -> Iterator[Part]:
     author = f" Author: {report.author_post}." if report.author_post else ""
     yield Paragraph(f"For the {report.body.name_on(as_at)}, as at {format_date(as_at)}.{author}")
-    yield from written(report.purpose)
+    yield from parse_text(report.purpose)
     if report.recommendations.strip():
         yield Paragraph("The board is recommended to:")
         yield sections.recommendations(report.recommendations)

@@ -55,7 +55,7 @@ def write(
             "Ledger": pack.add_ledger(_subjects(shelves, decisions), progress),
         }
         contents = [(heading, group) for heading, group in links.items() if group]
-        archive.writestr("index.html", to_html.written(pack_pages.summary(as_at), letterhead, contents))
+        archive.writestr("index.html", to_html.render(pack_pages.summary(as_at), letterhead, contents))
     return len(decisions)
 
 
@@ -78,7 +78,7 @@ class _Writer:
         self.archive, self.letterhead, self.as_at = archive, letterhead, as_at
 
     def add_page(self, name: str, outline: Outline) -> Link:
-        self.archive.writestr(name, to_html.written(outline, self.letterhead))
+        self.archive.writestr(name, to_html.render(outline, self.letterhead))
         return outline.title, name
 
     def add_document(self, shelf: DocumentOverview) -> list[Link]:

@@ -62,9 +62,9 @@ def plan_year(as_at: date) -> PlanYear | None:
 
 
 def measures(year: PlanYear) -> QuerySet[Measure]:
-    found = Measure.objects.filter(priority__year=year, priority__is_removed=False, is_removed=False)
+    queryset = Measure.objects.filter(priority__year=year, priority__is_removed=False, is_removed=False)
     return (
-        found.filter(indicator__is_public=True)
+        queryset.filter(indicator__is_public=True)
         .select_related("indicator", "priority")
         .order_by("priority__number", "pk")
     )
@@ -99,9 +99,9 @@ def drafts(document: Document, as_at: date) -> list[Edition]:
 
 def decisions_on(edition: Edition, as_at: date) -> list[Decision]:
     """Return each stage's latest confirmed public decision on the edition, in the order of its approval route."""
-    found = Decision.objects.open().holding().made().filter(submission__passage__edition=edition)
-    found = found.filter(kind__in=(Decision.Kind.RESOLUTION, Decision.Kind.CORRECTION))
-    ordered = found.select_related("body", "submission").order_by("submission__stage", "pk")
+    queryset = Decision.objects.open().holding().made().filter(submission__passage__edition=edition)
+    queryset = queryset.filter(kind__in=(Decision.Kind.RESOLUTION, Decision.Kind.CORRECTION))
+    ordered = queryset.select_related("body", "submission").order_by("submission__stage", "pk")
     by_stage = {each.submission.stage: each for each in ordered if each.submission and was_decided_by(each, as_at)}
     return list(by_stage.values())
 
@@ -109,9 +109,9 @@ def decisions_on(edition: Edition, as_at: date) -> list[Decision]:
 def public_decisions(as_at: date) -> list[Decision]:
     """Return the decisions of which the public may read all or part, oldest first."""
     readable = Q(pk__in=Decision.objects.open().values("pk")) | Q(pk__in=Decision.objects.open_in_part().values("pk"))
-    found = Decision.objects.standing().with_fate().filter(readable).for_the_public()
+    queryset = Decision.objects.standing().with_fate().filter(readable).for_the_public()
     related = ("body", "agenda_item", "confirmation", "opening", "mover__person", "seconder__person", "concerns")
-    decisions = found.select_related(*related).prefetch_related("conditions")
+    decisions = queryset.select_related(*related).prefetch_related("conditions")
     return sorted(
         (each for each in decisions if was_decided_by(each, as_at)),
         key=lambda each: (decision_date(each) or date.min, each.pk),

@@ -198,7 +198,7 @@ def test_what_is_recorded_while_others_are_reminded_stands(send, submission, mon
         found = making.record_met(send, second)
         making.settle(send, found)
 
-    monkeypatch.setattr(emails, "tell", tell)
+    monkeypatch.setattr(emails, "notify", tell)
     assert reminders.send_reminders(by=making.BY).conditions == 1
 
     second.refresh_from_db()

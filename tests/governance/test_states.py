@@ -45,7 +45,7 @@ def test_every_state_can_be_reached(kind, transitions, owners):
     assert reached == set(kind)
 
 
-@pytest.mark.parametrize(("heading", "drawing"), state_diagrams.drawings().items())
+@pytest.mark.parametrize(("heading", "drawing"), state_diagrams.render_diagrams().items())
 def test_the_documentation_draws_the_tables(heading, drawing):
     text = (ROOT / "docs" / "governance.md").read_text()
 
@@ -53,7 +53,7 @@ def test_the_documentation_draws_the_tables(heading, drawing):
 
 
 def test_the_documentation_lists_every_transition():
-    assert f"\n\n{state_diagrams.table()}\n" in (ROOT / "docs" / "governance.md").read_text()
+    assert f"\n\n{state_diagrams.render_table()}\n" in (ROOT / "docs" / "governance.md").read_text()
 
 
 def function(name):

@@ -62,7 +62,7 @@ def findings(data, checkpoint=None):
     """What the verifier finds, also where it says that it cannot read the file at all."""
     try:
         return verify.check(data, checkpoint).findings
-    except verify.Unreadable as why:
+    except verify.UnreadableError as why:
         return [str(why)]
 
 
@@ -163,10 +163,10 @@ def faults(line, forms):
 
 
 def form_learnt_from(row):
-    forms = verify.Forms()
+    forms = verify.LinePatterns()
     forms.EACH = 1
     line = entry_around(canonical({"row": row, "salt": "0" * 32}))
-    forms.learn(line, verify.exact(line))
+    forms.learn(line, verify.parse_canonical(line))
     return forms
 
 
@@ -176,7 +176,7 @@ def test_a_line_passes_by_its_form_only_if_it_passes_in_full(row, other):
 
     for each in (row, other):
         line = entry_around(canonical({"row": each, "salt": "f" * 32}))
-        assert faults(line, forms) == faults(line, verify.Forms())
+        assert faults(line, forms) == faults(line, verify.LinePatterns())
 
 
 @given(st.data())
@@ -192,7 +192,7 @@ def test_not_even_when_every_hash_was_made_to_fit(data):
     )
     line = entry_around(bytes(payload))
 
-    assert faults(line, form_learnt_from(row)) == faults(line, verify.Forms())
+    assert faults(line, form_learnt_from(row)) == faults(line, verify.LinePatterns())
 
 
 @pytest.mark.parametrize(
@@ -216,7 +216,7 @@ def test_what_fits_its_digest_and_is_not_canonical_is_caught(was, becomes):
 
     line = entry_around(payload.replace(was, becomes, 1))
 
-    assert faults(line, form_learnt_from(row)) == faults(line, verify.Forms()) != []
+    assert faults(line, form_learnt_from(row)) == faults(line, verify.LinePatterns()) != []
 
 
 def test_most_lines_of_a_ledger_are_read_by_their_form(monkeypatch):
@@ -226,7 +226,7 @@ def test_most_lines_of_a_ledger_are_read_by_their_form(monkeypatch):
 
     assert verify.check(export(400)).findings == []
 
-    assert len(in_full) == verify.Forms.EACH * len(ACTIONS)
+    assert len(in_full) == verify.LinePatterns.EACH * len(ACTIONS)
 
 
 LONG = export(200)

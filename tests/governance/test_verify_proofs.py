@@ -148,7 +148,7 @@ class TestOneDecision:
             "The text in it is not the one that was decided: its fingerprint is another."
         ]
         for unreadable in (None, "", [], {"html": 3}, text | {"html": "\ud800"}):
-            with pytest.raises(verify.Unreadable, match="cannot be read"):
+            with pytest.raises(verify.UnreadableError, match="cannot be read"):
                 findings(record | {"exact_text": unreadable})
 
     @pytest.mark.parametrize(
@@ -205,7 +205,7 @@ class TestOneDecision:
     def test_a_checkpoint_of_another_day_cannot_be_compared_and_says_how_it_could(self):
         held = verify.Checkpoint(checkpoint_of(LEDGER, 6).encode())
 
-        with pytest.raises(verify.Unreadable, match=r"\?checkpoint=6"):
+        with pytest.raises(verify.UnreadableError, match=r"\?checkpoint=6"):
             findings(RECORD, held)
 
     @pytest.mark.parametrize("size", [4, 5, 6, 7])
@@ -246,20 +246,20 @@ class TestOneDecision:
         record = copy.deepcopy(RECORD)
         damage(record)
 
-        with pytest.raises(verify.Unreadable):
+        with pytest.raises(verify.UnreadableError):
             findings(record)
 
     def test_before_a_checkpoint_covers_it_nothing_is_proven(self):
         record = {name: each for name, each in RECORD.items() if name != "proof"}
 
-        with pytest.raises(verify.Unreadable, match="no checkpoint covers it yet"):
+        with pytest.raises(verify.UnreadableError, match="no checkpoint covers it yet"):
             findings(record)
         assert findings(record | {"wording": "No."})
 
     def test_what_is_withheld_is_proven_to_be_there_and_no_more(self):
         entry = {name: each for name, each in RECORD["entry"].items() if name != "payload"}
 
-        with pytest.raises(verify.Unreadable, match=r"entry 4 of 7 .* what it says is withheld \(Personal data\)"):
+        with pytest.raises(verify.UnreadableError, match=r"entry 4 of 7 .* what it says is withheld \(Personal data\)"):
             findings(changed(entry=entry | {"withheld": "Personal data"}))
         assert findings(changed(entry=entry | {"withheld": "Personal data", "actor": "person:4"}))
 
@@ -288,7 +288,7 @@ class TestOneDecision:
             same = json.loads(bytes(flipped)) == proven
         except ValueError:
             same = False
-        with contextlib.suppress(verify.Unreadable):
+        with contextlib.suppress(verify.UnreadableError):
             assert same or verify.check_record(bytes(flipped), held, [])[0]
 
 
@@ -345,7 +345,7 @@ class TestTwoCheckpoints:
 
         assert self.check(checkpoint_of(LEDGER, 5), checkpoint_of(rewritten), self.proof(5, rewritten))[0]
         assert self.check(checkpoint_of(LEDGER, 5), checkpoint_of(LEDGER), self.proof(4, LEDGER))[0]
-        with pytest.raises(verify.Unreadable):
+        with pytest.raises(verify.UnreadableError):
             self.check(checkpoint_of(LEDGER, 5), checkpoint_of(LEDGER), b"old some\n")
 
     def test_an_export_is_compared_with_a_checkpoint_file(self):
@@ -442,7 +442,7 @@ class TestSignatures:
         ],
     )
     def test_what_is_no_checkpoint_is_not_read_as_one(self, text):
-        with pytest.raises(verify.Unreadable):
+        with pytest.raises(verify.UnreadableError):
             verify.Checkpoint(text.encode("latin-1", "replace"))
 
     @pytest.mark.parametrize(
@@ -450,7 +450,7 @@ class TestSignatures:
         ["", "council.example", "a+b", "sum.golang.org+033de0af+Ac4zctda0e5eza+HJyk9SxEdh+s3Ux18htTTAD8OuAn8"],
     )
     def test_what_is_no_key_is_not_read_as_one(self, text):
-        with pytest.raises(verify.Unreadable):
+        with pytest.raises(verify.UnreadableError):
             verify.Key(text)
 
 
@@ -476,8 +476,8 @@ class TestEd25519:
 
     @pytest.mark.parametrize(("public", "message", "signature"), VECTORS)
     def test_the_published_signatures_hold(self, public, message, signature):
-        assert verify.ed25519_holds(*map(bytes.fromhex, (public, message, signature)))
-        assert not verify.ed25519_holds(*map(bytes.fromhex, (public, message + "00", signature)))
+        assert verify.ed25519_verify(*map(bytes.fromhex, (public, message, signature)))
+        assert not verify.ed25519_verify(*map(bytes.fromhex, (public, message + "00", signature)))
 
     @pytest.mark.slow
     @given(st.binary(max_size=200), st.integers(0, 511))
@@ -487,15 +487,15 @@ class TestEd25519:
         flipped = bytearray(signature)
         flipped[bit // 8] ^= 1 << bit % 8
 
-        assert verify.ed25519_holds(public, message, signature)
-        assert not verify.ed25519_holds(public, message, bytes(flipped))
+        assert verify.ed25519_verify(public, message, signature)
+        assert not verify.ed25519_verify(public, message, bytes(flipped))
 
     def test_a_second_form_of_a_signature_is_refused(self):
         """RFC 8032, 5.1.7: S below the order of the group."""
         public, message, signature = map(bytes.fromhex, self.VECTORS[1])
         scalar = int.from_bytes(signature[32:], "little") + verify.ORDER
 
-        assert not verify.ed25519_holds(public, message, signature[:32] + scalar.to_bytes(32, "little"))
+        assert not verify.ed25519_verify(public, message, signature[:32] + scalar.to_bytes(32, "little"))
 
 
 @pytest.fixture

@@ -8,7 +8,7 @@ from governance.approvals.actions import submit
 from governance.bodies.actions import registers
 from governance.decisions.actions import conditions, confirm
 from governance.documents.actions import editions, implications, reviews
-from governance.exports.minutes import begun
+from governance.exports.minutes import generate_draft
 from governance.forward_plan import actions as forward_plan_actions
 from governance.ledger.actors import Command
 from governance.meetings.actions import action_items, agenda, papers, private_session, work_programme
@@ -76,7 +76,7 @@ def _discharge_condition(clerk: Person, chair: Person, today: date) -> None:
 def _write_minutes(held: list[Meeting], clerk: Person) -> None:
     """Publish minutes for each meeting, and confirm the first meeting's at the second."""
     for meeting in held:
-        draft = minutes_actions.write_minutes(meeting=meeting, text=begun(meeting), by=clerk)
+        draft = minutes_actions.write_minutes(meeting=meeting, text=generate_draft(meeting), by=clerk)
         minutes_actions.publish_minutes(minutes=draft, by=clerk)
     first, second = held[0].minutes.get(), held[-1]
     minutes_actions.confirm_minutes(minutes=first, at_meeting=second, by=clerk)

@@ -168,7 +168,7 @@ def _terms_tasks(bodies: list[Body], on: date) -> Iterator[Task]:
 
 def _missing_clerk_tasks(clerked: list[Body], on: date) -> Iterator[Task]:
     """Yield bodies whose clerk has left or cannot sign in. Any other clerk may appoint a replacement."""
-    for body in permissions.left_by_their_clerk(on) if clerked else ():
+    for body in permissions.bodies_without_clerk(on) if clerked else ():
         yield Task(on, f"Appoint a clerk of the {body}: it has no clerk who can sign in", "Appoint", body)
 
 

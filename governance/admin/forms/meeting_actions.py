@@ -26,7 +26,7 @@ from governance.admin.forms.fields import (
     textarea,
 )
 from governance.approvals import selectors as approval_selectors
-from governance.exports.minutes import begun
+from governance.exports.minutes import generate_draft
 from governance.files.actions import ACCEPTED
 from governance.meetings.actions import minutes as minutes_actions
 from governance.meetings.actions import private_session
@@ -270,7 +270,7 @@ class MinutesForm(OptimisticLockForm):
 
     def choose(self, about: Meeting) -> None:
         written = minutes_actions.latest(about)
-        self.initial.setdefault("text", written.text if written else begun(about))
+        self.initial.setdefault("text", written.text if written else generate_draft(about))
         is_public = written is not None and not written.is_unpublished
         self.says = (
             "The draft minutes are published, so your changes will be public as soon as you save."

@@ -19,7 +19,7 @@ from governance.admin.views.meetings.context import parts
 from governance.exceptions import ActionError
 from governance.exports import letterhead
 from governance.exports.outline import Outline
-from governance.exports.registry import FORMS
+from governance.exports.registry import FORMATS
 from governance.models import BoardReport, Person
 from governance.reports import actions, briefing_note, formats, highlight, inspection_pack, pack_pages, selectors
 
@@ -84,7 +84,7 @@ def detail(request: HttpRequest, by: Person | None, pk: int | None = None) -> Ht
         return redirect("governance_admin:meeting", form.cleaned_data["agenda_item"].meeting_id)
     downloads = [
         (file_format.label, reverse("governance_reports:download", args=[pk, extension] if report else [extension]))
-        for extension, file_format in FORMS.items()
+        for extension, file_format in FORMATS.items()
         if file_format.is_possible()
     ]
     return base.render_admin(
@@ -111,7 +111,7 @@ def _attach(request: HttpRequest, form: AttachForm, outline: Outline, by: Person
             agenda_item=form.cleaned_data["agenda_item"],
             title=f"{outline.title}: {outline.subtitle}"[:255],
             name=f"{outline.file_name}.{extension}",
-            data=formats.render(outline, letterhead.of(request), extension),
+            data=formats.render(outline, letterhead.get_letterhead(request), extension),
             by=by,
         )
     except (ActionError, formats.FormatError) as error:
@@ -123,7 +123,7 @@ def _attach(request: HttpRequest, form: AttachForm, outline: Outline, by: Person
 
 @base.read_only_view
 def download(request: HttpRequest, extension: str, pk: int | None = None) -> HttpResponse:
-    if extension not in FORMS:
+    if extension not in FORMATS:
         raise Http404
     report = _get_report(pk)
     as_at = _get_date(request, report)
@@ -131,11 +131,11 @@ def download(request: HttpRequest, extension: str, pk: int | None = None) -> Htt
         return _back_with_error(request, INVALID_DATE)
     outline = _build(report, as_at)
     try:
-        data = formats.render(outline, letterhead.of(request), extension)
+        data = formats.render(outline, letterhead.get_letterhead(request), extension)
     except formats.FormatError as error:
         return _back_with_error(request, str(error))
     disposition = content_disposition_header(as_attachment=True, filename=f"{outline.file_name}.{extension}")
-    return HttpResponse(data, content_type=FORMS[extension].media_type, headers={"Content-Disposition": disposition})
+    return HttpResponse(data, content_type=FORMATS[extension].media_type, headers={"Content-Disposition": disposition})
 
 
 @base.read_only_view
@@ -144,7 +144,7 @@ def download_pack(request: HttpRequest) -> HttpResponseBase:
     if as_at is None:
         return _back_with_error(request, INVALID_DATE)
     file = tempfile.TemporaryFile()  # noqa: SIM115  # the response closes it
-    inspection_pack.write(file, as_at, letterhead.of(request))
+    inspection_pack.write(file, as_at, letterhead.get_letterhead(request))
     file.seek(0)
     return FileResponse(file, as_attachment=True, filename=f"inspection-pack-{as_at}.zip")
 

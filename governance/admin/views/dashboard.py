@@ -44,9 +44,9 @@ def index(request: HttpRequest) -> HttpResponse:
         person=get_current_person(request),
         due=get_task_rows(request),
         editions=[
-            (edition, public_selectors.route_of(edition), blockers.get_blockers(edition)) for edition in in_progress
+            (edition, public_selectors.get_route_steps(edition), blockers.get_blockers(edition)) for edition in in_progress
         ],
-        check=last_check.last(),
+        check=last_check.load(),
     )
 
 

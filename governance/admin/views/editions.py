@@ -123,7 +123,7 @@ def edition(request: HttpRequest, pk: int) -> HttpResponse:
         _crumb(),
         edition=edition,
         may_edit_page=edition.page and edition.page.specific.permissions_for_user(request.user).can_edit(),
-        route=public_selectors.route_of(edition),
+        route=public_selectors.get_route_steps(edition),
         warnings=_parallel_warnings(edition),
         draft_errors=snapshots.validate_snapshot(edition=edition) if is_blocked else [],
         possibilities=next_steps,

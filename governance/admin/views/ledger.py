@@ -26,7 +26,7 @@ def ledger(request: HttpRequest) -> HttpResponse:
     page = Paginator(timeline.entries(**filter_form.wanted()), PAGE_SIZE).get_page(request.GET.get("p"))
     lines = timeline.sentences(page.object_list)
     return render_admin(
-        request, "ledger/index", "Audit trail", filter=filter_form, page=page, lines=lines, check=last_check.last()
+        request, "ledger/index", "Audit trail", filter=filter_form, page=page, lines=lines, check=last_check.load()
     )
 
 
@@ -51,7 +51,7 @@ def _row(line: timeline.Line) -> tuple[object, ...]:
 @post_only_view
 def verify(request: HttpRequest) -> HttpResponse:
     """Run the full integrity check. It changes no governance data, so any reader may run it."""
-    check = last_check.keep(integrity.verify())
+    check = last_check.save(integrity.verify())
     if check.report.is_whole:
         messages.success(request, f"Integrity check passed: {check.report.entries} entries checked.")
     else:

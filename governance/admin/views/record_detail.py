@@ -17,7 +17,7 @@ from governance.ledger.serializers import serialize_redacted, subject_of
 from governance.models import KeptFile, Withholding
 from governance.models.redaction.columns import WORDS
 from governance.models.redaction.reader import redacted
-from governance.public.views.documents import served
+from governance.public.views.documents import serve_file
 from governance.redaction import permissions as redaction_permissions
 from governance.redaction import references
 
@@ -54,7 +54,7 @@ def file(request: HttpRequest, kind: str, pk: int, column: str) -> FileResponse:
     kept_file = getattr(row, column) if column in _file_fields(type(row)) else None
     if row is None or kept_file is None or not redaction_permissions.opens_files_of(row, request.user):
         raise Http404
-    return served(kept_file)
+    return serve_file(kept_file)
 
 
 @read_only_view
@@ -71,10 +71,10 @@ def withhold(request: HttpRequest) -> HttpResponse:
 def _field_values(row: Model) -> list[tuple[str, str]]:
     """Return the label and display value of each non-empty field."""
     values = serialize_redacted(row)
-    names = field_changes.Names([(type(row), values)])
+    names = field_changes.RelatedNames([(type(row), values)])
     fields = [field for field in row._meta.concrete_fields if field.attname in values]
-    pairs = [(_label(field), field_changes.said(field, values[field.attname], names)) for field in fields]
-    return [(label, text) for label, text in pairs if text != field_changes.NOTHING]
+    pairs = [(_label(field), field_changes.display_value(field, values[field.attname], names)) for field in fields]
+    return [(label, text) for label, text in pairs if text != field_changes.BLANK]
 
 
 def _public_values(row: Any) -> list[tuple[str, str]]:

@@ -45,7 +45,7 @@ def refusals_to_keep(*, by: Actor, body: Body | None = None) -> list[str]:
         return []
     today = timezone.localdate()
     if body is not None and permissions.has_clerk(body, today):
-        return permissions.lacks(by, post=Post.CLERK, body=body, on=today)
+        return permissions.validate_post(by, post=Post.CLERK, body=body, on=today)
     if Appointment.objects.on(today).filter(post=Post.CLERK, person=by).exists():
         return []
     return [

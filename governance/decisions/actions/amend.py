@@ -204,7 +204,7 @@ def _corrected_decision(correction: Decision) -> Decision:
 def validate_correction(
     *, decision: Decision, by: Person, amended: Pin | None = None, decided_by: Person | None = None
 ) -> list[str]:
-    errors = permissions.lacks(by, post=Post.CLERK, body=decision.body, on=timezone.localdate())
+    errors = permissions.validate_post(by, post=Post.CLERK, body=decision.body, on=timezone.localdate())
     if decision.pin is None or decision.submission is None:
         return [
             *errors,
@@ -321,7 +321,7 @@ def validate_change_assessment(*, passage: Passage, by: Person, reason: str | No
     submission = passage.submissions.select_related("body").order_by("stage").first()
     if submission is None:
         return [ErrorDetail("No version has been submitted in this approval round.", code="round_has_no_snapshot")]
-    errors = permissions.lacks(by, post=Post.CLERK, body=submission.body, on=timezone.localdate())
+    errors = permissions.validate_post(by, post=Post.CLERK, body=submission.body, on=timezone.localdate())
     if passage.change_agreed_by_id is not None:
         errors.append(ErrorDetail("The change has already been accepted as minor.", code="minor_change_already_agreed"))
     if submission.state not in OPEN_STATES:
@@ -344,4 +344,4 @@ def validate_change_assessment(*, passage: Passage, by: Person, reason: str | No
 
 
 def _validate_lead_officer(edition: Edition, by: Person) -> list[str]:
-    return permissions.lacks(by, post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=timezone.localdate())
+    return permissions.validate_post(by, post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=timezone.localdate())

@@ -43,7 +43,7 @@ def save_decision(*, decision: Decision, resolution: Resolution, by: Person) -> 
         workflow.sync_workflow(decision.submission.passage.edition)
     for changed in filter(None, (decision, decision.replaces, decision.concerns)):
         record_changed.send(sender=Decision, pk=changed.pk)
-    emails.waits_for_its_confirmation(decision)
+    emails.notify_sign_off_needed(decision)
     return decision
 
 

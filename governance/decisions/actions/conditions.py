@@ -125,7 +125,7 @@ def validate_discharge(
 ) -> list[str]:
     """Validate a discharge. The decision maker is only checked if one is given."""
     original = condition.decision
-    errors = permissions.lacks(by, post=Post.CLERK, body=original.body, on=timezone.localdate())
+    errors = permissions.validate_post(by, post=Post.CLERK, body=original.body, on=timezone.localdate())
     if condition.state != ConditionState.OPEN:
         errors.append(
             ErrorDetail(

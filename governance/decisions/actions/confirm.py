@@ -128,7 +128,7 @@ def send_link(*, decision: Decision, person: Person, by: Person) -> Confirmation
 
 def validate_send_link(*, decision: Decision, by: Person, person: Person | None = None) -> list[str]:
     """Check that a clerk is sending the link to a chair whose account has an email address."""
-    errors = permissions.lacks(by, post=Post.CLERK, body=decision.body, on=timezone.localdate())
+    errors = permissions.validate_post(by, post=Post.CLERK, body=decision.body, on=timezone.localdate())
     errors += _validate_method(decision, Terms.Confirming.LINK)
     if person is None:
         return errors
@@ -191,7 +191,7 @@ def _confirm(
     advance.apply_decision(decision=decision, by=by)
     for changed in filter(None, (decision, decision.concerns)):
         record_changed.send(sender=Decision, pk=changed.pk)
-    emails.is_confirmed(decision)
+    emails.notify_decision_confirmed(decision)
     return confirmation
 
 
@@ -206,7 +206,7 @@ def validate_chair_available(body: Body) -> list[str]:
                 code="no_chair",
             )
         ]
-    shut_out = [permissions.shut_out(chair) for chair in chairs]
+    shut_out = [permissions.get_access_error(chair) for chair in chairs]
     return (
         [ErrorDetail(f"This decision cannot be confirmed yet. {' '.join(shut_out)}", code="chair_cannot_sign_in")]
         if all(shut_out)

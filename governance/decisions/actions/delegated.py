@@ -239,7 +239,7 @@ def validate_delegated_decision(
 ) -> list[str]:
     """Validate a decision between meetings. Omitted arguments are skipped, so views can check before the form."""
     text = decision_base.snapshot_decided_on(submission, resolution)
-    errors = permissions.lacks(by, post=Post.CLERK, body=body, on=timezone.localdate())
+    errors = permissions.validate_post(by, post=Post.CLERK, body=body, on=timezone.localdate())
     errors += separation_of_duties.validate_duty(by, duty=Override.Duty.RECORD, pin=text, item=None)
     errors += decision_base.validate_replacement(replaces, by=by)
     if mandate is not None:

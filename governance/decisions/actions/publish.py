@@ -26,7 +26,7 @@ def publish_notice(*, decision: Decision, by: Person) -> DecisionNotice:
 
 
 def validate_publication(*, decision: Decision, by: Person) -> list[str]:
-    errors = permissions.lacks(by, post=Post.CLERK, body=decision.body, on=timezone.localdate())
+    errors = permissions.validate_post(by, post=Post.CLERK, body=decision.body, on=timezone.localdate())
     if notice := DecisionNotice.objects.filter(decision=decision).first():
         errors.append(
             ErrorDetail(

@@ -103,7 +103,7 @@ def validate_decision(
     item, body = agenda_item, agenda_item.meeting.body
     amended = resolution.amended if resolution else None
     errors = agenda.validate_on_agenda(item) + _validate_meeting_held(item)
-    errors += permissions.lacks(by, post=Post.CLERK, body=body, on=timezone.localdate())
+    errors += permissions.validate_post(by, post=Post.CLERK, body=body, on=timezone.localdate())
     errors += exempt_information.validate_for_recording(item, resolution.public_wording if resolution else None)
     errors += _validate_not_recorded(item, by=by, replaces=replaces)
     if submission and submission.pk != item.submission_id:

@@ -81,9 +81,9 @@ def _remind_about_action(action: MeetingAction, by: Actor) -> bool | None:
             return None
         action.chased_on = today
         chain.save_with_entry(action, action="action.chased", by=by)
-        url = emails.address(reverse("governance_admin:own-papers"))
+        url = emails.absolute_url(reverse("governance_admin:own-papers"))
         instructions = f"Please update its progress here, or contact the clerk:\n\n{url}"
-        emails.tell(recipients, f"Overdue action: {action.body}", f"{_due_sentence(action.due_on)}{instructions}")
+        emails.notify(recipients, f"Overdue action: {action.body}", f"{_due_sentence(action.due_on)}{instructions}")
     return True
 
 
@@ -96,7 +96,7 @@ def _remind_about_condition(condition: Condition, by: Actor) -> bool | None:
         if condition.state != ConditionState.OPEN or condition.discharge_id:
             return None
         chain.save_with_entry(condition, action=CHASED, by=by)
-        emails.tell(
+        emails.notify(
             [condition.owner] if condition.owner else [],
             f"A condition assigned to you is due: {condition.decision.body}",
             f"{_due_sentence(condition.due_on)}Please send the clerk a progress update.",

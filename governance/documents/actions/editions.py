@@ -46,7 +46,7 @@ def validate_create_document(*, slug: str, overseen_by: Body | None = None, by: 
     """Check that the slug is free and that a person is the overseeing body's lead officer. Commands need no post."""
     reasons: list[str] = []
     if isinstance(by, Person) and overseen_by is not None:
-        reasons += permissions.lacks(by, post=Post.LEAD_OFFICER, body=overseen_by, on=timezone.localdate())
+        reasons += permissions.validate_post(by, post=Post.LEAD_OFFICER, body=overseen_by, on=timezone.localdate())
     if Document.objects.filter(slug=slug).exists():
         reasons.append(
             ErrorDetail(
@@ -83,7 +83,7 @@ def validate_amend_document(*, document: Document, by: Person, overseen_by: Body
 
     If the body has no lead officer, its clerk must appoint one, even to hand its documents to a successor body.
     """
-    reasons = permissions.lacks(by, post=Post.LEAD_OFFICER, body=document.overseen_by, on=timezone.localdate())
+    reasons = permissions.validate_post(by, post=Post.LEAD_OFFICER, body=document.overseen_by, on=timezone.localdate())
     private = Submission.objects.filter(passage__edition__document=document, access__in=CLOSED)
     if overseen_by and overseen_by != document.overseen_by and private.exists():
         reasons.append(
@@ -208,7 +208,7 @@ def validate_begin_edition(*, by: Person, document: Document | None = None, peri
                 )
             ]
         )
-    reasons = permissions.lacks(by, post=Post.LEAD_OFFICER, body=document.overseen_by, on=today)
+    reasons = permissions.validate_post(by, post=Post.LEAD_OFFICER, body=document.overseen_by, on=today)
     if get_index_page(page_model_for(document)) is None:
         reasons.append(
             ErrorDetail(
@@ -242,7 +242,7 @@ def amend_edition(*, edition: Edition, title: str, period: str, by: Person, peri
 
 def validate_amend_edition(*, edition: Edition, by: Person, title: str | None = None) -> list[str]:
     """Check the user's post. The title is locked once submitted, so that it matches the boards' decisions."""
-    reasons = permissions.lacks(by, post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=timezone.localdate())
+    reasons = permissions.validate_post(by, post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=timezone.localdate())
     if title is not None and title != edition.title and edition.passages.exists():
         reasons.append(
             ErrorDetail(

@@ -45,7 +45,7 @@ def record_implication(
 def validate_record_implication(*, edition: Edition, by: Person) -> list[str]:
     """Check that `by` is the lead officer, and that the edition needs implications and is still undecided."""
     overseen_by = edition.document.overseen_by
-    reasons = permissions.lacks(by, post=Post.LEAD_OFFICER, body=overseen_by, on=timezone.localdate())
+    reasons = permissions.validate_post(by, post=Post.LEAD_OFFICER, body=overseen_by, on=timezone.localdate())
     if edition.state not in EDITABLE_STATES:
         reasons.append(
             ErrorDetail(
@@ -119,7 +119,7 @@ def validate_add_implication_type(
     *, body: Body, by: Person, name: str | None = None, document_kind: str = ""
 ) -> list[str]:
     """Check that `by` is the body's clerk and that the name is valid and unused."""
-    reasons = permissions.lacks(by, post=Post.CLERK, body=body, on=timezone.localdate())
+    reasons = permissions.validate_post(by, post=Post.CLERK, body=body, on=timezone.localdate())
     if name is not None and not slugify(name):
         reasons.append(ErrorDetail("Enter a name, such as “Equality” or “Finance”.", code="name_required"))
     if (

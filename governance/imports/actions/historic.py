@@ -183,7 +183,7 @@ def correct_imported_decision(
 
 def validate_correct_imported_decision(*, decision: Decision, by: Person) -> list[str]:
     """Check that `by` is the body's clerk and that this is the latest, unredacted version of an imported decision."""
-    reasons = permissions.lacks(by, post=Post.CLERK, body=decision.body, on=timezone.localdate())
+    reasons = permissions.validate_post(by, post=Post.CLERK, body=decision.body, on=timezone.localdate())
     if decision.basis != Basis.IMPORTED:
         reasons.append(ErrorDetail("This decision was recorded here, not imported.", code="not_imported"))
     if Decision.objects.filter(replaces=decision).exists():
@@ -229,7 +229,7 @@ def validate_imported_decision(
     values = {"title": title, "source": source, "date_stated": date_stated, "minute_number": minute_number}
     reasons += [error for name, text in values.items() if (error := _get_length_error(name, text))]
     if isinstance(by, Person):
-        reasons += permissions.lacks(by, post=Post.CLERK, body=body, on=timezone.localdate())
+        reasons += permissions.validate_post(by, post=Post.CLERK, body=body, on=timezone.localdate())
     if not title.strip():
         reasons.append(ErrorDetail("Enter the title of the decision.", code="title_required"))
     if outcome not in RESOLVABLE:

@@ -141,7 +141,7 @@ def validate_import_meeting(*, published: moderngov.PublishedMeeting, body: Body
     """Check that the meeting can be imported. A person must be the body's clerk; commands need no post."""
     reasons = []
     if isinstance(by, Person):
-        reasons += permissions.lacks(by, post=Post.CLERK, body=body, on=timezone.localdate())
+        reasons += permissions.validate_post(by, post=Post.CLERK, body=body, on=timezone.localdate())
     if body.official_record != Body.OfficialRecord.ELSEWHERE:
         reasons.append(
             ErrorDetail(
@@ -236,7 +236,7 @@ def validate_enter_outcome(*, agenda_item: AgendaItem, by: Person, wording: str 
         return [
             ErrorDetail("This meeting was not imported. Record the decision on its agenda item.", code="not_imported")
         ]
-    errors = permissions.lacks(by, post=Post.CLERK, body=meeting.body, on=timezone.localdate())
+    errors = permissions.validate_post(by, post=Post.CLERK, body=meeting.body, on=timezone.localdate())
     if existing := Decision.objects.standing().filter(agenda_item=agenda_item).first():
         errors.append(
             ErrorDetail(

@@ -1,5 +1,4 @@
-"""`manage.py appoint EMAIL --body NAME --post clerk`: how a new site gets its first clerk, and how the posts of the whole
-council are given and, with `--end`, ended."""
+"""Appoint a new site's first clerk, and make or end (`--end`) council-wide appointments."""
 
 from typing import Any
 
@@ -27,12 +26,12 @@ class Command(BaseCommand):
         parser.add_argument("--end", action="store_true", help="Today is its last day.")
 
     def handle(self, *args: Any, email: str, body: str | None, post: str, end: bool, **options: Any) -> None:
-        held = Post(post)
-        if (body is None) != (held in COUNCIL_WIDE):
+        selected_post = Post(post)
+        if (body is None) != (selected_post in COUNCIL_WIDE):
             raise CommandError(
-                f"The {held.label.lower()} acts for the whole council: leave --body out."
+                f"The {selected_post.label.lower()} acts for the whole council: leave --body out."
                 if body
-                else f"Say with --body where they are {held.label.lower()}.",
+                else f"Say with --body where they are {selected_post.label.lower()}.",
                 returncode=2,
             )
         user = get_user_model().objects.filter(email__iexact=email).first()
@@ -40,26 +39,26 @@ class Command(BaseCommand):
             raise CommandError(f"Nobody signs in as {email}.", returncode=2)
         by = ByCommand("appoint")
         if end:
-            self._end(user, held, body, by=by)
+            self._end(user, selected_post, body, by=by)
             return
         person = registers.person_of_account(user=user, by=by)
-        at = registers.body_named(name=body, by=by) if body else None
-        today, where = timezone.localdate(), f"the {at}" if at else "the council"
-        if permissions.holds(person, post=held, body=at, on=today):
-            self.stdout.write(f"{person} is {held.label.lower()} of {where} already.")
+        board = registers.body_named(name=body, by=by) if body else None
+        today, where = timezone.localdate(), f"the {board}" if board else "the council"
+        if permissions.holds(person, post=selected_post, body=board, on=today):
+            self.stdout.write(f"{person} is {selected_post.label.lower()} of {where} already.")
             return
         try:
-            appointments.appoint(person=person, body=at, post=held, by=by, valid_from=today)
-        except ActionError as refused:
-            raise CommandError(str(refused)) from refused
-        self.stdout.write(f"{person} is {held.label.lower()} of {where} from today.")
+            appointments.appoint(person=person, body=board, post=selected_post, by=by, valid_from=today)
+        except ActionError as error:
+            raise CommandError(str(error)) from error
+        self.stdout.write(f"{person} is {selected_post.label.lower()} of {where} from today.")
 
     def _end(self, user: Any, held: Post, body: str | None, *, by: ByCommand) -> None:
         today = timezone.localdate()
-        at = registers.find_body(body) if body else None
-        if body and at is None:
+        board = registers.find_body(body) if body else None
+        if body and board is None:
             raise CommandError(f"There is no body called “{body}”.", returncode=2)
-        appointment = Appointment.objects.on(today).filter(body=at, person__user=user, post=held).first()
+        appointment = Appointment.objects.on(today).filter(body=board, person__user=user, post=held).first()
         if appointment is None:
             raise CommandError(f"{user} is not {held.label.lower()} of the {body or 'council'} today.", returncode=2)
         appointments.end(dated=appointment, on=today, by=by)

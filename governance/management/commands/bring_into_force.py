@@ -1,5 +1,4 @@
-"""`manage.py bring_into_force`: for a nightly run. Readers see the right edition without it; it notes
-in the record what the calendar has done."""
+"""A nightly job that records date-driven status changes. The public sees the right edition even if it has not run."""
 
 from typing import Any
 

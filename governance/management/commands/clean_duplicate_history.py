@@ -1,9 +1,9 @@
-"""Stands before simple-history's command of this name and refuses to run."""
+"""Override simple-history's command of the same name to disable it."""
 
 from simple_history.management.commands import clean_duplicate_history
 
-from governance.management.disabled_command import Refusing
+from governance.management.disabled_command import DisabledCommand
 
 
-class Command(Refusing, clean_duplicate_history.Command):
-    """Refuses (governance.management.disabled_command)."""
+class Command(DisabledCommand, clean_duplicate_history.Command):
+    """See `governance.management.disabled_command`."""

@@ -1,4 +1,4 @@
-"""Take in past decisions from a table."""
+"""Import past decisions from a CSV file."""
 
 from functools import partial
 from pathlib import Path
@@ -21,7 +21,7 @@ class Command(BaseCommand):
 
     def handle(self, *args: Any, file: Path, dry_run: bool, **options: Any) -> None:
         try:
-            done = import_decisions(
+            result = import_decisions(
                 table=read_file(file),
                 by=ByCommand("import_decisions"),
                 dry_run=dry_run,
@@ -32,6 +32,6 @@ class Command(BaseCommand):
             self.stderr.write(f"{file}: {error}")
             self.stdout.write(str(ImportResult()))
             raise SystemExit(2) from None
-        self.stdout.write(str(done))
-        if done.refused:
+        self.stdout.write(str(result))
+        if result.refused:
             raise SystemExit(1)

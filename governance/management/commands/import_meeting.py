@@ -1,4 +1,4 @@
-"""Take in a meeting from Modern.gov."""
+"""Import a meeting from Modern.gov."""
 
 from pathlib import Path
 from typing import Any
@@ -15,7 +15,7 @@ from signpost.inputs import bounded_readers, limits
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.limits import LimitError
 
-PATIENCE = 30  # seconds
+TIMEOUT = 30  # seconds
 
 
 class Command(BaseCommand):
@@ -27,13 +27,13 @@ class Command(BaseCommand):
         parser.add_argument("--dry-run", action="store_true", help="say what would happen and change nothing")
 
     def handle(self, *args: Any, place: str, body: str, dry_run: bool, **options: Any) -> None:
-        whose = registers.find_body(body)
-        if whose is None:
+        board = registers.find_body(body)
+        if board is None:
             raise CommandError(f"There is no body called “{body}”.", returncode=2)
         try:
-            done = import_meeting(
-                published=moderngov.read(_fetched(place)),
-                body=whose,
+            result = import_meeting(
+                published=moderngov.read(_read_source(place)),
+                body=board,
                 source=place if place.startswith("https://") else "",
                 by=ByCommand("import_meeting"),
                 dry_run=dry_run,
@@ -43,17 +43,17 @@ class Command(BaseCommand):
             raise CommandError(f"{place}: {error}", returncode=2) from error
         except LimitError as error:
             raise CommandError(f"{place} {error}.", returncode=2) from error
-        except ActionError as refused:
-            raise CommandError(str(refused)) from refused
+        except ActionError as exc:
+            raise CommandError(str(exc)) from exc
         self.stdout.write(
-            f"{'Would take' if dry_run else 'Took'} in the meeting of {done.meeting.starts_at:%-d %B %Y}: {done}."
+            f"{'Would take' if dry_run else 'Took'} in the meeting of {result.meeting.starts_at:%-d %B %Y}: {result}."
         )
 
 
-def _fetched(place: str) -> bytes:
+def _read_source(place: str) -> bytes:
     if not place.startswith("https://"):
         return bounded_readers.read_file(Path(place), limits.MAX_GOVERNANCE_IMPORT_BYTES)
-    answer = requests.get(place, timeout=PATIENCE, stream=True)
-    answer.raise_for_status()
-    answer.raw.decode_content = True
-    return bounded_readers.read_stream(answer.raw, limits.MAX_GOVERNANCE_IMPORT_BYTES)
+    response = requests.get(place, timeout=TIMEOUT, stream=True)
+    response.raise_for_status()
+    response.raw.decode_content = True
+    return bounded_readers.read_stream(response.raw, limits.MAX_GOVERNANCE_IMPORT_BYTES)

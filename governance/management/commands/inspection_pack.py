@@ -30,7 +30,7 @@ class Command(BaseCommand):
         progress = partial(tqdm, disable=None, leave=False)
         try:
             with unfinished.open("wb") as file:
-                count = inspection_pack.write(file, as_at, letterhead.of(None), progress=progress)
+                count = inspection_pack.write(file, as_at, letterhead.get_letterhead(None), progress=progress)
             unfinished.replace(output)
         except OSError as error:
             raise CommandError(f"Cannot write {output}: {error.strerror}.", returncode=2) from error

@@ -1,4 +1,4 @@
-"""`manage.py ledger verify / export FILE / tables / checkpoint / cosign FILE / key`"""
+"""Ledger maintenance: verify, export, tables, checkpoint, cosign and key."""
 
 import sys
 from functools import partial
@@ -17,8 +17,8 @@ from governance.ledger import chain, checkpoints, signing_keys, triggers
 from signpost.inputs import bounded_readers, limits
 from signpost.inputs.limits import LimitError
 
-# Shown on a terminal, when it takes longer than a second.
-BAR = partial(tqdm, unit=" entries", disable=None, delay=1, leave=False)
+# Shown only on a terminal, after one second.
+PROGRESS_BAR = partial(tqdm, unit=" entries", disable=None, delay=1, leave=False)
 
 
 class Command(BaseCommand):
@@ -27,8 +27,10 @@ class Command(BaseCommand):
 
     def add_arguments(self, parser: CommandParser) -> None:
         actions = parser.add_subparsers(dest="action", required=True)
-        checking = actions.add_parser("verify", help="The chain, each row against it, each kept file.")
-        checking.add_argument("--quiet", action="store_true", help="Say nothing when all is whole: for a nightly run.")
+        verify_parser = actions.add_parser("verify", help="The chain, each row against it, each kept file.")
+        verify_parser.add_argument(
+            "--quiet", action="store_true", help="Say nothing when all is whole: for a nightly run."
+        )
         export = actions.add_parser("export", help="One entry a line, for python -m governance.verify.")
         export.add_argument("file", type=Path)
         actions.add_parser("tables", help="Each append-only table, and whether its guard stands.")
@@ -47,7 +49,7 @@ class Command(BaseCommand):
             code = getattr(self, action)(**options)
         except DatabaseError as error:
             raise CommandError(f"The ledger cannot be read: {error}", returncode=2) from error
-        except (ImproperlyConfigured, checkpoints.InconsistentLedgerError, verify.Unreadable) as why:
+        except (ImproperlyConfigured, checkpoints.InconsistentLedgerError, verify.UnreadableError) as why:
             raise CommandError(str(why), returncode=2) from why
         except OSError as error:
             raise CommandError(
@@ -57,20 +59,20 @@ class Command(BaseCommand):
             sys.exit(code)
 
     def verify(self, *, quiet: bool, **options: Any) -> int:
-        report = last_check.keep(integrity.verify(progress=BAR)).report
+        report = last_check.save(integrity.verify(progress=PROGRESS_BAR)).report
         if quiet and report.is_whole:
             return 0
         for sentence in (*report.erased, *report.problems, *report.differences):
             self.stdout.write(sentence)
         findings = len(report.problems)
-        found = f"broken, {findings} finding{'' if findings == 1 else 's'}" if findings else "whole"
+        status = f"broken, {findings} finding{'' if findings == 1 else 's'}" if findings else "whole"
         differing = f", pages that differ: {len(report.differences)}" if report.differences else ""
-        self.stdout.write(f"{report.entries} entries, {found}{differing}. Head {report.head}")
+        self.stdout.write(f"{report.entries} entries, {status}{differing}. Head {report.head}")
         return 0 if report.is_whole else 1
 
     def export(self, *, file: Path, **options: Any) -> int:
         try:
-            last = chain.export(file, progress=BAR)
+            last = chain.export(file, progress=PROGRESS_BAR)
         except OSError as error:
             raise CommandError(f"{file} cannot be written: {error.strerror}", returncode=2) from error
         except (TypeError, ValueError) as error:
@@ -79,12 +81,12 @@ class Command(BaseCommand):
         return 0
 
     def tables(self, **options: Any) -> int:
-        standing = triggers.table_statuses()
-        for table in standing:
+        statuses = triggers.table_statuses()
+        for table in statuses:
             self.stdout.write(f"{table.table} {'guarded' if table.stands else 'NOT GUARDED'}")
-        guarded = sum(table.stands for table in standing)
-        self.stdout.write(f"{len(standing)} tables, {guarded} guarded, {len(standing) - guarded} not")
-        return 0 if guarded == len(standing) else 1 if guarded else 2
+        guarded = sum(table.stands for table in statuses)
+        self.stdout.write(f"{len(statuses)} tables, {guarded} guarded, {len(statuses) - guarded} not")
+        return 0 if guarded == len(statuses) else 1 if guarded else 2
 
     def checkpoint(self, *, mail_to: list[str], **options: Any) -> int:
         checkpoint, is_new = checkpoints.issue()
@@ -97,10 +99,10 @@ class Command(BaseCommand):
         return 0
 
     def _mail(self, checkpoint: checkpoints.Checkpoint, address: str) -> None:
-        """One message an address: partners do not learn of each other."""
+        """Send a separate message to each address, so that partners do not see each other."""
         message = EmailMessage(
             subject=f"Checkpoint of the decision ledger: {checkpoint.size} entries",
-            body=MAIL.format(checkpoint),
+            body=EMAIL_BODY.format(checkpoint),
             to=[address],
         )
         message.attach(checkpoint.file.name, checkpoint.text, "text/plain")
@@ -128,7 +130,7 @@ class Command(BaseCommand):
         return 0
 
 
-MAIL = """\
+EMAIL_BODY = """\
 Please keep this message. Its few lines stand for the whole ledger of decisions as it is now: whoever changes an
 earlier entry later on cannot make the ledger fit them again.
 

@@ -1,4 +1,4 @@
-"""`manage.py retention`"""
+"""List the records that are due for disposal."""
 
 from typing import Any
 
@@ -14,7 +14,7 @@ class Command(BaseCommand):
     def handle(self, *args: Any, **options: Any) -> None:
         due = retention.due()
         for line in due:
-            # No names: this may be mailed by whoever runs it at night.
+            # Print no names, because a scheduler may email this output.
             against = f"; kept: {len(line.kept_because)} in the way" if line.kept_because else ""
             waits = "; waits for the second officer" if line.waits else ""
             self.stdout.write(f"{subject_of(line.row)} {line.rule.record_class} since {line.since}{against}{waits}")

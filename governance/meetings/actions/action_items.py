@@ -187,7 +187,7 @@ def validate_reminder(*, action: MeetingAction, by: Person) -> list[str]:
 
 
 def _validate_clerk(body: Body, by: Person) -> list[str]:
-    return permissions.lacks(by, post=Post.CLERK, body=body, on=timezone.localdate())
+    return permissions.validate_post(by, post=Post.CLERK, body=body, on=timezone.localdate())
 
 
 def validate_action_open(action: MeetingAction) -> list[str]:

@@ -247,7 +247,7 @@ def remove_item(*, agenda_item: AgendaItem, reason: str, by: Person) -> AgendaIt
         # It may since have been decided, when an adjourned meeting was written up.
         if item.submission and item.submission.state in ON_AN_AGENDA:
             release_submission(submission=item.submission, reason=reason, by=by)
-            emails.is_taken_off(item.submission)
+            emails.notify_removed_from_agenda(item.submission)
         return item
 
 

@@ -260,7 +260,7 @@ def validate_item_editable(*, agenda_item: AgendaItem, by: Person) -> list[str]:
 
 
 def _validate_clerk(meeting: Meeting, by: Person) -> list[str]:
-    return permissions.lacks(by, post=Post.CLERK, body=meeting.body, on=timezone.localdate())
+    return permissions.validate_post(by, post=Post.CLERK, body=meeting.body, on=timezone.localdate())
 
 
 def _validate_minutes_unconfirmed(meeting: Meeting) -> list[str]:

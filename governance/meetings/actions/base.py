@@ -17,7 +17,7 @@ from governance.states import (
 
 
 def validate_clerk(*, body: Body, by: Person) -> list[str]:
-    return permissions.lacks(by, post=Post.CLERK, body=body, on=timezone.localdate())
+    return permissions.validate_post(by, post=Post.CLERK, body=body, on=timezone.localdate())
 
 
 def release_submission(*, submission: Submission, reason: str, by: Person) -> None:

@@ -354,7 +354,7 @@ def latest(meeting: Meeting) -> Minutes | None:
 
 
 def _validate_clerk(meeting: Meeting, by: Person) -> list[str]:
-    return permissions.lacks(by, post=Post.CLERK, body=meeting.body, on=timezone.localdate())
+    return permissions.validate_post(by, post=Post.CLERK, body=meeting.body, on=timezone.localdate())
 
 
 def _validate_not_superseded(minutes: Minutes) -> list[str]:

@@ -210,7 +210,7 @@ def publish_papers(*, meeting: Meeting, by: Person, short_notice_reason: str = "
             workflow.sync_workflow(submission.passage.edition)
             record_changed.send(sender=Edition, pk=submission.passage.edition_id)
         if not _has_begun(meeting):
-            emails.papers_are_out(meeting)
+            emails.notify_papers_published(meeting)
         return meeting
 
 
@@ -268,7 +268,7 @@ def _has_begun(meeting: Meeting) -> bool:
 
 
 def _validate_clerk(meeting: Meeting, by: Person) -> list[str]:
-    return permissions.lacks(by, post=Post.CLERK, body=meeting.body, on=timezone.localdate())
+    return permissions.validate_post(by, post=Post.CLERK, body=meeting.body, on=timezone.localdate())
 
 
 def _next_number(meeting: Meeting) -> int:

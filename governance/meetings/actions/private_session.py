@@ -99,7 +99,7 @@ def _has_same_privacy(one: AgendaItem, other: AgendaItem) -> bool:
 
 def validate_private_item(*, agenda_item: AgendaItem, by: Person) -> list[str]:
     """Validate the privacy fields already set on `agenda_item`."""
-    errors = permissions.lacks(by, post=Post.CLERK, body=agenda_item.meeting.body, on=timezone.localdate())
+    errors = permissions.validate_post(by, post=Post.CLERK, body=agenda_item.meeting.body, on=timezone.localdate())
     errors += agenda.validate_on_agenda(agenda_item)
     if agenda_item.access not in CLOSED:
         errors.append(
@@ -229,7 +229,7 @@ def validate_make_text_public(*, edition: Edition, by: Person, reason: str | Non
         return [ErrorDetail("This document is already public.", code="not_private")]
     errors = _validate_publisher([submission.body for submission in submissions], by)
     if not any(_has_reached_body(submission) for submission in submissions):
-        lead_errors = permissions.lacks(
+        lead_errors = permissions.validate_post(
             by, post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=timezone.localdate()
         )
         errors = errors if lead_errors else []
@@ -342,7 +342,7 @@ def _validate_publisher(bodies: Iterable[Body], by: Person) -> list[str]:
                 code="not_clerk_or_monitoring_officer",
             )
             for body in bodies
-            if permissions.lacks(by, post=Post.CLERK, body=body, on=today)
+            if permissions.validate_post(by, post=Post.CLERK, body=body, on=today)
         )
     )
 
@@ -371,7 +371,7 @@ def summarise_item(
 
 def validate_summary(*, agenda_item: AgendaItem, by: Person) -> list[str]:
     """Validate the summary fields already set on `agenda_item`."""
-    errors = permissions.lacks(by, post=Post.CLERK, body=agenda_item.meeting.body, on=timezone.localdate())
+    errors = permissions.validate_post(by, post=Post.CLERK, body=agenda_item.meeting.body, on=timezone.localdate())
     errors += agenda.validate_on_agenda(agenda_item)
     if not exempt_information.is_private(agenda_item):
         errors.append(ErrorDetail("This item is public, so it does not need a summary.", code="item_is_public"))

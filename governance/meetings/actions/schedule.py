@@ -87,7 +87,7 @@ def amend_meeting(*, meeting: Meeting, starts_at: datetime, place: str, by: Pers
         meeting.starts_at, meeting.place = starts_at, place
         chain.save_with_entry(meeting, action="meeting.amended", by=by)
         if has_moved:
-            emails.is_elsewhere(meeting)
+            emails.notify_venue_changed(meeting)
         return meeting
 
 
@@ -378,7 +378,7 @@ def _call_off(meeting: Meeting, state: MeetingState, *, reason: str, by: Person)
     raise_if_errors(validate_call_off(meeting=meeting, state=state, by=by, reason=reason))
     meeting.state = state
     chain.save_with_entry(meeting, action=f"meeting.{state.value}", by=by, why=reason)
-    emails.is_called_off(meeting)
+    emails.notify_meeting_called_off(meeting)
     _release_submissions(meeting, reason=reason, by=by)
     return meeting
 

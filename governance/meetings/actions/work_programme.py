@@ -62,7 +62,7 @@ def validate_work_item(
     meeting: Meeting | None = None,
     wanted_by: date | None = None,
 ) -> list[str]:
-    errors = permissions.lacks(by, post=Post.CLERK, body=body, on=timezone.localdate())
+    errors = permissions.validate_post(by, post=Post.CLERK, body=body, on=timezone.localdate())
     return errors + _validate_fields(body, title, meeting, wanted_by)
 
 
@@ -82,7 +82,7 @@ def validate_referral(
 ) -> list[str]:
     """Validate a referral, which the referring body's clerk makes."""
     sender = agenda_item.meeting.body
-    errors = permissions.lacks(by, post=Post.CLERK, body=sender, on=timezone.localdate())
+    errors = permissions.validate_post(by, post=Post.CLERK, body=sender, on=timezone.localdate())
     errors += agenda.validate_on_agenda(agenda_item)
     if to is None:
         return errors
@@ -135,7 +135,7 @@ def add_to_agenda(*, work_item: WorkItem, meeting: Meeting, by: Person, recommen
 def validate_add_to_agenda(*, work_item: WorkItem, by: Person, meeting: Meeting | None = None) -> list[str]:
     errors = _validate_still_planned(work_item)
     if meeting is None:
-        return errors + permissions.lacks(by, post=Post.CLERK, body=work_item.body, on=timezone.localdate())
+        return errors + permissions.validate_post(by, post=Post.CLERK, body=work_item.body, on=timezone.localdate())
     if meeting.body_id != work_item.body_id:
         errors.append(
             ErrorDetail(
@@ -196,7 +196,7 @@ def drop_planned(*, work_item: WorkItem, reason: str, by: Person) -> WorkItem:
 
 
 def validate_drop(*, work_item: WorkItem, by: Person, reason: str | None = None) -> list[str]:
-    errors = permissions.lacks(by, post=Post.CLERK, body=work_item.body, on=timezone.localdate())
+    errors = permissions.validate_post(by, post=Post.CLERK, body=work_item.body, on=timezone.localdate())
     errors += _validate_still_planned(work_item)
     if reason is not None and not reason.strip():
         errors.append(

@@ -27,7 +27,7 @@ def remind_owners(*, by: Actor) -> int:
                 action.reminded_on = today
                 by_owner[action.owner].append(chain.save_with_entry(action, action="planaction.reminded", by=by))
         for owner, actions in by_owner.items():
-            emails.tell([owner], "Action plan: your progress update is due", _message(actions))
+            emails.notify([owner], "Action plan: your progress update is due", _message(actions))
     return len(by_owner)
 
 
@@ -43,7 +43,7 @@ def validate_reminder(*, action: PlanAction, on: date) -> list[str]:
 def _message(actions: list[PlanAction]) -> str:
     # No titles: the plan may be exempt, so the details stay behind the sign-in.
     links = "\n".join(
-        f"Action {action.reference}: {emails.address(reverse('plan_admin:update', args=[action.pk]))}"
+        f"Action {action.reference}: {emails.absolute_url(reverse('plan_admin:update', args=[action.pk]))}"
         for action in actions
     )
     return f"Please update the progress of your actions in the {actions[0].priority.year.label} action plan.\n\n{links}"

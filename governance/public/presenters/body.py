@@ -1,4 +1,4 @@
-"""A body as the public reads it: what it is, how it decides, who sits on it, when it meets."""
+"""A body's public page: its type, quorum, members, meetings and decisions."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -34,7 +34,7 @@ def bodies() -> list[Body]:
     return list(Body.objects.order_by("name"))
 
 
-def read(body: Body) -> BodyPage:
+def build_page(body: Body) -> BodyPage:
     today = timezone.localdate()
     in_force = terms_of_reference.in_force(body, today)
     seats = Membership.objects.on(today).filter(body=body).select_related("person").order_by("seat", "pk")
@@ -49,7 +49,7 @@ def read(body: Body) -> BodyPage:
         called_before="; ".join(
             f"{each['name']}, until {date_format(date.fromisoformat(each['until']))}" for each in body.former_names
         ),
-        members=tuple(_listed(seats)),
+        members=tuple(_list_members(seats)),
         to_come=tuple(ahead),
         past=tuple(meetings.exclude(pk__in=ahead).order_by("-starts_at")[:PAST_SHOWN]),
         decisions=tuple(public_selectors.decisions_register().filter(body=body)[:DECISIONS_SHOWN]),
@@ -65,8 +65,8 @@ def _quorum(in_force: Terms | None) -> str:
     return "What its quorum is, is not recorded."
 
 
-def _listed(seats: Iterable[Membership]) -> list[str]:
-    """Each member in their public form; those shown by the same seat are counted."""
+def _list_members(seats: Iterable[Membership]) -> list[str]:
+    """Return the members' public names, with a count where several are shown by the same seat."""
     counted: dict[str, int] = {}
     for seat in seats:
         name = (

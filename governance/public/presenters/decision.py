@@ -1,4 +1,4 @@
-"""One decision as the public reads it: what was decided, by whom, on which text, and what came of it."""
+"""A decision's public page and JSON record."""
 
 from dataclasses import dataclass
 from enum import Enum
@@ -34,12 +34,12 @@ VERBS = {
     Outcome.ENTERED_BY_MISTAKE: "did not decide this",
 }
 
-# What is agreed, and not only noted.
+# Outcomes that agree to something, as opposed to noting it.
 AGREEING = GRANTING - {Outcome.NOTED}
 
 
 class Comparison(Enum):
-    """The text that was decided, beside the text that is published now."""
+    """How the decided text compares with the text that is published now."""
 
     SAME = "no difference"
     DIFFERENT = "it differs"
@@ -54,23 +54,23 @@ class DecisionPage:
     published: Edition | None
     comparison: Comparison | None
     aftermath: FollowUp
-    # What anyone may read of the edition.
+    # The edition's public status.
     reading: PublicAccess | None
-    # How many, in what way, and who had an interest: each a sentence for anyone.
+    # Public sentences on the voting and the declared interests.
     agreed: str
     interests: tuple[str, ...]
-    # What changed since the same body last decided on a text of the edition.
+    # The changes since the same body last decided on this edition.
     difference: Difference | None
-    # The same body's next decision on a later text of it: what came of what was sent back.
+    # The same body's next decision on a later version, for example after a referral back.
     on_a_later_text: Decision | None
-    # What else the body had before it, as far as anyone may read it.
+    # The public papers that the body considered.
     papers: tuple[Paper, ...]
-    # What somebody says is not right about them, beside it.
+    # Rectification notes, shown alongside the decision.
     notes: tuple[Rectification, ...]
 
     @property
     def heading(self) -> str:
-        """The outcome in words, on the edition by its own name where there is one."""
+        """The body, the outcome and the title of the edition or decision."""
         pinned, edition = self.decision.pin, self.edition
         about = pinned.title if pinned else edition.title if edition else self.decision.title
         return f"{self.decision.body_name} {self._verb}: {about}"
@@ -125,7 +125,7 @@ class DecisionPage:
 
     @property
     def binds_nobody(self) -> bool:
-        """A partnership without statutory power agrees; each organisation still has to decide."""
+        """Whether a non-statutory partnership agreed this, so that each organisation must still decide for itself."""
         if self.decision.outcome not in AGREEING or self.decision.kind != Decision.Kind.RESOLUTION:
             return False
         day = self.decision.decided_on
@@ -133,63 +133,66 @@ class DecisionPage:
         return terms is not None and terms.legal_kind == LegalKind.PARTNERSHIP
 
 
-def read(decision: Decision) -> DecisionPage:
+def build_page(decision: Decision) -> DecisionPage:
     edition = decision.submission.passage.edition if decision.submission else None
-    on_the_shelf = document_selectors.get_document_overview(edition.document) if edition else None
+    listing = document_selectors.get_document_overview(edition.document) if edition else None
     return DecisionPage(
         decision=decision,
         edition=edition,
-        published=on_the_shelf.in_force if on_the_shelf else None,
-        comparison=_compared(decision.pin, on_the_shelf) if decision.pin and on_the_shelf else None,
+        published=listing.in_force if listing else None,
+        comparison=_compare_with_published(decision.pin, listing) if decision.pin and listing else None,
         aftermath=follow_up.for_decision(decision),
-        reading=on_the_shelf.readings.get(edition.pk) if edition and on_the_shelf else None,
+        reading=listing.readings.get(edition.pk) if edition and listing else None,
         agreed=voting.describe_vote(decision),
         interests=attendance.describe_interests(decision),
-        difference=_since_its_last(decision),
-        on_a_later_text=_on_a_later_text(decision),
+        difference=_changes_since_previous(decision),
+        on_a_later_text=_next_on_later_version(decision),
         papers=tuple(papers.for_decision(decision)),
         notes=tuple(decision.rectifications.for_the_public()),
     )
 
 
-def _since_its_last(decision: Decision) -> Difference | None:
-    """None for the first decision of the body on the edition, and where both were on the same text."""
+def _changes_since_previous(decision: Decision) -> Difference | None:
+    """Return None for the body's first decision on the edition, or if the text has not changed."""
     if decision.pin is None:
         return None
-    return text_diff.since_last(_on_other_texts(decision).filter(pk__lt=decision.pk), decision.pin)
+    return text_diff.since_last(_decisions_on_other_versions(decision).filter(pk__lt=decision.pk), decision.pin)
 
 
-def _on_a_later_text(decision: Decision) -> Decision | None:
+def _next_on_later_version(decision: Decision) -> Decision | None:
     if decision.pin is None:
         return None
-    of_edition = _on_other_texts(decision).filter(pin__edition=decision.pin.edition_id)
+    of_edition = _decisions_on_other_versions(decision).filter(pin__edition=decision.pin.edition_id)
     return of_edition.filter(pk__gt=decision.pk).order_by("pk").first()
 
 
-def _on_other_texts(decision: Decision) -> DecisionQuerySet:
+def _decisions_on_other_versions(decision: Decision) -> DecisionQuerySet:
     return Decision.objects.open().settled().filter(body=decision.body).exclude(pin=decision.pin)
 
 
-def proven_record(decision: Decision, *, in_part: bool = False, by_checkpoint: int | None = None) -> dict[str, Any]:
-    """The public record, or of one taken in private the public part of it, with the entry that it is a reading of, the
-    exact text, where anyone may read all of it, and the proof that the entry is in the ledger (interchange 4): by the
-    checkpoint over `by_checkpoint` entries for who holds an earlier one. The body has the name it had then, as in the
-    entry."""
-    entry = public_selectors.entry_of(decision)
-    carried = serialize_entry(entry, ground=visibility.PayloadFilter().ground_of(entry))
-    # Older entries do not say it.
-    name = carried.get("payload", {}).get("reads", {}).get("body")
-    told = public_selectors.public_part(decision) if in_part else public_selectors.public_record(decision)
-    record = told | ({"body": name} if name else {}) | {"entry": carried}
+def build_verifiable_record(
+    decision: Decision, *, in_part: bool = False, by_checkpoint: int | None = None
+) -> dict[str, Any]:
+    """Return the public record with its ledger entry, its exact text (if wholly public) and an inclusion proof.
+
+    With `in_part`, return only the public part of a private decision. `by_checkpoint` selects an earlier checkpoint
+    by its size, for a reader who holds that one. The body has the name that it had in the entry.
+    """
+    entry = public_selectors.get_entry(decision)
+    exported_entry = serialize_entry(entry, ground=visibility.PayloadFilter().ground_of(entry))
+    # Older entries do not include the body's name.
+    name = exported_entry.get("payload", {}).get("reads", {}).get("body")
+    public_data = public_selectors.public_part(decision) if in_part else public_selectors.public_record(decision)
+    record = public_data | ({"body": name} if name else {}) | {"entry": exported_entry}
     if name and decision.pin and snapshots.is_fully_readable(decision.pin):
         record["exact_text"] = snapshots.get_snapshot_data(decision.pin)
     proof = checkpoints.inclusion_proof(entry, size=by_checkpoint)
     return record | ({"proof": proof} if proof else {})
 
 
-def _compared(decided: Pin, on_the_shelf: DocumentOverview) -> Comparison:
-    if on_the_shelf.in_force is None:
+def _compare_with_published(decided: Pin, listing: DocumentOverview) -> Comparison:
+    if listing.in_force is None:
         return Comparison.NOTHING_PUBLISHED
-    if on_the_shelf.text is None:
+    if listing.text is None:
         return Comparison.TEXT_NOT_HELD
-    return Comparison.SAME if on_the_shelf.text.fingerprint == decided.fingerprint else Comparison.DIFFERENT
+    return Comparison.SAME if listing.text.fingerprint == decided.fingerprint else Comparison.DIFFERENT

@@ -1,4 +1,4 @@
-"""The public register of decisions: which there are, filtered and in pages."""
+"""Filter and paginate the public register of decisions."""
 
 import re
 from collections.abc import Mapping
@@ -18,10 +18,10 @@ from governance.states import Outcome
 PAGE_SIZE = 20
 NOT_STATED = "not-stated"
 FILTERS = ("body", "outcome", "year", "duties")
-# Where two officers agreed that one person does two duties on the item.
+# The filter value for items with an approved separation-of-duties override.
 TWO_DUTIES = "two"
-# As the databases and Python both read it.
-_A_YEAR = "(?:19|20)[0-9][0-9]"
+# This pattern works in Python and in both databases.
+_YEAR_PATTERN = "(?:19|20)[0-9][0-9]"
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,11 +35,11 @@ Choices: TypeAlias = dict[str, tuple[Choice, ...]]
 
 @dataclass(frozen=True, slots=True)
 class RegisterPage:
-    """One page of the register, what it was filtered by, and what it could be filtered by."""
+    """One page of the register, with the selected filters and their choices."""
 
     decisions: tuple[Decision, ...]
     total: int
-    # How many of them were decided, and not entered by mistake.
+    # The total, excluding decisions entered by mistake.
     made: int
     page: int
     pages: int
@@ -48,7 +48,7 @@ class RegisterPage:
     outcomes: tuple[Choice, ...]
     years: tuple[Choice, ...]
     duties: tuple[Choice, ...]
-    # Those taken in private, each with the title that anyone may read.
+    # Decisions taken in private, each with its public title.
     in_part: tuple[tuple[Decision, str], ...]
 
     def address_of(self, page: int) -> str:
@@ -57,46 +57,45 @@ class RegisterPage:
 
 
 def public_decisions() -> DecisionQuerySet:
-    """All that anyone may see, with what its line and its page show."""
+    """Return the public decisions, with the related rows needed to show them."""
     return public_selectors.decisions_register().select_related("agenda_item__meeting")
 
 
-def page(params: Mapping[str, str]) -> RegisterPage:
-    """The page that `params` ask for. What is no body, outcome or year of the register finds nothing; a
-    page that does not exist is the nearest that does."""
+def build_page(params: Mapping[str, str]) -> RegisterPage:
+    """Return the requested page. An unknown filter value matches nothing, and an out-of-range page is clamped."""
     choices = _choices()
-    all_of_them = found(params, choices)
-    shown = Paginator(all_of_them, PAGE_SIZE).get_page(params.get("page", 1))
+    matches = filter_public(params, choices)
+    shown = Paginator(matches, PAGE_SIZE).get_page(params.get("page", 1))
     return RegisterPage(
         decisions=tuple(shown),
         total=shown.paginator.count,
-        made=all_of_them.made().count(),
+        made=matches.made().count(),
         page=shown.number,
         pages=shown.paginator.num_pages,
-        chosen=_chosen(params),
+        chosen=_selected_filters(params),
         bodies=choices["body"],
         outcomes=choices["outcome"],
         years=choices["year"],
         duties=choices["duties"],
-        in_part=tuple((each, exempt_information.safe_title(each)) for each in found_in_part(params, choices)),
+        in_part=tuple((each, exempt_information.safe_title(each)) for each in filter_partly_public(params, choices)),
     )
 
 
-def found(params: Mapping[str, str], choices: Choices | None = None) -> DecisionQuerySet:
-    """Every decision that `params` ask for, among the `choices` there are."""
-    return _asked_for(public_decisions(), params, choices or _choices())
+def filter_public(params: Mapping[str, str], choices: Choices | None = None) -> DecisionQuerySet:
+    """Return the public decisions that match the filters in `params`."""
+    return _apply_filters(public_decisions(), params, choices or _choices())
 
 
-def found_in_part(params: Mapping[str, str], choices: Choices | None = None) -> DecisionQuerySet:
-    """The same of those that were taken in private, of which anyone may read a part."""
-    return _asked_for(Decision.objects.open_in_part(), params, choices or _choices())
+def filter_partly_public(params: Mapping[str, str], choices: Choices | None = None) -> DecisionQuerySet:
+    """Return the private decisions that have a public part and match the filters in `params`."""
+    return _apply_filters(Decision.objects.open_in_part(), params, choices or _choices())
 
 
-def _asked_for(decisions: DecisionQuerySet, params: Mapping[str, str], choices: Choices) -> DecisionQuerySet:
-    for name, value in _chosen(params).items():
+def _apply_filters(decisions: DecisionQuerySet, params: Mapping[str, str], choices: Choices) -> DecisionQuerySet:
+    for name, value in _selected_filters(params).items():
         if value:
             known = value in {choice.value for choice in choices[name]}
-            decisions = _narrowed(decisions, name, value) if known else decisions.none()
+            decisions = _apply_filter(decisions, name, value) if known else decisions.none()
     return decisions
 
 
@@ -111,20 +110,20 @@ def _choices() -> Choices:
     }
 
 
-def _chosen(params: Mapping[str, str]) -> dict[str, str]:
+def _selected_filters(params: Mapping[str, str]) -> dict[str, str]:
     return {name: params.get(name, "") for name in FILTERS}
 
 
-def _narrowed(decisions: DecisionQuerySet, name: str, value: str) -> DecisionQuerySet:
+def _apply_filter(decisions: DecisionQuerySet, name: str, value: str) -> DecisionQuerySet:
     match name, value:
         case "body", slug:
             return decisions.filter(body__slug=slug)
         case "outcome", outcome:
             return decisions.filter(outcome=outcome)
         case "duties", _:
-            return _flagged(decisions)
+            return _with_overrides(decisions)
         case _, "not-stated":
-            return decisions.filter(decided_on=None).exclude(date_stated__regex=_A_YEAR)
+            return decisions.filter(decided_on=None).exclude(date_stated__regex=_YEAR_PATTERN)
     return decisions.filter(Q(decided_on__year=int(value)) | Q(decided_on=None, date_stated__contains=value))
 
 
@@ -134,22 +133,22 @@ def _bodies(decisions: DecisionQuerySet) -> tuple[Choice, ...]:
 
 
 def _outcomes(decisions: DecisionQuerySet) -> tuple[Choice, ...]:
-    found = set(decisions.order_by().values_list("outcome", flat=True))
-    return tuple(Choice(outcome.value, outcome.label) for outcome in Outcome if outcome in found)
+    used = set(decisions.order_by().values_list("outcome", flat=True))
+    return tuple(Choice(outcome.value, outcome.label) for outcome in Outcome if outcome in used)
 
 
 def _years(decisions: DecisionQuerySet) -> tuple[Choice, ...]:
-    """Of the days, and of what a source says instead of one, such as “June 2024”."""
+    """Return the years of the decision dates, including dates given only as text, such as “June 2024”."""
     years = {str(day.year) for day in decisions.order_by().dates("decided_on", "year") if day}
     stated = set(decisions.filter(decided_on=None).order_by().values_list("date_stated", flat=True))
-    years |= {year for said in stated for year in re.findall(_A_YEAR, said)}
-    unstated = [Choice(NOT_STATED, "Not stated")] if any(not re.search(_A_YEAR, said) for said in stated) else []
+    years |= {year for text in stated for year in re.findall(_YEAR_PATTERN, text)}
+    unstated = [Choice(NOT_STATED, "Not stated")] if any(not re.search(_YEAR_PATTERN, text) for text in stated) else []
     return (*(Choice(year, year) for year in sorted(years, reverse=True)), *unstated)
 
 
 def _duties(decisions: DecisionQuerySet) -> tuple[Choice, ...]:
-    return (Choice(TWO_DUTIES, "One person did two duties"),) if _flagged(decisions).exists() else ()
+    return (Choice(TWO_DUTIES, "One person did two duties"),) if _with_overrides(decisions).exists() else ()
 
 
-def _flagged(decisions: DecisionQuerySet) -> DecisionQuerySet:
+def _with_overrides(decisions: DecisionQuerySet) -> DecisionQuerySet:
     return decisions.filter(Exists(Override.objects.filter(agenda_item=OuterRef("agenda_item"))))

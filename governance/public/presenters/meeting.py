@@ -1,5 +1,6 @@
-"""A meeting as the public reads it: when and where, what is on the agenda, its papers, who came, what was
-decided, and what can be printed of it. Nothing private is in it but what anyone may read."""
+"""A meeting's public page: its agenda, papers, attendance, decisions and downloads. Private items show only public
+details.
+"""
 
 from dataclasses import dataclass
 
@@ -15,14 +16,14 @@ from governance.scrutiny import selectors as scrutiny_selectors
 from governance.scrutiny.selectors import ScrutinyItem
 from governance.states import CALLED_OFF, HAS_MET, TO_COME, MeetingState
 
-# The agenda is public once its papers are. That of a meeting which took place is so in any case; that of one which was called
-# off is not.
+# The agenda is public once the papers are published, or once the meeting has taken place. Calling it off does not
+# publish it.
 _TOOK_PLACE = HAS_MET | {MeetingState.REPORTED}
 
 
 @dataclass(frozen=True, slots=True)
 class PublicItem:
-    """An item of the agenda, as far as anyone may read it."""
+    """The public details of an agenda item."""
 
     number: int
     title: str
@@ -35,9 +36,9 @@ class PublicItem:
     to_follow: tuple[str, ...]
     decisions: tuple[Decision, ...]
     exclusion: str
-    # Whether the body is not asked any more (`AgendaItem.is_withdrawn`).
+    # See `AgendaItem.is_withdrawn`.
     is_withdrawn: bool
-    # What was decided in private, with the part of it that anyone may read.
+    # Decisions taken in private that have a public part.
     in_part: tuple[Decision, ...]
     scrutiny: tuple[ScrutinyItem, ...] = ()
 
@@ -73,13 +74,13 @@ class MeetingPage:
         return self.meeting.official_record_url or self.meeting.body.official_record_url
 
 
-def read(meeting: Meeting) -> MeetingPage:
+def build_page(meeting: Meeting) -> MeetingPage:
     shows_agenda = meeting.papers_published_at is not None or meeting.state in _TOOK_PLACE
     return MeetingPage(
         meeting=meeting,
         items=tuple(_items(meeting)) if shows_agenda else (),
         attendance=_attendance(meeting),
-        printed=tuple((kind, export_registry.KINDS[kind].title) for kind in export_registry.public(meeting)),
+        printed=tuple((kind, export_registry.KINDS[kind].title) for kind in export_registry.get_public_kinds(meeting)),
         notes=tuple(meeting.rectifications.for_the_public()),
         removed_attendance=retention.removed_attendance(meeting) if meeting.state in HAS_MET else "",
         call_ins=_call_ins_heard(meeting) if meeting.state in HAS_MET else (),
@@ -96,28 +97,28 @@ def _call_ins_heard(meeting: Meeting) -> tuple[CallIn, ...]:
 
 
 def _items(meeting: Meeting) -> list[PublicItem]:
-    readable, promised = list(papers.public(meeting)), list(papers.current_papers(meeting))
-    open_ones = Decision.objects.open().standing().with_fate().filter(agenda_item__meeting=meeting)
-    decided = list(open_ones.select_related("body", "confirmation"))
+    readable, current_papers = list(papers.public(meeting)), list(papers.current_papers(meeting))
+    public_decisions = Decision.objects.open().standing().with_fate().filter(agenda_item__meeting=meeting)
+    decided = list(public_decisions.select_related("body", "confirmation"))
     agenda = list(
         meeting.agenda.order_by("number").select_related("submission", "work_item__decision").for_the_public()
     )
     if any(map(exempt_information.is_private, agenda)):
         decided += Decision.objects.open_in_part().filter(agenda_item__meeting=meeting)
     scrutiny = scrutiny_selectors.list_meeting_items(meeting) if meeting.state in HAS_MET else []
-    return [_item(item, readable, promised, decided, scrutiny) for item in agenda]
+    return [_item(item, readable, current_papers, decided, scrutiny) for item in agenda]
 
 
 def _item(
     item: AgendaItem,
     readable: list[Paper],
-    promised: list[Paper],
+    current_papers: list[Paper],
     decided: list[Decision],
     scrutiny: list[ScrutinyItem],
 ) -> PublicItem:
     private = exempt_information.is_private(item)
-    made = tuple(each for each in decided if each.agenda_item_id == item.pk)
-    to_follow = [each.title for each in promised if each.agenda_item_id == item.pk and papers.is_to_follow(each)]
+    item_decisions = tuple(each for each in decided if each.agenda_item_id == item.pk)
+    to_follow = [each.title for each in current_papers if each.agenda_item_id == item.pk and papers.is_to_follow(each)]
     return PublicItem(
         number=item.number,
         title=exempt_information.title(item),
@@ -128,25 +129,25 @@ def _item(
         summary=item.public_summary if private else "",
         papers=tuple(each for each in readable if each.agenda_item_id == item.pk),
         to_follow=() if private else tuple(to_follow),
-        decisions=() if private else made,
+        decisions=() if private else item_decisions,
         exclusion=item.exclusion_resolution if private else "",
         is_withdrawn=item.is_withdrawn,
-        in_part=made if private else (),
+        in_part=item_decisions if private else (),
         scrutiny=tuple(each for each in scrutiny if each.action.agenda_item_id == item.pk),
     )
 
 
 def _attendance(meeting: Meeting) -> tuple[tuple[str, str], ...]:
-    """Who came and who sent apologies, each in the form the public reads."""
+    """Return each member's public name and attendance."""
     if meeting.state in TO_COME or meeting.state in CALLED_OFF:
         return ()
     recorded = meeting.attendance.select_related("membership__person", "in_place_of__person").order_by(
         "membership__seat", "pk"
     )
-    return tuple((attendance_rules.display_name(each.membership), _how(each)) for each in recorded)
+    return tuple((attendance_rules.display_name(each.membership), _describe_attendance(each)) for each in recorded)
 
 
-def _how(attendance: Attendance) -> str:
+def _describe_attendance(attendance: Attendance) -> str:
     if attendance.state != Attendance.State.PRESENT:
         return attendance.get_state_display()
     place = f", in the place of {attendance.in_place_of.public_name}" if attendance.in_place_of else ""

@@ -1,4 +1,4 @@
-"""All meetings of all bodies, as long as the record holds them: by board and year, in pages, the latest first."""
+"""Filter and paginate the public list of meetings by board and year, latest first."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -14,7 +14,7 @@ PAGE_SIZE = 30
 
 @dataclass(frozen=True, slots=True)
 class MeetingsPage:
-    """One page of them, what was chosen, and what there is to choose from."""
+    """One page of meetings, with the selected filters and their choices."""
 
     meetings: tuple[Meeting, ...]
     total: int
@@ -29,19 +29,20 @@ class MeetingsPage:
         return "?" + urlencode(chosen | {"page": str(page)})
 
 
-def page(params: Mapping[str, str]) -> MeetingsPage:
-    """The page that `params` ask for. A board or a year without a meeting finds nothing; a page that does not exist is the
-    nearest that does."""
+def build_page(params: Mapping[str, str]) -> MeetingsPage:
+    """Return the requested page. An unknown board or year matches nothing, and an out-of-range page is clamped."""
     chosen = {name: params.get(name, "") for name in ("body", "year")}
-    found = Meeting.objects.select_related("body").order_by("-starts_at", "-pk")
-    met = Body.objects.filter(pk__in=found.order_by().values("body")).order_by("name")
-    bodies = tuple(Choice(body.slug, body.name) for body in met)
-    years = tuple(Choice(str(first.year), str(first.year)) for first in found.datetimes("starts_at", "year", "DESC"))
+    queryset = Meeting.objects.select_related("body").order_by("-starts_at", "-pk")
+    boards = Body.objects.filter(pk__in=queryset.order_by().values("body")).order_by("name")
+    bodies = tuple(Choice(body.slug, body.name) for body in boards)
+    years = tuple(Choice(str(first.year), str(first.year)) for first in queryset.datetimes("starts_at", "year", "DESC"))
     if body := chosen["body"]:
-        found = found.filter(body__slug=body) if body in {each.value for each in bodies} else found.none()
+        queryset = queryset.filter(body__slug=body) if body in {each.value for each in bodies} else queryset.none()
     if year := chosen["year"]:
-        found = found.filter(starts_at__year=int(year)) if year in {each.value for each in years} else found.none()
-    shown = Paginator(found, PAGE_SIZE).get_page(params.get("page", 1))
+        queryset = (
+            queryset.filter(starts_at__year=int(year)) if year in {each.value for each in years} else queryset.none()
+        )
+    shown = Paginator(queryset, PAGE_SIZE).get_page(params.get("page", 1))
     return MeetingsPage(
         meetings=tuple(shown),
         total=shown.paginator.count,

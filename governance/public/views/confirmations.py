@@ -1,5 +1,8 @@
-"""The page behind a link that confirms a decision once. Its address holds no secret: the code from the mail is typed
-here and sent in the body, which no log keeps. Opening the page confirms nothing, and neither does reading."""
+"""The page for a chair's one-time sign-off link.
+
+The URL holds no secret. The emailed code is sent in the POST body, which is not logged. Opening the page or viewing
+the decision confirms nothing.
+"""
 
 from http import HTTPStatus
 
@@ -15,7 +18,7 @@ from governance.exceptions import ActionError
 from governance.models import ConfirmationLink
 from governance.models.redaction.reader import as_held
 
-NO_SUCH_CODE = (
+INVALID_CODE = (
     "That code is not right, or the link has expired. Copy the code from your email, or ask the clerk for a new link."
 )
 
@@ -25,35 +28,40 @@ NO_SUCH_CODE = (
 @require_http_methods(["GET", "HEAD", "POST"])
 @as_held()
 def confirm(request: HttpRequest, number: int) -> HttpResponse:
-    """Asks for the code; with it, the decision as the clerk recorded it; with the button, confirmed."""
+    """Ask for the code, show the decision once the code is valid, and confirm it when the button is pressed."""
     if request.method != "POST":
-        return _page(request, "governance/decisions/confirm_code.html", {"refusals": []})
-    code, address = request.POST.get("code", ""), request.META.get("REMOTE_ADDR", "")
-    if rests := throttling.validate_not_locked_out(address):
-        return _page(
-            request, "governance/decisions/confirm_code.html", {"refusals": rests}, HTTPStatus.TOO_MANY_REQUESTS
+        return _render_noindex(request, "governance/decisions/confirm_code.html", {"refusals": []})
+    code, ip_address = request.POST.get("code", ""), request.META.get("REMOTE_ADDR", "")
+    if throttle_errors := throttling.validate_not_locked_out(ip_address):
+        return _render_noindex(
+            request,
+            "governance/decisions/confirm_code.html",
+            {"refusals": throttle_errors},
+            HTTPStatus.TOO_MANY_REQUESTS,
         )
     link = confirm_actions.find_link(number, code)
     if link is None:
-        throttling.record_failure(address)
-        return _page(
-            request, "governance/decisions/confirm_code.html", {"refusals": [NO_SUCH_CODE]}, HTTPStatus.FORBIDDEN
+        throttling.record_failure(ip_address)
+        return _render_noindex(
+            request, "governance/decisions/confirm_code.html", {"refusals": [INVALID_CODE]}, HTTPStatus.FORBIDDEN
         )
-    throttling.reset_failures(address)
+    throttling.reset_failures(ip_address)
     if "confirms" not in request.POST:
-        return _shown(request, link, code, confirm_actions.validate_link_confirmation(link=link, by=link.person))
+        return _render_decision(
+            request, link, code, confirm_actions.validate_link_confirmation(link=link, by=link.person)
+        )
     try:
         confirm_actions.confirm_by_link(link=link, by=link.person)
-    except ActionError as refused:
-        return _shown(request, link, code, refused.reasons, status=HTTPStatus.CONFLICT)
-    return _shown(request, link, code, [], is_done=True)
+    except ActionError as error:
+        return _render_decision(request, link, code, error.reasons, status=HTTPStatus.CONFLICT)
+    return _render_decision(request, link, code, [], is_done=True)
 
 
-def _shown(
+def _render_decision(
     request: HttpRequest,
     link: ConfirmationLink,
     code: str,
-    refusals: list[str],
+    errors: list[str],
     *,
     is_done: bool = False,
     status: int = 200,
@@ -62,14 +70,14 @@ def _shown(
         "decision": link.decision,
         "person": link.person,
         "code": code,
-        "refusals": refusals,
+        "refusals": errors,
         "is_done": is_done,
         "made_final": confirmation_summary.build_summary(link.decision),
     }
-    return _page(request, "governance/decisions/confirm.html", context, status)
+    return _render_noindex(request, "governance/decisions/confirm.html", context, status)
 
 
-def _page(request: HttpRequest, template: str, context: dict[str, object], status: int = 200) -> HttpResponse:
+def _render_noindex(request: HttpRequest, template: str, context: dict[str, object], status: int = 200) -> HttpResponse:
     response = render(request, template, context, status=status)
     response["X-Robots-Tag"] = "noindex"
     return response

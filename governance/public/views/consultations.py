@@ -19,7 +19,7 @@ from governance.consultations.sections import section_headings, split_sections
 from governance.files import snapshot_html
 from governance.models import Consultation, ConsultationComment
 from governance.public.presenters.coproduction import get_responses
-from governance.public.views.documents import served
+from governance.public.views.documents import serve_file
 
 COMMENTS_PER_PAGE = 50
 
@@ -48,7 +48,7 @@ def detail(request: HttpRequest, pk: int) -> HttpResponse:
 def file(request: HttpRequest, pk: int, sha256: str, name: str) -> FileResponse:
     for each in _get_consultation(pk).pin.files.filter(sha256=sha256):
         if each.name == name:
-            return served(each)
+            return serve_file(each)
     raise Http404
 
 
@@ -76,8 +76,8 @@ def comment(request: HttpRequest, pk: int) -> HttpResponse:
     screening = get_screening()
     if request.method == "POST":
         _require_same_origin(request)
-        if not (found := Consultation.objects.public().filter(pk=pk).first()) or not found.is_open:
-            return _return_late_comment(request, found)
+        if not (target := Consultation.objects.public().filter(pk=pk).first()) or not target.is_open:
+            return _return_late_comment(request, target)
     consultation = _get_consultation(pk)
     if not consultation.is_open:
         return redirect(consultation)
@@ -106,15 +106,15 @@ def comment(request: HttpRequest, pk: int) -> HttpResponse:
 @require_http_methods(["GET", "HEAD", "POST"])
 def own_comment(request: HttpRequest, token: str) -> HttpResponse:
     """Show the writer their comment. A POST withdraws it."""
-    found = get_object_or_404(ConsultationComment, token=token)
+    own = get_object_or_404(ConsultationComment, token=token)
     if request.method == "POST":
         _require_same_origin(request)
-        comments.withdraw_comment(comment=found)
-        return redirect(found.get_private_url())
+        comments.withdraw_comment(comment=own)
+        return redirect(own.get_private_url())
     context = {
-        "comment": found,
-        "consultation": Consultation.objects.public().filter(pk=found.consultation_id).first(),
-        "urgent": get_screening().urgent_contacts(found.text) if found.text else None,
+        "comment": own,
+        "consultation": Consultation.objects.public().filter(pk=own.consultation_id).first(),
+        "urgent": get_screening().urgent_contacts(own.text) if own.text else None,
     }
     return render(request, "governance/consultations/own_comment.html", context)
 

@@ -1,4 +1,4 @@
-"""Documents and their editions, served from the record: Document, Edition and Pin, never a page's row."""
+"""Public documents and editions. They are served from Document, Edition and Pin, never from a Wagtail page."""
 
 from django.http import FileResponse, Http404, HttpRequest, HttpResponse
 from django.shortcuts import render
@@ -14,11 +14,11 @@ from governance.ledger import visibility
 from governance.models import Document, Edition, KeptFile, PinnedFile
 from governance.models.redaction.reader import hides
 from governance.public import selectors as public_selectors
-from governance.public.slugs import standing_at
+from governance.public.slugs import get_by_slug
 from governance.states import EditionState
 
-# What a browser shows by itself without running anything in it.
-SHOWN_IN_THE_BROWSER = frozenset({"application/pdf", "text/plain"})
+# Media types that are safe to show inline.
+INLINE_MEDIA_TYPES = frozenset({"application/pdf", "text/plain"})
 
 
 @require_safe
@@ -28,66 +28,66 @@ def documents(request: HttpRequest) -> HttpResponse:
 
 @require_safe
 def document(request: HttpRequest, document: str) -> HttpResponse:
-    """A document with the edition in force, those before it and those on their route; 404 while all that there is of it
-    is a draft, or is before bodies in private."""
-    found = document_selectors.get_document_overview(standing_at(document, visibility.public_documents()))
+    """Show a document's current, past and pending editions. Return 404 if it has only drafts or private submissions."""
+    listing = document_selectors.get_document_overview(get_by_slug(document, visibility.public_documents()))
     routes = [
-        (each, public_selectors.route_of(each), document_selectors.assumption(each)) for each in found.on_its_route
+        (each, public_selectors.get_route_steps(each), document_selectors.assumption(each))
+        for each in listing.on_its_route
     ]
     workshops = approval_selectors.public_workshops().filter(
-        edition__document=found.document, edition__state=EditionState.DRAFTING, edition__passages=None
+        edition__document=listing.document, edition__state=EditionState.DRAFTING, edition__passages=None
     )
-    drafts = [(each.edition, public_selectors.route_of(each.edition)) for each in workshops]
-    coproduced = coproduction_selectors.editions_with_public_record().filter(document=found.document).order_by("-pk")
+    drafts = [(each.edition, public_selectors.get_route_steps(each.edition)) for each in workshops]
+    coproduced = coproduction_selectors.editions_with_public_record().filter(document=listing.document).order_by("-pk")
     return render(
         request,
         "governance/documents/document.html",
-        {"shelf": found, "coproduced": coproduced, "drafts": drafts, "routes": routes},
+        {"shelf": listing, "coproduced": coproduced, "drafts": drafts, "routes": routes},
     )
 
 
 @require_safe
 def edition(request: HttpRequest, document: str, edition: str) -> HttpResponse:
-    """The adopted text; 404 until every body has adopted it and its day has come."""
-    found = document_selectors.public_edition(_edition(document, edition))
-    if found is None:
+    """Show the adopted text. Return 404 until every board has approved it and its effective date has come."""
+    public = document_selectors.public_edition(_edition(document, edition))
+    if public is None:
         raise Http404
-    route = public_selectors.route_of(found.edition, found)
-    kind = None if found.edition.is_withheld else found.edition.document.kind
+    route = public_selectors.get_route_steps(public.edition, public)
+    kind = None if public.edition.is_withheld else public.edition.document.kind
     context = {
-        "public": found,
+        "public": public,
         "route": route,
-        "has_coproduction": coproduction_selectors.has_public_record(found.edition),
-        "findings": evidence_selectors.list_findings(found.edition) if kind == Document.Kind.JSNA else (),
-        "judgements": evidence_selectors.list_judgements(found.edition) if kind == Document.Kind.SEF else (),
+        "has_coproduction": coproduction_selectors.has_public_record(public.edition),
+        "findings": evidence_selectors.list_findings(public.edition) if kind == Document.Kind.JSNA else (),
+        "judgements": evidence_selectors.list_judgements(public.edition) if kind == Document.Kind.SEF else (),
     }
     return render(request, "governance/documents/edition.html", context)
 
 
 @require_safe
 def file(request: HttpRequest, document: str, edition: str, sha256: str, name: str) -> FileResponse:
-    """A pinned attachment, byte for byte as it was."""
+    """Serve a snapshot's attachment unchanged."""
     candidates = PinnedFile.objects.filter(sha256=sha256, pin__edition=_edition(document, edition))
     # Several versions may hold the same file, and only some of them may be public.
     for candidate in candidates.select_related("pin__edition"):
         if candidate.name == name and approval_status.is_readable(candidate.pin):
-            return served(candidate)
+            return serve_file(candidate)
     raise Http404
 
 
 def _edition(document: str, edition: str) -> Edition:
-    editions = standing_at(document, Document.objects.all()).editions.select_related("document")
-    found: Edition = standing_at(edition, editions)
-    return found
+    editions = get_by_slug(document, Document.objects.all()).editions.select_related("document")
+    match: Edition = get_by_slug(edition, editions)
+    return match
 
 
-def served(file: PinnedFile | KeptFile) -> FileResponse:
-    """The bytes of a kept file, under its own name. Withheld ones, and bytes that are no longer the same, are 404."""
+def serve_file(file: PinnedFile | KeptFile) -> FileResponse:
+    """Serve a stored file under its own name. Raise Http404 if it is redacted or does not match its hash."""
     if hides(file) or not storage.is_intact(file.sha256):
         raise Http404
     return FileResponse(
         storage.path(file.sha256).open("rb"),
         filename=file.name,
         content_type=file.media_type,
-        as_attachment=file.media_type not in SHOWN_IN_THE_BROWSER,
+        as_attachment=file.media_type not in INLINE_MEDIA_TYPES,
     )

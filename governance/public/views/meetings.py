@@ -1,4 +1,4 @@
-"""Bodies, meetings, papers and the forward plan, for anyone."""
+"""Public pages for bodies, meetings, papers and the forward plan."""
 
 from django.http import FileResponse, Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
@@ -12,7 +12,7 @@ from governance.models import Body, Meeting, Paper
 from governance.public.presenters import body as body_presenters
 from governance.public.presenters import decision_list, meeting_list
 from governance.public.presenters import meeting as meeting_presenters
-from governance.public.views.documents import served
+from governance.public.views.documents import serve_file
 
 
 @require_safe
@@ -22,42 +22,42 @@ def bodies(request: HttpRequest) -> HttpResponse:
 
 @require_safe
 def body(request: HttpRequest, slug: str) -> HttpResponse:
-    """A body at its address; one that it had before leads there."""
-    found = Body.objects.filter(slug=slug).first()
-    if found is None:
-        before = Body.history.filter(slug=slug).order_by("-history_id").values("id")[:1]
-        return redirect("governance:body", slug=get_object_or_404(Body, pk__in=before).slug, permanent=True)
-    return render(request, "governance/bodies/body.html", {"page": body_presenters.read(found)})
+    """Show a body, redirecting from any former slug."""
+    match = Body.objects.filter(slug=slug).first()
+    if match is None:
+        previous = Body.history.filter(slug=slug).order_by("-history_id").values("id")[:1]
+        return redirect("governance:body", slug=get_object_or_404(Body, pk__in=previous).slug, permanent=True)
+    return render(request, "governance/bodies/body.html", {"page": body_presenters.build_page(match)})
 
 
 @require_safe
 def meetings(request: HttpRequest) -> HttpResponse:
-    return render(request, "governance/meetings/index.html", {"found": meeting_list.page(request.GET)})
+    return render(request, "governance/meetings/index.html", {"found": meeting_list.build_page(request.GET)})
 
 
 @require_safe
 def meeting(request: HttpRequest, pk: int) -> HttpResponse:
-    found = get_object_or_404(Meeting.objects.select_related("body", "continued_as__body"), pk=pk)
-    return render(request, "governance/meetings/meeting.html", {"page": meeting_presenters.read(found)})
+    match = get_object_or_404(Meeting.objects.select_related("body", "continued_as__body"), pk=pk)
+    return render(request, "governance/meetings/meeting.html", {"page": meeting_presenters.build_page(match)})
 
 
 @require_safe
 def paper(request: HttpRequest, pk: int, number: int) -> HttpResponse:
-    """A paper as it was published, with what it is for and what became of it."""
-    found = _public(pk, number)
-    means = implications.before_meeting(found.meeting, found.pin.edition) if found.pin else []
-    submission = found.agenda_item.submission if found.pin and found.agenda_item else None
-    decisions = decision_list.public_decisions().filter(agenda_item=found.agenda_item_id)
-    # What is confirmed comes before a draft.
+    """Show a published paper with its implications and outcome."""
+    public_paper = _get_paper_or_404(pk, number)
+    statements = implications.before_meeting(public_paper.meeting, public_paper.pin.edition) if public_paper.pin else []
+    submission = public_paper.agenda_item.submission if public_paper.pin and public_paper.agenda_item else None
+    decisions = decision_list.public_decisions().filter(agenda_item=public_paper.agenda_item_id)
+    # Prefer a confirmed decision to an unconfirmed one.
     decision = min(decisions, key=lambda each: not each.is_settled, default=None)
     context = {
-        "paper": found,
-        "file": papers.public_file(found),
-        "implications": means,
+        "paper": public_paper,
+        "file": papers.public_file(public_paper),
+        "implications": statements,
         "engagement_gap": coproduction_selectors.get_gap(submission) if submission else None,
-        "has_coproduction": found.pin and coproduction_selectors.has_public_record(found.pin.edition),
-        "difference": papers.difference(found),
-        "standing": papers.status_label(found) if decision is None else "",
+        "has_coproduction": public_paper.pin and coproduction_selectors.has_public_record(public_paper.pin.edition),
+        "difference": papers.difference(public_paper),
+        "standing": papers.status_label(public_paper) if decision is None else "",
         "decision": decision,
     }
     return render(request, "governance/meetings/paper.html", context)
@@ -65,11 +65,11 @@ def paper(request: HttpRequest, pk: int, number: int) -> HttpResponse:
 
 @require_safe
 def paper_file(request: HttpRequest, pk: int, number: int, name: str) -> FileResponse:
-    """The file of a paper, byte for byte."""
-    file = _public(pk, number).file
+    """Serve a paper's file unchanged."""
+    file = _get_paper_or_404(pk, number).file
     if file is None or file.name != name:
         raise Http404
-    return served(file)
+    return serve_file(file)
 
 
 @require_safe
@@ -77,8 +77,8 @@ def plan(request: HttpRequest) -> HttpResponse:
     return render(request, "governance/forward_plan/index.html", {"plan": forward_plan_selectors.get_forward_plan()})
 
 
-def _public(meeting: int, number: int) -> Paper:
-    chosen = Paper.objects.public().select_related(
+def _get_paper_or_404(meeting: int, number: int) -> Paper:
+    queryset = Paper.objects.public().select_related(
         "agenda_item", "meeting__body", "pin__edition__document", "file", "replaces"
     )
-    return get_object_or_404(chosen, meeting=meeting, number=number)
+    return get_object_or_404(queryset, meeting=meeting, number=number)

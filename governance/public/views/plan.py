@@ -12,8 +12,8 @@ from governance.plan import listings, measures, selectors
 @require_safe
 def current(request: HttpRequest) -> HttpResponse:
     years = selectors.approved_years()
-    found = selectors.current_year(years=years)
-    return _render_year(request, found, years) if found else render(request, "governance/plan/no_plan.html")
+    plan_year = selectors.current_year(years=years)
+    return _render_year(request, plan_year, years) if plan_year else render(request, "governance/plan/no_plan.html")
 
 
 @require_safe
@@ -25,14 +25,14 @@ def year(request: HttpRequest, year: str) -> HttpResponse:
 @require_safe
 def priority(request: HttpRequest, year: str, number: int) -> HttpResponse:
     plan_year = _find_year(year, selectors.approved_years())
-    found = get_object_or_404(selectors.priorities(plan_year), number=number)
-    progress = selectors.priority_progress(found)
+    plan_priority = get_object_or_404(selectors.priorities(plan_year), number=number)
+    progress = selectors.priority_progress(plan_priority)
     context = {
         "year": plan_year,
-        "priority": found,
+        "priority": plan_priority,
         "progress": progress,
-        "evidence": get_priority_evidence(found),
-        "measures": measures.for_priority(found),
+        "evidence": get_priority_evidence(plan_priority),
+        "measures": measures.for_priority(plan_priority),
         "listings": listings.find_by_ids({pk for each in progress.actions for pk in each.action.listing_ids}),
     }
     return render(request, "governance/plan/priority.html", context)

@@ -42,7 +42,7 @@ def receive_call_in(
 
 def validate_request(*, decision: Decision, by: Person, received_at: datetime | None = None) -> list[str]:
     """Check that a request can be logged. `validate_acceptance()` checks whether it is valid."""
-    errors = permissions.lacks(by, post=Post.CLERK, body=decision.body, on=timezone.localdate())
+    errors = permissions.validate_post(by, post=Post.CLERK, body=decision.body, on=timezone.localdate())
     errors += effective_dates.validate_can_be_called_in(decision)
     if Decision.objects.filter(replaces=decision).exists():
         errors.append(
@@ -82,7 +82,7 @@ def validate_acceptance(*, call_in: CallIn, by: Person) -> list[str]:
     """Check that the request was in time and has grounds and enough signatories."""
     decision = call_in.decision
     errors = _validate_transition(call_in, CallInState.ACCEPTED)
-    errors += permissions.lacks(by, post=Post.CLERK, body=decision.body, on=timezone.localdate())
+    errors += permissions.validate_post(by, post=Post.CLERK, body=decision.body, on=timezone.localdate())
     errors += _validate_in_time(call_in)
     if not call_in.grounds.strip():
         errors.append(ErrorDetail("A call-in must give its grounds.", code="grounds_required"))
@@ -108,7 +108,7 @@ def refuse_call_in(*, call_in: CallIn, reason: str, by: Person) -> CallIn:
 
 def validate_refusal(*, call_in: CallIn, by: Person, reason: str | None = None) -> list[str]:
     errors = _validate_transition(call_in, CallInState.REFUSED)
-    errors += permissions.lacks(by, post=Post.CLERK, body=call_in.decision.body, on=timezone.localdate())
+    errors += permissions.validate_post(by, post=Post.CLERK, body=call_in.decision.body, on=timezone.localdate())
     if reason is not None and not reason.strip():
         errors.append(ErrorDetail("Enter why the request is not valid.", code="reason_required"))
     return errors
@@ -143,7 +143,7 @@ def validate_hearing(
         errors.append(ErrorDetail("Enter what the meeting resolved.", code="resolution_required"))
     if heard_at is None:
         return errors
-    errors += permissions.lacks(by, post=Post.CLERK, body=heard_at.body, on=timezone.localdate())
+    errors += permissions.validate_post(by, post=Post.CLERK, body=heard_at.body, on=timezone.localdate())
     if heard_at.state not in HAS_MET:
         errors.append(ErrorDetail("Mark the meeting as held first.", code="meeting_not_held"))
     if not _can_hear(heard_at, call_in):
@@ -187,7 +187,7 @@ def end_call_in(*, call_in: CallIn, reason: str, by: Person) -> CallIn:
 
 def validate_end(*, call_in: CallIn, by: Person, reason: str | None = None) -> list[str]:
     errors = _validate_transition(call_in, CallInState.UPHELD)
-    errors += permissions.lacks(by, post=Post.CLERK, body=call_in.decision.body, on=timezone.localdate())
+    errors += permissions.validate_post(by, post=Post.CLERK, body=call_in.decision.body, on=timezone.localdate())
     if reason is not None and not reason.strip():
         errors.append(
             ErrorDetail(

@@ -16,7 +16,7 @@ from governance.exceptions import ActionError
 from governance.exports.outline import Paragraph
 from governance.ledger import visibility
 from governance.models import Access, BoardReport, Document, RouteStage, Workshop
-from governance.public.selectors import route_of
+from governance.public.selectors import get_route_steps
 from governance.reports import briefing_note
 from governance.rules import approval_routes
 from governance.rules.types import Privacy
@@ -53,11 +53,11 @@ def complete(draft, cast, **changes):
 
 def states(edition):
     edition.refresh_from_db()
-    return [step.state for step in route_of(edition)]
+    return [step.state for step in get_route_steps(edition)]
 
 
 def test_a_strategy_starts_at_the_workshop_and_cannot_skip_it(cast, draft, default):
-    assert [step.title for step in route_of(draft)] == [
+    assert [step.title for step in get_route_steps(draft)] == [
         "Partnership workshop",
         "SEND Board",
         "Health and Wellbeing Board",

@@ -1,4 +1,4 @@
-"""The ledger in sentences that anyone can read, whatever was entered."""
+"""Ledger entries and change history shown as readable timelines."""
 
 import re
 from datetime import timedelta
@@ -36,16 +36,16 @@ def standing(under_way):
     return under_way
 
 
-def test_every_deed_that_is_entered_has_its_sentence():
+def test_every_ledger_action_has_event_text():
     source = "".join(path.read_text() for path in SOURCE.rglob("*.py") if "actions" in str(path.relative_to(SOURCE)))
-    entered = set(re.findall(r'action="([^"{]+)"', source)) - {"append"}
+    actions = set(re.findall(r'action="([^"{]+)"', source)) - {"append"}
 
-    assert len(entered) > 25
-    assert entered - set(EVENT_TEXT) == set()
+    assert len(actions) > 25
+    assert actions - set(EVENT_TEXT) == set()
 
 
 @pytest.mark.slow
-def test_every_line_of_a_whole_passage_reads_as_a_sentence(edition):
+def test_every_entry_of_an_approval_round_has_a_complete_sentence(edition):
     lines = timeline.sentences(LedgerEntry.objects.all())
 
     assert len(lines) == LedgerEntry.objects.count()
@@ -56,20 +56,20 @@ def test_every_line_of_a_whole_passage_reads_as_a_sentence(edition):
     ]
 
 
-def test_an_edition_is_told_from_its_beginning_to_its_end(edition):
-    told = [line.sentence for line in timeline.of_edition(edition) if line.seq]
+def test_edition_timeline_runs_from_creation_to_coming_into_force(edition):
+    sentences = [line.sentence for line in timeline.of_edition(edition) if line.seq]
 
-    assert told[0] == "SEND Board Lead officer created the edition Strategy 2026."
-    assert told[-1] == "Health and Wellbeing Board Chair brought Strategy 2026 into force."
+    assert sentences[0] == "SEND Board Lead officer created the edition Strategy 2026."
+    assert sentences[-1] == "Health and Wellbeing Board Chair brought Strategy 2026 into force."
 
 
-def test_a_name_that_was_erased_is_told_no_more(edition):
+def test_erased_name_is_not_shown(edition):
     person = Person.objects.get(name="SEND Board Lead officer")
     person.name = ERASED
     registers.enter(row=person, by=making.BY)
 
-    entered = [line for line in timeline.of_edition(edition) if line.seq]
-    assert entered[0].sentence.startswith("A former user created")
+    lines = [line for line in timeline.of_edition(edition) if line.seq]
+    assert lines[0].sentence.startswith("A former user created")
 
 
 @pytest.mark.parametrize(
@@ -79,53 +79,53 @@ def test_a_name_that_was_erased_is_told_no_more(edition):
         (actors.Migration("governance.0003"), "A software upgrade (governance.0003) "),
     ],
 )
-def test_what_a_program_did_is_not_told_as_of_somebody_whose_name_was_erased(db, actor, named):
+def test_system_actor_is_not_shown_as_a_former_user(db, actor, named):
     person = registers.enter(row=Person(name="Ash Merrow"), by=actor)
 
     (line,) = timeline.sentences(LedgerEntry.objects.filter(subject=f"person:{person.pk}"))
     assert line.sentence.startswith(named)
 
 
-def test_the_lines_are_read_with_a_few_queries(edition, django_assert_max_num_queries):
+def test_timeline_query_count(edition, django_assert_max_num_queries):
     with django_assert_max_num_queries(36):
         timeline.sentences(LedgerEntry.objects.all())
 
 
-def test_who_wrote_on_the_draft_stands_between_the_entries(edition):
-    told = timeline.of_edition(edition)
+def test_draft_edits_are_merged_in_time_order(edition):
+    lines = timeline.of_edition(edition)
 
-    assert [line.at for line in told] == sorted(line.at for line in told)
-    assert any("the draft" in line.sentence for line in told if not line.seq)
+    assert [line.at for line in lines] == sorted(line.at for line in lines)
+    assert any("the draft" in line.sentence for line in lines if not line.seq)
 
 
-def test_attendance_that_changes_says_from_how_many_to_how_many_and_whose_seat(send):
+def test_attendance_change_shows_the_headcount_and_seat(send):
     meeting = making.item(send, days_ago=1).meeting
     nurse = making.member(send.body, Seat.NHS, "Asha Nurse")
     head = making.member(send.body, Seat.SCHOOL, "Bola Head")
-    there = {"meeting": meeting, "state": Attendance.State.PRESENT, "by": send.clerk}
+    present = {"meeting": meeting, "state": Attendance.State.PRESENT, "by": send.clerk}
     for membership in (nurse, head):
-        attendance.record_attendance(membership=membership, **there)
+        attendance.record_attendance(membership=membership, **present)
     soon = (timezone.localtime(meeting.starts_at) + timedelta(minutes=1)).time()
 
-    attendance.record_attendance(membership=nurse, left_at=soon, **there)
+    attendance.record_attendance(membership=nurse, left_at=soon, **present)
 
-    told = timeline.of_meeting(meeting)[-1]
-    assert told.sentence.endswith("Attendance changed from 2 to 1: the NHS representative left.")
-    assert [each.sentence for each in told.changes] == [f"left: from “blank” to “{soon.isoformat()}”"]
+    line = timeline.of_meeting(meeting)[-1]
+    assert line.sentence.endswith("Attendance changed from 2 to 1: the NHS representative left.")
+    assert [each.sentence for each in line.changes] == [f"left: from “blank” to “{soon.isoformat()}”"]
 
 
-def test_a_meeting_is_told_with_what_it_asked_for_and_the_notes_beside_it(send, protection):
+def test_meeting_timeline_includes_actions_and_rectification_notes(send, protection):
     item = making.item(send)
     action_items.assign_action(agenda_item=item, text="Ask the schools", owner_title="Head of SEND", by=send.clerk)
     rectify.add_note(about=item.meeting, note="I was there.", asked_on=timezone.localdate(), by=protection)
 
-    told = " ".join(line.sentence for line in timeline.of_meeting(item.meeting))
+    text = " ".join(line.sentence for line in timeline.of_meeting(item.meeting))
 
-    assert "added an action for the SEND Board: Ask the schools." in told
-    assert "added a note" in told
+    assert "added an action for the SEND Board: Ask the schools." in text
+    assert "added a note" in text
 
 
-def test_a_change_of_a_long_text_shows_its_words(send):
+def test_long_text_change_shows_a_word_diff(send):
     item = making.item(send, held=False)
     long = "That the Board agrees the plan for short breaks as it was put before it"
     for when in ("today", "in May"):
@@ -139,7 +139,7 @@ def test_a_change_of_a_long_text_shows_its_words(send):
     ]
 
 
-def test_what_stands_in_the_ledger_by_digests_only_is_told_from_its_history(db):
+def test_personal_data_changes_come_from_simple_history(db):
     person = registers.enter(row=Person(name="Asha Nurse"), by=making.BY)
     person.name = "Asha Carer"
     registers.enter(row=person, by=making.BY)
@@ -150,7 +150,7 @@ def test_what_stands_in_the_ledger_by_digests_only_is_told_from_its_history(db):
     assert [each.sentence for each in changed.changes] == ["name: from “Asha Nurse” to “Asha Carer”"]
 
 
-def test_the_entries_of_one_person_and_of_one_record_are_found(edition):
+def test_entries_are_filtered_by_person_and_by_subject(edition):
     lead = Person.objects.get(name="SEND Board Lead officer")
 
     of_lead = timeline.entries(by=lead)
@@ -160,21 +160,21 @@ def test_the_entries_of_one_person_and_of_one_record_are_found(edition):
     assert {entry.subject for entry in of_record} == {f"edition:{edition.pk}"}
 
 
-def test_a_pin_says_what_changed_in_the_text_since_the_pin_before_it(send):
+def test_snapshot_shows_changes_since_the_previous_one(send):
     edition = making.draft(send, "Every child is heard.", slug="2030")
     first = snapshots.pin_edition(edition=edition, by=making.BY)
     making.write(edition, "Every child is heard and asked.", author=send.lead)
     second = snapshots.pin_edition(edition=edition, by=making.BY)
 
-    told = {line.subject: line for line in timeline.of_edition(edition)}
+    lines = {line.subject: line for line in timeline.of_edition(edition)}
 
-    assert told[f"pin:{first.pk}"].changes == ()
-    (changed,) = told[f"pin:{second.pk}"].changes
+    assert lines[f"pin:{first.pk}"].changes == ()
+    (changed,) = lines[f"pin:{second.pk}"].changes
     assert changed.sentence == "text: from “Every child is heard.” to “Every child is heard and asked.”"
 
 
 @pytest.mark.django_db
-def test_an_entry_of_the_forward_plan_is_told_by_its_title():
+def test_forward_plan_entry_is_shown_by_title():
     executive = making.cabinet()
     planned = forward_plan_actions.plan_decision(
         body=executive.body, title="The lease", decide_from=timezone.localdate(), by=executive.clerk
@@ -186,7 +186,7 @@ def test_an_entry_of_the_forward_plan_is_told_by_its_title():
 
 
 @pytest.mark.django_db
-def test_an_erasure_is_told_in_the_history_of_what_lost_words(send, monitoring, protection):
+def test_erasure_appears_in_the_history_of_the_erased_record(send, monitoring, protection):
     file = file_actions.keep_file(name="letter.txt", data=b"A letter.", by=send.clerk)
     redaction_actions.withhold(subject=file, ground="personal", by=monitoring)
     request = erase.ask_erasure(subject=file, basis="person", reason="They asked.", by=protection)

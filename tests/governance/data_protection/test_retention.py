@@ -88,8 +88,8 @@ def test_what_was_disposed_of_is_not_said_to_be_unrecorded(client, send, protect
     dispose.dispose(requests=requests, by=monitoring)
 
     said = f"{timezone.localdate():%-d %B %Y}, at the end of its retention period."
-    assert said in printed.begun(listed.meeting)
-    assert "not recorded" not in printed.begun(listed.meeting)
+    assert said in printed.generate_draft(listed.meeting)
+    assert "not recorded" not in printed.generate_draft(listed.meeting)
     assert said in client.get(f"/meetings/{listed.meeting_id}/").content.decode()
     assert Paragraph("Asha Nurse came.") in printed.minutes(confirmed).parts
     assert integrity.verify().is_whole

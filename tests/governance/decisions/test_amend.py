@@ -100,7 +100,7 @@ class TestMinorAndMaterial:
         again = resubmitted(send, edition)
         amend_actions.agree_minor(passage=again.passage, by=wellbeing.clerk)
         edition.refresh_from_db()
-        assert [step.state for step in public_selectors.route_of(edition)] == ["done", "here", "ahead"]
+        assert [step.state for step in public_selectors.get_route_steps(edition)] == ["done", "here", "ahead"]
 
         decide(wellbeing, edition)
 

@@ -9,7 +9,7 @@ from governance.admin.forms import ItemForms
 from governance.bodies.actions import appointments
 from governance.decisions.actions import confirm
 from governance.decisions.actions import record as record_actions
-from governance.exports.minutes import begun
+from governance.exports.minutes import generate_draft
 from governance.files import storage
 from governance.ledger import chain
 from governance.meetings.actions import agenda, attendance, schedule
@@ -239,7 +239,7 @@ def test_what_was_rejected_is_headed_as_what_was_proposed(client, send):
     assert "What was proposed" in page
     assert "What was decided" not in page
     assert "Agreed by the partnership" not in page
-    minutes = begun(decision.agenda_item.meeting)
+    minutes = generate_draft(decision.agenda_item.meeting)
     assert "(rejected). What was proposed" in minutes
 
 

@@ -134,8 +134,8 @@ def test_the_clerk_gives_a_reason_which_the_chair_and_the_public_see(send, item,
     assert statement in str(minutes(item.meeting))
     record = client.get(reverse("governance:decision-json", args=[decision.pk])).json()
     assert (record["shortfalls"], record["shortfall_reason"]) == ([NO_PAPERS], REASON)
-    assert not verify.disagreements(record, record["entry"])
-    assert verify.disagreements(record | {"shortfall_reason": "None."}, record["entry"])
+    assert not verify.compare_with_entry(record, record["entry"])
+    assert verify.compare_with_entry(record | {"shortfall_reason": "None."}, record["entry"])
 
 
 def test_the_confirmation_link_shows_the_shortfall(client, django_capture_on_commit_callbacks):

@@ -1,4 +1,4 @@
-"""Agenda, pack, minutes, notice and action sheet: the same words as a page, a PDF and a Word file."""
+"""The agenda, pack, minutes, notice and action sheet as HTML, PDF and Word."""
 
 import os
 from datetime import timedelta
@@ -13,9 +13,9 @@ from pypdf import PdfReader
 
 from governance.exports import registry as export_registry
 from governance.exports import to_docx
-from governance.exports.formatting import condition as in_words
+from governance.exports.formatting import format_condition as in_words
 from governance.exports.letterhead import Letterhead
-from governance.exports.minutes import begun
+from governance.exports.minutes import generate_draft
 from governance.exports.outline import Bullets, Heading, Outline, Paragraph, PinnedText, Table
 from governance.ledger import chain, checkpoints
 from governance.meetings.actions import action_items, papers, schedule
@@ -57,23 +57,23 @@ def decided(send, item):
 
 @pytest.fixture
 def pdf():
-    """The form, where the system has the text layout that it needs; continuous integration has."""
-    if not export_registry.FORMS["pdf"].is_possible():
-        say = pytest.fail if os.environ.get("CI") else pytest.skip
-        say("This system lacks the text layout that PDFs need.")
-    return export_registry.FORMS["pdf"]
+    """The PDF format. Skips the test if Pango is missing, except in CI, where it must be installed."""
+    if not export_registry.FORMATS["pdf"].is_possible():
+        stop = pytest.fail if os.environ.get("CI") else pytest.skip
+        stop("This system lacks the text layout that PDFs need.")
+    return export_registry.FORMATS["pdf"]
 
 
-def words(docx):
+def docx_text(docx):
     return "\n".join(paragraph.text for paragraph in WordFile(BytesIO(docx)).paragraphs)
 
 
-def said(outline):
+def outline_text(outline):
     return "\n".join(str(part) for part in outline.parts)
 
 
 def test_a_word_file_has_real_headings_and_a_table_with_a_heading_row():
-    file = WordFile(BytesIO(to_docx.written(EVERY_PART, COUNCIL)))
+    file = WordFile(BytesIO(to_docx.render(EVERY_PART, COUNCIL)))
 
     headings = {
         paragraph.style.name: paragraph.text for paragraph in file.paragraphs if "Heading" in paragraph.style.name
@@ -82,39 +82,39 @@ def test_a_word_file_has_real_headings_and_a_table_with_a_heading_row():
     assert "What we will do" in headings.values()
     assert file.core_properties.language == "en-GB"
     assert file.tables[0].rows[0]._tr.trPr.xpath("w:tblHeader")
-    assert "Every child is heard." in words(to_docx.written(EVERY_PART, COUNCIL))
+    assert "Every child is heard." in docx_text(to_docx.render(EVERY_PART, COUNCIL))
 
 
-def test_a_word_file_holds_what_was_pasted_with_signs_that_nobody_sees():
-    """Word breaks a line with one, and letters copied from a PDF bring others along."""
+def test_word_export_handles_control_characters():
+    """Text pasted from Word or a PDF can contain control characters."""
     pasted = "School\x0bmeals\x02"
     parts = Paragraph(pasted, pasted), Table(pasted, (pasted,), ((pasted,),)), PinnedText(f"<p>{pasted}</p>")
 
-    assert "School meals" in words(to_docx.written(Outline("Minutes", pasted, parts), COUNCIL))
+    assert "School meals" in docx_text(to_docx.render(Outline("Minutes", pasted, parts), COUNCIL))
 
 
-def test_a_demonstrations_papers_carry_its_mark():
-    assert "Demonstration. Nothing here is real." in words(to_docx.written(EVERY_PART, COUNCIL))
+def test_demo_documents_show_the_demo_notice():
+    assert "Demonstration. Nothing here is real." in docx_text(to_docx.render(EVERY_PART, COUNCIL))
 
 
-def test_a_template_that_is_no_word_file_is_refused_in_words(settings, tmp_path):
+def test_invalid_word_template_is_rejected(settings, tmp_path):
     settings.DATA_DIR = tmp_path
     (tmp_path / "template.docx").write_bytes(b"not a Word file")
 
-    with pytest.raises(to_docx.BadTemplate, match="not a Word file"):
-        to_docx.written(EVERY_PART, COUNCIL)
+    with pytest.raises(to_docx.InvalidTemplateError, match="not a Word file"):
+        to_docx.render(EVERY_PART, COUNCIL)
 
 
-def test_the_councils_own_template_gives_the_styles(settings, tmp_path):
+def test_council_word_template_is_used(settings, tmp_path):
     settings.DATA_DIR = tmp_path
     own = WordFile()
     own.add_paragraph("Coventry’s own front page")
     own.save(str(tmp_path / "template.docx"))
 
-    assert "Coventry’s own front page" in words(to_docx.written(EVERY_PART, COUNCIL))
+    assert "Coventry’s own front page" in docx_text(to_docx.render(EVERY_PART, COUNCIL))
 
 
-def test_styles_that_a_template_lacks_are_brought_along(settings, tmp_path):
+def test_missing_template_styles_are_added(settings, tmp_path):
     """Word saves only the styles that were used."""
     settings.DATA_DIR = tmp_path
     own = WordFile()
@@ -122,23 +122,23 @@ def test_styles_that_a_template_lacks_are_brought_along(settings, tmp_path):
         own.styles[name].delete()
     own.save(str(tmp_path / "template.docx"))
 
-    file = WordFile(BytesIO(to_docx.written(EVERY_PART, COUNCIL)))
+    file = WordFile(BytesIO(to_docx.render(EVERY_PART, COUNCIL)))
 
     assert "Paper 1: The strategy" in [each.text for each in file.paragraphs if each.style.name == "List Bullet"]
 
 
-def test_a_pinned_text_keeps_its_lines_in_word():
+def test_snapshot_line_breaks_are_preserved_in_word():
     text = PinnedText("<ol><li><b>Notice early</b><br>Ask\nsoon.<ul><li>At home</li></ul></li></ol>")
 
-    said = words(to_docx.written(Outline("Pack", "", (text,)), COUNCIL))
+    result = docx_text(to_docx.render(Outline("Pack", "", (text,)), COUNCIL))
 
-    assert said.endswith("Notice early\nAsk soon.\nAt home")
+    assert result.endswith("Notice early\nAsk soon.\nAt home")
 
 
-def test_each_numbered_list_of_a_text_counts_from_its_own_first_number_in_word():
+def test_each_numbered_list_restarts_in_word():
     text = PinnedText("<ol><li>Notice</li><li>Ask<ul><li>At home</li></ul></li></ol><ol start='5'><li>Review</li></ol>")
 
-    file = WordFile(BytesIO(to_docx.written(Outline("Pack", "", (text,)), COUNCIL)))
+    file = WordFile(BytesIO(to_docx.render(Outline("Pack", "", (text,)), COUNCIL)))
 
     lines = [each for each in file.paragraphs if each.style.name.startswith("List")]
     assert [(each.text, each.style.name) for each in lines] == [
@@ -152,7 +152,7 @@ def test_each_numbered_list_of_a_text_counts_from_its_own_first_number_in_word()
     assert begins == ["1", "1", "5"]
 
 
-def test_a_pdf_is_tagged_and_says_its_language_and_title(pdf):
+def test_pdf_is_tagged_with_language_and_title(pdf):
     file = PdfReader(BytesIO(pdf.written(EVERY_PART, COUNCIL)))
 
     root = file.root_object
@@ -165,18 +165,20 @@ def test_a_pdf_is_tagged_and_says_its_language_and_title(pdf):
     assert "Demonstration. Nothing here is real." in text
 
 
-def test_the_minutes_say_who_decided_and_what(decided):
+def test_minutes_include_the_resolution_and_quorum(decided):
     outline = export_registry.KINDS["minutes"].outline(decided.agenda_item.meeting)
 
     assert outline.standing == "Draft, not yet confirmed"
-    assert decided.wording in said(outline)
-    assert decided.quorum["sentences"][0] in said(outline)
+    assert decided.wording in outline_text(outline)
+    assert decided.quorum["sentences"][0] in outline_text(outline)
 
 
-def test_minutes_written_from_the_record_keep_its_headings_and_lists(send, decided):
+def test_generated_draft_minutes_preserve_headings_and_lists(send, decided):
     meeting = decided.agenda_item.meeting
     drafted = export_registry.KINDS["minutes"].outline(meeting)
-    minutes_actions.write_minutes(meeting=meeting, text=f"{begun(meeting)}\n- All thanked the clerk.", by=send.clerk)
+    minutes_actions.write_minutes(
+        meeting=meeting, text=f"{generate_draft(meeting)}\n- All thanked the clerk.", by=send.clerk
+    )
 
     written = export_registry.KINDS["minutes"].outline(meeting)
 
@@ -186,31 +188,33 @@ def test_minutes_written_from_the_record_keep_its_headings_and_lists(send, decid
     assert Bullets(("All thanked the clerk.",)) in written.parts
 
 
-def test_the_minutes_hold_a_checkpoint_of_the_ledger(decided):
-    assert checkpoints.one_line_summary() in said(export_registry.KINDS["minutes"].outline(decided.agenda_item.meeting))
+def test_minutes_include_a_ledger_checkpoint(decided):
+    assert checkpoints.one_line_summary() in outline_text(
+        export_registry.KINDS["minutes"].outline(decided.agenda_item.meeting)
+    )
 
 
 def test_members_appear_in_their_public_form(send, decided):
-    outline = said(export_registry.KINDS["minutes"].outline(decided.agenda_item.meeting))
+    outline = outline_text(export_registry.KINDS["minutes"].outline(decided.agenda_item.meeting))
 
     assert not [member.person.name for member in send.members if member.person.name in outline]
 
 
-def test_the_agenda_lists_the_papers_and_what_is_left_from_before(send, submission):
+def test_agenda_lists_papers_and_matters_arising(send, submission):
     meeting = schedule.schedule_meeting(body=send.body, starts_at=timezone.now() + timedelta(days=21), by=send.clerk)
     agenda_actions.list_item(meeting=meeting, submission=submission, recommendation="To approve it.", by=send.clerk)
     chain.save_with_entry(MeetingAction(body=send.body, text="Ask the schools"), action="action.added", by=BY)
 
-    agenda = said(export_registry.KINDS["agenda"].outline(meeting))
+    agenda = outline_text(export_registry.KINDS["agenda"].outline(meeting))
 
     assert "Paper 1" in agenda
     assert "To approve it." in agenda
     assert "Ask the schools" in agenda
     assert "Every child is heard." not in agenda
-    assert "Every child is heard." in said(export_registry.KINDS["pack"].outline(meeting))
+    assert "Every child is heard." in outline_text(export_registry.KINDS["pack"].outline(meeting))
 
 
-def test_an_agenda_printed_after_its_meeting_lists_the_actions_that_stood_before_it(send, decided):
+def test_past_agenda_lists_actions_that_were_open_at_the_time(send, decided):
     meeting = decided.agenda_item.meeting
     before = making.item(send, days_ago=30)
     closed = MeetingAction.State.DONE
@@ -227,7 +231,7 @@ def test_an_agenda_printed_after_its_meeting_lists_the_actions_that_stood_before
     assert {row[0] for row in table.rows} == {"Ask the schools", "Count"}
 
 
-def test_a_body_reads_what_changed_since_it_decided_last(client, send, route, edition, submission):
+def test_pack_shows_changes_since_the_last_decision(client, send, route, edition, submission):
     making.decide(send, edition, Outcome.REFERRED_BACK)
     making.write(edition, "Every child is heard, and every parent.", author=send.lead)
     again = making.submit(edition, route, send)
@@ -243,28 +247,30 @@ def test_a_body_reads_what_changed_since_it_decided_last(client, send, route, ed
     assert "<ins>heard, and every parent.</ins>" in paper
 
 
-def test_the_notice_and_the_action_sheet_have_what_was_decided_and_what_is_to_do(send, decided):
+def test_notice_has_decisions_and_action_sheet_has_actions(send, decided):
     chain.save_with_entry(
         MeetingAction(body=send.body, text="Ask the schools", owner_title="Head of SEND"), action="action.added", by=BY
     )
     meeting = decided.agenda_item.meeting
 
-    assert decided.wording in said(export_registry.KINDS["notice"].outline(meeting))
-    assert "Head of SEND" in said(export_registry.KINDS["actions"].outline(meeting))
+    assert decided.wording in outline_text(export_registry.KINDS["notice"].outline(meeting))
+    assert "Head of SEND" in outline_text(export_registry.KINDS["actions"].outline(meeting))
 
 
-def test_the_action_sheet_of_a_meeting_keeps_what_it_asked_for_and_has_nothing_of_later_ones(send):
+def test_action_sheet_excludes_actions_from_later_meetings(send):
     earlier, later = (making.item(send, days_ago=days) for days in (30, 2))
-    asked = [
+    actions = [
         action_items.assign_action(
             body=send.body, agenda_item=each, text=text, owner_title="Head of SEND", by=send.clerk
         )
         for each, text in ((earlier, "Ask the schools"), (later, "Write to parents"))
     ]
-    action_items.close_action(action=asked[0], at_meeting=later.meeting, state=MeetingAction.State.DONE, by=send.clerk)
+    action_items.close_action(
+        action=actions[0], at_meeting=later.meeting, state=MeetingAction.State.DONE, by=send.clerk
+    )
     last = making.item(send)
 
-    sheets = [said(export_registry.KINDS["actions"].outline(each.meeting)) for each in (earlier, later, last)]
+    sheets = [outline_text(export_registry.KINDS["actions"].outline(each.meeting)) for each in (earlier, later, last)]
 
     assert [("Ask the schools" in each, "Write to parents" in each) for each in sheets] == [
         (True, False),
@@ -273,32 +279,36 @@ def test_the_action_sheet_of_a_meeting_keeps_what_it_asked_for_and_has_nothing_o
     ]
 
 
-def test_the_answer_to_scrutiny_is_still_on_the_action_sheet_when_the_board_has_closed_the_matter(db):
+def test_scrutiny_response_stays_on_the_action_sheet_after_closing(db):
     scrutiny, executive = making.board("Scrutiny", kind=LegalKind.SCRUTINY), making.cabinet()
-    asked_at, today = making.item(scrutiny, days_ago=30), timezone.localdate()
-    told = {"to": executive.body, "text": "Publish waiting times.", "received_on": today, "by": scrutiny.clerk}
-    asked = recommendations.recommend(agenda_item=asked_at, **told)
-    recommendations.answer(action=asked, answer="They are published from May.", answered_on=today, by=executive.clerk)
+    agenda_item, today = making.item(scrutiny, days_ago=30), timezone.localdate()
+    values = {"to": executive.body, "text": "Publish waiting times.", "received_on": today, "by": scrutiny.clerk}
+    recommendation = recommendations.recommend(agenda_item=agenda_item, **values)
+    recommendations.answer(
+        action=recommendation, answer="They are published from May.", answered_on=today, by=executive.clerk
+    )
 
-    action_items.report_progress(action=asked, progress="The first are out.", by=scrutiny.clerk)
+    action_items.report_progress(action=recommendation, progress="The first are out.", by=scrutiny.clerk)
     closing = {"state": MeetingAction.State.DONE, "progress": "Noted.", "by": scrutiny.clerk}
-    action_items.close_action(action=asked, at_meeting=making.item(scrutiny).meeting, **closing)
+    action_items.close_action(action=recommendation, at_meeting=making.item(scrutiny).meeting, **closing)
 
-    sheet = said(export_registry.KINDS["actions"].outline(asked_at.meeting))
+    sheet = outline_text(export_registry.KINDS["actions"].outline(agenda_item.meeting))
     assert f"Done. Noted. Response of {date_format(today, 'j F Y')}: They are published from May." in sheet
 
 
-def test_a_condition_is_a_sentence_however_it_was_typed():
-    typed = (Condition(text=text, owner_title="Head of Finance") for text in ("Finance agrees", "Finance agrees. "))
+def test_condition_is_formatted_as_a_sentence():
+    conditions = (
+        Condition(text=text, owner_title="Head of Finance") for text in ("Finance agrees", "Finance agrees. ")
+    )
 
-    assert [in_words(each) for each in typed] == ["Finance agrees. Owner: Head of Finance."] * 2
+    assert [in_words(each) for each in conditions] == ["Finance agrees. Owner: Head of Finance."] * 2
     assert in_words(Condition(text="Finance agrees.")) == "Finance agrees."
 
 
 def test_the_notice_names_the_conditions_of_an_approval(send, item):
     making.record(send, item, Outcome.APPROVED_WITH_CONDITIONS)
 
-    notice = said(export_registry.KINDS["notice"].outline(item.meeting))
+    notice = outline_text(export_registry.KINDS["notice"].outline(item.meeting))
 
     assert "That the finance officer agrees to the costs. Owner: Director of Education. Due by " in notice
 
@@ -308,27 +318,27 @@ def test_the_agenda_of_a_cancelled_meeting_says_so_and_when_its_items_are_taken(
     schedule.cancel_meeting(meeting=meeting, reason="Snow.", by=send.clerk)
     schedule.carry_forward_to_new_meeting(meeting=meeting, starts_at=timezone.now() + timedelta(days=21), by=send.clerk)
 
-    standing = export_registry.KINDS["pack"].outline(meeting).standing
+    status = export_registry.KINDS["pack"].outline(meeting).standing
 
-    assert standing.startswith(
+    assert status.startswith(
         "Cancelled: no business will be conducted at this meeting. Its business will be considered on "
     )
 
 
 @pytest.mark.parametrize("form", ["pdf", "docx"])
-def test_anyone_downloads_what_is_public(client, decided, pdf, form):
+def test_public_documents_can_be_downloaded(client, decided, pdf, form):
     meeting = decided.agenda_item.meeting
 
     response = client.get(f"/meetings/{meeting.pk}/notice.{form}")
 
     assert response.status_code == 200
-    assert response["Content-Type"] == export_registry.FORMS[form].media_type
+    assert response["Content-Type"] == export_registry.FORMATS[form].media_type
     assert response["Content-Disposition"].startswith('attachment; filename="decision-notice')
     assert client.get(f"/meetings/{meeting.pk}/notice.odt").status_code == 404
     assert client.get(f"/meetings/{meeting.pk}/nonsense.{form}").status_code == 404
 
 
-def test_the_page_offers_each_file_that_this_machine_can_make(client, decided, pdf):
+def test_page_offers_each_available_format(client, decided, pdf):
     text = client.get(f"/meetings/{decided.agenda_item.meeting.pk}/notice/").content.decode()
 
     assert "Download as Word" in text
@@ -354,13 +364,13 @@ def test_any_other_failure_to_load_a_format_is_raised(error, monkeypatch):
     monkeypatch.setattr(export_registry, "import_module", Mock(side_effect=error))
 
     with pytest.raises(type(error)):
-        export_registry.FORMS["docx"].is_possible()
+        export_registry.FORMATS["docx"].is_possible()
 
 
-def test_a_decision_in_private_prints_only_what_anyone_may_read(send, decided):
+def test_private_decision_wording_is_not_printed(send, decided):
     item = decided.agenda_item
     item.access = "not_for_publication"
     chain.save_with_entry(item, action="item.closed", by=BY)
 
     for kind in ("minutes", "notice"):
-        assert decided.wording not in said(export_registry.KINDS[kind].outline(item.meeting))
+        assert decided.wording not in outline_text(export_registry.KINDS[kind].outline(item.meeting))

@@ -1,5 +1,4 @@
-"""Minutes go out as a Word file, are amended there, and come back as what was signed: compared, and opened by whose they
-are."""
+"""Signed minutes: comparing an amended Word file with the recorded text, and who may open it."""
 
 from hashlib import sha256
 from io import BytesIO
@@ -30,14 +29,14 @@ def minutes(cast):
 
 
 def amended_in_word(clerk, minutes) -> bytes:
-    """A word changed, and a paragraph put in while changes are tracked."""
-    sent = clerk.get(reverse("governance_admin:printed-file", args=[minutes.meeting_id, "minutes", "docx"]))
-    word = Document(BytesIO(sent.content))
-    said = next(each for each in word.paragraphs if "more buses" in each.text)
-    said.runs[-1].text = said.runs[-1].text.replace("schools", "parents")
-    tracked, put_in = OxmlElement("w:ins"), said.insert_paragraph_before("").add_run("The chair agreed.")._r
-    put_in.addprevious(tracked)
-    tracked.append(put_in)
+    """Return the minutes with one word changed and one paragraph added as a tracked change."""
+    response = clerk.get(reverse("governance_admin:printed-file", args=[minutes.meeting_id, "minutes", "docx"]))
+    word = Document(BytesIO(response.content))
+    paragraph = next(each for each in word.paragraphs if "more buses" in each.text)
+    paragraph.runs[-1].text = paragraph.runs[-1].text.replace("schools", "parents")
+    tracked, inserted = OxmlElement("w:ins"), paragraph.insert_paragraph_before("").add_run("The chair agreed.")._r
+    inserted.addprevious(tracked)
+    tracked.append(inserted)
     file = BytesIO()
     word.save(file)
     return file.getvalue()
@@ -49,7 +48,7 @@ def sign(cast, minutes, data: bytes) -> None:
     )
 
 
-def test_minutes_amended_in_word_are_compared_with_the_text_that_stands(cast, clerk, minutes):
+def test_signed_word_file_is_compared_with_the_recorded_minutes(cast, clerk, minutes):
     data = amended_in_word(clerk, minutes)
     sign(cast, minutes, data)
 
@@ -72,7 +71,7 @@ def test_release_1_labels_in_signed_minutes_are_not_reported_as_amendments(cast,
     assert b"2 paragraphs differ." in clerk.get(reverse("governance_admin:minutes-signed", args=[minutes.pk])).content
 
 
-def test_a_signed_file_that_is_gone_from_the_store_is_not_found(cast, clerk, minutes):
+def test_missing_signed_file_returns_404(cast, clerk, minutes):
     data = amended_in_word(clerk, minutes)
     sign(cast, minutes, data)
     storage.path(sha256(data).hexdigest()).unlink()
@@ -80,15 +79,15 @@ def test_a_signed_file_that_is_gone_from_the_store_is_not_found(cast, clerk, min
     assert clerk.get(reverse("governance_admin:minutes-signed", args=[minutes.pk])).status_code == 404
 
 
-def test_what_was_signed_is_opened_by_the_people_of_its_body_alone(cast, clerk, minutes):
+def test_only_people_of_the_body_can_open_signed_minutes(cast, clerk, minutes):
     sign(cast, minutes, amended_in_word(clerk, minutes))
     stranger = officers.signed_in(making.board("Schools Forum").clerk, role="Governance officer")
 
-    for address, led_from in (
+    for target, source in (
         (["minutes-signed", minutes.pk], ["meeting", minutes.meeting_id]),
         (["record-file", "minutes", minutes.pk, "signed"], ["record", "minutes", minutes.pk]),
     ):
-        there, before = (reverse(f"governance_admin:{name}", args=args) for name, *args in (address, led_from))
-        assert stranger.get(there).status_code == 404
-        assert there in officers.text(clerk.get(before))
-        assert there not in officers.text(stranger.get(before))
+        target_url, source_url = (reverse(f"governance_admin:{name}", args=args) for name, *args in (target, source))
+        assert stranger.get(target_url).status_code == 404
+        assert target_url in officers.text(clerk.get(source_url))
+        assert target_url not in officers.text(stranger.get(source_url))

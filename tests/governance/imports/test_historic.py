@@ -63,8 +63,8 @@ def test_a_decision_keeps_the_words_of_its_source(old, send, wellbeing):
     )
 
     assert (board.date_stated, health.date_stated) == ("June 2024", "not stated")
-    assert [step.title for step in public_selectors.route_of(old)] == ["SEND Board", "Health and Wellbeing Board"]
-    assert {step.state for step in public_selectors.route_of(old)} == {"done"}
+    assert [step.title for step in public_selectors.get_route_steps(old)] == ["SEND Board", "Health and Wellbeing Board"]
+    assert {step.state for step in public_selectors.get_route_steps(old)} == {"done"}
     assert public_selectors.public_record(health) == {
         "id": health.pk,
         "title": "SEND Strategy 2019 to 2022",
@@ -73,7 +73,7 @@ def test_a_decision_keeps_the_words_of_its_source(old, send, wellbeing):
         "outcome": "approved",
         "adopted": True,
         "page_url": "/strategies/send-strategy/2019-to-2022/",
-        "record": public_selectors.record_of(health),
+        "record": public_selectors.get_entry_hash(health),
         "text": "not held",
         "wording": "not stated",
         "basis": "imported",
@@ -93,7 +93,7 @@ def test_what_was_typed_otherwise_than_the_source_says_is_put_right_and_both_sta
     right = historic.correct_imported_decision(decision=wrong, title=wrong.title, outcome=Outcome.NOTED, by=send.clerk, **told)
 
     assert Decision.objects.count() == 2
-    assert [step.detail for step in public_selectors.route_of(old)] == ["Noted"]
+    assert [step.detail for step in public_selectors.get_route_steps(old)] == ["Noted"]
     assert client.get(f"/decisions/{wrong.pk}/").url == f"/decisions/{right.pk}/"
     assert [each["id"] for each in client.get("/decisions.json").json()["decisions"]] == [right.pk]
     assert error_codes(historic.validate_correct_imported_decision(decision=wrong, by=send.clerk)) == ["already_corrected"]

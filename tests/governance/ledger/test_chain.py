@@ -365,7 +365,7 @@ def test_every_byte_of_a_real_export_counts(send, tmp_path):
     def flip(place, bits):
         flipped = bytearray(data)
         flipped[place] ^= bits
-        with contextlib.suppress(verify.Unreadable):
+        with contextlib.suppress(verify.UnreadableError):
             assert verify.check(bytes(flipped)).findings
 
     flip()
@@ -412,13 +412,13 @@ class TestCommand:
         assert (status, len(lines)) == (1, 2)
 
     def test_the_last_check_is_kept_for_the_desk(self, send, capsys, settings):
-        assert last_check.last() is None
+        assert last_check.load() is None
 
         self.run(capsys, "verify", "--quiet")
-        whole = last_check.last()
+        whole = last_check.load()
         change_the_terms(send)
         self.run(capsys, "verify")
-        broken = last_check.last()
+        broken = last_check.load()
 
         assert whole.report == integrity.Report(LedgerEntry.objects.count(), chain.head().hash, (), ())
         assert f"no problems found in {whole.report.entries} entries" in whole.sentence
@@ -429,10 +429,10 @@ class TestCommand:
 
     @pytest.mark.parametrize("damaged", ["", "{}", "[]", '{"at": "yesterday"}'])
     def test_a_check_that_cannot_be_read_is_none(self, send, settings, damaged):
-        last_check.keep(integrity.verify())
+        last_check.save(integrity.verify())
         (settings.DATA_DIR / "checkpoints" / "last-check.json").write_text(damaged)
 
-        assert last_check.last() is None
+        assert last_check.load() is None
 
     def test_a_broken_ledger(self, send, capsys):
         change_the_terms(send)

@@ -63,7 +63,7 @@ class TestMaking:
         checkpoint, is_new = checkpoints.issue()
 
         hashes = [bytes.fromhex(each) for each in LedgerEntry.objects.order_by("seq").values_list("hash", flat=True)]
-        root = base64.b64encode(verify.root_of(hashes)).decode()
+        root = base64.b64encode(verify.merkle_root(hashes)).decode()
         assert is_new
         assert checkpoint.text == f"127.0.0.1:8000/ledger\n{len(hashes)}\n{root}\n\n"
         assert checkpoint.file == Path(settings.DATA_DIR) / "checkpoints" / f"{len(hashes)}.txt"
@@ -155,13 +155,13 @@ class TestOneDecision:
         checks = ["--record", str(record), "--checkpoint", line]
 
         record.write_bytes(downloaded(client, decision))
-        assert verify.main(checks) == verify.UNREADABLE
+        assert verify.main(checks) == verify.EXIT_UNREADABLE
         address = re.search(r"\?checkpoint=\d+", capsys.readouterr().out)[0]
 
         record.write_bytes(client.get(reverse("governance:decision-json", args=[decision.pk]) + address).content)
-        assert verify.main(checks) == verify.WHOLE
+        assert verify.main(checks) == verify.EXIT_OK
         other = line.replace("ledger ", "ledger 1", 1)
-        assert verify.main([*checks[:-1], other]) != verify.WHOLE
+        assert verify.main([*checks[:-1], other]) != verify.EXIT_OK
 
     @pytest.mark.slow
     def test_a_checkpoint_that_does_not_cover_it_proves_nothing(self, client, decision):
@@ -242,7 +242,7 @@ class TestOneDecision:
 
         assert record["entry"]["withheld"] == "Personal data"
         assert "payload" not in record["entry"]
-        with pytest.raises(verify.Unreadable, match=r"what it says is withheld \(Personal data\)"):
+        with pytest.raises(verify.UnreadableError, match=r"what it says is withheld \(Personal data\)"):
             findings(json.dumps(record).encode())
 
     def test_no_entry_is_hashed_for_a_request(self, client, decision, monkeypatch):
@@ -267,7 +267,7 @@ class TestOneDecision:
         checkpoint, _ = checkpoints.issue()
 
         hashes = [bytes.fromhex(each) for each in LedgerEntry.objects.order_by("seq").values_list("hash", flat=True)]
-        assert checkpoint.root == verify.root_of(hashes)
+        assert checkpoint.root == verify.merkle_root(hashes)
 
 
 def test_what_was_taken_in_private_or_withheld_leaves_its_payload_behind_and_the_export_is_whole(

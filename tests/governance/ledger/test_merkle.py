@@ -81,7 +81,7 @@ def leaves_of(size):
 @pytest.mark.parametrize("size", range(len(ROOTS)))
 def test_the_published_roots(size):
     assert tree_of(LEAVES).root(size).hex() == ROOTS[size]
-    assert verify.root_of(LEAVES[:size]).hex() == ROOTS[size]
+    assert verify.merkle_root(LEAVES[:size]).hex() == ROOTS[size]
 
 
 @given(st.data())
@@ -89,7 +89,7 @@ def test_roots_at_every_size_are_those_of_the_definition(data):
     leaves = leaves_of(data.draw(sizes))
     size = data.draw(st.integers(0, len(leaves)))
 
-    assert tree_of(leaves).root(size) == naive_root(leaves[:size]) == verify.root_of(leaves[:size])
+    assert tree_of(leaves).root(size) == naive_root(leaves[:size]) == verify.merkle_root(leaves[:size])
 
 
 @given(st.data())
@@ -102,7 +102,7 @@ def test_audit_paths_are_those_of_the_definition_and_lead_to_the_root(data):
 
     assert path == naive_path(index, leaves[:size])
     leaf = verify.leaf_hash(leaves[index])
-    assert verify.root_by_path(leaf, index, size, path) == naive_root(leaves[:size])
+    assert verify.root_from_path(leaf, index, size, path) == naive_root(leaves[:size])
 
 
 @given(st.data())
@@ -112,10 +112,10 @@ def test_a_path_proves_no_other_leaf_no_other_place_and_no_other_size(data):
     tree = tree_of(leaves)
     path, leaf = tree.inclusion(index), verify.leaf_hash(leaves[index])
 
-    assert verify.root_by_path(leaf, other, len(leaves), path) != tree.root()
-    assert verify.root_by_path(verify.leaf_hash(leaves[other]), index, len(leaves), path) != tree.root()
-    assert verify.root_by_path(leaf, index, len(leaves), path[:-1]) != tree.root()
-    assert verify.root_by_path(leaf, index, len(leaves), [*path, path[-1]]) is None
+    assert verify.root_from_path(leaf, other, len(leaves), path) != tree.root()
+    assert verify.root_from_path(verify.leaf_hash(leaves[other]), index, len(leaves), path) != tree.root()
+    assert verify.root_from_path(leaf, index, len(leaves), path[:-1]) != tree.root()
+    assert verify.root_from_path(leaf, index, len(leaves), [*path, path[-1]]) is None
 
 
 @given(st.data())

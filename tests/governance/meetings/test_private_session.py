@@ -14,7 +14,7 @@ from governance.bodies.actions import appointments
 from governance.decisions.actions import confirm, delegated, publish
 from governance.documents.actions import implications
 from governance.exceptions import ActionError
-from governance.exports.minutes import begun
+from governance.exports.minutes import generate_draft
 from governance.files import actions as file_actions
 from governance.ledger import chain, visibility
 from governance.meetings.actions import action_items, agenda, private_session, schedule, work_programme
@@ -117,7 +117,7 @@ def test_minutes_written_before_an_item_was_taken_in_private_say_its_public_part
     schedule.hold_meeting(meeting=meeting, by=committee.clerk)
     secret.refresh_from_db()
     making.record(committee, secret, wording=f"{SECRET} is let.", decided_on=attendance.day_of(secret.meeting))
-    minutes = making.minutes(committee, secret.meeting, f"{begun(secret.meeting)}\nWarmly welcomed.")
+    minutes = making.minutes(committee, secret.meeting, f"{generate_draft(secret.meeting)}\nWarmly welcomed.")
     assert SECRET in public(client, secret)
 
     close(committee, secret)
@@ -144,7 +144,7 @@ def test_minutes_written_before_an_item_was_taken_in_private_say_its_public_part
         by=committee.clerk,
     )
 
-    words = f"{begun(secret.meeting)}\nWarmly welcomed."
+    words = f"{generate_draft(secret.meeting)}\nWarmly welcomed."
     minutes = minutes_actions.write_minutes(meeting=secret.meeting, text=words, by=committee.clerk)
 
     assert minutes_actions.describe_stale_draft(minutes) == ""
@@ -159,7 +159,7 @@ def test_minutes_are_begun_from_a_public_title_and_part_that_say_no_less(committ
     item = close(committee, item, public_title=f"{item.title} (exempt)")
     making.record(committee, item, wording="The contract was let.", public_wording="The contract was let")
 
-    minutes_actions.write_minutes(meeting=item.meeting, text=begun(item.meeting), by=committee.clerk)
+    minutes_actions.write_minutes(meeting=item.meeting, text=generate_draft(item.meeting), by=committee.clerk)
 
 
 def test_an_open_item_is_minuted_in_the_words_in_which_a_private_one_was_resolved_too(committee):
@@ -169,7 +169,7 @@ def test_an_open_item_is_minuted_in_the_words_in_which_a_private_one_was_resolve
     item = agenda.list_item(meeting=private.meeting, title="The budget", by=committee.clerk)
     making.record(committee, item, wording=usual)
 
-    minutes = minutes_actions.write_minutes(meeting=item.meeting, text=begun(item.meeting), by=committee.clerk)
+    minutes = minutes_actions.write_minutes(meeting=item.meeting, text=generate_draft(item.meeting), by=committee.clerk)
 
     assert usual in minutes.text
 
@@ -511,7 +511,7 @@ def test_confirmed_minutes_are_read_as_they_are_when_an_item_is_taken_in_private
 def test_a_scan_confirms_no_minutes_that_were_written_before_an_item_was_taken_in_private():
     elsewhere = making.board("Forum", official_record=Body.OfficialRecord.ELSEWHERE)
     item = making.item(elsewhere)
-    minutes_actions.write_minutes(meeting=item.meeting, text=begun(item.meeting), by=elsewhere.clerk)
+    minutes_actions.write_minutes(meeting=item.meeting, text=generate_draft(item.meeting), by=elsewhere.clerk)
     close(elsewhere, item, access=Access.NOT_FOR_PUBLICATION, exempt_paragraph=None)
     scan = file_actions.keep_file(name="signed.pdf", data=pdf("the minutes"), by=elsewhere.clerk)
 

@@ -232,7 +232,7 @@ def test_a_meeting_known_from_a_paper_is_past_and_decides_nothing(send, submissi
         record(send, spoken_of)
     with pytest.raises(ActionError):
         schedule.hold_meeting(meeting=reported, by=send.clerk)
-    assert public_selectors.route_of(submission.passage.edition)[0].detail == "Known from a paper"
+    assert public_selectors.get_route_steps(submission.passage.edition)[0].detail == "Known from a paper"
 
 
 def called_off(send, submission, by_what=schedule.cancel_meeting):
@@ -583,7 +583,7 @@ def test_nothing_more_is_done_to_an_item_that_was_taken_off(send):
     assert "item_removed" in error_codes(action_items.validate_action(by=send.clerk, body=send.body, agenda_item=off))
     papers.publish_papers(meeting=meeting, by=send.clerk)
     meeting.refresh_from_db()
-    assert [each.title for each in meeting_presenters.read(meeting).items] == ["The plan"]
+    assert [each.title for each in meeting_presenters.build_page(meeting).items] == ["The plan"]
 
 
 def test_an_edition_taken_off_waits_for_another_agenda_or_goes_back_to_its_draft(send, edition, submission):

@@ -73,7 +73,7 @@ def test_a_decision_on_a_report_leads_to_the_papers_that_the_body_had(client, se
     checkpoints.issue()
     record = tmp_path / "record.json"
     record.write_bytes(client.get(f"/decisions/{decision.pk}.json").content)
-    assert verify.main(["--record", str(record)]) == verify.WHOLE
+    assert verify.main(["--record", str(record)]) == verify.EXIT_OK
     paper = f"/meetings/{listed.meeting_id}/papers/1/"
     assert "Decided, not yet confirmed" in client.get(paper).content.decode()
     making.settle(send, decision)
@@ -113,7 +113,7 @@ def test_the_downloaded_record_gives_the_very_text_that_was_decided(client, send
     record, text = tmp_path / "record.json", tmp_path / "text.html"
     record.write_bytes(client.get(f"/decisions/{decision.pk}.json").content)
 
-    assert verify.main(["--record", str(record), "--text", str(text)]) == verify.WHOLE
+    assert verify.main(["--record", str(record), "--text", str(text)]) == verify.EXIT_OK
 
     assert "The text in it is the one that was decided." in capsys.readouterr().out
     assert decision.pin.html in text.read_text()
@@ -134,7 +134,7 @@ def test_a_downloaded_record_without_a_text_is_checked_all_the_same(
     record, text = tmp_path / "record.json", tmp_path / "text.html"
     record.write_bytes(client.get(f"/decisions/{decision.pk}.json").content)
 
-    assert verify.main(["--record", str(record), "--text", str(text)]) == verify.WHOLE
+    assert verify.main(["--record", str(record), "--text", str(text)]) == verify.EXIT_OK
 
     said = capsys.readouterr().out
     assert "The record is whole" in said

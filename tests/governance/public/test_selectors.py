@@ -24,7 +24,7 @@ def standing(under_way):
 
 def states(edition):
     edition.refresh_from_db()
-    return [(step.title, step.state) for step in public_selectors.route_of(edition)]
+    return [(step.title, step.state) for step in public_selectors.get_route_steps(edition)]
 
 
 @pytest.mark.slow
@@ -39,14 +39,14 @@ def test_a_route_is_told_step_by_step(send, wellbeing, edition, submission):
 
 
 def test_a_step_says_when_and_what(send, edition, submission):
-    assert public_selectors.route_of(edition)[0].detail == "Waits for a meeting"
+    assert public_selectors.get_route_steps(edition)[0].detail == "Waits for a meeting"
 
     listed = item(send, submission)
-    assert public_selectors.route_of(edition)[0].detail == "On the agenda"
-    assert public_selectors.route_of(edition)[0].date == TODAY()
+    assert public_selectors.get_route_steps(edition)[0].detail == "On the agenda"
+    assert public_selectors.get_route_steps(edition)[0].date == TODAY()
 
     decision = record(send, listed)
-    step = public_selectors.route_of(edition)[0]
+    step = public_selectors.get_route_steps(edition)[0]
     assert (step.state, step.detail, step.href) == (
         "here",
         "Approved, not yet confirmed",
@@ -61,7 +61,7 @@ def test_a_route_that_ended_early_says_where_it_stopped(send, edition, submissio
 
 
 def test_an_edition_that_was_never_submitted_has_no_route(send):
-    assert public_selectors.route_of(making.draft(send, slug="2030")) == ()
+    assert public_selectors.get_route_steps(making.draft(send, slug="2030")) == ()
 
 
 @pytest.mark.slow
@@ -163,7 +163,7 @@ def test_a_text_taken_in_private_is_not_shown(send, wellbeing, edition, submissi
 
     submission.refresh_from_db()
     assert submission.access == Access.NOT_FOR_PUBLICATION
-    assert public_selectors.route_of(edition)[0].detail == ""
+    assert public_selectors.get_route_steps(edition)[0].detail == ""
 
 
 @pytest.mark.slow
@@ -192,7 +192,7 @@ def test_a_row_that_the_ledger_does_not_know_is_in_no_register(send):
 
     assert list(public_selectors.decisions_register()) == [decision]
     with pytest.raises(LookupError):
-        public_selectors.record_of(forged)
+        public_selectors.get_entry_hash(forged)
 
 
 def test_the_register_as_data_and_the_page_of_a_body_say_what_is_a_draft(client, send):

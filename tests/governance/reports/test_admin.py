@@ -27,7 +27,7 @@ def upcoming_item(send):
 @pytest.mark.slow
 def test_an_officer_writes_edits_and_removes_a_note(send):
     client = officers.signed_in(send.lead, role="Lead officer")
-    typed = {
+    data = {
         "title": "Refresh",
         "body": send.body.pk,
         "as_at": "2025-03-13",
@@ -35,15 +35,15 @@ def test_an_officer_writes_edits_and_removes_a_note(send):
         "recommendations": "Do.",
     }
 
-    rejected = client.post(url("create", "briefing_note"), typed)
+    rejected = client.post(url("create", "briefing_note"), data)
     assert set(rejected.context["form"].errors) == {"health_inequalities"}
     assert "Why." in officers.text(rejected)
 
-    typed["health_inequalities"] = "None."
-    assert "6.1 None." in officers.words(client.post(url("create", "briefing_note"), typed, follow=True))
+    data["health_inequalities"] = "None."
+    assert "6.1 None." in officers.words(client.post(url("create", "briefing_note"), data, follow=True))
 
     note = BoardReport.objects.get()
-    client.post(url("edit", note.pk), typed | {"title": "Renamed"})
+    client.post(url("edit", note.pk), data | {"title": "Renamed"})
     client.post(url("remove", note.pk))
     assert list(note.history.values_list("title", "is_removed")) == [
         ("Renamed", True),
@@ -60,7 +60,7 @@ def test_a_chair_cannot_change_a_report(send):
     assert not BoardReport.objects.get().is_removed
 
 
-def test_an_auditor_downloads_the_pack_and_is_told_of_a_bad_date(send):
+def test_auditor_downloads_the_pack_and_an_invalid_date_is_rejected(send):
     client = officers.of_role("Auditor")
 
     response = client.get(url("pack"), {"as_at": "2025-03-13"})

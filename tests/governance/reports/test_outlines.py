@@ -11,7 +11,7 @@ from pypdf import PdfReader
 from governance.exceptions import ActionError
 from governance.exports.letterhead import Letterhead
 from governance.exports.outline import Heading, Image, Outline, as_text
-from governance.exports.registry import FORMS
+from governance.exports.registry import FORMATS
 from governance.imports.actions import historic
 from governance.models import BoardReport, Document, Withholding
 from governance.redaction.actions import withhold
@@ -100,7 +100,7 @@ def test_a_chart_has_alternative_text_in_word_and_html(chart):
 
 @pytest.mark.slow
 def test_a_chart_is_embedded_in_a_pdf(chart):
-    if not FORMS["pdf"].is_possible():
+    if not FORMATS["pdf"].is_possible():
         pytest.skip("Pango is not installed.")
     pdf = PdfReader(BytesIO(formats.render(chart, Letterhead(""), "pdf")))
 

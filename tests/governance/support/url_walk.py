@@ -37,7 +37,7 @@ def _of_the_section(item: AgendaItem) -> Iterator[str]:
 def _printed(item: AgendaItem) -> Iterator[str]:
     for kind in export_registry.KINDS:
         yield reverse("governance_admin:printed", args=[item.meeting_id, kind])
-        for form in export_registry.FORMS:
+        for form in export_registry.FORMATS:
             yield reverse("governance_admin:printed-file", args=[item.meeting_id, kind, form])
 
 

@@ -17,7 +17,7 @@ from governance.models import (
 
 def _validate_bring_into_force(*, edition: Edition, by: Person) -> list[str]:
     """The daily job brings an edition into force on its date. Only the lead officer may do so ahead of that job."""
-    lead = permissions.lacks(by, post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=timezone.localdate())
+    lead = permissions.validate_post(by, post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=timezone.localdate())
     return [*lead, *adopt.validate_bring_into_force(edition=edition)]
 
 

@@ -82,7 +82,7 @@ class UnsavedInput:
 NO_INPUT = UnsavedInput()
 
 
-@permissions.asked_once()
+@permissions.cache_lookups()
 def render_meeting(request: HttpRequest, pk: int, typed: UnsavedInput = NO_INPUT) -> HttpResponse:
     """Render the meeting page, with any unsaved input."""
     meeting, by = get_meeting(pk), get_current_person(request)
@@ -170,7 +170,7 @@ def parts(outline: Outline) -> list[tuple[str, Part]]:
 
 def get_printable_documents(meeting: Meeting) -> list[tuple[str, str, bool]]:
     """Return (kind, title, is public) for each printable document."""
-    public = export_registry.public(meeting)
+    public = export_registry.get_public_kinds(meeting)
     return [(kind, each.title, kind in public) for kind, each in export_registry.KINDS.items()]
 
 

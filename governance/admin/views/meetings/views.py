@@ -213,8 +213,8 @@ def printed(request: HttpRequest, pk: int, kind: str) -> HttpResponse:
         kind=kind,
         outline=outline,
         parts=parts(outline),
-        forms=export_registry.FORMS,
-        is_public=kind in export_registry.public(meeting),
+        forms=export_registry.FORMATS,
+        is_public=kind in export_registry.get_public_kinds(meeting),
     )
 
 
@@ -242,7 +242,7 @@ def signed(request: HttpRequest, pk: int) -> HttpResponse:
         (str(minutes.meeting), reverse("governance_admin:meeting", args=[minutes.meeting_id])),
         minutes=minutes,
         is_word=is_word,
-        changed=signed_minutes_diff.otherwise(minutes, letterhead.of(request)) if is_word else (),
+        changed=signed_minutes_diff.get_differences(minutes, letterhead.get_letterhead(request)) if is_word else (),
     )
 
 
@@ -338,7 +338,7 @@ def _add_conflict_errors(conflicts: list[AttendanceForm], meeting: Meeting, data
     for row in conflicts:
         saved = recorded[row.membership.pk]
         rows[row.membership.pk].full_clean()
-        who, at = timeline.last_said_of(saved)
+        who, at = timeline.get_last_edit(saved)
         rows[row.membership.pk].add_error(
             "state",
             f"{row.membership.person}: already recorded by {who} {when(at)}: {saved.get_state_display().lower()}. Your entry "
